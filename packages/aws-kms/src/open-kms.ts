@@ -16,14 +16,13 @@ import { openVault } from './material/vault.ts'
 import { withRequestQuotas, withStoreQuota } from './request-quotas.ts'
 import { kmsService } from './service.ts'
 import { staleChanges } from './stale-changes.ts'
-import { keyStores, type StoresEnv } from './stores/key-stores.ts'
+import { keyStores } from './stores/key-stores.ts'
 import { withHsmNotes } from './stores/with-hsm-notes.ts'
 import type { ReadyMadeEnv } from './stores/ready-made-store.ts'
 import { lastUses } from './use/last-uses.ts'
 import { withQuotaMeter } from './with-quota-meter.ts'
 
 export type KmsEnv = ServiceEnv &
-  StoresEnv &
   ReadyMadeEnv &
   Partial<Pick<Kms, 'recordEvent'>> &
   Readonly<{ quotaMeter?: QuotaMeter }>

@@ -140,17 +140,10 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
   const baseline = measured.right
   const { calls, millis, limits } = baseline
   const jobs = options.jobs ?? (warnings.length > 0 || hasFixedPort(recipe.subject) ? 1 : defaultJobs())
-  // hsmlab sets up the key store of alias/hsmlab at its first use. That needs two HSMs, and is not the program's work.
-  const createsStore = baseline.once.some(({ created }) => created.some(({ kind }) => kind === 'key store'))
-  const outages = state.right.outages.filter(({ isFatal = false }) => !(isFatal && createsStore))
-  if (outages.length < state.right.outages.length)
-    warnings.push(
-      'No outage was tried, because each run creates a key store, which needs two HSMs. Use its key once in --setup.',
-    )
   const listed = {
     ...options,
     calls,
-    outages: outagesFor(baseline, outages),
+    outages: outagesFor(baseline, state.right.outages),
     restriction: restrictionOf(recipe.subject, baseline),
   }
   const list = runListOf(listed)

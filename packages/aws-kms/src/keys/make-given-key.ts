@@ -77,7 +77,7 @@ const inStore = async (
     { account, region },
     storeId.right,
     keyArn({ account, region }, keyId),
-    value,
+    { value },
   )
   return E.isLeft(backing) ? backing : E.right({ origin: 'AWS_CLOUDHSM', backing: backing.right })
 }

@@ -127,6 +127,9 @@ const EVENTS = {
   KeyStoreRenamed: t.strict({ storeId: t.string, name: t.string }),
   KeyStoreMoved: t.strict({ storeId: t.string, clusterId: t.string }),
   KeyStorePasswordGiven: t.strict({ storeId: t.string, sealedPassword: Base64Codec }),
+  /** hsmlab has given this password to `kmsuser` in the ready-made cluster. Some HSMs may lack it until the set-up has ended. */
+  KeyStoreSetUpBegun: t.strict({ storeId: t.string, sealedPassword: Base64Codec }),
+  KeyStoreSetUpEnded: t.strict({ storeId: t.string }),
   KeyStoreConnecting: t.strict({ storeId: t.string }),
   KeyStoreAttached: t.strict({ storeId: t.string, attachment: Attachment }),
   /** KMS is about to change the password of `kmsuser` to this one. */

@@ -237,6 +237,10 @@ const evolveStore = (state: KmsState, at: number, event: KmsEvent): void => {
       return changeStore(state, event.storeId, ({ sealedPasswords: [before] }) => ({
         sealedPasswords: before === undefined ? [event.sealedPassword] : [event.sealedPassword, before],
       }))
+    case 'KeyStoreSetUpBegun':
+      return changeStore(state, event.storeId, () => ({ sealedPasswords: [event.sealedPassword], isBeingSetUp: true }))
+    case 'KeyStoreSetUpEnded':
+      return changeStore(state, event.storeId, () => ({ isBeingSetUp: undefined }))
     case 'KeyStoreConnecting':
       return changeStore(state, event.storeId, () => ({ connection: 'CONNECTING', errorCode: undefined }))
     case 'KeyStoreAttached':

@@ -45,6 +45,8 @@ export type KeyStore = Omit<KmsEventOf<'KeyStoreCreated'>, 'type' | 'sealedPassw
     errorCode?: ConnectionErrorCode | undefined
     /** The passwords of `kmsuser`, newest first. After an interrupted password change, the previous password may still be valid. */
     sealedPasswords: ReadonlyArray<Base64>
+    /** Some HSMs of the ready-made cluster may still lack `kmsuser`. */
+    isBeingSetUp?: true | undefined
     attachment?: Attachment | undefined
   }>
 

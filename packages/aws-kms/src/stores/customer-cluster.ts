@@ -84,6 +84,32 @@ const codeOf = ({ code }: AwsError): ConnectionErrorCode => {
 
 type AttachResult = E.Either<ConnectionErrorCode, Attachment>
 
+/** Deletes the resources of an attachment that a crash or a full disk has kept out of the log. */
+const detachLeftover = async (
+  callAws: CallAws,
+  accountRegion: AccountRegion,
+  groupName: string,
+): Promise<Outcome<void>> => {
+  const ec2 = ec2Client(callAws)
+  const groups = await ec2(
+    'DescribeSecurityGroups',
+    { Filters: [{ Name: 'group-name', Values: [groupName] }] },
+    accountRegion,
+  )
+  if (E.isLeft(groups)) return groups
+  const groupId = groups.right.SecurityGroups?.[0]?.GroupId ?? ''
+  const found = await ec2(
+    'DescribeNetworkInterfaces',
+    { Filters: [{ Name: 'group-id', Values: [groupId] }] },
+    accountRegion,
+  )
+  if (E.isLeft(found)) return found
+  const interfaces = present(found.right.NetworkInterfaces).map(({ NetworkInterfaceId: id }) => ({
+    eniId: present(id),
+  }))
+  return detach(callAws, accountRegion, { groupId, interfaces })
+}
+
 /** Creates the security group of a key store, and one network interface in each subnet of the cluster. */
 export const attach = async (
   callAws: CallAws,
@@ -92,15 +118,16 @@ export const attach = async (
   cluster: Cluster,
 ): Promise<AttachResult> => {
   const ec2 = ec2Client(callAws)
-  const group = await ec2(
-    'CreateSecurityGroup',
-    {
-      GroupName: `kms-${storeId}`,
-      Description: `KMS managed security group for custom key store ${storeId}`,
-      VpcId: cluster.VpcId,
-    },
-    accountRegion,
-  )
+  const request = {
+    GroupName: `kms-${storeId}`,
+    Description: `KMS managed security group for custom key store ${storeId}`,
+    VpcId: cluster.VpcId,
+  }
+  let group = await ec2('CreateSecurityGroup', request, accountRegion)
+  if (E.isLeft(group) && group.left.code === 'InvalidGroup.Duplicate') {
+    const removed = await detachLeftover(callAws, accountRegion, request.GroupName)
+    group = E.isLeft(removed) ? removed : await ec2('CreateSecurityGroup', request, accountRegion)
+  }
   if (E.isLeft(group)) return E.left(codeOf(group.left))
   const groupId = present(group.right.GroupId)
   const fail = async (error: AwsError, interfaces: Attachment['interfaces']): Promise<AttachResult> => {
@@ -134,7 +161,7 @@ export const attach = async (
 export const detach = async (
   callAws: CallAws,
   accountRegion: AccountRegion,
-  { groupId, interfaces }: Attachment,
+  { groupId, interfaces }: Readonly<{ groupId: string; interfaces: ReadonlyArray<Readonly<{ eniId: string }>> }>,
 ): Promise<Outcome<void>> => {
   const ec2 = ec2Client(callAws)
   const outcomes: Array<Outcome<unknown>> = []

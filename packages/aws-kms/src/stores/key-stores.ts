@@ -18,11 +18,13 @@ import {
   makeBackingKey,
   randomInHsm,
 } from './backing-key.ts'
-import { activeZones, type CallAws, describeCluster } from './customer-cluster.ts'
+import { activeZones, describeCluster } from './customer-cluster.ts'
+import { type ReadyMadeUser, readyMadeUser, type StoresEnv } from './ready-made-user.ts'
 import { type StoreConnections, storeConnections } from './store-connections.ts'
-import { type OpenClient, storeSessions } from './store-sessions.ts'
+import { storeSessions } from './store-sessions.ts'
 
-export type StoresEnv = Readonly<{ callAws: CallAws; openClient: OpenClient }>
+/** `value`: the bytes of a fixture's key. `hsmZones`: the number of zones that must have an active HSM, by default two. */
+type BackingOptions = Readonly<{ value?: Uint8Array | undefined; hsmZones?: number }>
 
 /** The connections of KMS to the customers' clusters. */
 export interface KeyStores extends StoreConnections {
@@ -34,21 +36,25 @@ export interface KeyStores extends StoreConnections {
     accountRegion: AccountRegion,
     storeId: string,
     arn: string,
-    value?: Uint8Array,
+    options?: BackingOptions,
   ) => Promise<Outcome<Backing>>
   /** Returns false if the key may still be in the HSMs. */
   readonly destroyBackingKey: (key: KmsKey) => Promise<boolean>
+  readonly readyMadeUser: ReadyMadeUser
   readonly close: () => Promise<void>
 }
 
 /** The HSM client retries for ten seconds, which is too long for many HTTP clients. KMS fails earlier, so that callers can retry. */
 const TIMEOUT_MILLIS = 5000
 
-export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms): KeyStores => {
+export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
+  const { callAws, openClient } = env
   const sessions = storeSessions(openClient, kmsOf)
+  const connections = storeConnections(callAws, sessions, kmsOf)
+  const user = readyMadeUser(env, sessions, kmsOf)
   const storeNow = (storeId: string): KeyStore | undefined => kmsOf().log.state().stores.get(storeId)
 
-  const inStore = async <A>(
+  const inSession = async <A>(
     store: KeyStore | undefined,
     run: (application: Application) => Promise<E.Either<HsmRefusal, A>>,
   ): Promise<E.Either<HsmRefusal, A>> => {
@@ -58,6 +64,15 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
     if (E.isLeft(session)) return session.left === 'USER_LOCKED_OUT' ? lockedOut : cannotReach
     return run(session.right.application)
   }
+
+  /** A call that fails while `kmsuser` reaches further HSMs is repeated with them. */
+  const duringSetUp: typeof inSession = async (store, run) => {
+    const before = user.renewals()
+    const done = await inSession(store, run)
+    if (E.isLeft(done)) await user.complete()
+    return E.isRight(done) || user.renewals() === before ? done : inSession(store, run)
+  }
+  const inStore: typeof inSession = (store, run) => (store?.isBeingSetUp ? duringSetUp : inSession)(store, run)
 
   const withTimeout = async <A>(work: Promise<E.Either<HsmRefusal, A>>): Promise<E.Either<HsmRefusal, A>> =>
     (await inTime(kmsOf().env.clock, TIMEOUT_MILLIS, work)) ?? cannotReach
@@ -92,7 +107,7 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
       if (E.isRight(bytes)) return bytes
       return '_tag' in bytes.left ? cannotReach : E.left(bytes.left)
     },
-    makeBackingKey: async ({ account, region }, storeId, arn, value) => {
+    makeBackingKey: async ({ account, region }, storeId, arn, { value, hsmZones = 2 } = {}) => {
       const store = storeNow(storeId)
       if (store?.account !== account || store.region !== region) {
         return noSuchStore(storeId)
@@ -102,7 +117,7 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
       }
       const cluster = await describeCluster(callAws, { account, region }, store.clusterId)
       if (E.isLeft(cluster)) return cluster
-      if (cluster.right === undefined || activeZones(cluster.right).size < 2) {
+      if (cluster.right === undefined || activeZones(cluster.right).size < hsmZones) {
         return refuse(
           'CloudHsmClusterInvalidConfigurationException',
           'The cluster must have at least two active HSMs in different Availability Zones.',
@@ -119,7 +134,15 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
       const done = await inStore(store, async (application) => E.right(await destroyInHsm(application, backing)))
       return E.isRight(done) && done.right
     },
-    ...storeConnections(callAws, sessions, kmsOf),
-    close: sessions.closeAll,
+    ...connections,
+    resume: () => {
+      connections.resume()
+      void user.complete()
+    },
+    readyMadeUser: user,
+    close: async () => {
+      await user.close()
+      await sessions.closeAll()
+    },
   }
 }

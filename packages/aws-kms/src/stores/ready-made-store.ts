@@ -1,55 +1,56 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
-import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import type { Kms } from '../kms.ts'
+import { change, decided, type Kms } from '../kms.ts'
 import { refuse } from '../refusals.ts'
-import type { OpenClient } from './store-sessions.ts'
-import { drawPassword, KMS_USER } from './kmsuser.ts'
-import { connectStore, createStore, type StoreRowsEnv } from './store-rows.ts'
+import type { KmsEvent } from '../state/events.ts'
+import type { KeyStore } from '../state/state.ts'
+import { cannotReach } from './backing-key.ts'
+import { drawPassword } from './kmsuser.ts'
+import type { ReadyMadeCluster, StoresEnv } from './ready-made-user.ts'
+import { createStore, type StoreRowsEnv } from './store-rows.ts'
+import { sealPassword } from './store-sessions.ts'
 
 const STORE_NAME = 'hsmlab'
 
-/** The cluster that `hsmlab up` creates, and its admin. */
-export type ReadyMadeCluster = Readonly<{
-  accountRegion: AccountRegion
-  clusterId: string
-  trustAnchor: string
-  admin: Readonly<{ username: string; password: string }>
-}>
-
-export type ReadyMadeEnv = StoreRowsEnv &
-  Readonly<{
-    openClient: OpenClient
-    /** Returns `undefined` if there is no ready-made cluster. */
-    readyMade: () => Promise<ReadyMadeCluster | undefined | 'unreachable'>
-  }>
+export type ReadyMadeEnv = StoreRowsEnv & StoresEnv
 
 const cannot = (why: string) => refuse('KMSInvalidStateException', why)
 
-/** Creates `kmsuser`, or sets the password of the existing user. */
-const makeUser = async (
-  { openClient }: ReadyMadeEnv,
-  { clusterId, trustAnchor, admin }: ReadyMadeCluster,
-  password: string,
-): Promise<Outcome<void>> => {
-  const client = openClient({ clusterId, trustAnchor }, [])
-  const application = client.openApplication('AWS KMS set-up', { keyAvailabilityCheck: false, isOwn: true })
-  try {
-    const entered = await application.login('admin', admin.username, utf8Bytes(admin.password))
-    if (E.isLeft(entered)) {
-      return cannot(`the admin of the ready-made cluster has another password now. Make a key store of your own.`)
-    }
-    const users = await application.listUsers()
-    const exists = E.isRight(users) && users.right.some(({ username }) => username === KMS_USER)
-    const done = exists
-      ? await application.changePassword(KMS_USER, 'crypto-user', utf8Bytes(password))
-      : await application.createUser(KMS_USER, 'crypto-user', utf8Bytes(password))
-    return E.isLeft(done) ? cannot(done.left.message) : E.right(undefined)
-  } finally {
-    await application.close()
-    await client.close()
+/** Creates the store or takes `before`, and connects it. Each step can be repeated after a failure or a crash. */
+const setUpStore = async (
+  kms: Kms,
+  env: ReadyMadeEnv,
+  cluster: ReadyMadeCluster,
+  before: KeyStore | undefined,
+): Promise<Outcome<string>> => {
+  const password = drawPassword(kms.env.random)
+  const user = await kms.stores.readyMadeUser.create(cluster, utf8Bytes(password))
+  if (E.isLeft(user)) return user
+  const request = {
+    CustomKeyStoreName: STORE_NAME,
+    CloudHsmClusterId: cluster.clusterId,
+    KeyStorePassword: password,
+    TrustAnchorCertificate: cluster.trustAnchor,
   }
+  const created = before
+    ? E.right({ CustomKeyStoreId: before.storeId })
+    : await createStore(kms, env, cluster.accountRegion, request, 0)
+  if (E.isLeft(created)) return created
+  const { CustomKeyStoreId: storeId = '' } = created.right
+  const events: ReadonlyArray<KmsEvent> = [
+    { type: 'KeyStoreSetUpBegun', storeId, sealedPassword: sealPassword(kms, storeId, password) },
+    { type: 'KeyStoreConnecting', storeId },
+  ]
+  const begun = await change(kms, () => decided(events, undefined))
+  if (E.isLeft(begun)) return begun
+  await kms.stores.connect(storeId)
+  await kms.stores.readyMadeUser.complete()
+  const { connection = 'gone', errorCode = 'no error' } = kms.log.state().stores.get(storeId) ?? {}
+  if (connection === 'CONNECTED') return E.right(storeId)
+  return errorCode === 'NETWORK_ERRORS'
+    ? cannotReach
+    : cannot(`its key store ${storeId} is ${connection} (${errorCode}). The next use tries again.`)
 }
 
 /** Returns the id of the connected key store `hsmlab` in the ready-made cluster. The store and `kmsuser` are created on first use. */
@@ -58,33 +59,25 @@ export const readyMadeStore = async (
   env: ReadyMadeEnv,
   cluster: ReadyMadeCluster,
 ): Promise<Outcome<string>> => {
-  const { accountRegion, clusterId, trustAnchor } = cluster
-  const before = [...kms.log.state().stores.values()].find((store) => store.clusterId === clusterId)
-  if (before !== undefined && before.name !== STORE_NAME) {
+  const find = (): KeyStore | undefined =>
+    [...kms.log.state().stores.values()].find(({ clusterId }) => clusterId === cluster.clusterId)
+  const found = find()
+  if (found !== undefined && found.name !== STORE_NAME) {
     return cannot(
-      `the ready-made cluster has the key store ${before.storeId}, and takes only one. Make a key there, and an alias for it.`,
+      `the ready-made cluster has the key store ${found.storeId}, and takes only one. Make a key there, and an alias for it.`,
     )
   }
+  if (found?.connection === 'CONNECTING') await kms.stores.connect(found.storeId)
+  const before = find()
   if (before?.connection === 'CONNECTED') return E.right(before.storeId)
-  if (before !== undefined) return cannot(`its key store ${before.storeId} is ${before.connection}.`)
-  const password = drawPassword(kms.env.random)
-  const user = await makeUser(env, cluster, password)
-  if (E.isLeft(user)) return user
-  const created = await createStore(kms, env, accountRegion, {
-    CustomKeyStoreName: STORE_NAME,
-    CloudHsmClusterId: clusterId,
-    KeyStorePassword: password,
-    TrustAnchorCertificate: trustAnchor,
-  })
-  if (E.isLeft(created)) return created
-  const { CustomKeyStoreId: storeId = '' } = created.right
-  const begun = await connectStore(kms, env, accountRegion, storeId)
-  if (E.isLeft(begun)) return begun
-  await begun.right.finished
-  const store = kms.log.state().stores.get(storeId)
-  return store?.connection === 'CONNECTED'
-    ? E.right(storeId)
-    : cannot(`its key store ${storeId} is ${store?.connection ?? 'gone'} (${store?.errorCode ?? 'no error'}).`)
+  // A store with keys has worked before, so the user has disconnected it.
+  if (
+    before !== undefined &&
+    (before.connection === 'DISCONNECTING' || kms.log.state().indexes.keysByStore.has(before.storeId))
+  ) {
+    return cannot(`its key store ${before.storeId} is ${before.connection}.`)
+  }
+  return setUpStore(kms, env, cluster, before)
 }
 
 /** The controller does not respond, so it is unknown whether the ready-made cluster exists. SDKs retry this error. */

@@ -35,7 +35,8 @@ export const storeConnections = (callAws: CallAws, sessions: StoreSessions, kmsO
     const cluster = await describeCluster(callAws, accountRegion, clusterId)
     if (E.isLeft(cluster)) return E.left('INTERNAL_ERROR')
     if (cluster.right === undefined) return E.left('CLUSTER_NOT_FOUND')
-    if (activeZones(cluster.right).size === 0) return E.left('INSUFFICIENT_CLOUDHSM_HSMS')
+    // The states of the HSMs lag behind after an outage, so a set-up relies on its login.
+    if (!store.isBeingSetUp && activeZones(cluster.right).size === 0) return E.left('INSUFFICIENT_CLOUDHSM_HSMS')
     if (store.attachment === undefined) {
       const attachment = await attach(callAws, accountRegion, storeId, cluster.right)
       if (E.isLeft(attachment)) return attachment
@@ -44,6 +45,8 @@ export const storeConnections = (callAws: CallAws, sessions: StoreSessions, kmsO
     }
     const attached = storeNow(storeId)
     if (attached === undefined) return E.left('INTERNAL_ERROR')
+    // Only KMS has ever known this password, and some HSMs may still lack the user.
+    if (attached.isBeingSetUp) return E.map(() => undefined)(await sessions.open(attached, logIn))
     // Two passwords mean that an earlier connection was interrupted during the password change. It may still be logged in.
     const session = await sessions.open(attached, attached.sealedPasswords.length > 1 ? logIn : takeOver)
     if (E.isLeft(session)) return session
@@ -56,7 +59,7 @@ export const storeConnections = (callAws: CallAws, sessions: StoreSessions, kmsO
     return E.isLeft(drawn) ? E.left('INTERNAL_ERROR') : rotatePassword(session.right.application, password)
   }
 
-  const connect = async (storeId: string): Promise<void> => {
+  const connectNow = async (storeId: string): Promise<void> => {
     const store = storeNow(storeId)
     if (store?.connection !== 'CONNECTING') return
     const done = await establish(store)
@@ -71,6 +74,13 @@ export const storeConnections = (callAws: CallAws, sessions: StoreSessions, kmsO
       keyStore: storeId,
       error: E.isLeft(done) ? done.left : undefined,
     })
+  }
+
+  const lastConnects = new Map<string, Promise<void>>()
+  const connect = (storeId: string): Promise<void> => {
+    const done = (lastConnects.get(storeId) ?? Promise.resolve()).then(() => connectNow(storeId))
+    lastConnects.set(storeId, done)
+    return done
   }
 
   const disconnect = async (storeId: string): Promise<void> => {

@@ -116,11 +116,13 @@ const drawStoreId = ({ env }: Kms): string =>
 const sameText = (one: string, other: string): boolean =>
   one.replaceAll('\r\n', '\n').trim() === other.replaceAll('\r\n', '\n').trim()
 
+/** `hsmZones`: the number of zones that must have an active HSM. */
 export const createStore = async (
   kms: Kms,
   env: StoreRowsEnv,
   accountRegion: AccountRegion,
   input: CreateStoreRequest,
+  hsmZones = 2,
 ): Promise<Outcome<Output<'CreateCustomKeyStore'>>> => {
   const whole = wholeStore(input)
   if (E.isLeft(whole)) return whole
@@ -134,7 +136,7 @@ export const createStore = async (
       ? E.right({ CustomKeyStoreId: named.storeId })
       : refuse('CustomKeyStoreNameInUseException', `The name ${name} is in use by another custom key store.`)
   }
-  const cluster = await usableCluster(env, accountRegion, clusterId, 2)
+  const cluster = await usableCluster(env, accountRegion, clusterId, hsmZones)
   if (E.isLeft(cluster)) return cluster
   if (await isInUse(env, state, accountRegion, cluster.right)) {
     return refuse(
@@ -170,19 +172,19 @@ export const createStore = async (
 }
 
 /** Returns immediately. DescribeCustomKeyStores reports the progress. */
-export const connectStore = async (
+const connectStore = async (
   kms: Kms,
   env: StoreRowsEnv,
   accountRegion: AccountRegion,
   storeId: string,
-): Promise<Outcome<Readonly<{ finished: Promise<void> }>>> => {
+): Promise<Outcome<Output<'ConnectCustomKeyStore'>>> => {
   const found = findStore(kms.log.state(), accountRegion, storeId)
   if (E.isLeft(found)) return found
   const { connection, clusterId } = found.right
   if (connection === 'FAILED' || connection === 'DISCONNECTING') {
     return wrongState(found.right, 'DISCONNECTED')
   }
-  if (connection !== 'DISCONNECTED') return E.right({ finished: Promise.resolve() })
+  if (connection !== 'DISCONNECTED') return E.right({})
   const cluster = await usableCluster(env, accountRegion, clusterId, 0)
   // A deleted cluster is reported later, in ConnectionErrorCode.
   if (E.isLeft(cluster) && cluster.left.code !== 'CloudHsmClusterNotFoundException') return cluster
@@ -191,7 +193,8 @@ export const connectStore = async (
     return decided(isFree ? [{ type: 'KeyStoreConnecting', storeId }] : [], isFree)
   })
   if (E.isLeft(begun)) return begun
-  return E.right({ finished: begun.right ? kms.stores.connect(storeId) : Promise.resolve() })
+  if (begun.right) void kms.stores.connect(storeId)
+  return E.right({})
 }
 
 const updateStore = async (
@@ -306,10 +309,7 @@ export const storeRows = (kms: Kms, env: StoreRowsEnv): Table<Operations> => ({
   ConnectCustomKeyStore: {
     asks: (_, call) => [askAboutStores('ConnectCustomKeyStore', call)],
     about: ({ CustomKeyStoreId: keyStore }) => ({ keyStore }),
-    run: async ({ CustomKeyStoreId: storeId }, { caller }) => {
-      const begun = await connectStore(kms, env, caller.accountRegion, storeId)
-      return E.isLeft(begun) ? begun : E.right({})
-    },
+    run: ({ CustomKeyStoreId: storeId }, { caller }) => connectStore(kms, env, caller.accountRegion, storeId),
   },
   DisconnectCustomKeyStore: {
     asks: (_, call) => [askAboutStores('DisconnectCustomKeyStore', call)],

@@ -24,12 +24,19 @@ export interface StoreSessions {
   /** The store's session. After a restart KMS logs in again, and concurrent calls share that login. */
   readonly sessionOf: (store: KeyStore) => Session | Promise<SessionResult>
   readonly close: (storeId: string) => Promise<void>
+  /** Like `close`, but also ends a login that is in progress. */
+  readonly renew: (storeId: string) => Promise<void>
   readonly closeAll: () => Promise<void>
 }
 
 const passwordName = (storeId: string): string => `password of ${storeId}`
 export const sealPassword = ({ vault }: Pick<Kms, 'vault'>, storeId: string, password: string) =>
   vault.seal(passwordName(storeId), utf8Bytes(password))
+
+export const passwordsOf = (
+  { vault }: Pick<Kms, 'vault'>,
+  { storeId, sealedPasswords }: KeyStore,
+): ReadonlyArray<Uint8Array> => sealedPasswords.map((sealed) => vault.open(passwordName(storeId), sealed))
 
 const placesOf = (attachment: Attachment | undefined, account: string, securityGroup?: string) =>
   (attachment?.interfaces ?? []).map(({ subnetId, address }): ClientPlace => ({
@@ -43,9 +50,6 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
   const sessions = new Map<string, Session>()
   const opening = new Map<string, Promise<SessionResult>>()
 
-  const passwordsOf = ({ storeId, sealedPasswords }: KeyStore): ReadonlyArray<Uint8Array> =>
-    sealedPasswords.map((sealed) => kmsOf().vault.open(passwordName(storeId), sealed))
-
   const close = async (storeId: string): Promise<void> => {
     const session = sessions.get(storeId)
     sessions.delete(storeId)
@@ -58,7 +62,7 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
     await close(storeId)
     const client = openClient({ clusterId, trustAnchor }, placesOf(attachment, account))
     const application = openKmsApplication(client)
-    const entered = await enter(application, passwordsOf(store))
+    const entered = await enter(application, passwordsOf(kmsOf(), store))
     if (E.isRight(entered)) {
       const session = { client, application }
       sessions.set(storeId, session)
@@ -79,8 +83,14 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
     return next
   }
 
+  const renew = async (storeId: string): Promise<void> => {
+    // The result of that login goes to the calls that wait for it.
+    void (await opening.get(storeId))
+    await close(storeId)
+  }
+
   const closeAll = async (): Promise<void> => {
     await Promise.all([...sessions.keys()].map(close))
   }
-  return { open, sessionOf, close, closeAll }
+  return { open, sessionOf, close, renew, closeAll }
 }

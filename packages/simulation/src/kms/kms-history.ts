@@ -9,6 +9,8 @@ import { KMS_ZONE, newKmsMachine } from './kms-machine.ts'
 
 const STEPS = 60
 const STEP_MILLIS = [50, 1500] as const
+const FIRST_OUTAGE_MILLIS_MAX = 20_000
+const CALM_MILLIS = 6000
 const SETTLED_MILLIS = 60_000
 
 /** A ciphertext that KMS returned to a caller. */
@@ -24,7 +26,7 @@ export type KmsHistory = Readonly<{
 
 /**
  * Runs KMS on a cluster whose HSMs lose power and are cut off, while KMS itself crashes too. No key is deleted, so every ciphertext must
- * decrypt at the end.
+ * decrypt at the end. The first use of `alias/hsmlab` may fall into an outage, and each HSM must be able to serve it alone afterwards.
  */
 export const runKmsHistory = async (ground: RealRuntime, seed: string): Promise<KmsHistory> => {
   const world = newWorld(ground, seed, 'stand-in')
@@ -109,6 +111,10 @@ export const runKmsHistory = async (ground: RealRuntime, seed: string): Promise<
     }
   }
 
+  for (const machine of cluster.machines.filter(() => rng.happens(0.5))) {
+    machine.killProcess()
+    world.clock.after(rng.between(100, FIRST_OUTAGE_MILLIS_MAX), machine.start)
+  }
   for (let step = 0; step < STEPS; step += 1) {
     const actions = [encrypt, encrypt, encrypt, decryptOne, decryptOne, createKey, rotate] as const
     // Calls are not awaited, because a call never resolves if its process dies.
@@ -125,6 +131,15 @@ export const runKmsHistory = async (ground: RealRuntime, seed: string): Promise<
   for (const one of handedOut) {
     const error = await drive(world, decrypt(one))
     if (error !== undefined) violations.push(`a ciphertext is lost: ${error}`)
+  }
+  for (const survivor of [undefined, ...cluster.machines]) {
+    const others = cluster.machines.filter((machine) => survivor !== undefined && machine !== survivor)
+    for (const machine of others) machine.killProcess()
+    const answer = await drive(world, kms.call('Encrypt', { KeyId: 'alias/hsmlab', Plaintext: random.bytes(16) }))
+    if (answer === undefined || E.isLeft(answer))
+      violations.push(`alias/hsmlab fails in ${survivor?.zone ?? 'all zones'}: ${answer?.left.message}`)
+    for (const machine of others) machine.start()
+    await world.clock.advance(CALM_MILLIS)
   }
   return {
     violations: [...violations, ...cluster.findings.map(({ what }) => what)],

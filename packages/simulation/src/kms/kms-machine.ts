@@ -49,7 +49,8 @@ const awsOf =
             State: cluster?.phase,
             SecurityGroup: GROUP,
             SubnetMapping: { 'us-east-1a': 'subnet-a', 'us-east-1b': 'subnet-b' },
-            Hsms: (cluster === undefined ? [] : hsmsOf(cluster)).map(({ place, state }) => ({
+            Hsms: (cluster === undefined ? [] : hsmsOf(cluster)).map(({ hsmId, place, state }) => ({
+              HsmId: hsmId,
               AvailabilityZone: place.availabilityZone,
               State: state,
             })),
