@@ -46,7 +46,7 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
   t.deepEqual(
     [...exports.toString().matchAll(/^export (\w+)=\S+$/gm)]
       .map(([, name]) => name)
-      .filter((name) => name !== 'AWS_CA_BUNDLE'),
+      .filter((name) => !/^(AWS_CA_BUNDLE|no_proxy)$/i.test(name ?? '')),
     [
       'HSMLAB_DATA',
       'AWS_ENDPOINT_URL',
@@ -61,6 +61,9 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
       'AWS_ENDPOINT_URL_S3_CONTROL',
       'HSMLAB_ENDPOINT_CA',
       'SSL_CERT_DIR',
+      'AWS_IGNORE_CONFIGURED_ENDPOINT_URLS',
+      'AWS_USE_FIPS_ENDPOINT',
+      'AWS_USE_DUALSTACK_ENDPOINT',
     ],
   )
   const rows = ['us-east-1a', 'us-east-1b', 'us-east-1c'].map(

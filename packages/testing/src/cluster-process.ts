@@ -5,13 +5,17 @@ import { connectControl, giveUpDurability, readInstanceFile } from '@hsmlab/adap
 import { ownOptionsOf, readOptions } from '@hsmlab/cli/from-code'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import {
+  byName,
   clientCalls,
   type HostedInstance,
   INSTANCE_ENDED,
+  kitVariables,
   serveHost,
   startHere,
   surroundingRun,
   type UpOptions,
+  variablesOf,
+  withBoundProfile,
 } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
@@ -23,6 +27,8 @@ type Result<A> = Promise<E.Either<Problem, A>>
 /** A running instance. `ready` is its data folder, and `serve` handles the calls of typed clients. */
 type StartedCluster = HostedInstance<string>
 
+const warn = (text: string): void => void process.stderr.write(`hsmlab: ${text}\n`)
+
 /** Borrows an instance from the surrounding run. Without a run, the instance starts in this process. */
 const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions, folder: string): Result<StartedCluster> => {
   const borrow = await surroundingRun(process.env)
@@ -30,7 +36,7 @@ const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions, fold
     // This process may be killed with the run's command, and could then not remove the folder that it does not need.
     await rmdir(dirname(folder))
     const own = await ownOptionsOf({ ...options, keptFolder: isTemporary ? undefined : dataDirectory })
-    const loan = await borrow(own, (text) => void process.stderr.write(`hsmlab: ${text}\n`))
+    const loan = await borrow(own, warn)
     if (E.isLeft(loan)) return loan
     const { ended, end, call } = loan.right
     return E.right({ instance: { stop: end, stopRequested: ended }, ready: loan.right.dataDirectory, serve: call })
@@ -49,17 +55,18 @@ const connect = async ({
 }: StartedCluster): Result<HostedInstance<ClusterFacts>> => {
   const control = await connectControl(dataDirectory)
   if (E.isLeft(control)) return control
-  const [status, env] = await Promise.all([control.right.call('status', {}), control.right.call('env', {})])
+  const [status, own] = await Promise.all([control.right.call('status', {}), variablesOf(dataDirectory)])
   if (E.isLeft(status)) return status
-  if (E.isLeft(env)) return env
+  if (E.isLeft(own)) return own
   const file = await readInstanceFile(dataDirectory)
   if (file === undefined) return INSTANCE_ENDED
   const { endpoint, region, pkcs11Socket } = file
-  const pkcs11Module = moduleForPrograms()
-  const variables = {
-    ...Object.fromEntries(env.right.variables.map(({ name, value }) => [name, value])),
-    ...(pkcs11Module !== undefined && { HSMLAB_PKCS11_MODULE: pkcs11Module }),
-  }
+  const kit = await kitVariables({ dataDirectory, variables: own.right }, process.env, warn)
+  if (E.isLeft(kit)) return kit
+  // Tests copy the variables into `process.env`, which unsets none.
+  const changes = await withBoundProfile(kit.right.variables, dataDirectory)
+  if (E.isLeft(changes)) return changes
+  const [variables, pkcs11Module] = [byName(changes.right), kit.right.module ?? moduleForPrograms()]
   const clusterId = status.right.clusters[0]?.clusterId ?? ''
   const ready = { clusterId, endpoint, region, dataDirectory, pkcs11Socket, pkcs11Module, variables }
   return E.right({ instance, ready, serve: serveCalls(control.right, dataDirectory, serve) })

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { postDirectly } from './post-directly.ts'
 import { type Credentials, signedHeaders } from './signed-headers.ts'
 
 const ErrorBody = t.exact(t.partial({ __type: t.string, Message: t.string }))
@@ -17,14 +18,10 @@ export const postSigned = async (
   const body = JSON.stringify(input)
   const target = `BaldrApiService.${operation}`
   try {
-    const answer = await fetch(endpoint.url, {
-      method: 'POST',
-      body,
-      headers: await signedHeaders({ ...endpoint, service: 'cloudhsm', target, body, at: new Date() }),
-      signal: AbortSignal.timeout(ANSWER_MILLIS_MAX),
-    })
-    const parsed: unknown = await answer.json()
-    if (answer.ok) return E.right(parsed)
+    const headers = await signedHeaders({ ...endpoint, service: 'cloudhsm', target, body, at: new Date() })
+    const answer = await postDirectly(endpoint.url, headers, body, ANSWER_MILLIS_MAX)
+    const parsed: unknown = JSON.parse(answer.text)
+    if (answer.status === 200) return E.right(parsed)
     const error = ErrorBody.decode(parsed)
     const details = E.isRight(error) ? [error.right.__type, error.right.Message] : []
     return E.left(

@@ -1,7 +1,8 @@
 import type { Variable } from '@hsmlab/instance'
 import { shellWord } from '@hsmlab/user-files'
 
-const shell = ({ name, value }: Variable): string => `export ${name}=${shellWord(value)}`
+const shell = ({ name, value }: Variable): string =>
+  value === '' ? `unset ${name}` : `export ${name}=${shellWord(value)}`
 
 /** Returns a delimiter that does not occur as a line in `value`. */
 const delimiterFor = (value: string): string => {
@@ -36,7 +37,8 @@ const dotenv = ({ name, value }: Variable): string => {
 /** Quotes text as one argument for the fish shell. */
 export const fishWord = (text: string): string => `'${text.replaceAll(/['\\]/g, '\\$&')}'`
 
-const fish = ({ name, value }: Variable): string => `set -gx ${name} ${fishWord(value)}`
+const fish = ({ name, value }: Variable): string =>
+  value === '' ? `set -e -g ${name}` : `set -gx ${name} ${fishWord(value)}`
 
 /**
  * Quotes text as one PowerShell expression. The result is ASCII, because PowerShell decodes a program's output with the console's code
@@ -45,7 +47,8 @@ const fish = ({ name, value }: Variable): string => `set -gx ${name} ${fishWord(
 const powershellText = (text: string): string =>
   `'${text.replaceAll("'", "''").replaceAll(/[^ -~]/g, (unit) => `' + [char]${unit.charCodeAt(0)} + '`)}'`
 
-const powershell = ({ name, value }: Variable): string => `$env:${name} = ${powershellText(value)}`
+const powershell = ({ name, value }: Variable): string =>
+  `$env:${name} = ${value === '' ? '$null' : powershellText(value)}`
 
 /** Formats a line for a `for /f` loop, which performs no expansion. cmd cannot represent a line break in a value. */
 const cmd = ({ name, value }: Variable): string => `set "${name}=${value.replaceAll(/[\r\n]+/g, ' ')}"`
@@ -56,6 +59,6 @@ const FORMATS = { shell, github, dotenv, fish, powershell, cmd } as const
 export type EnvFormat = keyof typeof FORMATS | 'json'
 export const ENV_FORMATS: ReadonlyArray<string> = [...Object.keys(FORMATS), 'json']
 
-/** The variables as lines of the given format. */
+/** The variables as lines of the given format. A shell unsets those that are empty. */
 export const envText = (variables: ReadonlyArray<Variable>, format: Exclude<EnvFormat, 'json'>): string =>
   variables.map(FORMATS[format]).join('\n')

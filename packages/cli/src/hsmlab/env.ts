@@ -2,21 +2,33 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, isRemote, type InstanceAddress, systemReason, withControl } from '@hsmlab/adapter-node/local'
-import { type Variable, variablesForOtherHosts, variablesOf, type Warn } from '@hsmlab/instance'
+import {
+  byName,
+  PROFILE_VARIABLES,
+  programVariables,
+  type Routing,
+  routingNotice,
+  type Variable,
+  variablesForOtherHosts,
+  variablesOf,
+  type Warn,
+  withBoundProfile,
+} from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { type EnvFormat, envText } from './env-format.ts'
 import { type Outcome, exactResult } from './outcome.ts'
-import { onlyServices } from './service-endpoints.ts'
 import { trustVariables } from './trust-env.ts'
 
 type Variables = Promise<E.Either<Problem, ReadonlyArray<Variable>>>
 
-/** The CA certificate of a remote instance is stored in the user's cache folder. */
+/** The files for a remote instance are stored in the user's cache folder. */
+const folderOf = (instance: InstanceAddress, environment: Environment): string =>
+  isRemote(instance) ? join(environment['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'hsmlab') : instance
+
 const trustOf = async (instance: InstanceAddress, environment: Environment, isForAll: boolean): Variables => {
   const exactResult = await withControl(instance, ({ call }) => call('endpointCa', {}))
   if (E.isLeft(exactResult)) return exactResult
-  const cache = environment['XDG_CACHE_HOME'] || join(homedir(), '.cache')
-  const folder = join(isRemote(instance) ? join(cache, 'hsmlab') : instance, 'endpoint-ca')
+  const folder = join(folderOf(instance, environment), 'endpoint-ca')
   try {
     return E.right(await trustVariables({ ca: exactResult.right.certificate, folder, environment, isForAll }))
   } catch (cause) {
@@ -28,7 +40,7 @@ const trustOf = async (instance: InstanceAddress, environment: Environment, isFo
 }
 
 /** Without `--https`, a missing CA is not an error. A dotenv file gets no CA paths, because it is read on other machines. */
-const shellVariables = async (
+const ownVariables = async (
   instance: InstanceAddress,
   { format, https }: EnvOptions,
   environment: Environment,
@@ -42,12 +54,34 @@ const shellVariables = async (
   return isHttps ? trust : own
 }
 
+/** JSON and GitHub's file cannot unset a variable. A dotenv file cannot name a local file instead, so it leaves the profile alone. */
+const shellVariables = async (
+  instance: InstanceAddress,
+  options: EnvOptions,
+  environment: Environment,
+  warn: Warn,
+): Variables => {
+  const own = await ownVariables(instance, options, environment, warn)
+  if (E.isLeft(own)) return own
+  const notice = routingNotice(environment, options, own.right)
+  if (notice !== undefined) warn(notice)
+  const variables = programVariables(own.right, environment, options)
+  const format = options.json ? 'json' : options.format
+  if (format === 'json' || format === 'github') return withBoundProfile(variables, folderOf(instance, environment))
+  if (format !== 'dotenv') return E.right(variables)
+  const profiles = variables.filter(({ name }) => PROFILE_VARIABLES.includes(name))
+  for (const { name } of profiles)
+    warn(`${name} overrides hsmlab's access keys, and a dotenv file cannot remove it. Unset it where you use the file.`)
+  return E.right(variables.filter((variable) => !profiles.includes(variable)))
+}
+
 /** `remote`: print variables for another host, which reaches this host by the given name. */
 export type EnvOptions = Readonly<{
   format: EnvFormat
   remote?: string | true
   https?: true
-  services?: ReadonlyArray<string>
+  json?: boolean
+  services?: Routing['services']
 }>
 
 /** Implements `hsmlab env`. */
@@ -62,10 +96,10 @@ export const env = async (
     ? shellVariables(instance, options, environment, warn)
     : variablesForOtherHosts(instance, remote === true ? undefined : remote, warn))
   if (E.isLeft(all)) return all
-  const variables = onlyServices(all.right, options.services, environment, warn)
+  const variables = all.right
   if (format === 'cmd' && variables.some(({ value }) => /[^\0-~]/.test(value))) {
     warn('A path has letters outside ASCII. cmd reads them right only after: chcp 65001')
   }
-  const json = Object.fromEntries(variables.map(({ name, value }) => [name, value]))
+  const json = byName(variables)
   return E.right(exactResult(json, format === 'json' ? JSON.stringify(json, undefined, 2) : envText(variables, format)))
 }

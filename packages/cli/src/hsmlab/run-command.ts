@@ -8,10 +8,11 @@ import {
   openHost,
   type PrivateHostProcess,
   type PrivateOptions,
+  type Routing,
+  routingNotice,
   type Warn,
 } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
-import { onlyServices } from './service-endpoints.ts'
 
 /** These codes are apart from those of most commands. From 125 on, they are those of `env` and `docker run`. */
 export const RUN_EXIT = {
@@ -38,7 +39,7 @@ export interface Observer {
 
 /** `services`: the only ones whose endpoints the command gets. `launched`: a host process that is already starting. */
 export type RunOptions = Readonly<{
-  services: ReadonlyArray<string> | undefined
+  services: Routing['services']
   warn: Warn
   launched: PrivateHostProcess | undefined
   observe: Observer
@@ -100,9 +101,10 @@ export const runCommand = async (
   let onSignal: Command['pass'] = () => undefined
   const interrupted = new Promise<NodeJS.Signals>((done) => (onSignal = done))
   for (const name of PASSED_ON) process.on(name, () => onSignal(name))
-  const host = openHost({}, (all) => onlyServices(all, services, options.environment, warn), launched)
-  const openFurtherHost = (): Host =>
-    openHost({}, (all) => onlyServices(all, services, options.environment, () => undefined))
+  const notice = routingNotice(options.environment, { services })
+  if (notice !== undefined) warn(notice)
+  const host = openHost({}, services, launched)
+  const openFurtherHost = (): Host => openHost({}, services)
   try {
     const started = await Promise.race([host.start(options), interrupted])
     if (typeof started === 'string') return { exit: exitBy(started) }

@@ -13,6 +13,7 @@ export const CHECKPOINT_FOLDER = 'reset-checkpoint'
 const FOLDERS: ReadonlySet<string> = new Set([
   'audit',
   'audit-log',
+  'bound',
   CHECKPOINT_FOLDER,
   'clusters',
   'controller',
@@ -45,6 +46,7 @@ const FILES =
 
 /** Folders that an instance can start without. NATS's feeds are rebuilt from the logs. */
 const NOT_STATE: ReadonlySet<string> = new Set([
+  'bound',
   CHECKPOINT_FOLDER,
   'endpoint-ca',
   'jetstream',

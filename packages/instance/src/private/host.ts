@@ -6,7 +6,8 @@ import type { Problem } from '@hsmlab/protocol/local'
 import type { UpOptions } from '../launch/start-here.ts'
 import { stopInstance } from '../launch/stop-instance.ts'
 import { START_CHECKPOINT } from '../reset/start-checkpoint.ts'
-import type { Variable } from '../variables/remote-variables.ts'
+import { programEnvironment } from '../variables/program-environment.ts'
+import { onlyServices, type Routing } from '../variables/service-endpoints.ts'
 import { variablesOf } from '../variables/variables.ts'
 import { dataIn, removeTree } from './folder.ts'
 import type { HostProcess } from './launch-host.ts'
@@ -54,12 +55,12 @@ export const OF_ANOTHER_INSTANCE: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Runs instances in `host`, by default a new process. `overrides` replace variables of the environment in all its instances. `select`
- * filters those that an instance adds.
+ * Runs instances in `host`, by default a new process. `overrides` replace variables of the environment in all its instances. `services`:
+ * the only AWS services that programs reach there.
  */
 export const openHost = (
   overrides: Environment = {},
-  select = (all: ReadonlyArray<Variable>): ReadonlyArray<Variable> => all,
+  services?: Routing['services'],
   host = launchPrivateHost(overrides),
 ): Host => {
   const dataDirectory = dataIn(host.folder)
@@ -84,12 +85,9 @@ export const openHost = (
     const folder = options.keptFolder ?? dataDirectory
     const all = await variablesOf(folder)
     if (E.isLeft(all)) return all
-    const variables = select(all.right)
+    const variables = onlyServices(all.right, services)
     running = { dataDirectory: folder, variables }
-    return E.right({
-      ...environment,
-      ...Object.fromEntries(variables.map(({ name, value }) => [name, value])),
-    })
+    return E.right(programEnvironment(variables, environment))
   }
 
   // Services on NATS have no checkpoints. A new instance takes the place of a reset that is refused.

@@ -33,9 +33,7 @@ const variablesOfInstance = (instance: InstanceAddress, environment: Environment
     if (E.isLeft(answer)) return answer
     if (answer.right.warning !== undefined && !environment['HSMLAB_ENDPOINT']) warn(answer.right.warning)
     const own = asPublished(answer.right.variables, environment)
-    // An inherited HSMLAB_URL would override HSMLAB_DATA in later commands.
-    const noUrl = (environment['HSMLAB_URL'] ?? '') === '' ? [] : [{ name: 'HSMLAB_URL', value: '' }]
-    return E.right([...own, ...moduleVariables(own), ...noUrl])
+    return E.right([...own, ...moduleVariables(own)])
   })
 }
 

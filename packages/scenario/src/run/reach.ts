@@ -8,7 +8,7 @@ import {
   withControl,
   withStandInFolder,
 } from '@hsmlab/adapter-node/local'
-import { resolvesAccounts, s3ControlUrl, variablesOf } from '@hsmlab/instance'
+import { byName, programEnvironment, resolvesAccounts, s3ControlUrl, variablesOf } from '@hsmlab/instance'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 
@@ -48,11 +48,11 @@ export const withReached = <A>(
     const inFolder = async (folder: string): AsyncResult<A> => {
       const own = await variablesOf(folder)
       if (E.isLeft(own)) return own
-      const variables = {
-        ...process.env,
-        ...Object.fromEntries(own.right.map(({ name, value }) => [name, value])),
-        ...(isRemote(address) ? await overNetwork(address, folder) : { HSMLAB_URL: undefined }),
-      }
+      const values = { ...byName(own.right), ...(isRemote(address) && (await overNetwork(address, folder))) }
+      const variables = programEnvironment(
+        Object.entries(values).map(([name, value = '']) => ({ name, value })),
+        process.env,
+      )
       return use({ address, control, folder, variables })
     }
     return isRemote(address) ? withStandInFolder(address, inFolder) : inFolder(address)

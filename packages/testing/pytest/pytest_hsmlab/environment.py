@@ -51,6 +51,7 @@ def placeholders() -> Iterator[None]:
             **dict.fromkeys(["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "HSMLAB_API_TOKEN"], "none"),
             **dict.fromkeys(["HSMLAB_DATA", "HSMLAB_PKCS11_MODULE", "HSMLAB_PKCS11_SOCKET"], NO_PATH),
             "P11_KIT_SERVER_ADDRESS": f"unix:path={NO_PATH}",
+            **{name: "" for name in os.environ if name.lower() in ("http_proxy", "all_proxy")},
             "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS": "false",
         }
         with applied({**variables, REPLACED: json.dumps(_current(variables))}):

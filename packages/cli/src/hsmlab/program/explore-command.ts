@@ -1,5 +1,6 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
+import { routingNotice } from '@hsmlab/instance'
 import type { ExploreFlags } from '../chaos/explore.ts'
 import { EXIT } from '../outcome.ts'
 import { type Common, type Context, wholeNumber } from './context.ts'
@@ -123,6 +124,8 @@ export const addExploreCommand = (chaos: Command, context: Context): void => {
   command.action(async (args: ReadonlyArray<string>, options: Common & ExploreFlags) => {
     // Imported lazily, so that other commands start quickly.
     const { runExplore } = await import('../chaos/explore.ts')
+    const notice = routingNotice(context.io.environment)
+    if (notice !== undefined) context.warn(notice)
     const outcome = await runExplore({ args, upArguments, flags: options }, context.io)
     context.printOutcome(outcome, options)
     if (E.isLeft(outcome))

@@ -1,17 +1,18 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
+import type { Routing } from '@hsmlab/instance'
 import type { Limit } from '@hsmlab/profile'
 import { LIMIT_EXPECTED, readLimit } from '../profile/limit-argument.ts'
 import { refusalObserver } from '../profile/run-refusals.ts'
 import { RUN_EXIT, runCommand, type RunEnd } from '../run-command.ts'
-import { servicesOption } from '../service-endpoints.ts'
+import { servicesOption } from './services-option.ts'
 import type { Common, Context } from './context.ts'
 import { addPrivateOptions, privateOptionsOf } from './private-options.ts'
 import { REPORTS } from './scenario-commands.ts'
 import { limitsOfSettings } from './with-settings.ts'
 
 type RunFlags = Common &
-  Readonly<{ services?: ReadonlyArray<string>; profile?: boolean; max?: ReadonlyArray<Limit>; report?: string }>
+  Readonly<{ services?: Routing['services']; profile?: boolean; max?: ReadonlyArray<Limit>; report?: string }>
 
 const RUN_HELP = `
 The command gets the variables of "hsmlab env". The instance uses free ports and

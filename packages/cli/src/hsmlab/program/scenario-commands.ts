@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { isRemote } from '@hsmlab/adapter-node/local'
+import { routingNotice } from '@hsmlab/instance'
 import type { GateFlags } from '../chaos/run-scenarios.ts'
 import { commandResult } from '../outcome.ts'
 import { commandUnder, type Common, type Context, modeOption, regionArgument, wholeNumber } from './context.ts'
@@ -71,7 +72,10 @@ Examples:
   hsmlab chaos run incidents --request 'http://127.0.0.1:$PORT/sign' -- node server.js`
 
 /** `chaos run`, `check`, `scenarios` and `schema`. */
-export const addScenarioCommands = (chaos: Command, { printOutcome, instance, dataHere, io, args }: Context): void => {
+export const addScenarioCommands = (
+  chaos: Command,
+  { printOutcome, instance, dataHere, io, args, warn }: Context,
+): void => {
   commandUnder(chaos, 'scenarios', 'List the scenarios that come with hsmlab').action(async (options: Common) => {
     const { shippedScenarios } = await import('../chaos/scenario-files.ts')
     printOutcome(await shippedScenarios(), options)
@@ -159,6 +163,8 @@ export const addScenarioCommands = (chaos: Command, { printOutcome, instance, da
         isFromConsole: fromConsole,
         reportFolder: report,
       }
+      const notice = routingNotice(io.environment)
+      if (notice !== undefined) warn(notice)
       const outcome = await runScenarios(
         all.slice(0, all.length - (command?.length ?? 0)),
         { command, file: options.scenario, upArguments, flags: options },

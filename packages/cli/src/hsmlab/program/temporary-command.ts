@@ -1,14 +1,14 @@
 import type { Command } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Loan, openHost, startLoan, surroundingRun } from '@hsmlab/instance'
+import { type Loan, openHost, type Routing, startLoan, surroundingRun } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { holdInstance } from '../hold-instance.ts'
 import { RUN_EXIT } from '../run-command.ts'
-import { servicesOption } from '../service-endpoints.ts'
+import { servicesOption } from './services-option.ts'
 import type { Common, Context } from './context.ts'
 import { addPrivateOptions, privateOptionsOf } from './private-options.ts'
 
-type TemporaryFlags = Common & Readonly<{ services?: ReadonlyArray<string> }>
+type TemporaryFlags = Common & Readonly<{ services?: Routing['services'] }>
 
 const HELP = `
 This command is for test suites that start their own instance. When the instance

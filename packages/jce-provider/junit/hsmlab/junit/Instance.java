@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,11 @@ final class Instance {
   private static final int EXIT_SECONDS_MAX = 2;
   /** An argument is a word, or any text in quotes. */
   private static final Pattern ARGUMENT = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
+  /** The ids of hsmlab's services, in the case that the SDK's properties have. */
+  private static final List<String> SERVICES =
+      List.of(
+          "CloudHsm V2", "CloudTrail", "CloudWatch", "CloudWatch Logs", "Ebs", "Ec2", "Iam", "Kms", "Ram", "Rds", "Redshift", "S3",
+          "S3 Control", "Sts");
 
   /** An empty value means that the variable is unset. */
   final Map<String, String> variables = new LinkedHashMap<>();
@@ -46,9 +52,11 @@ final class Instance {
         .results()
         .forEach(match -> command.add(match.group(match.group(1) != null ? 1 : match.group(2) != null ? 2 : 3)));
     process = new ProcessBuilder(command).start();
+    String line = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8)).readLine();
+    // The messages of a successful start, such as the services that go elsewhere, precede the line.
+    if (line != null) System.err.write(process.getErrorStream().readNBytes(process.getErrorStream().available()));
     stderrReader.setDaemon(true);
     stderrReader.start();
-    String line = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8)).readLine();
     if (line == null || !line.startsWith("{") || !(Json.read(line) instanceof Map<?, ?> printed)) {
       throw new IOException(stop() + (line == null ? "" : line));
     }
@@ -142,11 +150,31 @@ final class Instance {
   void setSystemProperties() {
     for (String name : List.of("HSMLAB_DATA", "HSMLAB_PKCS11_SOCKET")) System.setProperty(name, variables.getOrDefault(name, ""));
     setProperty("aws.endpointUrl", "AWS_ENDPOINT_URL");
+    for (String service : SERVICES) {
+      String variable = "AWS_ENDPOINT_URL_" + service.replace(' ', '_').toUpperCase(Locale.ROOT);
+      // The SDK prefers a service's variable to aws.endpointUrl, so a variable that should be unset needs a property too.
+      boolean isUnset = "".equals(variables.get(variable));
+      // The path in the variable for S3 Control serves only Terraform.
+      boolean isCommon = isUnset || (service.equals("S3 Control") && variables.containsKey("AWS_ENDPOINT_URL"));
+      setProperty("aws.endpointUrl" + service.replace(" ", ""), isCommon ? "AWS_ENDPOINT_URL" : variable);
+    }
+    setProperty("aws.ignoreConfiguredEndpointUrls", "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS");
+    setProperty("aws.useFipsEndpoint", "AWS_USE_FIPS_ENDPOINT");
+    setProperty("aws.useDualstackEndpoint", "AWS_USE_DUALSTACK_ENDPOINT");
+    bypassProxy();
     setProperty("aws.region", "AWS_REGION");
     setProperty("aws.accessKeyId", "AWS_ACCESS_KEY_ID");
     setProperty("aws.secretAccessKey", "AWS_SECRET_ACCESS_KEY");
     // Version 1 of the SDK has another name for the secret.
     setProperty("aws.secretKey", "AWS_SECRET_ACCESS_KEY");
+  }
+
+  /** The SDK has no default for http.nonProxyHosts. Once it is set, the SDK takes its proxy only from the system properties. */
+  private void bypassProxy() {
+    boolean hasProxy = variables.containsKey("NO_PROXY") || System.getProperty("http.proxyHost", System.getProperty("https.proxyHost")) != null;
+    if (!hasProxy) return;
+    String before = System.getProperty("http.nonProxyHosts", "");
+    System.setProperty("http.nonProxyHosts", (before.isEmpty() ? "" : before + "|") + "127.0.0.1|localhost|*.localhost");
   }
 
   private void setProperty(String property, String variable) {

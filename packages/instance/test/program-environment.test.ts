@@ -1,0 +1,54 @@
+import test from 'ava'
+import { byName, programEnvironment, programVariables } from '../src/variables/program-environment.ts'
+import { routingNotice } from '../src/variables/service-endpoints.ts'
+
+const ENDPOINT = 'http://lab.test:4580'
+const WITH_IAM = [
+  { name: 'HSMLAB_DATA', value: '/data' },
+  { name: 'AWS_ENDPOINT_URL', value: ENDPOINT },
+]
+const OWN = [...WITH_IAM, { name: 'AWS_ACCESS_KEY_ID', value: '000000000000' }]
+const SHELL = {
+  AWS_ENDPOINT_URL: 'http://emulator.test',
+  AWS_ENDPOINT_URL_KMS: 'https://kms.test',
+  AWS_ENDPOINT_URL_S3: 'http://name:secret@s3.test/?token=secret',
+  AWS_ENDPOINT_URL_SQS: 'https://sqs.test',
+}
+const endpointsOf = (variables: object) =>
+  Object.fromEntries(Object.entries(variables).filter(([name]) => name.startsWith('AWS_ENDPOINT')))
+
+test('variables send S3 and SQS elsewhere but not KMS, and one line names all three without their secrets', (t) => {
+  const { AWS_ENDPOINT_URL_KMS: _, ...kept } = SHELL
+  t.deepEqual(endpointsOf(programEnvironment(OWN, SHELL)), { ...kept, AWS_ENDPOINT_URL: ENDPOINT })
+  t.is(
+    routingNotice(SHELL),
+    'Your environment sends services away from hsmlab: AWS_ENDPOINT_URL_S3 (http://s3.test), AWS_ENDPOINT_URL_SQS (https://sqs.test). AWS_ENDPOINT_URL_KMS is ignored, so that these calls reach hsmlab.',
+  )
+  t.is(routingNotice({ AWS_ENDPOINT_URL: ENDPOINT, AWS_ENDPOINT_URL_S3_CONTROL: ENDPOINT }), undefined)
+})
+
+test('a test kit keeps only the endpoints of services that hsmlab lacks', (t) => {
+  const changes = byName(programVariables(OWN, SHELL, { isForKit: true }))
+  t.deepEqual(endpointsOf(changes), { AWS_ENDPOINT_URL: ENDPOINT, AWS_ENDPOINT_URL_KMS: '', AWS_ENDPOINT_URL_S3: '' })
+})
+
+test('with --services, all other services keep their endpoints, and the line names them', (t) => {
+  const routing = { services: ['s3'], isForKit: true } as const
+  t.deepEqual(endpointsOf(byName(programVariables(OWN, SHELL, routing))), { AWS_ENDPOINT_URL_S3: ENDPOINT })
+  t.regex(routingNotice(SHELL, routing) ?? '', /only s3\. .*emulator\.test.*_KMS \(.*_SQS \(/)
+})
+
+test("a profile stays only if the instance enforces IAM, and another instance's socket never stays", (t) => {
+  const shell = { AWS_PROFILE: 'alice', HSMLAB_PKCS11_SOCKET: '/other' }
+  t.like(programEnvironment(WITH_IAM, shell), { AWS_PROFILE: 'alice', HSMLAB_PKCS11_SOCKET: undefined })
+  t.false('AWS_PROFILE' in programEnvironment(OWN, shell))
+})
+
+test("the proxy stays for other hosts, and its exceptions gain the instance's host once", (t) => {
+  const first = programEnvironment(OWN, { https_proxy: 'http://proxy.test', NO_PROXY: 'a.test, b.test' })
+  const hosts = 'a.test,b.test,127.0.0.1,localhost,.localhost,lab.test'
+  t.like(first, { https_proxy: 'http://proxy.test', NO_PROXY: hosts, no_proxy: hosts })
+  t.deepEqual(programEnvironment(OWN, first), first)
+  t.like(programEnvironment(OWN, { HTTP_PROXY: 'http://proxy.test', no_proxy: '*' }), { NO_PROXY: '*', no_proxy: '*' })
+  t.false('NO_PROXY' in programEnvironment(OWN, {}))
+})
