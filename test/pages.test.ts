@@ -93,6 +93,21 @@ test('no page, message or script makes npm fetch the name of one of our programs
   }
 })
 
+/** The AWS CLI of Debian 12 ignores AWS_ENDPOINT_URL, and every version calls AWS if the option is empty. */
+test('every AWS CLI command of a page sets an endpoint that cannot be empty, and no module path is unquoted', (t) => {
+  const unsafe = pages.flatMap((page) =>
+    (read(page).match(/^```.*?^```$/gms) ?? [])
+      .flatMap((block) => block.replaceAll('\\\n', '').split('\n'))
+      .filter((line) =>
+        /(^|[$|({;&-]) *aws [a-z-]/.test(line)
+          ? !/--endpoint-url ("?\$\{AWS_ENDPOINT_URL:\?\}|http:\/\/127|\$env:)/.test(line)
+          : /--module \$(?!env:)/.test(line),
+      )
+      .map((line) => `${page}: ${line}`),
+  )
+  t.deepEqual(unsafe, [])
+})
+
 test('every test that a page names exists', (t) => {
   const files = ['test', 'packages'].flatMap(filesUnder)
   const exists = (name: string): boolean =>
