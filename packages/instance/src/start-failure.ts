@@ -11,6 +11,7 @@ import type { ControllerOpenFailure } from '@hsmlab/controller'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import { describeOpenFailure } from '@hsmlab/event-store'
 import type { StateLogFailed } from '@hsmlab/region'
+import { shellWord } from '@hsmlab/user-files'
 import type { FixturesFailed } from './fixtures/make-fixtures.ts'
 import type { OtherMode, ReadyMadeFailure } from './ready-made/make-ready-made.ts'
 import type { SwitchesFailed } from './switches/write-switches.ts'
@@ -137,7 +138,7 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
     case 'WatermarksDamaged':
       return `${failure.path} is damaged. Remove it, and start again. An outdated copy of a joined service is then not detected until the current one has connected.`
     case 'FolderOfService':
-      return `${failure.path} has the data of a service, and not the keys of a whole instance. If it has joined another host, start it with: hsmlab join --data ${failure.path}`
+      return `${failure.path} has the data of a service, and not the keys of a whole instance. If it has joined another host, start it with: hsmlab join --data ${shellWord(failure.path)}`
     case 'LogsLost':
     case 'ServiceFailed':
       return failure.message

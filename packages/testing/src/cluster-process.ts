@@ -61,14 +61,19 @@ const connect = async ({
   const file = await readInstanceFile(dataDirectory)
   if (file === undefined) return INSTANCE_ENDED
   const { endpoint, region, pkcs11Socket } = file
-  const kit = await kitVariables({ dataDirectory, variables: own.right }, process.env, warn)
+  const notices: string[] = []
+  const kit = await kitVariables(
+    { dataDirectory, variables: own.right },
+    process.env,
+    (text) => void notices.push(text),
+  )
   if (E.isLeft(kit)) return kit
   // Tests copy the variables into `process.env`, which unsets none.
   const changes = await withBoundProfile(kit.right.variables, dataDirectory)
   if (E.isLeft(changes)) return changes
   const [variables, pkcs11Module] = [byName(changes.right), kit.right.module ?? moduleForPrograms()]
   const clusterId = status.right.clusters[0]?.clusterId ?? ''
-  const ready = { clusterId, endpoint, region, dataDirectory, pkcs11Socket, pkcs11Module, variables }
+  const ready = { clusterId, endpoint, region, dataDirectory, pkcs11Socket, pkcs11Module, variables, notices }
   return E.right({ instance, ready, serve: serveCalls(control.right, dataDirectory, serve) })
 }
 

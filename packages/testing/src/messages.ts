@@ -84,4 +84,6 @@ export type ClusterFacts = Readonly<{
   pkcs11Socket: string
   pkcs11Module: string | undefined
   variables: Readonly<Record<string, string>>
+  /** Lines for standard error. */
+  notices: ReadonlyArray<string>
 }>

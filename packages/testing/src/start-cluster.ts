@@ -85,11 +85,12 @@ export const startCluster = async ({
 }: StartOptions = {}): Promise<TestCluster> => {
   const host: ClusterHost = launchHost(CHILD)
   // JSON drops the members that are undefined, and turns URLs and dates into text.
-  const { variables, ...facts } = await startIn(
+  const { variables, notices, ...facts } = await startIn(
     host,
     JSON.parse(JSON.stringify(options)) as ClusterOptions,
     timeoutMillis,
   )
+  for (const text of notices) process.stderr.write(`hsmlab: ${text}\n`)
   detach(host)
   // The cluster removes its folder itself, unless it is killed.
   host.child.once('exit', () => void host.close())
@@ -101,8 +102,7 @@ export const startCluster = async ({
     pin: `${CRYPTO_USER.username}:${CRYPTO_USER.password}`,
     admin: ADMIN,
     cryptoUser: CRYPTO_USER,
-    // An inherited HSMLAB_URL would point `hsmlab` at another instance.
-    environment: { ...process.env, ...(process.env['HSMLAB_URL'] && { HSMLAB_URL: '' }), ...variables },
+    environment: { ...process.env, ...variables },
     login: async ({ role, username, password }: Login = { role: 'crypto-user', ...CRYPTO_USER }) => {
       const target = (await call('operator', 'openClient', [])) as number
       const client = hsmClient((method, args) => call(target, method, args))

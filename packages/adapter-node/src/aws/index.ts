@@ -1,4 +1,3 @@
 export { type AwsEndpoint, postSigned } from './post-signed.ts'
 export { awsRequestSigner } from './request-signer.ts'
 export { signedHeaders } from './signed-headers.ts'
-export { postDirectly } from './post-directly.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { postDirectly } from './post-directly.ts'
+import { postDirectly } from '../local/post-directly.ts'
 import { type Credentials, signedHeaders } from './signed-headers.ts'
 
 const ErrorBody = t.exact(t.partial({ __type: t.string, Message: t.string }))

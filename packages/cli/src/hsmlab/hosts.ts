@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
 import { isoTime } from '@hsmlab/event-sourcing'
+import { shellWord } from '@hsmlab/user-files'
 import { type Outcome, commandResult } from './outcome.ts'
 import { ownShell } from './own-shell.ts'
 
@@ -48,8 +49,8 @@ export const joinedOn = async (dataDirectory: string): Promise<Outcome> => {
       : `Its operator at ${operator} does not answer. It is dialed again.`,
     ...(isProxy ? [`For programs on this host: ${ownShell().enter(dataDirectory)}`] : []),
     ...(title === 'region' ? [`The AWS endpoint is ${endpoint}`] : []),
-    `Stop it with: hsmlab down --data ${dataDirectory}`,
-    `Start it again with: hsmlab join --data ${dataDirectory}`,
+    `Stop it with: hsmlab down --data ${shellWord(dataDirectory)}`,
+    `Start it again with: hsmlab join --data ${shellWord(dataDirectory)}`,
   ]
   const own = isProxy ? { pkcs11Socket, network } : {}
   return E.right(

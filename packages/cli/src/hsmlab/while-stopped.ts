@@ -4,6 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { connectControl, connectToUnixSocket, systemReason, takePidFile } from '@hsmlab/adapter-node/local'
 import { isDataFolder, isOfContainers, PID_FILE } from '@hsmlab/instance'
 import { CONTROL_METHODS, localClient, type Problem } from '@hsmlab/protocol/local'
+import { shellWord } from '@hsmlab/user-files'
 import { down } from './down.ts'
 import type { Outcome } from './outcome.ts'
 
@@ -21,7 +22,9 @@ export type ChangeOptions = Readonly<{
 export const refuse = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
 
 const howToStop = (dataDirectory: string): string =>
-  isOfContainers(dataDirectory) ? 'docker compose down' : `hsmlab down --data ${dataDirectory}, or add --stop`
+  isOfContainers(dataDirectory)
+    ? 'docker compose down'
+    : `hsmlab down --data ${shellWord(dataDirectory)}, or add --stop`
 
 const isRunning = async (dataDirectory: string): Promise<boolean> => {
   const control = await connectControl(dataDirectory)

@@ -17,6 +17,7 @@ import {
   type LocalError,
   type LocalHandlers,
 } from '@hsmlab/protocol/local'
+import { shellWord } from '@hsmlab/user-files'
 import { addressText } from '../addresses/join-address.ts'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { instanceFileOf } from '../data-folder/instance-file.ts'
@@ -164,7 +165,7 @@ export const startJoined = async (options: JoinOptions): CallResult<JoinedServic
   closers.push(child.stop)
   const started = await child.start()
   if (E.isLeft(started)) {
-    const message = `${started.left}\n${title} belongs to this host now. Start it with: hsmlab join --data ${root}`
+    const message = `${started.left}\n${title} belongs to this host now. Start it with: hsmlab join --data ${shellWord(root)}`
     return abandon(closers, { code: 'ServiceFailed', message })
   }
   const { operator, shell, variables } = first.right.credentials

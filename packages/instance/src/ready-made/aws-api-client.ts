@@ -1,8 +1,6 @@
-import { once } from 'node:events'
-import { type IncomingMessage, request } from 'node:http'
-import { text } from 'node:stream/consumers'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { postDirectly } from '@hsmlab/adapter-node/local'
 import type { InternalAccessKey } from '@hsmlab/aws-front'
 import type { ClusterMode } from '@hsmlab/domain/cluster'
 import { OWN_USER_AGENT } from '@hsmlab/protocol/local'
@@ -90,17 +88,9 @@ const post = async (
   key: InternalAccessKey | undefined,
 ): Promise<Readonly<{ status: number; body: unknown }>> => {
   const body = JSON.stringify(input)
-  // Uses `node:http`, because loading `fetch` would take a tenth of the start-up time.
-  const outgoing = request(target.endpoint, {
-    method: 'POST',
-    headers: { ...(await headersOf(target, service, operation, body, key)), 'user-agent': OWN_USER_AGENT },
-    signal: AbortSignal.timeout(ANSWER_MILLIS_MAX),
-  })
-  const answered = once(outgoing, 'response') as Promise<[IncomingMessage]>
-  outgoing.end(body)
-  const [incoming] = await answered
-  const answer = await text(incoming)
-  return { status: incoming.statusCode ?? 0, body: answer === '' ? {} : (JSON.parse(answer) as unknown) }
+  const headers = { ...(await headersOf(target, service, operation, body, key)), 'user-agent': OWN_USER_AGENT }
+  const { status, text } = await postDirectly(endpoint, headers, body, ANSWER_MILLIS_MAX)
+  return { status, body: text === '' ? {} : (JSON.parse(text) as unknown) }
 }
 
 /** `key`: the access key to sign with, if IAM is enabled. */

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { postDirectly } from '@hsmlab/adapter-node/local'
 import type { RunningInstance } from '../ports/instance.ts'
 
 const ANSWER_MILLIS_MAX = 60_000
@@ -16,15 +17,11 @@ export const rdsClient =
   (endpoint: string, region: string): RunningInstance['rds'] =>
   async (operation, input) => {
     try {
-      const answer = await fetch(endpoint, {
-        method: 'POST',
-        headers: { authorization: authorization(region) },
-        body: new URLSearchParams({ Action: operation, Version: VERSION, ...input }),
-        signal: AbortSignal.timeout(ANSWER_MILLIS_MAX),
-      })
-      const xml = await answer.text()
-      if (answer.ok) return E.right(xml)
-      const code = textIn(xml, 'Code') ?? `HTTP ${answer.status}`
+      const headers = { authorization: authorization(region), 'content-type': 'application/x-www-form-urlencoded' }
+      const body = new URLSearchParams({ Action: operation, Version: VERSION, ...input }).toString()
+      const { status, text: xml } = await postDirectly(endpoint, headers, body, ANSWER_MILLIS_MAX)
+      if (status === 200) return E.right(xml)
+      const code = textIn(xml, 'Code') ?? `HTTP ${status}`
       return E.left({ code, message: textIn(xml, 'Message') ?? code })
     } catch (cause) {
       return E.left({ code: 'NoAnswer', message: cause instanceof Error ? cause.message : 'no answer' })

@@ -60,6 +60,7 @@ class Hsmlab:
     def __init__(self, command: list[str], options: list[str], folder: Path):
         # A file cannot fill up as a pipe does, and this one has no name that could be left behind.
         self._stderr = tempfile.TemporaryFile()
+        self._printed_bytes = 0
         try:
             self._process = subprocess.Popen(
                 [*command, "temporary", *options],
@@ -129,8 +130,13 @@ class Hsmlab:
         self("POST", "clock/forward", {"millis": _millis(duration), "keepSessions": keep_sessions})
 
     def _messages(self) -> str:
-        self._stderr.seek(0)
+        self._stderr.seek(self._printed_bytes)
         return self._stderr.read().decode(errors="replace").strip()
+
+    def _take_messages(self) -> str:
+        messages = self._messages()
+        self._printed_bytes = self._stderr.tell()
+        return messages
 
     def _why_no_answer(self, cause: Exception) -> str:
         with contextlib.suppress(subprocess.TimeoutExpired):

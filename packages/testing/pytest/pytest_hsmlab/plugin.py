@@ -97,6 +97,10 @@ def pytest_sessionstart(session):
     is_waiting = config.option.hsmlab and INSTANCE not in config.stash and START_FAILURE not in config.stash
     if is_waiting and not _only_lists(config.option) and not config.pluginmanager.has_plugin("dsession"):
         _start(config)
+    # These name the services that go elsewhere, and are the same in all workers.
+    messages = config.stash[INSTANCE]._take_messages() if INSTANCE in config.stash else ""
+    if messages and os.environ.get("PYTEST_XDIST_WORKER", "gw0") == "gw0":
+        print(messages, file=sys.stderr)
 
 
 @pytest.hookimpl(tryfirst=True)
