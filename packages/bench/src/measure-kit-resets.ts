@@ -10,13 +10,11 @@ type Variables = Readonly<
   Record<'HSMLAB_API_URL' | 'HSMLAB_API_TOKEN' | 'AWS_ENDPOINT_URL' | 'P11_KIT_SERVER_ADDRESS', string>
 >
 
-/** `hsmlab temporary` runs until its input ends. */
-const HOLD_INSTANCE = 'sleep 86400 | hsmlab temporary'
-
 /** Does what a test kit does under `hsmlab run`: it borrows the instance, and resets it over HTTP after each test. */
 const timeSuite = async (load: LoadGenerator, hsmKeys: number, kmsKeys: number): Promise<ReadonlyArray<number>> => {
-  const args = [HSMLAB, 'run', '--no-config', '--', '/bin/sh', '-c', HOLD_INSTANCE]
-  const { child, output } = await startServer(process.execPath, args, {}, (text) => text.endsWith('}\n'))
+  const args = [HSMLAB, 'run', '--no-config', '--', process.execPath, HSMLAB, 'temporary']
+  // `hsmlab temporary` stops when its input ends.
+  const { child, output } = await startServer(process.execPath, args, {}, (text) => text.endsWith('}\n'), 'pipe')
   try {
     const env = JSON.parse(output) as Variables
     const module = pkcs11Module()

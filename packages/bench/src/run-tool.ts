@@ -35,8 +35,9 @@ export const startServer = async (
   args: ReadonlyArray<string>,
   env: Environment,
   isReady: (output: string, errors: string) => boolean,
+  input: 'ignore' | 'pipe' = 'ignore',
 ): Promise<Readonly<{ child: ChildProcess; output: string }>> => {
-  const options: SpawnOptions = { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] }
+  const options: SpawnOptions = { env: { ...process.env, ...env }, stdio: [input, 'pipe', 'pipe'] }
   const child = spawn(file, args, options)
   const failure = await new Promise<string | undefined>((resolve) => {
     let output = ''
