@@ -11,7 +11,7 @@ type Variables = Readonly<
 >
 
 /** Does what a test kit does under `hsmlab run`: it borrows the instance, and resets it over HTTP after each test. */
-const timeSuite = async (load: LoadGenerator, hsmKeys: number, kmsKeys: number): Promise<ReadonlyArray<number>> => {
+const timeSuite = async ({ fill }: LoadGenerator, hsmKeys: number, kmsKeys: number): Promise<ReadonlyArray<number>> => {
   const args = [HSMLAB, 'run', '--no-config', '--', process.execPath, HSMLAB, 'temporary']
   // `hsmlab temporary` stops when its input ends.
   const { child, output } = await startServer(process.execPath, args, {}, (text) => text.endsWith('}\n'), 'pipe')
@@ -22,7 +22,7 @@ const timeSuite = async (load: LoadGenerator, hsmKeys: number, kmsKeys: number):
     const target = { socket, pin: readyMadePin(), ...(module !== undefined && { module }) }
     const port = Number(new URL(env.AWS_ENDPOINT_URL).port)
     const createKeys = async (inHsms: number, inKms: number): Promise<void> => {
-      await load.fill(target, inHsms)
+      await fill(target, inHsms)
       for (let key = 0; key < inKms; key += 1) await askKms(port, { operation: 'CreateKey', input: {} })
     }
     const post = async (path: string): Promise<void> => {

@@ -37,6 +37,8 @@ for (const [change, now, isSame] of [
   })
 }
 
+const WAITING = { unblock: () => undefined, stopping: new AbortController().signal }
+
 test('a file with other permissions, and a large file with another last byte, differ from their checkpoint', (t) => {
   const root = folderWith(t, BEFORE)
   chmodSync(join(root, 'keys/a'), 0o400)
@@ -135,7 +137,7 @@ for (const [stage, inRoot, staged] of [
 test('the record of resets counts unreadable periods and those of a search as unevaluated', async (t) => {
   const root = folderWith(t)
   for (const period of [{ fromMicros: 5 }, { fromMicros: 3, isSearch: true }, { fromMicros: 7, other: folderWith(t) }])
-    await writeRecord(root, right(await nextRecord(root, period)))
+    await writeRecord(root, right(await nextRecord(root, { ...period, ...WAITING })))
   t.like(right(await readResetRecord(root))?.resets, {
     count: 2,
     furtherInstances: 1,
@@ -143,5 +145,5 @@ test('the record of resets counts unreadable periods and those of a search as un
     unevaluated: { count: 3 },
   })
   writeFiles(root, { 'resets.json': '{' })
-  t.true(E.isLeft(await nextRecord(root, { fromMicros: 0 })))
+  t.true(E.isLeft(await nextRecord(root, { ...WAITING, fromMicros: 0 })))
 })
