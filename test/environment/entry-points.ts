@@ -32,17 +32,7 @@ export const ENTRY_POINTS: Readonly<Record<string, EntryPoint>> = {
     files: { 'probe.yaml': 'name: probe\nduration: 1s\n' },
   },
   'a search': { line: 'hsmlab chaos explore --jobs 1 --seconds 1 -- "$PROBE"' },
-  startCluster: {
-    line: '"$PROBE_NODE" suite.mjs',
-    files: {
-      'suite.mjs': `import { execFileSync } from 'node:child_process'
-import { startCluster } from 'hsmlab/testing'
-const cluster = await startCluster()
-Object.assign(process.env, cluster.environment)
-execFileSync(process.env.PROBE)
-await cluster.stop()`,
-    },
-  },
+  startCluster: { line: '"$PROBE_NODE" node_modules/hsmlab/test/environment/probe/suite.mjs' },
   pytest: {
     tool: 'pytest with PyKCS11',
     line: 'PYTHONPATH=node_modules/hsmlab/packages/testing/pytest "$TOOL" -B -m pytest -p pytest_hsmlab.plugin --hsmlab test_probe.py',

@@ -89,7 +89,7 @@ const post = async (
 ): Promise<Readonly<{ status: number; body: unknown }>> => {
   const body = JSON.stringify(input)
   const headers = { ...(await headersOf(target, service, operation, body, key)), 'user-agent': OWN_USER_AGENT }
-  const { status, text } = await postDirectly(endpoint, headers, body, ANSWER_MILLIS_MAX)
+  const { status, text } = await postDirectly(target.endpoint, headers, body, ANSWER_MILLIS_MAX)
   return { status, body: text === '' ? {} : (JSON.parse(text) as unknown) }
 }
 
