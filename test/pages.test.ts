@@ -99,7 +99,7 @@ test('every AWS CLI command of a page sets an endpoint that cannot be empty, and
     (read(page).match(/^```.*?^```$/gms) ?? [])
       .flatMap((block) => block.replaceAll('\\\n', '').split('\n'))
       .filter((line) =>
-        /(^|[$|({;&-]) *aws [a-z-]/.test(line)
+        /(^|[$|({;&]|- ) *aws [a-z-]/.test(line)
           ? !/--endpoint-url ("?\$\{AWS_ENDPOINT_URL:\?\}|http:\/\/127|\$env:)/.test(line)
           : /--module \$(?!env:)/.test(line),
       )

@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process'
-import { startCluster } from 'hsmlab/testing'
+import { SH, spawnSync } from '@hsmlab/ports/programs'
+import { startCluster } from '@hsmlab/testing'
 
 const cluster = await startCluster()
 Object.assign(process.env, cluster.environment)
-execFileSync(process.env.PROBE)
+spawnSync(SH, [process.env.PROBE])
 await cluster.stop()
