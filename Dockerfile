@@ -22,7 +22,7 @@ RUN if [ ! -d node_modules ]; then \
 RUN mkdir -p /app/bin /app/packages/cli/dist \
     && cp -R package.json chaos node_modules /app/ \
     && cp -R README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE NOTICE docs examples /app/ \
-    && cp scripts/container/healthcheck.mjs scripts/container/docker-entrypoint.sh scripts/container/share-client.mjs scripts/container/relay-ports.mjs /app/ \
+    && cp scripts/container/* /app/ \
     && rm -rf /app/node_modules/@hsmlab /app/node_modules/.bin \
     && for service in services/*; do mkdir -p "/app/$service/dist" && cp -R "$service/dist/bundle" "/app/$service/dist/"; done \
     && cp -R packages/cli/package.json packages/cli/bin /app/packages/cli/ \
@@ -53,4 +53,4 @@ USER 1000:1000
 EXPOSE 4580 4581 2223
 ENTRYPOINT ["/app/docker-entrypoint.sh"]
 # On a busy machine a start takes minutes, and a healthy service may miss several checks while the others start.
-HEALTHCHECK --interval=5s --timeout=30s --start-period=600s --retries=6 CMD ["node", "/app/healthcheck.mjs"]
+HEALTHCHECK --interval=5s --timeout=30s --start-period=600s --retries=6 CMD ["sh", "/app/healthcheck.sh"]

@@ -315,7 +315,7 @@ services:
       postgres:
         condition: service_completed_successfully
     healthcheck:
-      test: [CMD, node, -e, 'net.connect(5441, "127.0.0.1", process.exit)']
+      test: [CMD, grep, -q, ':1541 00000000:0000 0A', /proc/net/tcp] # It listens at the last port, 5441.
     ports:
       - '127.0.0.1:${HSMLAB_DATABASE_PORTS:-5432-5441}:5432-5441'
     networks: [programs]

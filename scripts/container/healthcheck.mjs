@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
 /**
- * Docker's health check. For a single service, asks its socket (HSMLAB_HEALTH_SOCKET) whether it is connected to the bus. For a whole
+ * The health check for images that have neither bash nor wget (see healthcheck.sh), and for users' commands that name this file.
+ * For a single service, asks its socket (HSMLAB_HEALTH_SOCKET) whether it is connected to the bus. For a whole
  * instance, requests `/health` from the AWS endpoint.
  */
 
