@@ -4,6 +4,7 @@ import { ownProgram, type Program } from '@hsmlab/ports/programs'
 import { hsmsOf, succeeds } from '../support/cluster.ts'
 import { type Arguments, type Instance, makeHome, PIN, startInstance } from '../support/instance.ts'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
+import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
@@ -64,19 +65,43 @@ test.serial("an HSM's address is resolved through hsmlab or refused, and dialled
   allMatch(await outputs(), /has a configured address \(10\.0\.1\.10\)/)
 })
 
-test.serial('clients reach a listener on their own machine at an address that an HSM could have', async (t) => {
-  if (!hasTools(t, 'unshare', 'busybox', 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return
+/** Defines `check PATTERN ADDRESS…`: it writes a settings file by hand, and expects the pattern from the three clients. */
+const CHECK = `check() {
+  pattern=$1; shift; servers=$(printf '{"hostname":"%s"},' "$@")
+  echo '{"clusters":[{"cluster":{"servers":['"\${servers%,}"']}}]}' > client/etc/own.cfg
+  for client in 'client/bin/cloudhsm-cli user list' 'pkcs11-tool --module client/lib/libcloudhsm_pkcs11.so -L' \\
+    "$JAVA -XX:TieredStopAtLevel=1 -cp .:client/java/* CloudHsmClusters file"; do
+    CLOUDHSM_CONFIG_FILENAME=client/etc/own.cfg $client > output 2>&1 || true
+    grep -Eq "$pattern" output || { echo "$client with $*: expected $pattern"; cat output; exit 1; }
+  done
+}`
+
+test.serial('clients reach the listener at its own address, and resolve HSM addresses there', async (t) => {
+  if (!hasTools(t, 'unshare', 'busybox', 'pkcs11-tool', 'libhsmlab_pkcs11.so', 'cloudhsm-jce.jar')) return
   const { folder: cwd } = await makeHome(t)
   const script = `${PROGRAMS_ON_PATH}
+    ${CHECK}
     set -e; "$1" ip link set lo up; "$1" ip addr add 10.0.9.7/32 dev lo
+    printf '127.0.0.1 localhost region\\n10.0.9.7 client-proxy\\n' > hosts; "$1" mount --bind hosts /etc/hosts
     trap 'hsmlab down --data data' EXIT
-    hsmlab up --detach --strict --data data --port 0 --listen 10.0.9.7
+    hsmlab up --detach --strict --data data --port 4580 --listen 10.0.9.7
     hsmlab install-client --prefix client; cp data/customerCA.crt client/etc
-    client/bin/configure-cli -a 10.0.9.7; client/bin/cloudhsm-cli user list
-    client/bin/configure-pkcs11 -a 10.0.9.7
-    pkcs11-tool --module client/lib/libcloudhsm_pkcs11.so --login --pin ${PIN} --list-objects
-    HSMLAB_DATA=data client/bin/cloudhsm-cli user list`
-  const args = ['-rn', 'sh', '-c', script, 'sh', toolOf(t, 'busybox')]
-  const { status, text } = await run(toolOf(t, 'unshare'), args, { cwd, env: { PATH: process.env['PATH'] } })
+    client/bin/configure-cli -a 10.0.9.7; HSMLAB_DATA=data client/bin/cloudhsm-cli user list
+    $JAVA -m jdk.compiler/com.sun.tools.javac.Main -cp "$2" -d . "$3"
+    works='"user1"|token label|^\\[]$'
+    check "$works" 10.0.9.7
+    check 'never dialled.*HSMLAB_LISTENER or AWS_ENDPOINT_URL' fd00:0:0:1::a
+
+    export AWS_ENDPOINT_URL=http://10.0.9.7:4580
+    check "$works" 10.0.1.99 10.0.2.10
+    check 'has a configured address .10.0.1.99' 10.0.1.99
+    export AWS_ENDPOINT_URL=http://region:4580
+    check "$works" fd00:0:0:1::a
+    client/bin/configure-cli -a 10.0.1.10; grep client-proxy client/etc/cloudhsm-cli.cfg
+    HSMLAB_LISTENER=10.0.9.7 check 'has a configured address .172.31.0.10' 172.31.0.10
+    HSMLAB_LISTENER=localhost:2224 check 'resolved at localhost port 2224' 10.0.1.10`
+  const files = [toolOf(t, 'busybox'), toolOf(t, 'cloudhsm-jce.jar'), `${root}/test/jce/CloudHsmClusters.java`]
+  const env = { PATH: process.env['PATH'], JAVA: toolOf(t, 'java'), HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
+  const { status, text } = await run(toolOf(t, 'unshare'), ['-rnm', 'sh', '-c', script, 'sh', ...files], { cwd, env })
   t.is(status, 0, text)
 })

@@ -46,6 +46,7 @@ import { MASS_START, programAdmission } from './admit-program.ts'
 import { cliClusters } from './cli-clusters.ts'
 import { type ClusterClients, openClusterClients } from './cluster-clients.ts'
 import { type ClusterSelector, clusterSelector } from './cluster-selector.ts'
+import { hsmInServerName } from './configured-addresses.ts'
 import type { OwnSettings, RemoteProgram } from './own-settings.ts'
 import { programSlots, type Slots } from './program-slots.ts'
 import { damagedSettings } from './why-no-cluster.ts'
@@ -147,27 +148,32 @@ const certifyFor = async (
   selector: ClusterSelector,
   clients: ClusterClients,
   clusterId: string | undefined,
+  addresses: ReadonlyArray<string> = [],
 ): Promise<E.Either<string, ListenerIdentity>> => {
-  const own = utf8Bytes(JSON.stringify({ clusters: [{ cluster: { cluster_id: clusterId } }] }))
+  const own = utf8Bytes(
+    JSON.stringify({ clusters: [{ cluster: { cluster_id: clusterId, hsm_addresses: addresses } }] }),
+  )
   const selected = await selector.select('pkcs11', { wanted: clusterId, own })
   if (E.isLeft(selected)) return E.left(damagedSettings(selected.left))
   const [cluster] = selected.right
   return cluster === undefined ? E.left(await selector.whyNoCluster()) : clients.listenerIdentity(cluster.client)
 }
 
-/** Clients that are configured for a cluster send its id as the server name, and the jar may send its CAs. Others may send a host name. */
+/** The server name selects the cluster by its id, by its CAs (from the jar) or by an HSM's address. Other clients may send a host name. */
 const certifyListener = async (
   selector: ClusterSelector,
   clients: ClusterClients,
   serverName = '',
 ): Promise<E.Either<string, ListenerIdentity>> => {
-  if (ClusterIdCodec.is(serverName)) return certifyFor(selector, clients, serverName)
+  const [label] = serverName.split('.')
+  if (ClusterIdCodec.is(label)) return certifyFor(selector, clients, label)
   const fingerprints = serverName.match(/(?<=\bca-)[\da-f]{32}/g)
   for (const clusterId of fingerprints === null ? [] : await selector.clustersOfCa(fingerprints)) {
     const identity = await certifyFor(selector, clients, clusterId)
     if (E.isRight(identity)) return identity
   }
-  return certifyFor(selector, clients, undefined)
+  const address = hsmInServerName(serverName)
+  return certifyFor(selector, clients, undefined, address === undefined ? [] : [address])
 }
 
 export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOptions): ClientProxy => {

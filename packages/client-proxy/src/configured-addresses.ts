@@ -1,11 +1,34 @@
 import { type ConfiguredCluster, serversOf } from '@hsmlab/client'
 import { isDefaultHsmAddress } from '@hsmlab/domain'
+import { ipV6Of } from '@hsmlab/domain/cluster'
 import type { Authority } from './configured-clusters.ts'
 
-/** The source of a settings file: hsmlab's data folder, or a program on the socket or on the network. */
-type Source = 'data-folder' | 'socket' | 'network'
+/**
+ * The source of a settings file: hsmlab's data folder, or a program on the socket or on the network. A program on the network has either
+ * dialled a server of the file, or `resolved` an HSM's address at the listener that its environment names.
+ */
+export type Source = 'data-folder' | 'socket' | 'network' | 'resolved'
 
-const IPV4 = /^\d+(?:\.\d+){3}$/
+const ENI_ADDRESS = /^(?:\d+(?:\.\d+){3}|fd00:0:0:\d+::[\da-f]+)$/i
+
+/** A client that resolves 10.0.1.10 at the listener ends its TLS server name with the label `hsm-10-0-1-10`. */
+export const hsmInServerName = (serverName: string): string | undefined => {
+  const [, label] = /(?:^|\.)hsm-(?:--ffff-)?([\da-f-]+)$/i.exec(serverName) ?? []
+  return label?.replaceAll('-', label.includes('--') ? ':' : '.')
+}
+
+/** The proxy knows each HSM by its IPv4 address. HSMs in different VPCs may have the same EniIpV6. An unknown address is unchanged. */
+const asIpV4 = async (
+  { knownClusters }: Authority,
+  addresses: ReadonlyArray<string>,
+): Promise<ReadonlyArray<string>> => {
+  if (!addresses.some((address) => address.includes(':'))) return addresses
+  const known = (await knownClusters.addresses()).map(({ address }) => address)
+  return addresses.flatMap((address) => {
+    const matches = known.filter((one) => ipV6Of(one) === address.toLowerCase())
+    return matches.length > 0 ? matches : [address.replace(/^::ffff:/i, '')]
+  })
+}
 
 const networkOf = (address: string): string => address.slice(0, address.lastIndexOf('.'))
 
@@ -24,13 +47,17 @@ export const hsmAddressesOf = async (
   source: Source,
 ): Promise<ReadonlyArray<string>> => {
   const { hsm_addresses: recorded } = configured.cluster
-  if (recorded !== undefined || source === 'network') return recorded ?? []
+  if (recorded !== undefined || source === 'network') return asIpV4(authority, recorded ?? [])
   const servers = serversOf(configured).filter(({ enable }) => enable)
-  for (const { hostname, listener } of servers) {
-    if (listener === true || !IPV4.test(hostname) || authority.isOwnAddress(hostname)) return []
-    if (source === 'socket' && !(await isHsmAddress(authority, hostname))) return []
+  if (servers.some(({ hostname, listener }) => listener === true || authority.isOwnAddress(hostname))) return []
+  const addresses = await asIpV4(
+    authority,
+    servers.map(({ hostname }) => hostname),
+  )
+  for (const address of addresses) {
+    if (!ENI_ADDRESS.test(address) || (source === 'socket' && !(await isHsmAddress(authority, address)))) return []
   }
-  return servers.map(({ hostname }) => hostname)
+  return addresses
 }
 
 /**

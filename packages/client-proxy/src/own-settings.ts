@@ -9,15 +9,20 @@ import {
 import { utf8Text } from '@hsmlab/event-sourcing'
 import type { ClientCredentials, ClientTool, HasClientFiles, HasCryptoEngine } from '@hsmlab/ports'
 import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
-import { clusterAt, hsmAddressesOf } from './configured-addresses.ts'
+import { clusterAt, hsmAddressesOf, hsmInServerName, type Source } from './configured-addresses.ts'
 import type { Authority, ConfigurationProblem, ConfiguredClient } from './configured-clusters.ts'
 import { namedCluster } from './named-cluster.ts'
 
 /** The bytes of a settings file sent by a program. A library appends its tool name and the file's path, each after a zero byte. */
 export type OwnSettings = Uint8Array
 
-/** A program that connects over the network. `credentials` stand for the certificate of its TLS connection, if it presented one. */
-export type RemoteProgram = Readonly<{ credentials: ClientCredentials | undefined }>
+/** A program that connects over the network. */
+export type RemoteProgram = Readonly<{
+  /** They stand for the certificate of its TLS connection, if it presented one. */
+  credentials: ClientCredentials | undefined
+  /** The server name of its TLS connection. */
+  serverName?: string
+}>
 
 export type Program = Readonly<{ tool: ClientTool; own: OwnSettings; remote: RemoteProgram | undefined }>
 
@@ -35,6 +40,11 @@ const originOf = ({ own, tool }: Program): Origin => {
   if (first < 0 || E.isLeft(path)) return { bytes: own, tool, name: `cloudhsm-${tool}.cfg` }
   const named = utf8Text(own.subarray(first + 1, second))
   return { bytes: own.subarray(0, first), tool: TOOLS.find((one) => one === named) ?? tool, name: path.right }
+}
+
+const sourceOf = ({ remote }: Program): Source => {
+  if (remote === undefined) return 'socket'
+  return hsmInServerName(remote.serverName ?? '') === undefined ? 'network' : 'resolved'
 }
 
 /** Relative paths start at the parent of the settings file's folder. */
@@ -98,7 +108,7 @@ export const ownClients = async (
   const clients: ConfiguredClient[] = []
   // The JCE provider uses one cluster, and its key store copies session keys to persist them.
   for (const configured of tool === 'jce' ? [first] : [first, ...others]) {
-    const addresses = await hsmAddressesOf(authority, configured, program.remote === undefined ? 'socket' : 'network')
+    const addresses = await hsmAddressesOf(authority, configured, sourceOf(program))
     const { cluster_id: clusterId, hsm_ca_fingerprints: fingerprints } = configured.cluster
     const isVerified = program.remote !== undefined
     const named =

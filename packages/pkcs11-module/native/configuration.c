@@ -58,8 +58,7 @@ static void read_path(const char *configuration, const char *value, const char *
   else *resolved = '\0';
 }
 
-/* Whether an HSM in a default subnet can have the address: 10.0.1.4 to 10.0.15.254. */
-static bool read_hsm_address(const char *name, uint8_t address[4]) {
+static bool read_ipv4(const char *name, uint8_t address[4]) {
   unsigned parts[4] = { 0 };
   size_t last = 0;
   static const char mapped[] = "::ffff:";
@@ -70,23 +69,64 @@ static bool read_hsm_address(const char *name, uint8_t address[4]) {
     else return false;
   }
   for (size_t i = 0; i < 4; i++) address[i] = (uint8_t)parts[i];
-  return parts[0] == 10 && parts[1] == 0 && parts[2] >= 1 && parts[2] <= 15 && parts[3] >= 4 && parts[3] <= 254;
+  return last == 3 && (parts[0] | parts[1] | parts[2] | parts[3]) <= UINT8_MAX;
 }
 
-static bool is_endpoint_host(const char *name) {
-  char url[PATH_ROOM];
-  const char *host = read_variable("AWS_ENDPOINT_URL", url) ? strstr(url, "//") : NULL;
-  return host != NULL && strcspn(host + 2, ":/") == strlen(name) && strncmp(host + 2, name, strlen(name)) == 0;
+/* The EniIpV6 of the HSM at 10.0.1.10 is fd00:0:0:1::a. */
+static bool read_eni_ipv6(const char *name, unsigned *subnet, unsigned *host) {
+  static const char prefix[] = "fd00:0:0:";
+  if (strncasecmp(name, prefix, sizeof prefix - 1) != 0) return false;
+  const char *at = name + sizeof prefix - 1;
+  for (*subnet = 0; *at >= '0' && *at <= '9' && *subnet < 100; at++) *subnet = *subnet * 10 + (unsigned)(*at - '0');
+  if (strncmp(at, "::", 2) != 0) return false;
+  at += 2;
+  size_t digits = strspn(at, "0123456789abcdefABCDEF");
+  if (digits < 1 || digits > 2 || at[digits] != '\0') return false;
+  for (*host = 0; *at != '\0'; at++) *host = *host * 16 + (unsigned)(*at <= '9' ? *at - '0' : (*at | 0x20) - 'a' + 10);
+  return true;
+}
+
+/* The default subnets have the addresses 10.0.1.4 to 10.0.15.254. */
+static bool is_in_default_subnet(unsigned subnet, unsigned host) { return subnet >= 1 && subnet <= 15 && host >= 4 && host <= 254; }
+
+/* Reads `HOST`, `HOST:PORT` or a URL from a variable. An IPv6 address is in brackets. */
+static bool read_host(const char *variable, server_t *server) {
+  char value[PATH_ROOM];
+  *server->name = *server->port = '\0';
+  if (!read_variable(variable, value)) return false;
+  const char *slashes = strstr(value, "//"), *host = slashes == NULL ? value : slashes + 2;
+  bool has_brackets = *host == '[';
+  if (has_brackets) host++;
+  size_t length = strcspn(host, has_brackets ? "]" : ":/");
+  if (length >= sizeof server->name) return false;
+  memcpy(server->name, host, length);
+  server->name[length] = '\0';
+  const char *rest = host + length + (host[length] == ']' ? 1 : 0);
+  if (*rest == ':') snprintf(server->port, sizeof server->port, "%.7s", rest + 1);
+  server->port[strspn(server->port, "0123456789")] = '\0';
+  return length > 0;
+}
+
+/* Returns true if HSMLAB_LISTENER names the listener. Otherwise it is on the host of the AWS endpoint, except in docker-compose.yml. */
+static bool read_listener(server_t *listener) {
+  if (read_host("HSMLAB_LISTENER", listener)) return true;
+  if (read_host("AWS_ENDPOINT_URL", listener) && strcmp(listener->name, "region") == 0) strcpy(listener->name, "client-proxy");
+  *listener->port = '\0';
+  return false;
 }
 
 /* The rule of all clients (docs/decisions/0039-each-program-is-admitted-on-its-own.md). */
-static bool is_simulated(const char *name, const char *listener) {
+static bool is_hsm_address(const char *name, bool in_any_subnet) {
   uint8_t address[4];
-  bool is_marked = listener != NULL && !json_is_false(listener) && *listener != 'n';
-  return read_hsm_address(name, address) && !is_marked && !is_endpoint_host(name) && !is_own_address(address);
+  unsigned subnet = 0, host = 0;
+  if (read_eni_ipv6(name, &subnet, &host)) return in_any_subnet || is_in_default_subnet(subnet, host);
+  if (!read_ipv4(name, address) || address[0] == 0 || address[0] == 127) return false;
+  bool is_default = address[0] == 10 && address[1] == 0 && is_in_default_subnet(address[2], address[3]);
+  return (in_any_subnet || is_default) && !is_own_address(address);
 }
 
 static void read_servers(const char *servers, remote_t *remote) {
+  bool is_listener_named = read_listener(&remote->listener);
   for (const char *each = json_first(servers); each != NULL; each = json_next(each)) {
     server_t *server = &remote->servers[remote->server_count];
     if (remote->server_count == SERVERS_MAX) return;
@@ -95,7 +135,10 @@ static void read_servers(const char *servers, remote_t *remote) {
     if (!json_text(json_member(each, "port"), server->port, sizeof server->port)) strcpy(server->port, "2223");
     /* Drops a decimal fraction, because spreadsheets write the port as 2223.0. */
     server->port[strcspn(server->port, ".")] = '\0';
-    server->is_simulated = is_simulated(server->name, json_member(each, "listener"));
+    const char *mark = json_member(each, "listener");
+    bool is_listener = (mark != NULL && !json_is_false(mark) && *mark != 'n') || strcmp(server->name, remote->listener.name) == 0;
+    server->may_be_hsm = !is_listener && is_hsm_address(server->name, true);
+    server->is_simulated = server->may_be_hsm && is_hsm_address(server->name, is_listener_named);
     remote->server_count++;
   }
 }

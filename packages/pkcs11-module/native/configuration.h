@@ -10,6 +10,8 @@ typedef struct {
   char name[256], port[8];
   /* The address stands for a simulated HSM. It is never dialled, because a real HSM may have it in the user's network. */
   bool is_simulated;
+  /* An HSM in some subnet could have the address. */
+  bool may_be_hsm;
 } server_t;
 
 /* The files are PEM. The client's paths are empty if it has no certificate. */
@@ -19,6 +21,10 @@ typedef struct {
   char ca[PATH_ROOM], certificate[PATH_ROOM], key[PATH_ROOM];
   /* Empty if the settings have no cluster id. */
   char cluster_id[64];
+  /* Where the environment says that hsmlab listens. The name and the port are empty if it does not give them. */
+  server_t listener;
+  /* The TLS server name of the current connection attempt. It may be empty. */
+  char server_name[64];
 } remote_t;
 
 /* The file's `logging` section. `is_named` is true if it sets the log file, which defaults to `run/cloudhsm-pkcs11.log`. */

@@ -8,16 +8,40 @@
 
 enum { WHY_ROOM = 512 };
 
-static bool connect_to(const remote_t *remote, const server_t *server, wire_t *wire, char why[WHY_ROOM]) {
-  if (server->is_simulated) {
-    strcpy(why, "this is the address of a simulated HSM, which is never dialled. Set HSMLAB_DATA, or name the address of hsmlab up "
-                "--listen with: " CONFIGURE_TOOL " -a ADDRESS. If hsmlab does listen there, add --listener");
+/* The label `hsm-10-0-1-10` tells the listener that it stands for this HSM. */
+static void set_server_name(remote_t *remote, const server_t *server) {
+  char *name = remote->server_name;
+  memcpy(name, remote->cluster_id, sizeof remote->server_name);
+  if (!server->is_simulated) return;
+  char label[32];
+  snprintf(label, sizeof label, "hsm-%.27s", server->name);
+  for (char *at = label; *at != '\0'; at++) if (*at == '.' || *at == ':') *at = '-';
+  name[sizeof remote->server_name - sizeof label - 1] = '\0';
+  if (*name != '\0') strcat(name, ".");
+  strcat(name, label);
+}
+
+/* Sets `is_listener_down` if the listener of the environment cannot be reached, so that the other HSMs need not wait for it again. */
+static bool connect_to(remote_t *remote, const server_t *server, wire_t *wire, char why[WHY_ROOM], bool *is_listener_down) {
+  const server_t *target = server->is_simulated ? &remote->listener : server;
+  if (server->is_simulated && *target->name == '\0') {
+    strcpy(why, "this is the address of a simulated HSM, which is never dialled. Set HSMLAB_DATA, or set HSMLAB_LISTENER or "
+                "AWS_ENDPOINT_URL to the host of hsmlab up --listen. If hsmlab does listen at this address, run: " CONFIGURE_TOOL
+                " -a ADDRESS --listener");
     return false;
   }
-  connected_t connected = stream_open_to(server->name, server->port, &wire->stream, why, EXPLANATION_ROOM);
+  const char *port = *target->port == '\0' ? server->port : target->port;
+  if (server->is_simulated) snprintf(why, WHY_ROOM, "resolved at %.100s port %.7s: ", target->name, port);
+  size_t used = strlen(why);
+  connected_t connected = stream_open_to(target->name, port, &wire->stream, why + used, EXPLANATION_ROOM);
   if (connected == NOT_CONNECTED) strcat(why, ". Does hsmlab up --listen run there?");
-  if (connected != CONNECTED) return false;
-  wire->tls = tls_open(&wire->stream, remote, why, WHY_ROOM);
+  if (connected != CONNECTED) {
+    if (server->is_simulated) *is_listener_down = true;
+    if (server->may_be_hsm) strcat(why, " (HSMLAB_LISTENER=HOST[:PORT] says where HSM addresses are resolved)");
+    return false;
+  }
+  set_server_name(remote, server);
+  wire->tls = tls_open(&wire->stream, remote, why + used, WHY_ROOM - used);
   if (wire->tls == NULL) stream_close(&wire->stream);
   return wire->tls != NULL;
 }
@@ -36,10 +60,12 @@ static void tell_problem(const remote_t *remote, const server_t *server, const c
   tell(text, strlen(text));
 }
 
-bool connect_to_remote(const remote_t *remote, wire_t *wire) {
+bool connect_to_remote(remote_t *remote, wire_t *wire) {
+  bool is_listener_down = false;
   for (const server_t *server = remote->servers; server < remote->servers + remote->server_count; server++) {
+    if (server->is_simulated && is_listener_down) continue;
     char why[WHY_ROOM] = "";
-    if (strstr(server->name, "%%") == NULL && connect_to(remote, server, wire, why)) return true;
+    if (strstr(server->name, "%%") == NULL && connect_to(remote, server, wire, why, &is_listener_down)) return true;
     tell_problem(remote, server, why);
   }
   return false;

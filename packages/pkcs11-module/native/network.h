@@ -5,6 +5,6 @@
 #include "wire.h"
 
 /* Connects to the first server that authenticates as the cluster. Prints an error for each server that fails. */
-bool connect_to_remote(const remote_t *remote, wire_t *wire);
+bool connect_to_remote(remote_t *remote, wire_t *wire);
 
 #endif

@@ -7,8 +7,8 @@ import { connectionOf, feed } from './unix-socket.ts'
 
 export type NetworkServer = Readonly<{ host: string; port: number }>
 
-/** The customer's CA, and the client's certificates and key for mutual TLS, all in PEM. `clusterId` selects a cluster of the instance. */
-export type TlsTrust = Readonly<{ customerCa: string; certificates?: string; key?: string; clusterId?: string }>
+/** The customer's CA, and the client's certificates and key for mutual TLS, all in PEM. `serverName` selects a cluster of the instance. */
+export type TlsTrust = Readonly<{ customerCa: string; certificates?: string; key?: string; serverName?: string }>
 
 /** A host that is switched off never responds. */
 const CONNECT_MILLIS_MAX = 5000
@@ -28,12 +28,12 @@ const chainOf = (socket: TLSSocket): ReadonlyArray<Uint8Array> => {
 /** Connects to a cluster over the network. Nothing is sent until the server's chain has been verified against the customer's CA. */
 export const connectToNetwork = <Peer extends LocalPeer>(
   { host, port }: NetworkServer,
-  { customerCa, certificates, key, clusterId }: TlsTrust,
+  { customerCa, certificates, key, serverName = '' }: TlsTrust,
   peerOf: (connection: LocalConnection) => Peer,
 ): Promise<E.Either<string, Peer>> =>
   new Promise((resolve) => {
     const presented = certificates === undefined || key === undefined ? {} : { cert: certificates, key }
-    const asked = clusterId === undefined ? {} : { servername: clusterId }
+    const asked = serverName === '' ? {} : { servername: serverName }
     // `isOfCustomer` verifies the certificate, because Node refuses certificates that a server has issued.
     const socket = connect({ host, port, minVersion: 'TLSv1.2', rejectUnauthorized: false, ...presented, ...asked })
     const fail = (why: string): void => {

@@ -33,7 +33,7 @@ export type TlsServerOptions = Readonly<{
    */
   identity: (name?: string) => Promise<E.Either<string, TlsIdentity>>
   /** `clientCertificates` is the client's chain in PEM, leaf first. It is empty if the client sent no certificate. */
-  serve: (clientCertificates: string) => ByteServer
+  serve: (clientCertificates: string, serverName: string) => ByteServer
   /** Called for each connection that closed before it could be served. */
   refused: (why: string, from: string) => void
 }>
@@ -81,7 +81,9 @@ export const serveTls =
         rejectUnauthorized: false,
         handshakeTimeout: HANDSHAKE_MILLIS_MAX,
       })
-      server.on('secureConnection', (socket) => serveSocket(socket, serve(clientCertificates(socket))))
+      server.on('secureConnection', (socket) =>
+        serveSocket(socket, serve(clientCertificates(socket), socket.servername || '')),
+      )
       server.on('tlsClientError', (cause, socket) => {
         refused(cause.message, socket.remoteAddress ?? '')
         socket.destroy()

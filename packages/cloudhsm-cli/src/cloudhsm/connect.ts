@@ -20,10 +20,14 @@ import {
   type LocalClient,
   type LocalError,
 } from '@hsmlab/protocol/local'
-import { isSimulated, simulatedRefusal } from '../simulated-address.ts'
+import { isSimulated, type Listener, listenerOf, mayBeHsm } from '../simulated-address.ts'
 import { findSettings, isDataChosen, type OwnSettings, readOwnSettings } from './own-settings.ts'
 
 type ConnectResult = Promise<E.Either<LocalError, LocalClient<ClientMethods>>>
+
+const NEVER_DIALLED =
+  'this is the address of a simulated HSM, which is never dialled. Set HSMLAB_DATA, or set HSMLAB_LISTENER or AWS_ENDPOINT_URL to the host of hsmlab up --listen. If hsmlab does listen at this address, run: configure-cli -a ADDRESS --listener'
+const LISTENER_HINT = ' (HSMLAB_LISTENER=HOST[:PORT] says where HSM addresses are resolved)'
 
 const refuse = (message: string): E.Either<LocalError, never> => E.left({ code: 'Unreachable', message })
 
@@ -35,8 +39,8 @@ const trustOf = async (
 ): Promise<E.Either<string, TlsTrust>> => {
   const customerCa = await readPemFile(namedPath(cluster.hsm_ca_file, folder), 'certificate')
   if (E.isLeft(customerCa)) return customerCa
-  const { client_cert_path: certificatePath, client_key_path: keyPath, cluster_id: clusterId } = cluster
-  const trust = { customerCa: customerCa.right, ...(clusterId === undefined ? {} : { clusterId }) }
+  const { client_cert_path: certificatePath, client_key_path: keyPath } = cluster
+  const trust = { customerCa: customerCa.right }
   if (certificatePath === undefined || keyPath === undefined) return E.right(trust)
   const certificates = await readPemFile(namedPath(certificatePath, folder), 'certificate')
   if (E.isLeft(certificates)) return certificates
@@ -52,14 +56,16 @@ const trustOf = async (
 const overNetwork = async (
   own: OwnSettings,
   configured: ConfiguredCluster,
-  endpoint: string | undefined,
+  listener: Listener | undefined,
   warn: (text: string) => void,
 ): ConnectResult => {
   const problems: string[] = []
   for (const server of enabledServers(configured)) {
     const { hostname: host, port } = server
-    if (isSimulated(server, endpoint)) {
-      problems.push(`${host} port ${port}: ${simulatedRefusal('cli')}`)
+    const isHsm = isSimulated(server, listener)
+    const target = isHsm ? listener : { host }
+    if (target === undefined) {
+      problems.push(`${host} port ${port}: ${NEVER_DIALLED}`)
       continue
     }
     if (host === HOSTNAME_PLACEHOLDER) {
@@ -69,11 +75,16 @@ const overNetwork = async (
     }
     const trust = await trustOf(own, configured)
     if (E.isLeft(trust)) return refuse(trust.left)
-    const connected = await connectToNetwork({ host, port }, trust.right, (connection) =>
-      localClient(CLIENT_METHODS, connection, warn),
+    // The label `hsm-10-0-1-10` tells the listener that it stands for this HSM.
+    const labels = [configured.cluster.cluster_id ?? [], isHsm ? `hsm-${host.replaceAll(/[.:]/g, '-')}` : []].flat()
+    const connected = await connectToNetwork(
+      { port, ...target },
+      { ...trust.right, serverName: labels.join('.') },
+      (connection) => localClient(CLIENT_METHODS, connection, warn),
     )
     if (E.isRight(connected)) return connected
-    problems.push(connected.left)
+    const hint = mayBeHsm(server, listener) ? LISTENER_HINT : ''
+    problems.push(`${isHsm ? `${host} port ${port}: resolved at ` : ''}${connected.left}${hint}`)
   }
   return refuse(problems.join('; '))
 }
@@ -95,10 +106,15 @@ const withAbsolutePaths = ({ configuration, folder }: OwnSettings): string => {
   return JSON.stringify(ClientConfiguration.encode({ ...configuration, clusters }))
 }
 
-const addressesOf = (cluster: ConfiguredCluster): string =>
-  enabledServers(cluster)
-    .map(({ hostname, port }) => `${hostname} ${port}`)
-    .join()
+/** All simulated HSMs are behind the same listener. */
+const serversText = (cluster: ConfiguredCluster, listener: Listener | undefined): string =>
+  [
+    ...new Set(
+      enabledServers(cluster).map((server) =>
+        isSimulated(server, listener) ? '' : `${server.hostname} ${server.port}`,
+      ),
+    ),
+  ].join()
 
 /**
  * Selects the cluster to connect to. If clusters have different addresses, the returned settings keep only those that share the selected
@@ -107,7 +123,9 @@ const addressesOf = (cluster: ConfiguredCluster): string =>
 const settingsFor = (
   { text, configuration }: OwnSettings,
   clusterId: string | undefined,
+  listener: Listener | undefined,
 ): E.Either<string, Readonly<{ remote: ConfiguredCluster; text: string }> | undefined> => {
+  const addressesOf = (cluster: ConfiguredCluster): string => serversText(cluster, listener)
   const remotes = configuration.clusters.filter((one) => enabledServers(one).length > 0)
   const [first] = remotes
   if (first === undefined) return E.right(undefined)
@@ -139,12 +157,12 @@ export const connectToProxy = async (
   if (E.isLeft(read)) return refuse(read.left)
   const own = read.right
   const data = dataDirectory(undefined, environment)
-  const endpoint = environment['AWS_ENDPOINT_URL']
+  const listener = listenerOf(environment)
   const servers = own?.configuration.clusters.flatMap(enabledServers) ?? []
-  const namesOnlyHsms = servers.length > 0 && servers.every((server) => isSimulated(server, endpoint))
+  const namesOnlyHsms = servers.length > 0 && servers.every((server) => isSimulated(server, listener))
   const nearest = namesOnlyHsms && isDataFolder(data) ? data : undefined
   const local = isDataChosen(environment) ? data : (file?.dataDirectory ?? nearest)
-  const chosen = local !== undefined || own === undefined ? E.right(undefined) : settingsFor(own, clusterId)
+  const chosen = local !== undefined || own === undefined ? E.right(undefined) : settingsFor(own, clusterId, listener)
   if (E.isLeft(chosen)) return refuse(chosen.left)
   if (own !== undefined && local === undefined && chosen.right === undefined && !existsSync(data)) {
     return refuse(`${own.path} names no server. Set one with: configure-cli -a ADDRESS`)
@@ -152,7 +170,7 @@ export const connectToProxy = async (
   const client =
     own === undefined || chosen.right === undefined
       ? await connectToInstance(local ?? data, ({ clientSocket }) => clientSocket, CLIENT_METHODS, warn)
-      : await overNetwork(own, chosen.right.remote, endpoint, warn)
+      : await overNetwork(own, chosen.right.remote, listener, warn)
   // An older instance lacks this method, and the next request reports a lost connection.
   if (E.isRight(client)) void client.right.call('announce', isSingle ? { uptimeMillis: process.uptime() * 1000 } : {})
   return E.isLeft(client) || own === undefined

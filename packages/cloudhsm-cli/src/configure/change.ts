@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ClusterId, isDefaultHsmAddress } from '@hsmlab/domain'
+import { mayBeHsm } from '../simulated-address.ts'
 import {
   type ClientConfiguration,
   type ClientOptions,
@@ -38,7 +39,7 @@ const withAddresses = (
     hostname,
     port,
     enable: true,
-    ...(isListener === true && isDefaultHsmAddress(hostname) && { listener: true }),
+    ...(isListener === true && (isDefaultHsmAddress(hostname) || mayBeHsm({ hostname })) && { listener: true }),
   }))
   return { ...rest, servers, ...(hsmAddresses && { hsm_addresses: hsmAddresses }) }
 }

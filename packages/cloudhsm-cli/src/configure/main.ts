@@ -20,6 +20,7 @@ import {
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { type FileProblem, problemText } from '@hsmlab/user-files'
 import { type ClientHome, clientHome, whyNoOpenssl } from '../client-home.ts'
+import { listenerOf } from '../simulated-address.ts'
 import { textOf } from '../syntax/given.ts'
 import { parseCommand } from '../syntax/parse-command.ts'
 import type { CliArguments } from '../syntax/syntax.ts'
@@ -79,6 +80,7 @@ const surroundingsOf = async (
     (named === undefined || (URL.canParse(named) && new URL(named).origin === instance.endpoint))
   return {
     endpoint,
+    listener: listenerOf(environment, endpoint?.url),
     local: isMeant ? { dataDirectory: data, instance } : undefined,
     isOutside: home.isInstalled || !isDataFolder(data),
     followsAddresses: hasSeveralClusters(tool),

@@ -5,13 +5,14 @@ import { isOfThisMachine, withControl } from '@hsmlab/adapter-node/local'
 import { ipV6Of } from '@hsmlab/domain/cluster'
 import { readListenAddress } from '@hsmlab/instance/facts'
 import type { InstanceFile } from '@hsmlab/protocol/local'
-import { hostOf, isSimulated } from '../simulated-address.ts'
+import { hostOf, isSimulated, type Listener } from '../simulated-address.ts'
 import type { ConfigurationChange } from './change.ts'
 import { hsmsAt, type PlacedHsm, resolveCluster } from './resolve-cluster.ts'
 
 /** The information that a configure tool has about the hsmlab instance. */
 export type InstanceContext = Readonly<{
   endpoint: AwsEndpoint | undefined
+  listener: Listener | undefined
   /** The data folder's instance, if it is running and no other instance was specified. */
   local: Readonly<{ dataDirectory: string; instance: InstanceFile }> | undefined
   /** The settings are outside a data folder, so the client connects to the configured addresses. */
@@ -38,11 +39,17 @@ const knownHsms = async ({ endpoint, local }: InstanceContext): Promise<Readonly
  * Replaces HSM addresses with hsmlab's listener, and keeps them for the admission of programs. Without a listener, the client falls back to
  * the socket in the data folder.
  */
-const throughInstance = (given: ConfigurationChange, url: string, { local }: InstanceContext): ReachableChange => {
+const throughInstance = (
+  given: ConfigurationChange,
+  url: string,
+  { local, listener: remote }: InstanceContext,
+): ReachableChange => {
   const change = { ...given, isListener: true, hsmAddresses: given.addresses ?? [] }
   if (local === undefined) {
-    const note = `${SIMULATED}, so the file names ${hostOf(url)}, the host of the AWS endpoint. hsmlab must run there with --listen.`
-    return { change: { ...change, addresses: [hostOf(url)] }, note }
+    const { host = hostOf(url), port } = remote ?? {}
+    const role = host === hostOf(url) ? 'the host of the AWS endpoint' : "hsmlab's listener"
+    const note = `${SIMULATED}, so the file names ${host}, ${role}. hsmlab must run there with --listen.`
+    return { change: { ...change, addresses: [host], ...(port !== undefined && { port }) }, note }
   }
   const listener = readListenAddress(local.instance.network ?? '')
   if (listener === undefined) {
@@ -83,9 +90,10 @@ const warningOf = (
       ? undefined
       : `No HSM has the address ${addresses.join(' or ')}. Settings in a data folder name HSMs: ${known}`
   }
-  const simulated = addresses.find((hostname) => isSimulated({ hostname }, endpoint?.url))
+  const simulated = addresses.find((hostname) => isSimulated({ hostname }, surroundings.listener))
   if (simulated !== undefined) {
-    return `${SIMULATED}, so programs never dial ${simulated}. They need HSMLAB_DATA. Or name the address of hsmlab's --listen instead, or add --endpoint with hsmlab's AWS endpoint. If hsmlab does listen at ${simulated}, add --listener.`
+    if (surroundings.listener?.isNamed === true) return undefined
+    return `${SIMULATED}, so programs never dial ${simulated}. They need HSMLAB_DATA, HSMLAB_LISTENER or AWS_ENDPOINT_URL. Or name the address of hsmlab's --listen instead, or add --endpoint with hsmlab's AWS endpoint. If hsmlab does listen at ${simulated}, add --listener.`
   }
   const suspect = addresses.find(
     (one) => isIP(one) !== 0 && !isOfThisMachine(one) && (endpoint === undefined || one !== hostOf(endpoint.url)),
@@ -120,7 +128,7 @@ export const reach = async (
   const [found] = ids
   if (found === undefined || endpoint === undefined) {
     // A setup script may name an HSM that is gone. Its programs then see what a stale address causes.
-    const isGone = hsms.length > 0 && addresses.every((hostname) => isSimulated({ hostname }, endpoint?.url))
+    const isGone = hsms.length > 0 && addresses.every((hostname) => isSimulated({ hostname }, surroundings.listener))
     if (isGone && isOutside && endpoint !== undefined) {
       const reached = throughInstance(change, endpoint.url, surroundings)
       return E.right({ ...reached, note: `No HSM has the address ${addresses.join(' or ')}. ${reached.note ?? ''}` })

@@ -49,6 +49,7 @@ export const OF_ANOTHER_INSTANCE: ReadonlySet<string> = new Set([
   'HSMLAB_CA',
   'HSMLAB_ENDPOINT',
   'HSMLAB_LISTEN',
+  'HSMLAB_LISTENER',
   'HSMLAB_PKCS11_SOCKET',
   'HSMLAB_SHARE',
   'HSMLAB_URL',

@@ -31,10 +31,10 @@ export const openTlsListener = async (
     }))(certified)
   }
   const signAsListener = listenerSigner(storedKey)
-  const serve = (certificates: string): ByteServer => {
+  const serve = (certificates: string, serverName: string): ByteServer => {
     // The program has proved its key in the TLS handshake, and the listener attests that to the HSMs.
     const sign = (statement: Uint8Array): Uint8Array => signAsListener(listenerStatement(statement, certificates))
-    const remote = { credentials: certificates === '' ? undefined : { certificates, sign } }
+    const remote = { credentials: certificates === '' ? undefined : { certificates, sign }, serverName }
     const programs = pkcs11Server(proxy, env.logger, env.tracer, remote)
     return gated(cliOrPrograms((connection) => proxy.serveCli(connection, remote), programs))
   }

@@ -1,7 +1,6 @@
 package hsmlab.client;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,9 +34,9 @@ public final class ConfiguredPlace implements Place {
     List<Settings.Server> certain = new ArrayList<>();
     boolean isSimulated = false;
     for (Settings.Server server : servers) {
-      InetAddress address = Addresses.ofHsm(server);
+      String address = Addresses.ofHsm(server);
       if (address == null) certain.add(server);
-      else addresses.add(address.getHostAddress());
+      else addresses.add(address);
       isSimulated |= Addresses.isSimulated(server);
     }
     if (!certain.isEmpty()) return new Network((isSimulated ? settings.withHsmAddresses(addresses) : settings).withServers(certain));

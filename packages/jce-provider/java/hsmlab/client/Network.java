@@ -11,6 +11,19 @@ final class Network implements Place {
     this.settings = settings;
   }
 
+  /** The label `hsm-10-0-1-10` in the TLS server name tells the listener that it stands for this HSM. */
+  private Wire resolve(Settings.Server hsm) throws IOException {
+    Settings.Server listener = Addresses.listenerFor(hsm);
+    if (listener == null) throw new IOException(Addresses.NEVER_DIALLED);
+    String cluster = settings.serverName();
+    String label = "hsm-" + Addresses.ofHsm(hsm).replaceAll("[.:]", "-");
+    try {
+      return new TlsWire(listener, settings, cluster == null ? label : cluster + "." + label);
+    } catch (IOException cause) {
+      throw new IOException("resolved at " + listener.name() + " port " + listener.port() + ": " + cause.getMessage(), cause);
+    }
+  }
+
   @Override
   public Wire open() throws IOException {
     List<Settings.Server> servers = settings.servers();
@@ -21,10 +34,10 @@ final class Network implements Place {
         throw new IOException("Config key hostname has invalid value " + server.name() + ". Set it with: configure-jce -a ADDRESS");
       }
       try {
-        if (Addresses.isSimulated(server)) throw new IOException(Addresses.NEVER_DIALLED);
-        return new TlsWire(server, settings);
+        return Addresses.isSimulated(server) ? resolve(server) : new TlsWire(server, settings, settings.serverName());
       } catch (IOException cause) {
-        last = new IOException(server.name() + " port " + server.port() + ": " + cause.getMessage(), cause);
+        String hint = Addresses.ofHsm(server) == null || Addresses.NEVER_DIALLED.equals(cause.getMessage()) ? "" : Addresses.LISTENER_HINT;
+        last = new IOException(server.name() + " port " + server.port() + ": " + cause.getMessage() + hint, cause);
       }
     }
     throw last;

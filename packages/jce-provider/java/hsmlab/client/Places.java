@@ -46,7 +46,7 @@ public final class Places {
       // Settings in a data folder contain the addresses of simulated HSMs, where nothing listens.
       Path folder = file.toRealPath().getParent().getParent();
       if (folder != null && LocalInstance.has(folder)) return LocalInstance.in(folder, settings);
-      if (data == null || !settings.listeners().isEmpty()) return new Network(settings);
+      if (data == null || !(LocalInstance.has(data) ? settings.listeners() : settings.servers()).isEmpty()) return new Network(settings);
     }
     return data == null ? null : LocalInstance.in(data, settings);
   }

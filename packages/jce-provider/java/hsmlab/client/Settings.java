@@ -133,7 +133,7 @@ public final class Settings {
     return members;
   }
 
-  private static int portOf(Object setting) throws IOException {
+  static int portOf(Object setting) throws IOException {
     String text = String.valueOf(setting == null ? PORT : setting).replaceFirst("\\.0$", "");
     int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
     if (port < 1 || port > PORT_MAX) throw new IOException("Config key port has invalid value " + text);

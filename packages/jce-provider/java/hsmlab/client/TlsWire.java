@@ -24,7 +24,7 @@ final class TlsWire implements Wire {
   private final InputStream in;
   private final OutputStream out;
 
-  TlsWire(Settings.Server server, Settings settings) throws IOException {
+  TlsWire(Settings.Server server, Settings settings, String serverName) throws IOException {
     SSLContext context = context(settings);
     Socket plain = new Socket();
     try {
@@ -33,7 +33,7 @@ final class TlsWire implements Wire {
       plain.setKeepAlive(true);
       plain.setSoTimeout(HANDSHAKE_MILLIS_MAX);
       socket = (SSLSocket) context.getSocketFactory().createSocket(plain, server.name(), server.port(), true);
-      if (settings.serverName() != null) nameCluster(settings.serverName());
+      if (serverName != null) nameCluster(serverName);
       socket.startHandshake();
       socket.setSoTimeout(0);
       in = socket.getInputStream();

@@ -38,8 +38,8 @@ static tls_session_t *new_session(const openssl_t *openssl, SSL_CTX *context, co
   openssl->SSL_set_bio(session->ssl, session->incoming, session->outgoing);
   openssl->SSL_set_connect_state(session->ssl);
   /* An instance with several clusters uses the server name to select the certificate. */
-  if (*remote->cluster_id != '\0') {
-    openssl->SSL_ctrl(session->ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, 0, (void *)remote->cluster_id);
+  if (*remote->server_name != '\0') {
+    openssl->SSL_ctrl(session->ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, 0, (void *)remote->server_name);
   }
   return session;
 }

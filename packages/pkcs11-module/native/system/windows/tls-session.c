@@ -23,7 +23,7 @@ struct tls_session {
   CtxtHandle context;
   bool has_credentials, has_context;
   /* The server name, by which an instance with several clusters selects the certificate. Empty means any cluster. */
-  WCHAR cluster_id[64];
+  WCHAR server_name[64];
   SecPkgContext_StreamSizes sizes;
   /* Received bytes that are not processed yet. A handshake message may span several records. */
   uint8_t arrived[4 * SEALED_MAX];
@@ -59,7 +59,7 @@ static bool acquire_credentials(tls_session_t *session, char *why, size_t room) 
 tls_session_t *tls_session_new(const remote_t *remote, char *why, size_t room) {
   tls_session_t *session = calloc(1, sizeof *session);
   if (session == NULL) return NULL;
-  to_wide(remote->cluster_id, session->cluster_id, ARRAYSIZE(session->cluster_id));
+  to_wide(remote->server_name, session->server_name, ARRAYSIZE(session->server_name));
   session->anchors = read_certificates(remote->ca, NULL, why, room);
   bool has_files = session->anchors != NULL && identity_open(remote, &session->identity, why, room);
   if (has_files && acquire_credentials(session, why, room)) return session;
@@ -103,7 +103,7 @@ static SECURITY_STATUS step(tls_session_t *session, message_t *to_send) {
   bool is_first = !session->has_context;
   ULONG granted;
   SECURITY_STATUS status = InitializeSecurityContextW(
-      &session->credentials, is_first ? NULL : &session->context, *session->cluster_id == L'\0' ? NULL : session->cluster_id,
+      &session->credentials, is_first ? NULL : &session->context, *session->server_name == L'\0' ? NULL : session->server_name,
       WANTED, 0, 0, is_first ? NULL : &input, 0, &session->context, &output, &granted, NULL);
   if (!FAILED(status)) session->has_context = true;
   if (made.pvBuffer != NULL) {
