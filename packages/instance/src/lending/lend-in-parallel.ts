@@ -72,8 +72,12 @@ export const lendInParallel = ({ host, options, openHost, watch }: LendingRun): 
   const lendFurtherInstance = async (own: OwnOptions): Promise<LoanResult> => {
     const state = hasOwnState(own) ? E.right(undefined) : await inTurn(savedState)
     if (E.isLeft(state)) return state
+    // A run that started from a saved state has its Region from there, and not from its options.
+    const region = host.instance()?.variables.find(({ name }) => name === 'AWS_REGION')?.value
+    const isNew = options.stateFile !== undefined && (state.right ?? own.stateFile ?? own.keptFolder) === undefined
+    const ofRun = isNew && region !== undefined ? { ...options, regions: [region] } : options
     const sinceMicros = Date.now() * 1000
-    const loan = await startLoan(openHost(), furtherOptions(options, own, state.right))
+    const loan = await startLoan(openHost(), furtherOptions(ofRun, own, state.right))
     if (E.isLeft(loan)) return loan
     const collect = await watch(loan.right.dataDirectory)
     const end = async (): Promise<void> => {
