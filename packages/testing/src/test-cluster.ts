@@ -21,7 +21,7 @@ export type Login = Readonly<{ role: 'admin' | 'crypto-user'; username: string; 
 export type DueWork = Readonly<{ at: Date; text: string }>
 
 /** An ACTIVE cluster for tests, with one HSM in each of three Availability Zones. */
-export interface TestCluster extends Omit<ClusterFacts, 'variables'> {
+export interface TestCluster extends Omit<ClusterFacts, 'variables' | 'notices'> {
   /** The crypto user's PIN for PKCS#11 programs: `user1:password1`. */
   readonly pin: string
   readonly admin: Omit<Login, 'role'>

@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { packageVersion, writeWholeFile } from '@hsmlab/adapter-node/local'
 import { certificateIn, settingsHomeOf, whyNoOpenssl } from '@hsmlab/cloudhsm-cli'
 import { type Outcome, commandResult } from '../outcome.ts'
+import { ownShell } from '../own-shell.ts'
 import { providerPathOf, providerText, registerProvider } from './key-storage-provider.ts'
 import { makeFolders } from './make-folders.ts'
 import { linkOpenssl } from './openssl-links.ts'
@@ -49,7 +50,7 @@ const opensslText = (prefix: string, linked: ReadonlyArray<string>, skipped: Rea
   const found = linked.length === 0 ? '' : `OpenSSL finds the engine and the provider cloudhsm: ${linked.join(', ')}`
   const others =
     skipped.length === 0 ? '' : `Not linked, because of other files or missing rights: ${skipped.join(', ')}`
-  const variables = `OPENSSL_ENGINES=${join(prefix, 'engines')} and OPENSSL_MODULES=${join(prefix, 'lib')}`
+  const variables = `OPENSSL_ENGINES=${ownShell().word(join(prefix, 'engines'))} and OPENSSL_MODULES=${ownShell().word(join(prefix, 'lib'))}`
   const texts = [
     found,
     others,
@@ -90,7 +91,7 @@ const install = async (prefix: string, files: ReadonlyArray<TreeFile>): Promise<
   const unchanged = kept.length === 0 ? '' : `\nKept as they are, because they were changed: ${kept.join(', ')}`
   const module = join(prefix, MODULE_PATH)
   const text = `${done} the client in ${prefix}.${unchanged}
-Configure it with: ${join(prefix, 'bin/configure-pkcs11')} -a ADDRESS, and the same with configure-cli
+Configure it with: ${ownShell().word(join(prefix, 'bin/configure-pkcs11'))} -a ADDRESS, and the same with configure-cli
 The certificate of the cluster's CA belongs in ${certificateIn(settingsHomeOf(prefix))}
 PKCS#11 programs load ${module}${providerText(prefix, provider !== undefined)}
 ${whyNoOpenssl() ?? opensslText(prefix, linked, skipped)}`
