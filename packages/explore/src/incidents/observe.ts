@@ -44,14 +44,20 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
   let [cleanMillis, checkPassesAtStart] = [0, isServer]
   let observation: Observation | undefined
 
+  const resources = async (): Promise<ResourceState> => {
+    const read = withoutHsms(await lab.resources())
+    return scenario.program?.service === undefined
+      ? read
+      : { ...read, unread: [...(read.unread ?? []), 'the files of the container'] }
+  }
   const changesState = (): boolean => clean.length === 0 || hasChanged(changesOf(clean))
   const readState = async (): Promise<void> => {
-    const end = withoutHsms(await lab.resources())
+    const end = await resources()
     if (state !== undefined) clean = [...clean, { start: state, end }].slice(-CLEAN_RUNS)
     state = end
   }
   const inspect = async (): Promise<void> => {
-    const [end, from] = [withoutHsms(await lab.resources()), now()]
+    const [end, from] = [await resources(), now()]
     inspections.push({ end, from, check: await stage.check(LONG_TIMEOUT_MILLIS), to: now() })
   }
   const runClean = async (): Promise<void> => {
@@ -74,7 +80,7 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
       actionsOf(scenario).some((action) => action.do === 'restart')
     if (!isServer || !wasRestarted || changesOf([{ start: before, end: start }]).removed.length === 0) return []
     await stage.restart()
-    return [{ start, end: withoutHsms(await lab.resources()) }]
+    return [{ start, end: await resources() }]
   }
 
   return {

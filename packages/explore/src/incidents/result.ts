@@ -28,6 +28,12 @@ import { comparisonsOf, failuresOf, isDuring, type Observation } from './outcome
 /** Decides which findings fail a command. */
 export type Gate = Readonly<{ failOn: Report['failOn']; acceptances: ReadonlyArray<Acceptance> }>
 
+export const FILES_NOT_CHECKED = "hsmlab cannot read the container's files, so only a --check can find damage to them."
+
+/** Replaces the advice to use --configure, which cannot reach a container. */
+const CONFIGURE_IN_ENTRYPOINT =
+  "Configure before each start. Let the container's entrypoint write the current address of every HSM: run the configure tool with --cluster-id, or take the addresses from DescribeClusters."
+
 /** The id tells the kinds of interruption apart, so that an accepted one hides no worse one. */
 const findingsOf = (
   symptom: Symptom,
@@ -83,7 +89,10 @@ const remedyOf = (
   const { fix: own, fixIn = 'program' } = scenario.incident ?? {}
   const isOwn =
     own !== undefined && symptom.interruption !== undefined && cause !== 'address' && cause !== 'session-key'
-  const fix = isOwn ? { in: fixIn, text: own.trim().replaceAll(/\s+/g, ' ') } : fixOf(adviceFor(symptom, cause))
+  const advice = fixOf(adviceFor(symptom, cause))
+  const isOfImage = scenario.program?.service !== undefined && cause === 'address' && advice.in === 'deployment'
+  const usual = isOfImage ? { ...advice, text: CONFIGURE_IN_ENTRYPOINT } : advice
+  const fix = isOwn ? { in: fixIn, text: own.trim().replaceAll(/\s+/g, ' ') } : usual
   return { ...(call && { cause: withoutInjected(failedCallText(call)) }), ...(fix.text !== '' && { fix }) }
 }
 
@@ -157,6 +166,7 @@ export const incidentResultOf = (observation: Observation, recorded: HitEvidence
         hits?.text ?? [],
         possible === false ? checksText(verdict.checks) : [],
         verdict.checks.includes('check') ? [] : NOT_CHECKED,
+        recorded.scenario.program?.service === undefined ? [] : FILES_NOT_CHECKED,
       ]
         .flat()
         .join(' ')

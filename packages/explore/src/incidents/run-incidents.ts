@@ -18,6 +18,7 @@ import {
 } from '@hsmlab/scenario/engine'
 import { incidentsJunit } from './junit.ts'
 import { incidentsPage } from './page.ts'
+import { FILES_NOT_CHECKED } from './result.ts'
 import type { IncidentRow, IncidentTable } from './table.ts'
 
 /** The table, and the paths of its files. */
@@ -62,8 +63,10 @@ const deploymentText = (rows: ReadonlyArray<IncidentRow>, { recipe, strict }: In
   const hsms = rows.find(({ report }) => report !== undefined)?.report?.hsmsAtStart
   const when = reconfigure === true ? 'before each start' : 'once'
   const client = configure === undefined ? "hsmlab's own client settings" : `a client that is configured ${when}`
+  const program =
+    recipe.service === undefined ? `${client}.` : `the container of the service ${recipe.service}. ${FILES_NOT_CHECKED}`
   const lenient = strict === false ? ' Strict mode was off, so a program that survived may still fail on AWS.' : ''
-  return `The deployment has ${hsms === undefined ? '' : `${countText(hsms, 'HSM')}, and `}${client}.${lenient}`
+  return `The deployment has ${hsms === undefined ? '' : `${countText(hsms, 'HSM')}, and `}${program}${lenient}`
 }
 
 const runAll = async (
@@ -97,7 +100,7 @@ const runAll = async (
 }
 
 /**
- * `hsmlab chaos run incidents`: runs the user's program through each shipped incident on a new instance, and writes the table as HTML, JSON
+ * `hsmlab chaos run incidents`: runs the user's program through each shipped incident, and writes the table as HTML, JSON
  * and JUnit. Left: why no incident could run, or why a file cannot be written.
  */
 export const runIncidents = async (
@@ -112,7 +115,9 @@ export const runIncidents = async (
   if (E.isLeft(writable)) return writable
   const shipped = await incidentsWithout(options.skip)
   if (E.isLeft(shipped)) return shipped
-  io.log('Running the incidents one after the other, each on a new instance.')
+  io.log(
+    `Running the incidents one after the other, each ${options.docker === undefined ? 'on a new instance' : 'with a new start of the container'}.`,
+  )
   const rows = await withSetup(options, io, signal, (prepared) =>
     runAll(shipped.right, prepared, io, onIncident, signal),
   )

@@ -33,25 +33,31 @@ export type ProgramOptions = Readonly<{
   probe?: ((port: number, timeout: number) => Promise<Result>) | undefined
   /** Called if the program exits before it is stopped. */
   onEnd: (text: string) => void
+  /** Called if docker cannot start the container, which is not a failure of the program. */
+  onDockerFailure: (text: string) => void
   signal: AbortSignal
 }>
 
 type Program = NonNullable<Scenario['program']>
-type Launch = Readonly<{ command: Command; port: number; leave?: () => Promise<void> }>
+type Launch = Readonly<{ command: Command; port: number; hasExited?: boolean; leave?: () => Promise<void> }>
 type Process = Readonly<{ port: number; stop: () => Promise<void> }>
 type StartFailure = Readonly<{ why: string; lines: ReadonlyArray<string> }>
 
 /** Returns the command that starts a program, or that follows the output of its container. */
 const launchOf = async (
   { command, service = '', ready }: Program,
-  { containers, needsPort }: ProgramOptions,
+  { containers, needsPort, onDockerFailure }: ProgramOptions,
 ): Promise<E.Either<string, Launch>> => {
   if (command !== undefined) return E.right({ command, port: await freePort() })
   if (containers === undefined) return E.left(`the program is the container of ${service}. Add --docker`)
   const container = await containers.program(service, ready?.output !== undefined)
-  if (E.isLeft(container)) return E.left(container.left.message)
-  const { follow, port, leave } = container.right
-  if (port !== undefined || !needsPort) return E.right({ command: follow, port: port ?? 0, leave })
+  if (E.isLeft(container)) {
+    onDockerFailure(container.left.message)
+    return E.left(container.left.message)
+  }
+  const { follow, port, hasExited, leave } = container.right
+  if (port !== undefined || !needsPort || hasExited)
+    return E.right({ command: follow, port: port ?? 0, hasExited, leave })
   await leave()
   return E.left(
     `${PORT} needs a published port, and the container of ${service} has none or has ended. Give it ports in the compose file, or see: docker compose logs ${service}`,
@@ -73,7 +79,7 @@ const startProcess = async (
   const { output, within = defaultWithin } = ready
   const launch = await launchOf(program, options)
   if (E.isLeft(launch)) return E.left({ why: launch.left, lines: [] })
-  const { command, port, leave } = launch.right
+  const { command, port, hasExited = false, leave } = launch.right
   commands.set('PORT', String(port))
   let lines: ReadonlyArray<string> = []
   let hasPrinted = false
@@ -87,10 +93,12 @@ const startProcess = async (
     end = endText(await started.ended)
     if (isWatched) onEnd(end)
   }
-  void watch()
+  const watching = watch()
+  if (hasExited) await watching
 
   let lack: string | undefined
   await poll(within, signal, async () => {
+    if (end !== undefined) return true
     lack = (await whyNotReady(ready, { port, hasPrinted }, signal)) ?? (await whyProbeFails(options, port, within))
     return end !== undefined || lack === undefined ? true : undefined
   })

@@ -87,3 +87,37 @@ export const findComposition = (docker: Docker, choice: CompositionChoice): Asyn
     if (network === '') throw new DockerFailure(`The composition ${project} has no network named region.`)
     return { docker, project, operator, network, containers: new Map(own.map(({ service, id }) => [service, id])) }
   })
+
+const isOfHsmlab = (service: string): boolean =>
+  HSMLAB_SERVICE.test(service) || ['operator', 'instance'].includes(service)
+
+/** Finds the one container of a service of the user. Rejects with a `DockerFailure`. */
+export const programContainer = async ({ docker, project }: Composition, service: string): Promise<Container> => {
+  if (isOfHsmlab(service))
+    throw new DockerFailure(`The service ${service} is part of hsmlab. Name the service of your program.`)
+  const [found, another] = await containersWith(docker, { project, service })
+  if (found === undefined) {
+    throw new DockerFailure(
+      `The composition ${project} has no container of the service ${service}. Make it with: docker compose up --detach ${service}`,
+    )
+  }
+  if (another === undefined) return found
+  throw new DockerFailure(
+    `The service ${service} has several containers. A program has one: docker compose up --detach --scale ${service}=1 ${service}`,
+  )
+}
+
+/** The running containers that mount hsmlab's client, except `program` and the services that it depends on. */
+export const otherClientsOf = async (
+  { docker, project }: Composition,
+  program: Container,
+): Promise<ReadonlyArray<Container>> => {
+  const all = await containersWith(docker, { project })
+  const needed = new Set([program.service])
+  for (const name of needed)
+    for (const dependency of all.find(({ service }) => service === name)?.dependencies ?? []) needed.add(dependency)
+  return all.filter(
+    ({ service, isRunning, volumes }) =>
+      isRunning && volumes.includes(`${project}_programs`) && !needed.has(service) && !isOfHsmlab(service),
+  )
+}

@@ -6,6 +6,9 @@ import { type Docker, DockerFailure } from './docker.ts'
 /** Containers and networks are found by label, because their names differ between versions of compose. */
 const LABEL = 'com.docker.compose'
 
+/** The same grace period between SIGTERM and SIGKILL that commands get. */
+const STOP_SECONDS = '3'
+
 const orNull = <C extends t.Mixed>(codec: C) => t.union([codec, t.null, t.undefined])
 
 const Inspected = t.array(
@@ -18,7 +21,8 @@ const Inspected = t.array(
       Health: orNull(t.type({ Status: t.string })),
     }),
     Config: t.type({ Labels: t.record(t.string, t.string), Env: orNull(t.array(t.string)) }),
-    Mounts: orNull(t.array(t.partial({ Source: t.string }))),
+    HostConfig: orNull(t.type({ RestartPolicy: orNull(t.partial({ Name: t.string, MaximumRetryCount: t.number })) })),
+    Mounts: orNull(t.array(t.partial({ Source: t.string, Name: t.string }))),
     NetworkSettings: t.type({
       Networks: orNull(t.UnknownRecord),
       Ports: orNull(t.record(t.string, orNull(t.array(t.type({ HostPort: t.string }))))),
@@ -39,6 +43,11 @@ export type Container = Readonly<{
   /** True also for a container without a health check. */
   isHealthy: boolean
   startedAt: string
+  /** As `docker update --restart` takes it. */
+  restartPolicy: string
+  /** The services in its `depends_on`. docker-compose 1.29 does not record them. */
+  dependencies: ReadonlyArray<string>
+  volumes: ReadonlyArray<string>
   variableNames: ReadonlyArray<string>
   /** The host paths of the container's mounts. */
   mounts: ReadonlyArray<string>
@@ -47,11 +56,19 @@ export type Container = Readonly<{
   port: number | undefined
 }>
 
-const containerOf = ({ Id, State, Config, Mounts, NetworkSettings }: t.TypeOf<typeof Inspected>[number]): Container => {
+const containerOf = ({
+  Id,
+  State,
+  Config,
+  HostConfig,
+  Mounts,
+  NetworkSettings,
+}: t.TypeOf<typeof Inspected>[number]): Container => {
   const [published] = Object.entries(NetworkSettings.Ports ?? {})
     .filter(([port]) => port.endsWith('/tcp'))
     .toSorted(([a], [b]) => Number.parseInt(a, 10) - Number.parseInt(b, 10))
     .flatMap(([, bindings]) => bindings ?? [])
+  const { Name: policy = '', MaximumRetryCount: retries = 0 } = HostConfig?.RestartPolicy ?? {}
   return {
     id: Id,
     project: Config.Labels[`${LABEL}.project`] ?? '',
@@ -61,6 +78,9 @@ const containerOf = ({ Id, State, Config, Mounts, NetworkSettings }: t.TypeOf<ty
     isPaused: State.Paused,
     isHealthy: State.Running && (State.Health?.Status ?? 'healthy') === 'healthy',
     startedAt: State.StartedAt,
+    restartPolicy: retries > 0 ? `${policy}:${retries}` : policy || 'no',
+    dependencies: Config.Labels[`${LABEL}.depends_on`]?.match(/(?<=^|,)[^:,]+/g) ?? [],
+    volumes: (Mounts ?? []).flatMap(({ Name }) => Name ?? []),
     variableNames: (Config.Env ?? []).map((line) => line.split('=')[0] ?? ''),
     mounts: (Mounts ?? []).flatMap(({ Source }) => Source ?? []),
     networks: Object.keys(NetworkSettings.Networks ?? {}),
@@ -87,6 +107,12 @@ export const containersWith = async (
 ): Promise<ReadonlyArray<Container>> => {
   const ids = await docker(['ps', '--all', '--quiet', ...labelFilters({ ...labels, oneoff: 'False' })])
   return inspect(docker, ids.split(/\s+/).filter(Boolean))
+}
+
+/** Stops those of the containers that are running. */
+export const stopContainers = async (docker: Docker, containers: ReadonlyArray<Container>): Promise<void> => {
+  const ids = containers.filter(({ isRunning }) => isRunning).map(({ id }) => id)
+  if (ids.length > 0) await docker(['stop', '-t', STOP_SECONDS, ...ids])
 }
 
 /** Converts a thrown `DockerFailure` to a Left. */

@@ -1,39 +1,54 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult, Fault } from '@hsmlab/protocol/local'
 import type { RunningInstance, ProgramContainer, CheckResult } from '../ports/instance.ts'
-import type { Composition } from './composition.ts'
-import { byDocker, containersWith, inspect } from './containers.ts'
+import { type Composition, programContainer } from './composition.ts'
+import { byDocker, inspect, stopContainers } from './containers.ts'
 import type { DockerFaults } from './docker-faults.ts'
-import { DockerFailure } from './docker.ts'
 
-/** The same grace period between SIGTERM and SIGKILL that commands get. */
-const STOP_SECONDS = '3'
+export type DockerUse = Readonly<{
+  /** Each start of the program is a new start of its container, also if that is running. */
+  restartsProgram: boolean
+  /** `kill-hsm` kills the HSM's zone, unless another HSM is there. */
+  killsZones: boolean
+}>
 
 const programIn = (
-  { docker, project }: Composition,
+  composition: Composition,
   service: string,
   wantsPast: boolean,
+  { restartsProgram }: DockerUse,
 ): AsyncResult<ProgramContainer> =>
   byDocker(async () => {
-    const [found, another] = await containersWith(docker, { project, service })
-    if (found === undefined) {
-      throw new DockerFailure(
-        `The composition ${project} has no container of the service ${service}. Make it with: docker compose up --detach ${service}`,
-      )
+    const { docker } = composition
+    const found = await programContainer(composition, service)
+    const { id } = found
+    const keepsRunning = found.isRunning && !restartsProgram
+    if (!keepsRunning) {
+      await stopContainers(docker, [found])
+      await docker(['start', id])
     }
-    if (another !== undefined)
-      throw new DockerFailure(`The service ${service} has several containers. A program has one.`)
-    const { id, isRunning } = found
-    if (!isRunning) await docker(['start', id])
     const [now = found] = await inspect(docker, [id])
-    const lines = wantsPast || !isRunning ? `--since ${now.startedAt}` : '--tail 0'
+    const lines = wantsPast || !keepsRunning ? `--since ${now.startedAt}` : '--tail 0'
+    // The log ends before docker knows the exit code. Under a restart policy, `wait` could miss the exit.
+    const exitCode = now.restartPolicy === 'no' ? 'wait' : `inspect --format '{{.State.ExitCode}}'`
     return {
-      follow: `docker logs --follow ${lines} ${id}; exit "$(docker inspect --format '{{.State.ExitCode}}' ${id})"`,
+      follow: `docker logs --follow ${lines} ${id}; exit "$(docker ${exitCode} ${id})"`,
       port: now.port,
+      hasExited: !now.isRunning,
       // A failure is ignored, because the container may already have exited or been removed.
-      leave: async () => void (isRunning || (await byDocker(() => docker(['stop', '-t', STOP_SECONDS, id])))),
+      leave: async () => void (keepsRunning || (await byDocker(() => stopContainers(docker, [now])))),
     }
   })
+
+const widenedToZone = async (instance: RunningInstance, fault: Fault): AsyncResult<Fault> => {
+  if (fault.fault !== 'kill-hsm') return E.right(fault)
+  const status = await instance.status()
+  if (E.isLeft(status)) return status
+  const all = status.right.clusters.flatMap(({ hsms }) => hsms)
+  const zone = all.find(({ hsmId }) => hsmId === fault.hsm)?.availabilityZone
+  const isAlone = zone !== undefined && all.filter(({ availabilityZone }) => availabilityZone === zone).length === 1
+  return E.right(isAlone ? { fault: 'kill-az', zone } : fault)
+}
 
 /** Exits with 0 whether grep finds something or not. A file that is removed while it is read counts as empty. */
 const SEARCH = 'command -v grep >/dev/null && { grep -r -l -s -F -f - /data; true; }'
@@ -65,13 +80,17 @@ export const withDocker = (
   instance: RunningInstance,
   composition: Composition,
   faults: DockerFaults,
+  use: DockerUse,
 ): RunningInstance => ({
   ...instance,
-  inject: (fault) => (faults.canDo(fault) ? faults : instance).inject(fault),
+  inject: async (asked) => {
+    const fault = use.killsZones ? await widenedToZone(instance, asked) : E.right(asked)
+    return E.isLeft(fault) ? fault : (faults.canDo(fault.right) ? faults : instance).inject(fault.right)
+  },
   heal: (id) => (faults.has(id) ? faults : instance).heal(id),
   searchFiles: (texts) => searchVolumes(composition, texts),
   containers: {
     untilHealthy: faults.untilHealthy,
-    program: (service, wantsPast) => programIn(composition, service, wantsPast),
+    program: (service, wantsPast) => programIn(composition, service, wantsPast, use),
   },
 })

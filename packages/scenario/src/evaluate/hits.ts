@@ -49,6 +49,8 @@ const whyNone = (evidence: HitEvidence): string => {
   if (incident !== undefined && evidence.spans.length === 0 && evidence.scenario.setup?.hsms === 1)
     return 'The cluster has too few HSMs for this incident.'
   if (hasMissedItsCall(evidence)) return 'No call of the program was in flight at that HSM.'
+  if (incident?.needs === 'configure' && evidence.scenario.program?.service !== undefined)
+    return "The container's client did not depend on HSM addresses. Give it the settings file of your deployment, and AWS_ENDPOINT_URL=http://region:4580."
   if (incident?.needs === 'configure')
     return 'The client did not depend on HSM addresses. Name the command that writes them in your deployment with --configure.'
   if (incident !== undefined) return 'The program made no call that this incident affects.'

@@ -89,8 +89,6 @@ const checkStep = (scenario: Scenario, step: Step, i: number): Mistake[] => {
     const isUnclear = (action.request.url === undefined) === (action.request.command === undefined)
     return mistakeIf(isUnclear, [...path, 'request'], 'request needs url or command, and not both')
   }
-  if (action.do === 'restart')
-    return mistakeIf(scenario.program?.service !== undefined, path, 'restart cannot restart a container')
   if (needsRows(action)) {
     const hasRows = (scenario.load ?? []).some(({ kind }) => kind === 'write-rows')
     return mistakeIf(!hasRows, path, `${action.do} needs a client of the kind write-rows`)

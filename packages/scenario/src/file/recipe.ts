@@ -9,6 +9,8 @@ export type Recipe = Readonly<{
   strict: boolean
   steps: ReadonlyArray<Action>
   subject: Subject
+  /** The program is the container of this compose service. The subject's command then only names it in reports. */
+  service?: string
 }>
 
 /** The first step `do: explore`, which the scenario of a finding has. */

@@ -45,7 +45,7 @@ export const needsFresh = (scenario: Scenario, hasDocker = false): string | unde
   if (requires === 'nats' && !hasDocker) return 'it stops NATS servers, which a running instance cannot do'
   if (setup?.product === 'empty') return 'it starts with an empty instance'
   if (setup?.options !== undefined) return 'it sets options of the instance'
-  if (setup?.hsms !== undefined) return 'it sets the number of HSMs'
+  if (setup?.hsms !== undefined && !hasDocker) return 'it sets the number of HSMs'
   const actions = actionsOf(scenario)
   if (actions.some((action) => action.do === 'delete-cluster')) return 'it deletes the cluster'
   if (actions.some((action) => action.do === 'explore')) return 'it runs a program on copies of its state'

@@ -42,7 +42,7 @@ const clientOf = ({ command, request, timeout }: Subject): LoadClient => {
  * Replaces the clients of a scenario with the user's command. A command with a request is a server: it becomes the scenario's program, and
  * the request replaces the clients. A client is kept only if a step needs its database.
  */
-export const withCommand = (scenario: Scenario, subject: Subject): Scenario => {
+export const withCommand = (scenario: Scenario, subject: Subject, service?: string): Scenario => {
   const { load = [], assertions = [] } = scenario
   const { command, request, ready } = subject
   const kept = actionsOf(scenario).some(needsRows) ? load.filter(({ kind }) => kind === 'write-rows') : []
@@ -52,7 +52,9 @@ export const withCommand = (scenario: Scenario, subject: Subject): Scenario => {
     ...scenario,
     // The description of another scenario tells what its own clients see.
     ...(scenario.incident === undefined && { description: `${what} in the place of the clients of this scenario.` }),
-    ...(request !== undefined && { program: { command, ...(ready !== undefined && { ready }) } }),
+    ...(request !== undefined && {
+      program: { ...(service === undefined ? { command } : { service }), ...(ready !== undefined && { ready }) },
+    }),
     load: [client, ...kept],
     assertions: [...ratesOf(assertions, client.name), ...assertions.filter(({ _tag }) => !OF_CALLS.has(_tag))],
   }

@@ -23,7 +23,9 @@ export type ProgramContainer = Readonly<{
   follow: string
   /** The container's published port on the host. */
   port: number | undefined
-  /** Stops the container, unless it was already running before the run. */
+  /** The container has exited right after its start. */
+  hasExited: boolean
+  /** Stops the container, if the run has started it. */
   leave: () => Promise<void>
 }>
 

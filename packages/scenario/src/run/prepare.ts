@@ -13,7 +13,7 @@ export const STEADY_MILLIS_MAX = 30_000
 
 export const notRun = (message: string): E.Either<Problem, never> => E.left({ code: 'ScenarioNotRun', message })
 
-export const statusOf = async (instance: RunningInstance): Promise<InstanceStatus | undefined> => {
+export const statusOf = async (instance: Pick<RunningInstance, 'status'>): Promise<InstanceStatus | undefined> => {
   const status = await instance.status()
   return E.isRight(status) ? status.right : undefined
 }
@@ -43,15 +43,13 @@ const setHsmCount = async (instance: RunningInstance, wanted: number): AsyncResu
     : E.right(undefined)
 }
 
-/**
- * Applies a scenario's HSM count and settings to the instance. Also returns Left if an existing instance is unsuitable for the scenario.
- */
-export const prepareInstance = async (
+/** Left: why an existing instance is unsuitable for the scenario. */
+export const checkInstance = async (
   scenario: Scenario,
   instance: RunningInstance,
   isFresh: boolean,
 ): AsyncResult<unknown> => {
-  const { name, setup } = scenario
+  const { name } = scenario
   const hasDocker = instance.containers !== undefined
   const fresh = isFresh ? undefined : needsFresh(scenario, hasDocker)
   if (fresh !== undefined) {
@@ -66,6 +64,18 @@ export const prepareInstance = async (
       : 'hsmlab up --strict, or add --fresh or --no-strict'
     return notRun(`${name} is a strict run, and the running instance is more lenient than AWS. Start it with: ${hint}`)
   }
+  return E.right(undefined)
+}
+
+/** Checks the instance, and applies a scenario's HSM count and settings to it. */
+export const prepareInstance = async (
+  scenario: Scenario,
+  instance: RunningInstance,
+  isFresh: boolean,
+): AsyncResult<unknown> => {
+  const { setup } = scenario
+  const checked = await checkInstance(scenario, instance, isFresh)
+  if (E.isLeft(checked)) return checked
   const set = setup?.hsms === undefined ? E.right(undefined) : await setHsmCount(instance, setup.hsms)
   return E.isRight(set) && setup?.availabilityCheck === 'off' ? instance.setKeyAvailabilityCheck(false) : set
 }

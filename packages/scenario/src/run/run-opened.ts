@@ -19,7 +19,7 @@ import { type InstanceConnection, withReached } from './reach.ts'
 import { runScenario } from './run-scenario.ts'
 import { runningInstance } from './running-instance.ts'
 import type { SearchPort, SetupResult } from './search-port.ts'
-import { type MeantFolder, withComposition } from './with-composition.ts'
+import type { MeantFolder, OnComposition } from './with-composition.ts'
 
 export type ScenarioOptions = Readonly<{
   /** Unused with `fresh` and `docker`. */
@@ -36,7 +36,9 @@ export type ScenarioOptions = Readonly<{
   strict: boolean | undefined
   /** The user's program, which takes the place of the scenarios' clients, and its setup. */
   recipe?: Recipe | undefined
+  /** `withSetup` adds these two. */
   startingState?: SetupResult
+  onComposition?: OnComposition
   /** The user's deployment: the number of HSMs, and how it configures the client. */
   hsms?: number | undefined
   configure?: Command | undefined
@@ -121,7 +123,7 @@ const withCommandLineOptions = ({ scenario: opened, file }: ScenarioFile, option
   const { recipe, hsms, strict, upArguments } = options
   const { configure, reconfigure, check } = recipe?.subject ?? options
   const base = isShipped(file) ? forOwnDeployment(opened, hsms ?? recipe?.setup.hsms) : opened
-  const scenario = recipe === undefined ? opened : withCommand(base, recipe.subject)
+  const scenario = recipe === undefined ? opened : withCommand(base, recipe.subject, recipe.service)
   const setup = {
     ...scenario.setup,
     ...(upArguments.length > 0 && { options: [...(scenario.setup?.options ?? []), ...upArguments] }),
@@ -174,12 +176,18 @@ export const runOpened = async (
     const message = 'This incident affects only a program that keeps running. If yours is a server, add its --request.'
     return E.left({ code: NEEDS_SERVER, message })
   }
-  const { docker, instance, startingState } = asked
+  const { onComposition, instance, startingState } = asked
   const use = (address: InstanceAddress, around: (instance: RunningInstance) => RunningInstance = (same) => same) =>
     withReached(address, (reached) => onInstance({ ...opened, scenario }, options, reached, around, io, signal))
-  if (!options.fresh) return docker === undefined ? use(instance) : withComposition(docker, io, use)
-  const first = await withFreshInstance(scenario, startingState, io, use)
-  if (E.isLeft(first) || first.right.incident?.isMissed !== true) return first
+  if (!options.fresh && onComposition === undefined) return use(instance)
+  const run = () =>
+    options.fresh || onComposition === undefined
+      ? withFreshInstance(scenario, startingState, io, use)
+      : onComposition(scenario, use)
+  const first = await run()
+  // The steps of the user's own incident may not be repeatable on one cluster.
+  const isRepeatable = options.fresh || isShipped(opened.file)
+  if (E.isLeft(first) || first.right.incident?.isMissed !== true || !isRepeatable) return first
   io.log(`${scenario.name} found no call in flight, so it runs again.`)
-  return withFreshInstance(scenario, startingState, io, use)
+  return run()
 }

@@ -213,6 +213,7 @@ export const runScenario = async (
     labelOf: actor.labelOf,
     onPhase: phase,
     onEnd: (text) => emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true, isExit: true }),
+    onDockerFailure: (text) => emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true }),
     signal,
   })
   if (E.isLeft(started)) return stopAll(started)

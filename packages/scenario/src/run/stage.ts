@@ -65,7 +65,11 @@ export const stageOf = ({
     },
     isHsmDown: async () => {
       const hsms = (await statusOf(instance))?.clusters[0]?.hsms ?? []
-      const isAway = hsms.some(({ chaos, state }) => chaos !== 'none' || state !== 'ACTIVE')
+      // hsmlab does not know the faults of docker, and its controller takes a few seconds to detect them.
+      const isAway = hsms.some(
+        ({ chaos, state, digest }) =>
+          chaos !== 'none' || state !== 'ACTIVE' || (instance.containers !== undefined && digest === undefined),
+      )
       return (
         isAway &&
         timeline()

@@ -44,6 +44,7 @@ export type LoadDeps = Readonly<{
   onPhase: (text: string) => void
   /** Called if the program exits by itself. */
   onEnd: (text: string) => void
+  onDockerFailure: (text: string) => void
   signal: AbortSignal
 }>
 
@@ -107,7 +108,6 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
   }
 
   const restart = async (): Promise<string> => {
-    if (scenario.program?.service !== undefined) return 'a container cannot be restarted'
     const wasClosed = gate.isClosed()
     await gate.close()
     for (const client of clients) client.disconnect()

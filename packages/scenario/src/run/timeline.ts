@@ -130,14 +130,14 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     const to = now()
     const span: InjectedFault = {
       fault: fault.right,
-      text,
+      text: E.isRight(injected) ? injected.right.text : text,
       zones,
       from,
       ...(release && { hasHeldCall: await release() }),
     }
     if (E.isLeft(injected)) return problem(`${text} was refused: ${injected.left.message}`)
     spans.push(span)
-    emit({ at: span.from, kind: 'fault', text })
+    emit({ at: span.from, kind: 'fault', text: span.text })
     const { id } = injected.right
     if (id === undefined) {
       span.to = to

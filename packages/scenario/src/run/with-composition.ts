@@ -1,14 +1,25 @@
+import { isDeepStrictEqual } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, homeRegionAt, packageVersion, type RemoteInstance } from '@hsmlab/adapter-node/local'
 import { isObject, parseJson } from '@hsmlab/event-sourcing'
 import { isOfContainers, remoteInstanceOf } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { commandsOn } from '../command/masked-commands.ts'
+import { LONG_TIMEOUT_MILLIS, setClusterVariables } from '../command/user-commands.ts'
 import { type Composition, findComposition } from '../docker/composition.ts'
 import { byDocker } from '../docker/containers.ts'
-import { dockerFaults } from '../docker/docker-faults.ts'
+import { type DockerFaults, dockerFaults } from '../docker/docker-faults.ts'
 import { dockerClient } from '../docker/docker.ts'
+import { readRestorePoint, type RestorePoint } from '../docker/restore-point.ts'
 import { withDocker } from '../docker/with-docker.ts'
+import type { Recipe } from '../file/recipe.ts'
+import type { Scenario } from '../file/scenario.ts'
+import { OK } from '../load/samples.ts'
 import type { RunningInstance } from '../ports/instance.ts'
+import { borrow, type Lender, type Loan, loanOf, placeHsms, restore } from './borrow-composition.ts'
+import { checkInstance } from './prepare.ts'
+import { withReached } from './reach.ts'
+import { runningInstance } from './running-instance.ts'
 
 /** The data folder of a command, and whether `--data` names it. */
 export type MeantFolder = Readonly<{ path: string; isNamed: boolean }>
@@ -46,31 +57,127 @@ type InstanceCallback<A> = (
   around: (instance: RunningInstance) => RunningInstance,
 ) => AsyncResult<A>
 
-/** Heals all containers of a composition before calling `use`, and again afterwards, also if `use` fails. */
-export const withComposition = async <A>(
-  data: MeantFolder,
-  { environment, log }: Readonly<{ environment: Environment; log: (text: string) => void }>,
-  use: InstanceCallback<A>,
-): AsyncResult<A> => {
-  const found = await meantComposition(data, environment)
+/** Prepares the composition for a scenario, calls `use`, and heals all containers. */
+export type OnComposition = <A>(scenario: Scenario, use: InstanceCallback<A>) => AsyncResult<A>
+
+type CompositionIo = Readonly<{ environment: Environment; log: (text: string) => void }>
+type Connection = Omit<Lender, 'instance'> & Readonly<{ operator: RemoteInstance; faults: DockerFaults }>
+
+const withLender = <A>(
+  connection: Connection,
+  use: (lender: Lender, variables: Environment) => AsyncResult<A>,
+): AsyncResult<A> =>
+  withReached(connection.operator, async (reached) => {
+    const instance = await runningInstance(reached)
+    return E.isLeft(instance) ? instance : use({ ...connection, instance: instance.right }, reached.variables)
+  })
+
+/** Returns to the restore point, if there is one. `when` completes the line of progress. */
+const giveBack = async (connection: Connection, when = 'this run'): AsyncResult<unknown> => {
+  const stored = await byDocker(() => readRestorePoint(connection.composition))
+  if (E.isLeft(stored) || stored.right === undefined) return stored
+  const point = stored.right
+  connection.log(`restoring the HSMs and containers as they were before ${when}`)
+  return withLender(connection, (lender) => restore(lender, point))
+}
+
+/** Finds the composition, and repairs what an earlier run has left. */
+const connect = async (data: MeantFolder, io: CompositionIo): AsyncResult<Connection> => {
+  const found = await meantComposition(data, io.environment)
   if (E.isLeft(found)) return found
   const composition = found.right
   const containers = dockerFaults(composition)
-  const logLine = (text: string): void => log(`composition ${composition.project}: ${text}`)
+  const log = (text: string): void => io.log(`composition ${composition.project}: ${text}`)
   const left = await containers.healAll()
   if (E.isLeft(left)) return left
-  if (left.right.length > 0) logLine(`healed before the run: ${left.right.join(', ')}`)
-  logLine('waiting until all containers are healthy')
+  if (left.right.length > 0) log(`healed before the run: ${left.right.join(', ')}`)
+  log('waiting until all containers are healthy')
   const healthy = await containers.untilHealthy()
-  const operator = E.isLeft(healthy) ? healthy : await operatorOf(composition, environment)
+  const operator = E.isLeft(healthy) ? healthy : await operatorOf(composition, io.environment)
   if (E.isLeft(operator)) return operator
   const region = await homeRegionAt(operator.right)
   if (E.isLeft(region)) return region
-  const faults = dockerFaults(composition, region.right)
+  const connection = { composition, log, operator: operator.right, faults: dockerFaults(composition, region.right) }
+  return E.map(() => connection)(await giveBack(connection, 'a run that did not finish'))
+}
+
+const runSetupCommands = async (
+  { steps }: Recipe,
+  instance: RunningInstance,
+  variables: Environment,
+  signal: AbortSignal,
+): AsyncResult<void> => {
+  const status = await instance.status()
+  if (E.isLeft(status)) return status
+  const commands = commandsOn(variables, signal)
+  setClusterVariables(commands, status.right)
+  for (const { command } of steps.filter((step) => step.do === 'run')) {
+    const { code } = await commands.run('setup', command, LONG_TIMEOUT_MILLIS)
+    if (code === OK) continue
+    const output = commands.output().lines.map(({ text }) => text)
+    return E.left({ code: 'SetupFailed', message: [`The setup command failed (${code}).`, ...output].join('\n  ') })
+  }
+  return E.right(undefined)
+}
+
+/**
+ * Lets `use` run scenarios on a composition, and restores it afterwards, also if `use` fails. The first scenario connects, and runs the
+ * setup of `recipe`. Consecutive scenarios with the same needs share one loan.
+ */
+export const withComposition = async <A>(
+  data: MeantFolder,
+  recipe: Recipe | undefined,
+  io: CompositionIo,
+  signal: AbortSignal,
+  use: (onComposition: OnComposition) => AsyncResult<A>,
+): AsyncResult<A> => {
+  let connecting: AsyncResult<Connection> | undefined
+  let setup: AsyncResult<void> | undefined
+  let current: Readonly<{ loan: Loan; point: AsyncResult<RestorePoint> }> | undefined
+
+  const lend = async (connection: Connection, lender: Lender, loan: Loan | undefined): AsyncResult<unknown> => {
+    if (current !== undefined && !isDeepStrictEqual(current.loan, loan)) {
+      const restored = await giveBack(connection)
+      if (E.isLeft(restored)) return restored
+      current = undefined
+    }
+    if (loan === undefined) return E.right(undefined)
+    current ??= { loan, point: borrow(lender, loan, signal) }
+    const point = await current.point
+    return E.isLeft(point) ? point : placeHsms(lender.instance, point.right, loan.hsms, signal)
+  }
+
+  const onComposition: OnComposition = async (scenario, run) => {
+    const connected = await (connecting ??= connect(data, io))
+    if (E.isLeft(connected)) return connected
+    const { composition, operator, faults, log } = connected.right
+    const loan = loanOf(scenario, recipe?.service !== undefined)
+    const around = (instance: RunningInstance): RunningInstance =>
+      withDocker(instance, composition, faults, {
+        restartsProgram: loan?.service !== undefined,
+        killsZones: loan?.isExclusive === true,
+      })
+    const prepared = await withLender(connected.right, async (lender, variables) => {
+      const healthy = await faults.untilHealthy()
+      const checked = E.isLeft(healthy) ? healthy : await checkInstance(scenario, around(lender.instance), false)
+      if (E.isLeft(checked)) return checked
+      const done = recipe && (await (setup ??= runSetupCommands(recipe, lender.instance, variables, signal)))
+      return done !== undefined && E.isLeft(done) ? done : lend(connected.right, lender, loan)
+    })
+    if (E.isLeft(prepared)) return prepared
+    try {
+      return await run(operator, around)
+    } finally {
+      const healed = await faults.healAll()
+      if (E.isLeft(healed)) log(`a fault may be left, which the next run heals. ${healed.left.message}`)
+    }
+  }
+
   try {
-    return await use(operator.right, (instance) => withDocker(instance, composition, faults))
+    return await use(onComposition)
   } finally {
-    const healed = await faults.healAll()
-    if (E.isLeft(healed)) logLine(`a fault may be left, which the next run heals. ${healed.left.message}`)
+    const connected = current && (await connecting)
+    const restored = connected !== undefined && E.isRight(connected) ? await giveBack(connected.right) : undefined
+    if (restored !== undefined && E.isLeft(restored)) io.log(`warning: ${restored.left.message}`)
   }
 }

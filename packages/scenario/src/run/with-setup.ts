@@ -3,15 +3,21 @@ import { openHost } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { quotaArguments } from './fresh-instance.ts'
 import type { RunIo, ScenarioOptions } from './run-opened.ts'
+import { withComposition } from './with-composition.ts'
 
-/** Runs the setup of the user's program once, and calls `use` with options that start every instance from the resulting state. */
+/**
+ * Runs the setup of the user's program once, and calls `use` with options that start every instance from the resulting state. With
+ * `docker`, the options lead to the composition instead.
+ */
 export const withSetup = async <A>(
   options: ScenarioOptions,
   io: RunIo,
   signal: AbortSignal,
   use: (options: ScenarioOptions) => AsyncResult<A>,
 ): AsyncResult<A> => {
-  const { recipe } = options
+  const { recipe, docker, hsms = recipe?.setup.hsms } = options
+  if (docker !== undefined)
+    return withComposition(docker, recipe, io, signal, (onComposition) => use({ ...options, hsms, onComposition }))
   const { options: upArguments = [], ...state } = recipe?.setup ?? {}
   if (recipe === undefined || recipe.steps.length + Object.keys(state).length === 0) return use(options)
   const instance = await io.parseUpArguments([...quotaArguments(recipe), ...upArguments], true)

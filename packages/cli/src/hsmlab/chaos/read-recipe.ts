@@ -10,6 +10,7 @@ export type ProgramFlags = Readonly<{
   configure?: string
   reconfigure?: true
   input?: string
+  service?: string
   request?: string
   ready?: string
   timeout?: number
@@ -24,6 +25,8 @@ export type TypedProgram = Readonly<{
   file: string | undefined
   upArguments: ReadonlyArray<string>
   flags: ProgramFlags
+  /** Whether the program may be a compose service. */
+  acceptsService?: boolean
 }>
 
 export const invalid = (message: string): E.Either<Problem, never> => E.left({ code: 'InvalidArgument', message })
@@ -75,14 +78,25 @@ const withOptions = (
 }
 
 const readUnchecked = async (typed: TypedProgram): AsyncResult<Recipe | undefined> => {
-  const { command, file } = typed
-  if (file === undefined)
-    return E.right(command === undefined ? undefined : withOptions(EMPTY_RECIPE, { command }, typed))
-  const opened = await openScenario(file)
-  if (E.isLeft(opened)) return opened
-  const base = recipeOf(opened.right.scenario, command)
-  if (E.isLeft(base)) return invalid(`${file} cannot describe your program, because ${base.left}.`)
-  return E.right(withOptions(base.right, base.right.subject, typed))
+  const { file, flags, acceptsService = false } = typed
+  if (typed.command !== undefined && flags.service !== undefined)
+    return invalid('--service names your program. Remove the command after --.')
+  const opened = file === undefined ? undefined : await openScenario(file)
+  if (opened !== undefined && E.isLeft(opened)) return opened
+  const scenario = opened?.right.scenario
+  const service =
+    acceptsService && typed.command === undefined ? (flags.service ?? scenario?.program?.service) : undefined
+  const command: Command | undefined = service === undefined ? typed.command : ['docker', 'compose', 'start', service]
+  const base = scenario === undefined ? undefined : recipeOf(scenario, command)
+  if (base !== undefined && E.isLeft(base))
+    return invalid(`${file} cannot describe your program, because ${base.left}.`)
+  const subject = base?.right.subject ?? (command === undefined ? undefined : { command })
+  return E.right(
+    subject && {
+      ...withOptions(base?.right ?? EMPTY_RECIPE, subject, typed),
+      ...(service !== undefined && { service }),
+    },
+  )
 }
 
 /** Reads the user's program and its setup from the command line. `undefined`: neither a command nor a scenario is named. */

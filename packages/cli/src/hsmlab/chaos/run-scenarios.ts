@@ -62,21 +62,46 @@ const notRun = (error: Problem): Outcome =>
     commandResult({ runs: [], error }, error.message, error.code === 'Interrupted' ? EXIT.interrupted : EXIT.usage),
   )
 
+/** Explains why the user's program and --docker do not go together. */
+const dockerMistake = ({ recipe, docker }: ScenarioOptions): string | undefined => {
+  if (recipe === undefined) return undefined
+  const { service, subject, setup, steps } = recipe
+  if (docker === undefined)
+    return service === undefined
+      ? undefined
+      : `The program is the container of the service ${service}. Run this in the folder of the compose project, with --docker.`
+  const member = Object.keys(setup).find((name) => name !== 'hsms')
+  if (member !== undefined || steps.some((step) => step.do !== 'run'))
+    return `With --docker, the setup can have only hsms and command. Remove ${member ?? 'the other steps'} from the file of --scenario.`
+  if (service === undefined)
+    return steps.length === 0
+      ? undefined
+      : 'The setup of a command needs an instance of its own. Remove --docker, or name a container with --service.'
+  if (subject.request === undefined) return "A service needs a request, such as: --request 'http://127.0.0.1:$PORT/'"
+  return subject.configure === undefined
+    ? undefined
+    : 'A configure command would run on this host, not in the container. Remove it, and configure the client in the image or its entrypoint.'
+}
+
 const mistakeIn = (
   files: ReadonlyArray<string>,
   { flags }: TypedProgram,
   options: ScenarioOptions,
 ): string | undefined => {
-  const { html, jsonReport, recipe, fresh } = options
+  const { html, jsonReport, recipe, fresh, docker } = options
   if (files.length > 1 && files.some(isIncidents)) return 'incidents cannot run together with other scenarios.'
   if (files.length > 1 && (html !== undefined || jsonReport !== undefined))
     return '--html and --json-report work with one scenario only. For several, use --report DIR'
+  if (docker !== undefined && recipe?.service === undefined && files.some(isIncidents))
+    return 'With --docker, the incidents test a container. Name it with --service NAME, or remove --docker to test a command.'
   if (recipe === undefined && files.some(isIncidents))
     return 'Name your program after --. For example: hsmlab chaos run incidents -- python3 sign.py'
-  if (fresh === false && files.some(isIncidents))
-    return 'Incidents replace HSMs, so each needs an instance of its own. Remove --data, --docker or HSMLAB_URL, or add --fresh.'
+  if (fresh === false && docker === undefined && files.some(isIncidents))
+    return 'Incidents replace HSMs, so each needs an instance of its own. Remove --data or HSMLAB_URL, or add --fresh.'
   const option = (['setup', 'request', 'ready'] as const).find((name) => flags[name] !== undefined)
-  return recipe === undefined && option !== undefined ? `--${option} is for your program. Name it after --.` : undefined
+  return recipe === undefined && option !== undefined
+    ? `--${option} is for your program. Name it ${docker === undefined ? 'after --' : 'with --service'}.`
+    : undefined
 }
 
 /** The options that decide which incidents fail the command. */
@@ -114,7 +139,7 @@ export const runScenarios = async (
   const recipe = read.right
   const strict = recipe?.strict === false ? (chosen.strict ?? false) : chosen.strict
   const options = { ...chosen, recipe, strict, upArguments: recipe?.setup.options ?? chosen.upArguments }
-  const mistake = mistakeIn(files, typed, options) ?? (await gateMistake(files, gate))
+  const mistake = dockerMistake(options) ?? mistakeIn(files, typed, options) ?? (await gateMistake(files, gate))
   if (mistake !== undefined) return notRun({ code: 'InvalidArgument', message: mistake })
   const missing = whyNotRunnable(typed)
   if (missing !== undefined) return notRun({ code: 'CommandNotRunnable', message: missing })

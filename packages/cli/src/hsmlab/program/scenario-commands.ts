@@ -27,6 +27,7 @@ type RunCommandOptions = Common &
     check?: string
     lease?: number
     scenario?: string
+    service?: string
     request?: string
     ready?: string
     hsms?: number
@@ -55,8 +56,8 @@ outage rank 3, and data loss rank 1.
 
 A COMMAND replaces the scenario's clients, and is run repeatedly. It must first
 succeed twice without faults. The result says how many calls the faults hit.
-With --docker, the program can be one of your containers. Name it in the
-scenario with "program: { service: NAME }".
+With --docker, the program can be one of your containers. Name it with
+--service, or in the scenario with "program: { service: NAME }".
 
 Exit codes:
   0  all scenarios passed
@@ -69,7 +70,8 @@ Examples:
   hsmlab chaos run az-outage -- ./your-app
   hsmlab chaos run incidents --hsms 2 -- ./your-app
   hsmlab chaos run incidents --scenario app.yaml --fail-on 4
-  hsmlab chaos run incidents --request 'http://127.0.0.1:$PORT/sign' -- node server.js`
+  hsmlab chaos run incidents --request 'http://127.0.0.1:$PORT/sign' -- node server.js
+  hsmlab chaos run incidents --docker --service app --request 'http://127.0.0.1:$PORT/'`
 
 /** `chaos run`, `check`, `scenarios` and `schema`. */
 export const addScenarioCommands = (
@@ -104,6 +106,7 @@ export const addScenarioCommands = (
     )
     .option('--check <COMMAND>', 'shell command that verifies the result after the faults are healed', shellLine)
     .option('--scenario <FILE>', 'take the setup, deployment, program, request and check from this scenario')
+    .option('--service <NAME>', 'with --docker: test the container of this compose service in the place of COMMAND')
     .option('--require-hit', 'exit with 5 if no fault hit a call of your program')
     .option('--seed <N>', "seed that chooses a scenario's any-zone and any-hsm", wholeNumber(0, SEED_MAX), 1)
   addDeploymentOptions(addServerOptions(run, 'when the request succeeds'))
@@ -130,7 +133,7 @@ export const addScenarioCommands = (
       new Option(
         '--docker',
         'use the compose project in this folder; docker kills, pauses and disconnects its containers',
-      ).conflicts(['fresh', 'from', 'fixtures', 'mode', 'region', 'hsms', 'setup', 'scenario']),
+      ).conflicts(['fresh', 'from', 'fixtures', 'mode', 'region']),
     )
     .option(
       '--move-time',
@@ -167,7 +170,7 @@ export const addScenarioCommands = (
       if (notice !== undefined) warn(notice)
       const outcome = await runScenarios(
         all.slice(0, all.length - (command?.length ?? 0)),
-        { command, file: options.scenario, upArguments, flags: options },
+        { command, file: options.scenario, upArguments, flags: options, acceptsService: true },
         { ...chosen, strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit, configure, reconfigure, check },
         options,
         io,

@@ -1,0 +1,131 @@
+/**
+ * An incident replaces HSMs and restarts the program. A temporary instance is discarded afterwards, but a composition has no reset, and
+ * belongs to the user. An image with a fixed HSM address would never start on it again. A run therefore borrows the composition:
+ *
+ * 1. It stores a restore point in the operator's volume, before it changes anything.
+ * 2. Before each scenario, it puts HSMs at the addresses of that point, as many as the scenario needs.
+ * 3. At the end, it restores HSMs and containers, and removes the point. After kill -9, the next run does that.
+ */
+
+import * as E from 'fp-ts/lib/Either.js'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import { type Composition, otherClientsOf, programContainer } from '../docker/composition.ts'
+import { byDocker, stopContainers } from '../docker/containers.ts'
+import {
+  DISCARD_HINT,
+  removeRestorePoint,
+  restoreContainers,
+  type RestorePoint,
+  writeRestorePoint,
+} from '../docker/restore-point.ts'
+import { reachesHsm } from '../evaluate/hits.ts'
+import type { Scenario } from '../file/scenario.ts'
+import { actionsOf } from '../file/uses.ts'
+import { pause } from '../ports/clock.ts'
+import type { RunningInstance } from '../ports/instance.ts'
+import { arrangeHsms, spreadPlaces } from './arrange-hsms.ts'
+import { notRun } from './prepare.ts'
+
+/** What a scenario changes in a composition, besides its faults. */
+export type Loan = Readonly<{
+  /** The service whose container it restarts. */
+  service: string | undefined
+  /** Whether the HSMs are restored, and how many the scenario needs. */
+  hsms: number | 'as found' | undefined
+  /** Recorded calls do not name their program, so the calls of another one would take the faults and count as hits. */
+  isExclusive: boolean
+}>
+
+export type Lender = Readonly<{ composition: Composition; instance: RunningInstance; log: (text: string) => void }>
+
+/** How long the cluster is watched for the calls of other programs. */
+const QUIET_MILLIS = 2000
+
+/** `isSubject`: the command line names the service. `undefined`: the scenario uses the composition as it is. */
+export const loanOf = (scenario: Scenario, isSubject: boolean): Loan | undefined => {
+  const isIncident = scenario.incident !== undefined
+  const restarts = isIncident || actionsOf(scenario).some((action) => action.do === 'restart')
+  const service = restarts ? scenario.program?.service : undefined
+  const hsms = scenario.setup?.hsms ?? (isIncident ? 'as found' : undefined)
+  return (service ?? hsms) === undefined ? undefined : { service, hsms, isExclusive: isIncident && isSubject }
+}
+
+const requireQuiet = async (instance: RunningInstance, signal: AbortSignal): AsyncResult<void> => {
+  const stopRecording = await instance.record()
+  await pause(QUIET_MILLIS, signal)
+  const recording = await stopRecording()
+  if (E.isLeft(recording)) return recording
+  const call = recording.right.calls.find(reachesHsm)
+  return call === undefined
+    ? E.right(undefined)
+    : notRun(
+        `Another program uses the HSMs (${call.name}), and its calls would count as those of your service. Stop it for this run.`,
+      )
+}
+
+/** Stores the restore point, and takes over the containers. After Left, a point may exist too. */
+export const borrow = async (
+  { composition, instance, log }: Lender,
+  { service, hsms, isExclusive }: Loan,
+  signal: AbortSignal,
+): AsyncResult<RestorePoint> => {
+  const { docker } = composition
+  const status = await instance.status()
+  if (E.isLeft(status)) return status
+  const [[cluster], [fault]] = [status.right.clusters, status.right.faults]
+  if (cluster === undefined || cluster.hsms.length === 0)
+    return notRun('The composition has no cluster with an HSM. See: docker compose exec operator hsmlab status')
+  if (isExclusive && fault !== undefined)
+    return notRun(`The fault ${fault.text} is active. End it with: docker compose exec operator hsmlab chaos heal`)
+  const stored = await byDocker(async () => {
+    const own = service === undefined ? undefined : await programContainer(composition, service)
+    const others = own !== undefined && isExclusive ? await otherClientsOf(composition, own) : []
+    const all = own === undefined ? [] : [own, ...others]
+    const point = {
+      clusterId: cluster.clusterId,
+      hsms: hsms === undefined ? [] : cluster.hsms.map(({ availabilityZone, eniIp }) => ({ availabilityZone, eniIp })),
+      containers: all.map(({ id, isRunning, isPaused, restartPolicy }) => ({ id, isRunning, isPaused, restartPolicy })),
+    }
+    await writeRestorePoint(composition, point)
+    // The run must see each exit, and decides itself when the program starts again.
+    if (own !== undefined && own.restartPolicy !== 'no') await docker(['update', '--restart', 'no', own.id])
+    if (others.length > 0)
+      log(`stopping the cluster's other clients until the end: ${others.map((each) => each.service).join(', ')}`)
+    if (isExclusive) await stopContainers(docker, all)
+    return point
+  })
+  const quiet = E.isRight(stored) && isExclusive ? await requireQuiet(instance, signal) : stored
+  return E.isLeft(quiet) ? quiet : stored
+}
+
+/** Puts HSMs at the addresses of a restore point, unless its cluster is gone. */
+export const placeHsms = async (
+  instance: RunningInstance,
+  { clusterId, hsms }: RestorePoint,
+  count: Loan['hsms'],
+  signal: AbortSignal,
+): AsyncResult<void> => {
+  const status = await instance.status()
+  if (E.isLeft(status)) return status
+  if (status.right.controllerAway === true)
+    return notRun('The controller does not answer. See: docker compose logs controller')
+  const [cluster] = status.right.clusters
+  if (hsms.length === 0 || cluster?.clusterId !== clusterId) return E.right(undefined)
+  return arrangeHsms(
+    instance,
+    typeof count === 'number' ? spreadPlaces(hsms, cluster.availabilityZones, count) : hsms,
+    signal,
+  )
+}
+
+/** The HSMs come first, because a container may need their addresses to start. The point is kept if anything fails. */
+export const restore = async ({ composition, instance }: Lender, point: RestorePoint): AsyncResult<unknown> => {
+  const placed = await placeHsms(instance, point, 'as found', new AbortController().signal)
+  const started = await byDocker(() => restoreContainers(composition, point))
+  const failure = [placed, started].find(E.isLeft)
+  return failure === undefined
+    ? byDocker(() => removeRestorePoint(composition))
+    : notRun(
+        `The composition is not as it was before. ${failure.left.message}\nThe next run tries again. ${DISCARD_HINT}`,
+      )
+}
