@@ -26,3 +26,34 @@ services:
       interval: 3s
       start_period: 300s
     init: true
+
+  # Two images for: hsmlab chaos run incidents --docker
+  careless: &server
+    profiles: [incidents]
+    build: &build
+      context: ..
+      dockerfile: compose/incidents.Dockerfile
+      target: careless
+      args:
+        BASE_IMAGE: ${BASE_IMAGE:-debian:trixie-slim}
+    depends_on:
+      operator:
+        condition: service_healthy
+    environment:
+      AWS_ENDPOINT_URL: http://region:4580 # hsmlab's client resolves HSM addresses through it too.
+      AWS_REGION: ${HSMLAB_REGION:-us-east-1}
+      AWS_ACCESS_KEY_ID: '000000000000'
+      AWS_SECRET_ACCESS_KEY: hsmlab
+    volumes:
+      - programs:/opt/cloudhsm:ro
+    ports:
+      - '127.0.0.1::8080'
+    networks: [programs]
+    restart: unless-stopped
+    init: true
+
+  careful:
+    <<: *server
+    build:
+      <<: *build
+      target: careful

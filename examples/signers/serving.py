@@ -27,4 +27,4 @@ def serve(sign_order):
             self.end_headers()
             self.wfile.write(body.encode())
 
-    HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
+    HTTPServer((os.environ.get("LISTEN_ADDRESS", "127.0.0.1"), int(os.environ["PORT"])), Handler).serve_forever()

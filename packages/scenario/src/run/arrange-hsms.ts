@@ -62,7 +62,7 @@ export const arrangeHsms = async (
     if (created.some(E.isRight)) continue
     // At the quota of HSMs, a surplus one must go first.
     const refusal = created.find(E.isLeft)?.left
-    const isAtQuota = refusal !== undefined && /limit|quota/i.test(`${refusal.code} ${refusal.message}`)
+    const isAtQuota = refusal !== undefined && /limit of \d+ HSMs/.test(refusal.message)
     if (refusal !== undefined && (!isAtQuota || surplus.length === 0 || cluster.hsms.length === 1))
       return notRun(
         `An HSM cannot be created: ${refusal.message}${isAtQuota ? ' Under Compose, raise HSMLAB_HSM_QUOTA.' : ''}`,

@@ -24,7 +24,8 @@ const run = async (steps: ReadonlyArray<Step>, durationMillis: number, slow: str
   }
   const parts = {
     instance: {
-      inject: async ({ zone }: { zone: string }) => perform(`kill ${zone}`).then(() => E.right({ id: zone })),
+      inject: async ({ zone }: { zone: string }) =>
+        perform(`kill ${zone}`).then(() => E.right({ id: zone, text: zone })),
       heal: async (zone: string) => perform(`heal ${zone}`).then(() => E.right(undefined)),
     },
     places: { expand: (fault: unknown) => [fault], fault: async (fault: unknown) => E.right(fault), zonesOf: () => [] },
