@@ -216,7 +216,7 @@ services:
     depends_on:
       <<: *after-nats
       controller:
-        condition: service_healthy
+        condition: service_started
     environment:
       <<: *environment
       HSMLAB_LISTEN: 0.0.0.0
@@ -234,21 +234,22 @@ services:
   operator:
     <<: *hsmlab
     command: ['services/operator/dist/bundle/main.js']
+    # It waits for these services itself, so that `hsmlab status` works when one cannot start.
     depends_on:
       hsm-node-us-east-1a:
-        condition: service_healthy
+        condition: service_started
       hsm-node-us-east-1b:
-        condition: service_healthy
+        condition: service_started
       hsm-node-us-east-1c:
-        condition: service_healthy
+        condition: service_started
       controller:
-        condition: service_healthy
+        condition: service_started
       region:
-        condition: service_healthy
+        condition: service_started
       audit-sink:
-        condition: service_healthy
+        condition: service_started
       client-proxy:
-        condition: service_healthy
+        condition: service_started
     environment:
       HSMLAB_DATA: /data
       HSMLAB_HOST_DATA: ${HSMLAB_COMPOSE_DATA:-}
@@ -257,7 +258,7 @@ services:
       HSMLAB_ENDPOINT: http://127.0.0.1:${HSMLAB_PORT:-4580}
       HSMLAB_CONSOLE_URL: http://127.0.0.1:${HSMLAB_CONSOLE_PORT:-4581}
       HSMLAB_STRICT: ${HSMLAB_STRICT:-false}
-      HSMLAB_VERSION: 0.6.0
+      HSMLAB_VERSION: 0.6.0 # Only images up to 0.5.0 read it.
       HSMLAB_MODE: ${HSMLAB_MODE:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
     volumes:

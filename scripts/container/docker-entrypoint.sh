@@ -15,6 +15,7 @@ names_script() {
 case "${1:-up}" in
   node | sh | bash | cloudhsm-cli | configure-cli | configure-pkcs11 | configure-jce | configure-dyn | configure-openssl-provider) exec "$@" ;;
   *.js | *.mjs | *.cjs) exec node "$@" ;;
+  accept-loss) exec node /app/services/operator/dist/bundle/main.js "$@" ;;
   hsmlab) shift ;;
   -h | --help | -V | --version) ;;
   -*) if names_script "$@"; then exec node "$@"; else set -- up "$@"; fi ;;

@@ -112,4 +112,8 @@ export type HistoryReader = <Name extends keyof HistoryMethods>(
 
 /** Lists, invites and forgets the hosts of services that run as separate processes. */
 export type Hosts = ServiceApi<HostMethods> &
-  Readonly<{ services: () => ReadonlyArray<ServiceStatus>; forgotten: () => ReadonlyArray<string> }>
+  Readonly<{
+    services: () => ReadonlyArray<ServiceStatus>
+    forgotten: () => ReadonlyArray<string>
+    outdatedVolumes: () => Promise<ReadonlyArray<string>>
+  }>

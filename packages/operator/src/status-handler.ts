@@ -70,6 +70,7 @@ export const statusHandler = (deps: StatusDeps): (() => CallResult<InstanceStatu
     if (E.isLeft(hostLosses)) {
       logProblems.push({ log: 'host-losses', kind: 'history-damaged', message: hostLosses.left.message })
     }
+    const outdatedVolumes = (await hosts?.outdatedVolumes()) ?? []
     return E.right({
       version,
       pid,
@@ -81,6 +82,7 @@ export const statusHandler = (deps: StatusDeps): (() => CallResult<InstanceStatu
       faults: chaos.active(),
       ...(hosts && { services: hosts.services(), forgottenProxies: hosts.forgotten() }),
       ...(E.isRight(hostLosses) && hostLosses.right.losses.length > 0 && { hostLosses: hostLosses.right.losses }),
+      ...(outdatedVolumes.length > 0 && { outdatedVolumes }),
       ...(ended !== undefined && { lastEndedFault: ended.id }),
       ...(E.isRight(audit) && audit.right.lost.length > 0 && { auditLost: audit.right.lost }),
       ...(E.isRight(audit) && audit.right.repairs.length > 0 && { auditRepairs: audit.right.repairs }),

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { packageVersion } from '@hsmlab/adapter-node/local'
 import { required, type RunningService } from '@hsmlab/adapter-node/service'
 import { describeStartFailure } from '@hsmlab/instance'
 import { serveHealth, startComposeOperator } from '@hsmlab/instance/compose'
@@ -6,7 +7,7 @@ import { MODE_EXPECTED, readMode } from '@hsmlab/instance/facts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-const NAMES = ['HSMLAB_DATA', 'HSMLAB_CONTROLLER_URL', 'HSMLAB_ENDPOINT', 'HSMLAB_VERSION'] as const
+const NAMES = ['HSMLAB_DATA', 'HSMLAB_CONTROLLER_URL', 'HSMLAB_ENDPOINT'] as const
 
 /** The operator under Docker Compose. It is healthy once the instance is ready. */
 export const startOperatorService = async (environment: Environment): Promise<E.Either<string, RunningService>> => {
@@ -16,7 +17,7 @@ export const startOperatorService = async (environment: Environment): Promise<E.
     if (E.isLeft(value)) return E.left(`${value.left.name} is not set`)
     values.push(value.right)
   }
-  const [folder = '', controllerUrl = '', endpoint = '', version = ''] = values
+  const [folder = '', controllerUrl = '', endpoint = ''] = values
   const hostFolder = environment['HSMLAB_HOST_DATA'] || undefined
   const empty = environment['HSMLAB_EMPTY'] === 'true'
   const { HSMLAB_MODE: named = '' } = environment
@@ -32,7 +33,7 @@ export const startOperatorService = async (environment: Environment): Promise<E.
     empty,
     mode,
     strict: environment['HSMLAB_STRICT'] === 'true',
-    version,
+    version: packageVersion(),
   })
   if (E.isLeft(started)) return E.left(describeStartFailure(started.left, hostFolder ?? folder))
   const health = await serveHealth(environment, () => true)

@@ -6,7 +6,6 @@ const SETTINGS = {
   HSMLAB_DATA: '/nowhere',
   HSMLAB_CONTROLLER_URL: 'http://controller:4580',
   HSMLAB_ENDPOINT: 'http://127.0.0.1:4580',
-  HSMLAB_VERSION: '0.0.0',
 }
 
 for (const name of Object.keys(SETTINGS)) {

@@ -22,7 +22,11 @@ export const runService = async (
   start: () => Promise<E.Either<string, RunningService>>,
 ): Promise<number> => {
   process.umask(0o077)
+  // The first process of a container ignores signals without a handler, and a start may wait for other containers without a limit.
+  const abort = (): void => process.exit(0)
+  if (process.pid === 1) process.once('SIGTERM', abort)
   const started = await start()
+  process.off('SIGTERM', abort)
   if (E.isLeft(started)) {
     process.stderr.write(`${name}: ${started.left}\n`)
     // Resources that are already open, such as a connection that reconnects forever, would keep the process alive.

@@ -57,6 +57,9 @@ export const logRepairText = (repair: LogRepair): string =>
     `  ${repairLossText(repair)} The old log is kept in ${repair.keptIn}`,
   ].join('\n')
 
+const OPERATOR_FIX =
+  '\n  The operator runs on this copy. Repeat each hsmlab forget since the backup, and check that the other services have their current data.'
+
 export const hostLossText = ({ atMicros, service, kind, missing, lastSeenMicros, keptIn }: HostLoss): string => {
   const at = isoTime(atMicros)
   const upTo = lastSeenMicros === undefined ? '' : `, written up to ${isoTime(lastSeenMicros)}`
@@ -66,7 +69,7 @@ export const hostLossText = ({ atMicros, service, kind, missing, lastSeenMicros,
       : `Lost: at least ${missingRecordsText(missing)}${upTo}.`
   switch (kind) {
     case 'restored':
-      return `The data folder of ${service} was restored from an older copy at ${at}.\n  ${lost}`
+      return `The data folder of ${service} was restored from an older copy at ${at}.\n  ${lost}${service === 'operator' ? OPERATOR_FIX : ''}`
     case 'forgotten':
       return service === 'audit-sink'
         ? `The host of ${service} was given up at ${at}.\n  Its log is rebuilt from the HSMs. Records of HSMs that no longer exist are lost.`

@@ -117,6 +117,7 @@ const statusText = (
     first,
     ...(clusters.length === 0 && !isControllerStopped(status) ? [none] : clusters),
     ...servicesText(status, colour),
+    ...(status.outdatedVolumes ?? []).map((message) => colour.bad(message)),
     ...(status.forgottenProxies ?? []).map((title) =>
       colour.bad(`${title} was forgotten: its counts of key uses are lost.`),
     ),

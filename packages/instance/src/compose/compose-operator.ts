@@ -1,21 +1,21 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { pinoLogger, systemClock } from '@hsmlab/adapter-node'
+import { pinoLogger } from '@hsmlab/adapter-node'
 import { forwardSocket } from '@hsmlab/adapter-node/link'
 import { takePidFile } from '@hsmlab/adapter-node/local'
 import type { ClusterMode } from '@hsmlab/domain/cluster'
-import { type Logger, sleep } from '@hsmlab/ports'
+import type { Logger } from '@hsmlab/ports'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { instanceFileOf } from '../data-folder/instance-file.ts'
 import { type Instance, keepInstance } from '../data-folder/instance-folder.ts'
-import { type OpenLinks, openLinks } from '../hosts/open-links.ts'
-import { type Operator, startOperator } from '../operator/start-operator.ts'
+import { openLinks } from '../hosts/open-links.ts'
+import { type Operator, startOperator, untilLinked } from '../operator/start-operator.ts'
 import { clientProxy } from '../services/client-proxy.ts'
 import { titleOf } from '../services/service.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { natsSettings, nkeySeedOf, OPERATOR_AT, OWN_SOCKETS } from './containers.ts'
 import { natsCa } from './nats-certificates.ts'
-import { openOperatorVolume } from './prepare-volumes.ts'
+import { openPreparedVolume } from './prepare-volumes.ts'
 
 export type ComposeOptions = Readonly<{
   /** The operator's volume. */
@@ -37,8 +37,6 @@ export type ComposeOptions = Readonly<{
 /** The port of the console in its container. */
 const CONSOLE_PORT = 4581
 
-const WAIT_MILLIS = 100
-
 /** Further client proxies can join from containers on the composition's networks. */
 const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logger) => {
   const { folder, hostFolder, version, strict, controllerUrl } = options
@@ -55,11 +53,6 @@ const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logg
   })
 }
 
-/** A service connects after it has created its logs. */
-const untilLogsAreMade = async ({ logsToMake }: Instance, { hub }: OpenLinks): Promise<void> => {
-  while (logsToMake.some(({ service }) => hub.of(titleOf(service)) === undefined)) await sleep(systemClock, WAIT_MILLIS)
-}
-
 /** Starts the operator for Docker Compose. It supervises no processes: the services connect to it. */
 export const startComposeOperator = async (options: ComposeOptions): Promise<E.Either<StartFailure, Operator>> => {
   const { folder, hostFolder, consoleUrl } = options
@@ -68,13 +61,14 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
   const held = await takePidFile(join(folder, 'pid'))
   if (E.isLeft(held)) return held
   closers.push(held.right.release)
-  const opened = await openOperatorVolume(folder)
+  const opened = await openPreparedVolume(folder)
   if (E.isLeft(opened)) return abandon(closers, opened.left)
   const links = await linksOf(opened.right, options, logger)
   if (E.isLeft(links)) return abandon(closers, links.left)
   const { hub } = links.right
-  closers.push(hub.close)
-  await untilLogsAreMade(opened.right, links.right)
+  closers.push(hub.close, links.right.pollLast)
+  // A service connects after it has created its logs.
+  if (opened.right.logsToMake.length > 0) await untilLinked(links.right, logger)
   await keepInstance(opened.right)
 
   // Programs in this container reach the client proxy through its link.

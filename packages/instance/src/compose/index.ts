@@ -1,3 +1,3 @@
 export { startComposeOperator } from './compose-operator.ts'
-export { prepareVolumes } from './prepare-volumes.ts'
+export { acceptLoss, prepareVolumes } from './prepare-volumes.ts'
 export { serveHealth } from '../runtime/health-sockets.ts'

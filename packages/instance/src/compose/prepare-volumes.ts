@@ -5,18 +5,19 @@ import * as E from 'fp-ts/lib/Either.js'
 import { nkeyOf } from '@hsmlab/adapter-nats'
 import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { fingerprintOf } from '@hsmlab/adapter-node/link'
-import { isSystemError, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
+import { instancePaths, isSystemError, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { rightsOf } from '../bus-rights.ts'
 import { chooseZones, type DataOrigin } from '../data-folder/choose-zones.ts'
 import { clearUnfinished, type Instance, lendKeys, openInstance } from '../data-folder/instance-folder.ts'
 import { credentialsOf, servicePaths, writeCredentials } from '../link/credentials.ts'
-import { writeLogsToMake } from '../link/logs-to-make.ts'
+import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { homeSecret, readRoster, type Roster, writeRoster } from '../link/roster.ts'
 import type { Variables } from '../processes/service-variables.ts'
 import { customerCa } from '../ready-made/make-ready-made.ts'
 import { type Service, titleOf } from '../services/service.ts'
 import type { StartFailure } from '../start-failure.ts'
-import { COMPOSE_ZONES, composeZoneOf } from './compose-zone.ts'
+import { acceptVolume, checkVolume } from './check-volumes.ts'
+import { COMPOSE_ZONES, composeNameOf } from './compose-zone.ts'
 import { natsSettings, nkeySeedOf, OPERATOR_AT, OWN_SOCKETS } from './containers.ts'
 import { certifyNatsServer, natsCa } from './nats-certificates.ts'
 import { natsConfiguration, natsNearName, natsServerName, type NatsUser } from './nats-configuration.ts'
@@ -35,6 +36,8 @@ export type Volumes = Readonly<{
   region?: string | undefined
 }>
 
+const EMPTY_FIX = 'Restore it, or remove all data with: docker compose down --volumes'
+
 /** Opens the operator's volume. Its keys are generated at the first start. */
 export const openOperatorVolume = async (
   root: string,
@@ -45,6 +48,12 @@ export const openOperatorVolume = async (
   await engine.close()
   return opened
 }
+
+/** Opens the operator's volume after `prepareVolumes`. An emptied volume must not get new keys. */
+export const openPreparedVolume = async (root: string): Promise<E.Either<StartFailure, Instance>> =>
+  existsSync(instancePaths(root).keys)
+    ? openOperatorVolume(root)
+    : E.left({ _tag: 'ServiceFailed', message: `The operator's volume with the keys is empty. ${EMPTY_FIX}` })
 
 /** In a host folder the sockets get their usual paths, so that programs on the host find them. */
 const placeSockets = async ({ root, isOneFolder }: Volumes, service: Service): Promise<Variables> => {
@@ -60,10 +69,8 @@ const placeSockets = async ({ root, isOneFolder }: Volumes, service: Service): P
   return { ...variables, HSMLAB_HOST_SOCKET: join(folder, 'door.sock') }
 }
 
-const volumeOf = ({ others }: Volumes, { region }: Instance, service: Service): string => {
-  const zone = composeZoneOf(region, service.zone)
-  return join(others, 'services', titleOf({ ...service, ...(zone !== undefined && { zone }) }))
-}
+const volumeOf = ({ others }: Pick<Volumes, 'others'>, { region }: Instance, service: Service): string =>
+  join(others, 'services', composeNameOf(region, service))
 
 const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Promise<void> => {
   const { root, others } = volumes
@@ -78,11 +85,19 @@ const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Pr
     ]
     users.push({ rights: rightsOf(service), publicKey: nkeyOf(nkeySeed) })
     const { nats, variables } = natsSettings(instance.region, service, { ca: ca.certificate, nkeySeed })
-    const given = { title, secret: homeSecret(roster, title), operator, nats }
+    const given = {
+      title,
+      secret: homeSecret(roster, title),
+      operator,
+      nats,
+      ...(!volumes.isOneFolder && { hasOwnVolume: true }),
+    }
     const all = { ...variables, ...(await placeSockets(volumes, service)) }
     await writeCredentials(volume, service, credentialsOf(instance, service, { ...given, variables: all }))
     const logs = instance.logsToMake.flatMap((log) => (log.service === service ? [log.folder] : []))
-    await writeLogsToMake(volume, service, logs)
+    // `acceptLoss` may have listed logs too.
+    const listed = volumes.isOneFolder ? [] : await readLogsToMake(volume, service)
+    await writeLogsToMake(volume, service, [...new Set([...logs, ...listed])])
   }
   for (const zone of COMPOSE_ZONES) {
     const folder = join(others, 'nats', zone)
@@ -117,8 +132,7 @@ export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFa
     existsSync(servicePaths(volumeOf(volumes, instance, service), service).credentials)
   const orphan = instance.isNew ? instance.services.find(isServed) : undefined
   if (orphan !== undefined) {
-    const fix = 'Restore it, or remove all data with: docker compose down --volumes'
-    const message = `The operator's volume with the keys is empty, and that of ${titleOf(orphan)} is not. ${fix}`
+    const message = `The operator's volume with the keys is empty, and that of ${titleOf(orphan)} is not. ${EMPTY_FIX}`
     return E.left({ _tag: 'ServiceFailed', message })
   }
   try {
@@ -127,8 +141,32 @@ export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFa
     const roster = await readRoster(instance.paths)
     if (E.isLeft(roster)) return roster
     await writeRoster(instance.paths, roster.right, volumes.isOneFolder ? [] : instance.services.map(titleOf))
+    for (const service of volumes.isOneFolder ? [] : instance.services) {
+      const checked = await checkVolume(instance, service, volumeOf(volumes, instance, service))
+      if (E.isLeft(checked)) return checked
+    }
     return E.right(await handOut(volumes, instance, roster.right))
   } catch (cause) {
     return E.left({ _tag: 'FolderUnavailable', path: volumes.root, cause })
+  }
+}
+
+/** Implements `accept-loss NAME` for the volume of this name. Right: the message for the user. */
+export const acceptLoss = async (
+  volumes: Pick<Volumes, 'root' | 'others'>,
+  name: string,
+): Promise<E.Either<StartFailure, string>> => {
+  const opened = await openPreparedVolume(volumes.root)
+  if (E.isLeft(opened)) return opened
+  const instance = opened.right
+  const names = instance.services.map((each) => composeNameOf(instance.region, each))
+  const service = instance.services[names.indexOf(name)]
+  if (service === undefined)
+    return E.left({ _tag: 'ServiceFailed', message: `accept-loss takes one of these volumes: ${names.join(', ')}.` })
+  const path = volumeOf(volumes, instance, service)
+  try {
+    return await acceptVolume(instance, service, path)
+  } catch (cause) {
+    return E.left({ _tag: 'FolderUnavailable', path, cause })
   }
 }

@@ -8,6 +8,7 @@ import { refusal } from '../link/refusal.ts'
 import { hashOf, issuedAt, proves } from '../link/roster.ts'
 import { type Service, titleOf } from '../services/service.ts'
 import type { FolderUse } from '../watermarks/ledger.ts'
+import { noteOutdated, outdatedVolumeText } from '../watermarks/outdated-volumes.ts'
 import { changeRoster, credentialsFor, type HostsDeps } from './hosts-deps.ts'
 import { serviceAmong } from './members.ts'
 import { fits } from './refusals.ts'
@@ -67,6 +68,22 @@ const useOf = ({ hello }: Caller): FolderUse => {
   return hello.isRestore === true ? 'restore' : 'check'
 }
 
+const admitVolume = async (
+  { instance, ledger, logger }: HostsDeps,
+  caller: Caller,
+  service: Service,
+): CallResult<void> => {
+  const { title, folder } = caller.hello
+  if (folder === undefined) return E.right(undefined)
+  const refusalText = (cause: string): string => outdatedVolumeText(instance, service, cause)
+  const current = await ledger.admit({ title, address: caller.address, refusalText }, folder, 'run')
+  const message = E.isLeft(current) ? current.left.message : undefined
+  if (message !== undefined) logger.log('warn', message)
+  // A full disk must not change the verdict. The service prints the message too.
+  await noteOutdated(instance, service, message).catch(() => undefined)
+  return current
+}
+
 /** Admits or refuses a service that already has credentials. Rejects with the system's error. */
 export const admitService = async (deps: HostsDeps, caller: Caller): CallResult<void> => {
   const { hello, address, client } = caller
@@ -79,6 +96,7 @@ export const admitService = async (deps: HostsDeps, caller: Caller): CallResult<
   if (!isKnown()) return unknown(deps, caller)
   const fit = purpose === 'start' ? fits(hello, deps.version, systemClock.wallMicros()) : E.right(undefined)
   const alone = E.isLeft(fit) ? fit : await caller.alone()
+  if (E.isRight(alone) && deps.inContainers?.includes(title) === true) return admitVolume(deps, caller, service)
   if (E.isLeft(alone) || !deps.roster().joined.some((each) => each.title === title)) return alone
   const current = folder && (await deps.ledger.admit({ title, address }, folder, useOf(caller)))
   if (current !== undefined && E.isLeft(current)) {
@@ -92,11 +110,18 @@ export const admitService = async (deps: HostsDeps, caller: Caller): CallResult<
   return E.right(await noteWhere(deps, caller))
 }
 
-/** Exchanges watermarks with a joined service until its link ends. `drop` ends the link, so that the service is checked again. */
+/** Exchanges watermarks with a service until its link ends. `drop` ends the link, so that the service is checked again. */
 export const pollWatermarks = async (deps: HostsDeps, { hello, client }: Caller, drop: () => void): Promise<void> => {
+  const isContainer = deps.inContainers?.includes(hello.title) === true
   while (hello.folder !== undefined) {
-    const shell = deps.shell(deps.roster())
-    const answer = await client.call('checkpoint', { ...(await deps.ledger.copies()), ...(shell && { shell }) })
+    // A container needs no news of the endpoint, so an idle one may delay its answer.
+    const shell = isContainer ? undefined : deps.shell(deps.roster())
+    const seen = isContainer ? deps.ledger.lastSeen(hello.title) : undefined
+    const answer = await client.call('checkpoint', {
+      ...(await deps.ledger.copies()),
+      ...(shell && { shell }),
+      ...(seen && { afterStep: seen.step }),
+    })
     if (E.isLeft(answer) && answer.left.code === LOCAL_ERROR.connectionClosed) return
     if (E.isRight(answer) && !(await deps.ledger.advance(hello.title, answer.right))) return drop()
     await after(POLL_MILLIS, undefined, { ref: false })

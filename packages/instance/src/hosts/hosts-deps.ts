@@ -24,6 +24,8 @@ export type HostsDeps = Readonly<{
   /** Announces that a service has another address. `keep` does so for changes of the roster. */
   notify: () => void
   ledger: Ledger
+  /** Titles of services that have volumes of their own. */
+  inContainers?: ReadonlyArray<string>
   links: () => Links
   /** Where other hosts reach the operator. */
   operator: () => OperatorAddress

@@ -7,6 +7,7 @@ import { isLoopback } from '../addresses/join-address.ts'
 import type { Admission, Caller } from '../link/hub.ts'
 import { hashOf, type Invitation, joinedSecret } from '../link/roster.ts'
 import { type Service, titleOf } from '../services/service.ts'
+import { outdatedVolumes } from '../watermarks/outdated-volumes.ts'
 import { admitService, pollWatermarks } from './admit-service.ts'
 import { forgetService } from './forget-service.ts'
 import { changeRoster, credentialsFor, type HostsDeps } from './hosts-deps.ts'
@@ -125,6 +126,7 @@ export const openHosts = (deps: HostsDeps): Hosts & Admission => {
     follow: (caller, drop) => pollWatermarks(deps, caller, drop),
     invite: (params) => inTurn(() => invite(params)),
     forget: (params) => inTurn(() => forget(params)),
+    outdatedVolumes: async () => (home === undefined ? outdatedVolumes(instance) : []),
     forgotten: () => roster().forgotten,
     services: () =>
       members().map(({ title, isElsewhere }) => {

@@ -1,10 +1,13 @@
 import { isIP } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
-import { fingerprintOf } from '@hsmlab/adapter-node/link'
+import { systemClock } from '@hsmlab/adapter-node'
+import { clientOver, fingerprintOf } from '@hsmlab/adapter-node/link'
 import { mutex } from '@hsmlab/event-sourcing'
 import type { Hosts } from '@hsmlab/operator'
-import type { OperatorAddress } from '@hsmlab/protocol/local'
+import { inTime } from '@hsmlab/ports'
+import { LINK_METHODS, type OperatorAddress } from '@hsmlab/protocol/local'
 import type { JoinAddress } from '../addresses/join-address.ts'
+import { STREAMS } from '../link/greet-operator.ts'
 import { type Admission, type Hub, openHub } from '../link/hub.ts'
 import { readRoster, type Roster, writeRoster } from '../link/roster.ts'
 import type { StartFailure } from '../start-failure.ts'
@@ -23,12 +26,13 @@ const latch = (): Readonly<{ opened: Promise<void>; open: () => void }> => {
   return { opened, open }
 }
 
-export type LinksOptions = Pick<HostsDeps, 'instance' | 'logger' | 'version' | 'settings' | 'shell' | 'home'> &
+export type LinksOptions = Pick<
+  HostsDeps,
+  'instance' | 'logger' | 'version' | 'settings' | 'shell' | 'home' | 'inContainers'
+> &
   Readonly<{
     /** The default is the loopback, at the port of the last start if it is free. */
     joinAt: JoinAddress | undefined
-    /** Titles of services that have volumes of their own. */
-    inContainers?: ReadonlyArray<string>
   }>
 
 /** The operator's view of services that run as separate processes. */
@@ -43,7 +47,25 @@ export type OpenLinks = Readonly<{
   onChange: (listener: () => void) => void
   /** Starts to accept tokens. Joining hosts wait for this call, which follows the start of the local services. */
   acceptTokens: () => void
+  /** Compose stops the operator first, so it collects the last watermarks of the containers itself. */
+  pollLast: () => Promise<void>
 }>
+
+/** The longest time that an unresponsive container can delay the operator's stop. */
+const LAST_POLL_MILLIS_MAX = 3000
+
+const pollLast = async (ledger: Ledger, hub: Hub, titles: ReadonlyArray<string>): Promise<void> => {
+  if (titles.length === 0) return
+  // On a full disk the current run goes on.
+  await ledger.nextRun().catch(() => undefined)
+  const polls = titles.map(async (title) => {
+    const link = hub.of(title)
+    const answer =
+      link && (await clientOver(link.open(STREAMS.greeting), LINK_METHODS).call('checkpoint', await ledger.copies()))
+    if (answer !== undefined && E.isRight(answer)) await ledger.advance(title, answer.right)
+  })
+  await inTime(systemClock, LAST_POLL_MILLIS_MAX, Promise.all(polls))
+}
 
 /**
  * Opens the port that services dial. The keys of the instance must be on the disk. The callbacks of `options` may be called before this
@@ -53,7 +75,7 @@ export const openLinks = async (options: LinksOptions): Promise<E.Either<StartFa
   const { instance, joinAt, inContainers = [] } = options
   const read = await readRoster(instance.paths)
   if (E.isLeft(read)) return read
-  const ledger = await openLedger(instance, options.logger).catch((cause: unknown) =>
+  const ledger = await openLedger(instance, options.logger, inContainers.length > 0).catch((cause: unknown) =>
     E.left<StartFailure, Ledger>({ _tag: 'FolderUnavailable', path: instance.paths.root, cause }),
   )
   if (E.isLeft(ledger)) return ledger
@@ -112,5 +134,6 @@ export const openLinks = async (options: LinksOptions): Promise<E.Either<StartFa
     members: () => membersOf(instance.services, roster),
     onChange: (listener) => void listeners.push(listener),
     acceptTokens: started.open,
+    pollLast: () => pollLast(ledger.right, hub, inContainers),
   })
 }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { removeInstanceFile, systemReason, writeInstanceFile } from '@hsmlab/adapter-node/local'
 import type { InternalAccessKey } from '@hsmlab/aws-front'
-import { sleep } from '@hsmlab/ports'
+import { type Logger, sleep } from '@hsmlab/ports'
 import type { Member } from '../hosts/members.ts'
 import type { OpenLinks } from '../hosts/open-links.ts'
 import type { ReadyMade } from '../ready-made/make-ready-made.ts'
@@ -30,14 +30,49 @@ export type Operator = Readonly<{ readyMade: ReadyMade | undefined; close: () =>
 /** Services on other hosts reconnect within a second, or a few seconds if their settings have changed. */
 const LINK_MILLIS_MAX = 10_000
 const LOOK_MILLIS = 20
+const CONTAINER_LOOK_MILLIS = 200
+/** A service that dies may fail a call before the operator notices the loss of its link. */
+const LOSS_MILLIS = 5000
 
 /** The titles of the services that have not linked in time. */
 const missing = async ({ hosts }: OpenLinks): Promise<ReadonlyArray<string>> => {
-  const end = performance.now() + LINK_MILLIS_MAX
+  const end = performance.now() + ((await hosts.outdatedVolumes()).length > 0 ? 0 : LINK_MILLIS_MAX)
   for (;;) {
     const titles = hosts.services().flatMap(({ title, isConnected }) => (isConnected ? [] : [title]))
     if (titles.length === 0 || performance.now() > end) return titles
     await sleep(systemClock, LOOK_MILLIS)
+  }
+}
+
+const absentContainers = ({ hosts }: OpenLinks): string =>
+  hosts
+    .services()
+    .flatMap(({ title, isConnected, isElsewhere }) => (isConnected || isElsewhere ? [] : [title]))
+    .join(', ')
+
+/** Waits without a limit for the containers of a composition, and logs which are missing. */
+export const untilLinked = async (links: OpenLinks, logger: Logger): Promise<void> => {
+  let logged = ''
+  for (let services = absentContainers(links); services !== ''; services = absentContainers(links)) {
+    if (services !== logged) logger.log('info', 'waiting for services', { services })
+    logged = services
+    await sleep(systemClock, CONTAINER_LOOK_MILLIS)
+  }
+}
+
+/** An exit would fail `docker compose up`. So the operator waits for its services, and repeats a set-up during which one was lost. */
+const setUpInContainers = async (
+  { links, logger }: OperatorOptions,
+  attempt: () => ReturnType<typeof setUp>,
+): ReturnType<typeof setUp> => {
+  for (;;) {
+    await untilLinked(links, logger)
+    const start = performance.now()
+    const created = await attempt()
+    if (E.isRight(created) || created.left._tag !== 'ReadyMadeFailed') return created
+    await sleep(systemClock, LOSS_MILLIS)
+    const wasLost = links.members().some(({ title }) => links.hub.sinceLost(title) < performance.now() - start)
+    if (!wasLost && absentContainers(links) === '') return created
   }
 }
 
@@ -69,7 +104,11 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
   const isLost = ({ service, title, isElsewhere }: Member): boolean =>
     isElsewhere && away.includes(title) && (service.place === 'region' || service.place === 'controller')
   const cannotLook = options.fixtures === undefined && links.members().some(isLost)
-  const created = await setUp(cannotLook ? { ...options, empty: true } : options, deps, remote.apis)
+  const attempt = () => setUp(cannotLook ? { ...options, empty: true } : options, deps, remote.apis)
+  const isComposed = options.runMode === 'compose'
+  // Lets `hsmlab status` show what the operator is waiting for.
+  if (isComposed && away.length > 0) await writeInstanceFile(root, file())
+  const created = await (isComposed ? setUpInContainers(options, attempt) : attempt())
   if (E.isLeft(created)) {
     await close()
     return created

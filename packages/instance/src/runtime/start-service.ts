@@ -130,7 +130,8 @@ const runService = async (
   const bus = connected.right
   closers.push(bus.close)
   // Only the credentials of a joined service have a digest.
-  const announced = credentials.digest === undefined ? undefined : await reportWatermarks(root, service, credentials)
+  const hasOwnFolder = credentials.digest !== undefined || credentials.hasOwnVolume === true
+  const announced = hasOwnFolder ? await reportWatermarks(root, service, credentials) : undefined
   if (announced !== undefined && E.isLeft(announced)) return abandon(closers, announced.left)
   const reporting = announced?.right
   if (reporting !== undefined) closers.push(reporting.close)
@@ -224,6 +225,11 @@ export const startService = async (
   const service = await serviceFor(root.right, named, environment)
   if (E.isLeft(service)) return service
   const credentials = await readCredentials(root.right, service.right)
-  if (E.isLeft(credentials)) return credentials
+  if (E.isLeft(credentials)) {
+    const fix = environment['HSMLAB_HEALTH_SOCKET']
+      ? '. Check all volumes, and write it again with: docker compose up --wait'
+      : ''
+    return E.left(`${credentials.left}${fix}`)
+  }
   return runService(service.right, root.right, credentials.right, { ...environment, ...credentials.right.variables })
 }

@@ -6,7 +6,7 @@ import * as t from 'io-ts'
 import { systemClock } from '@hsmlab/adapter-node'
 import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { mutex } from '@hsmlab/event-sourcing'
-import { type Watermark, FolderReport } from '@hsmlab/protocol/local'
+import { type Watermark, FolderReport, type HostLoss } from '@hsmlab/protocol/local'
 import { hashOf } from '../link/roster.ts'
 import type { Service } from '../services/service.ts'
 import { RUNS_MAX } from './find-gap.ts'
@@ -34,6 +34,9 @@ const readStored = async (root: string): Promise<WatermarkFile | undefined> => {
   return E.isRight(read) ? read.right : undefined
 }
 
+const write = (root: string, file: WatermarkFile): Promise<void> =>
+  writeSecretFile(pathOf(root), `${JSON.stringify(file)}\n`)
+
 const stateOf = (heads: ReadonlyArray<LogHead>): Pick<Watermark, 'digest' | 'records'> => ({
   digest: hashOf(JSON.stringify(heads.map(({ log, hash }) => [log, hash]))),
   records: Object.fromEntries(heads.map(({ log, records }) => [log, records])),
@@ -59,9 +62,17 @@ const reportOf = (stored: WatermarkFile | undefined, heads: ReadonlyArray<LogHea
 export const readFolderReport = async (root: string, services: ReadonlyArray<Service>): Promise<FolderReport> =>
   reportOf(await readStored(root), await logHeads(root, services))
 
+/** Makes an outdated folder the successor of the watermark `seen`. Its service must be stopped. Rejects with the system's error. */
+export const continueAfter = async (root: string, service: Service, seen: Watermark, loss: HostLoss): Promise<void> => {
+  const heads = await logHeads(root, [service])
+  const before = reportOf(await readStored(root), heads)
+  const next = { run: randomUUID(), step: seen.step + 1, atMicros: loss.atMicros, ...stateOf(heads) }
+  const report = { ...before, runs: [seen, next], losses: [...before.losses, loss] }
+  await write(root, { report, repairs: repairsOf(heads) })
+}
+
 /** Adds a run to a data folder, before its logs are opened. Rejects with the system's error. */
 export const beginRun = async (root: string, services: ReadonlyArray<Service>): Promise<FolderRun> => {
-  const write = (next: WatermarkFile): Promise<void> => writeSecretFile(pathOf(root), `${JSON.stringify(next)}\n`)
   const atStart = await logHeads(root, services)
   const before = reportOf(await readStored(root), atStart)
   const run = randomUUID()
@@ -76,7 +87,7 @@ export const beginRun = async (root: string, services: ReadonlyArray<Service>): 
     report: { ...before, runs: [...before.runs, last].slice(-RUNS_MAX) },
     repairs: repairsOf(atStart),
   }
-  await write(stored)
+  await write(root, stored)
 
   const update = async (copies: Copies | undefined): Promise<void> => {
     const heads = await logHeads(root, services)
@@ -87,7 +98,7 @@ export const beginRun = async (root: string, services: ReadonlyArray<Service>): 
     // A process that is slow to exit must not remove the run of its successor.
     const onDisk = (await readStored(root))?.report.runs ?? []
     if (onDisk.slice(0, -1).some((each) => each.run === run)) return
-    await write(next)
+    await write(root, next)
     ;[stored, last] = [next, current]
   }
   const inTurn = mutex()

@@ -1,3 +1,4 @@
+import { type FSWatcher, watch } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join, posix, sep } from 'node:path'
 import { intactHeadCell } from '@hsmlab/adapter-leveldb'
@@ -34,4 +35,30 @@ const headOf = async (root: string, log: string): Promise<ReadonlyArray<LogHead>
 export const logHeads = async (root: string, services: ReadonlyArray<Service>): Promise<ReadonlyArray<LogHead>> => {
   const logs = (await Promise.all(services.map((service) => logsOf(root, service)))).flat()
   return (await Promise.all(logs.map((log) => headOf(root, log)))).flat()
+}
+
+/**
+ * Watches the folders of a service's logs. `changed` resolves at their first change, or after `millisMax`. It resolves at once if a folder
+ * cannot be watched, so that the caller falls back to polling.
+ */
+export const watchHeads = async (
+  root: string,
+  service: Service,
+  millisMax: number,
+): Promise<Readonly<{ changed: Promise<void>; close: () => void }>> => {
+  const watchers: FSWatcher[] = []
+  let notify = (): void => undefined
+  const changed = new Promise<void>((resolve) => (notify = resolve))
+  const timer = setTimeout(notify, millisMax).unref()
+  try {
+    for (const folder of new Set([...(service.logFolders ?? []), ...(await logsOf(root, service))]))
+      watchers.push(watch(join(root, folder), { persistent: false }, () => notify()).on('error', notify))
+  } catch {
+    notify()
+  }
+  const close = (): void => {
+    clearTimeout(timer)
+    for (const watcher of watchers) watcher.close()
+  }
+  return { changed, close }
 }

@@ -6,9 +6,10 @@ import { inTime } from '@hsmlab/ports'
 import type { FolderReport, LinkMethods, LocalHandlers, ServiceCredentials } from '@hsmlab/protocol/local'
 import { writeCredentials } from '../link/credentials.ts'
 import { greetOperator } from '../link/greet-operator.ts'
-import { isRefusal, storeRefusal } from '../link/refusal.ts'
+import { isRefusal, storedRefusal, storeRefusal } from '../link/refusal.ts'
 import type { Service } from '../services/service.ts'
 import { beginRun, type FolderRun } from './folder-watermarks.ts'
+import { watchHeads } from './log-heads.ts'
 
 export type WatermarkReporter = Readonly<{
   report: () => FolderReport
@@ -20,10 +21,12 @@ export type WatermarkReporter = Readonly<{
 
 /** The longest time that an unresponsive operator can delay a stop. */
 const LAST_REPORT_MILLIS_MAX = 3000
+/** How long a poll with `afterStep` waits for a change. */
+const IDLE_POLL_MILLIS = 30_000
 
 /**
- * Begins the run of a joined service, and announces it to the operator before any log is opened. Left: why the service must not start. An
- * unreachable operator does not prevent the start.
+ * Begins the run of a service with its own folder or volume, and announces it to the operator before any log is opened. Left: why the
+ * service must not start. An unreachable operator does not prevent the start.
  */
 export const reportWatermarks = async (
   root: string,
@@ -32,6 +35,9 @@ export const reportWatermarks = async (
 ): Promise<E.Either<string, WatermarkReporter>> => {
   let run: FolderRun
   try {
+    // Docker restarts a refused container without end. These starts must not push the earlier runs out of the folder's list.
+    const refused = credentials.hasOwnVolume === true ? await storedRefusal(root) : undefined
+    if (refused !== undefined) return E.left(refused.message)
     run = await beginRun(root, [service])
   } catch (cause) {
     return E.left(`The data folder ${root} cannot be written: ${systemReason(cause)}.`)
@@ -52,8 +58,13 @@ export const reportWatermarks = async (
   let storedShell = credentials.shell
   return E.right({
     report: run.report,
-    answerPoll: async ({ shell, ...copies }) => {
-      const watermark = await run.watermark(copies)
+    answerPoll: async ({ shell, afterStep, ...copies }) => {
+      const heads = afterStep === undefined ? undefined : await watchHeads(root, service, IDLE_POLL_MILLIS)
+      let watermark = await run.watermark(copies)
+      const isKnown = watermark.step === afterStep
+      if (isKnown) await heads?.changed
+      heads?.close()
+      if (isKnown) watermark = await run.watermark()
       if (shell === undefined || isDeepStrictEqual(shell, storedShell)) return E.right(watermark)
       // `hsmlab env` on this host reads the endpoint from the credentials. After a failure, the next poll writes them again.
       await writeCredentials(root, service, { ...credentials, shell }).then(

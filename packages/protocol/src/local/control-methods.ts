@@ -120,6 +120,8 @@ export const ApiStatus = t.intersection([
     forgottenProxies: t.readonlyArray(t.string),
     /** Data that was lost with a host, if there is any. */
     hostLosses: t.readonlyArray(HostLoss),
+    /** Under Compose: a message for each volume that is refused, with the fix. */
+    outdatedVolumes: t.readonlyArray(t.string),
     /** The id of the most recently ended fault. `chaosList` returns its details. */
     lastEndedFault: t.string,
     /** The programs connected to the client proxy. */

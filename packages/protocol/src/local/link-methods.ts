@@ -34,6 +34,8 @@ export const ServiceCredentials = struct(
     shell: Shell,
     /** For a service on another host: lets the operator check that these credentials are still current. */
     digest: t.string,
+    /** For a container whose data is apart from the operator's. It reports watermarks, as a service on another host does. */
+    hasOwnVolume: t.boolean,
   },
 )
 export type ServiceCredentials = t.TypeOf<typeof ServiceCredentials>
@@ -81,9 +83,12 @@ export const LINK_METHODS = {
   /** For `join`: responds once the files and credentials are on disk. The operator then removes its own copies of the files. */
   keep: { params: Nothing, result: Nothing },
   welcome: { params: Nothing, result: Nothing },
-  /** Called repeatedly on a joined service after `welcome`. The service stores the operator's records, and returns its own watermark. */
+  /**
+   * Called repeatedly after `welcome`. The service stores the operator's records, and returns its own watermark. It delays the answer while
+   * that watermark has the step `afterStep`.
+   */
   checkpoint: {
-    params: struct({ operator: Watermark, losses: t.readonlyArray(HostLoss) }, { shell: Shell }),
+    params: struct({ operator: Watermark, losses: t.readonlyArray(HostLoss) }, { shell: Shell, afterStep: t.number }),
     result: Watermark,
   },
 } as const
