@@ -50,10 +50,10 @@ x-nats: &nats
       - >-
         wget -q -O /dev/null http://127.0.0.1:8222/healthz &&
         wget -q -O - http://127.0.0.1:8222/jsz | grep -q '"cluster_size": 3'
-    interval: 3s
+    interval: 5s
     timeout: 15s
     start_period: 600s
-    retries: 20
+    retries: 12
 
 x-service-environment: &environment
   HSMLAB_DATA: /data

@@ -17,19 +17,21 @@ export interface ServerConnection {
 /** The interval between liveness probes in milliseconds, and the number of probes that a server may miss. */
 const PROBE_MILLIS = 100
 const UNANSWERED_MAX = 3
-/** A single server is probed less often: there is no other server to switch to. */
-const PROBE_ONLY_SERVER_MILLIS = 500
+/** The interval for a single server, with no other to switch to, and for an idle bus, whose probes would be most of its work. */
+const SLOW_PROBE_MILLIS = 500
 const RETRY_MILLIS = 500
 
 /**
  * Connects to a server and reconnects forever. `first` resolves when the first attempt has finished. An unresponsive server is detected
- * within half a second, or within three seconds if it is the only server. Pauses of this process do not count as missed probes.
+ * within half a second while `isBusy`, otherwise within a second, or within three seconds if it is the only server.
+ * Pauses of this process do not count as missed probes.
  */
 export const connectToServer = (
   options: NatsBusOptions,
   server: string,
   check: (connection: Connection) => E.Either<NatsStartFailure, void>,
   changed: () => void,
+  isBusy: () => boolean,
 ): Readonly<{ lane: ServerConnection; first: Promise<E.Either<NatsStartFailure, void>> }> => {
   let connection: Connection | undefined
   let closed = false
@@ -60,7 +62,9 @@ export const connectToServer = (
 
   const probe = async (): Promise<void> => {
     while (!closed) {
-      await delay(options.servers.length > 1 ? PROBE_MILLIS : PROBE_ONLY_SERVER_MILLIS)
+      await delay(PROBE_MILLIS)
+      const isUrgent = options.servers.length > 1 && (unanswered > 0 || isBusy())
+      if (!isUrgent) await delay(SLOW_PROBE_MILLIS - PROBE_MILLIS)
       if (connection?.isUp() !== true) continue
       unanswered += 1
       const answered = (): void => {

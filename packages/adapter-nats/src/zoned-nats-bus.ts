@@ -19,6 +19,25 @@ export type ZonedNatsBusOptions = NatsBusOptions &
 
 type Messaging = Requests & Datagrams
 
+/** A bus is busy at this many datagrams a second. A channel in use has 20 heartbeats a second, and an idle one has 2. */
+const BUSY_DATAGRAMS = 14
+/** The traffic stops when a server fails, so a bus counts as busy for this long afterwards. */
+const BUSY_MILLIS = 3000
+
+const trafficMeter = (): Readonly<{ count: () => void; isBusy: () => boolean }> => {
+  let [datagrams, sinceMillis, busyUntilMillis] = [0, 0, performance.now() + BUSY_MILLIS]
+  return {
+    count: () => {
+      datagrams += 1
+      if (datagrams < BUSY_DATAGRAMS) return
+      const now = performance.now()
+      if (now - sinceMillis < 1000) busyUntilMillis = now + BUSY_MILLIS
+      ;[datagrams, sinceMillis] = [0, now]
+    },
+    isBusy: () => performance.now() < busyUntilMillis,
+  }
+}
+
 /**
  * A bus with one connection to each server. A zone's traffic uses that zone's server, and fails over to another server while that server
  * does not respond. So the loss of a server affects only the clients that depend on it. The feed has a separate connection to any of the
@@ -36,8 +55,9 @@ export const zonedNatsBus =
       logReachability()
       for (const watch of watchers) watch()
     }
+    const traffic = trafficMeter()
     const opening = servers.map((server) =>
-      connectToServer(options, server, (each) => checkServer(each, false), changed),
+      connectToServer(options, server, (each) => checkServer(each, false), changed, traffic.isBusy),
     )
     connections.push(...opening.map(({ lane }) => lane))
     const closeConnections = async (): Promise<void> =>
@@ -108,8 +128,17 @@ export const zonedNatsBus =
       request: (to, message, timeoutMillis) => async () =>
         (await messagingFor(to)?.request(to, message, timeoutMillis)()) ?? E.left({ _tag: 'NoResponder' }),
       afterInput,
-      send: (to, message) => messagingFor(to)?.send(to, message),
-      listen: (at, receive) => subscribe(at, (messaging) => messaging.listen(at, receive)),
+      send: (to, message) => {
+        traffic.count()
+        messagingFor(to)?.send(to, message)
+      },
+      listen: (at, receive) =>
+        subscribe(at, (messaging) =>
+          messaging.listen(at, (...args) => {
+            traffic.count()
+            receive(...args)
+          }),
+        ),
       serve: (at, answer) => subscribe(at, (messaging) => messaging.serve(at, answer)),
       isConnected: () => connections.some((lane) => lane.isOpen()),
       flush: async () => {

@@ -92,6 +92,7 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     await server.right.close()
   }
   if (away.length > 0) logger.log('warn', 'the operator starts without some services', { services: away.join(', ') })
+  const isComposed = options.runMode === 'compose'
   const deps = {
     clock: systemClock,
     dataDirectory: root,
@@ -99,13 +100,13 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     clientSocket,
     region: file().region,
     key: ownKey,
+    pollsSlowly: isComposed,
   }
   // The operator must start even if a host is down. That fails the start only if the user has requested fixtures.
   const isLost = ({ service, title, isElsewhere }: Member): boolean =>
     isElsewhere && away.includes(title) && (service.place === 'region' || service.place === 'controller')
   const cannotLook = options.fixtures === undefined && links.members().some(isLost)
   const attempt = () => setUp(cannotLook ? { ...options, empty: true } : options, deps, remote.apis)
-  const isComposed = options.runMode === 'compose'
   // Lets `hsmlab status` show what the operator is waiting for.
   if (isComposed && away.length > 0) await writeInstanceFile(root, file())
   const created = await (isComposed ? setUpInContainers(options, attempt) : attempt())

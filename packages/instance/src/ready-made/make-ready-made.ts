@@ -30,6 +30,8 @@ export type ReadyMadeDeps = Readonly<{
   key?: InternalAccessKey | undefined
   /** Subscribes to cluster changes. Without it, the endpoint is polled frequently. */
   onChange?: ((listener: () => void) => Unsubscribe) | undefined
+  /** Polls less often although no changes are announced, because each poll passes through several containers. */
+  pollsSlowly?: boolean
   /** Ends the cluster's running transitions early. With `--time-scale real` they would take minutes. */
   hurry?: ((clusterId: ClusterId) => Promise<unknown>) | undefined
 }>
@@ -55,7 +57,7 @@ const taken = async <A>(step: string, answer: Promise<E.Either<string, A>>): Ste
 }
 
 /** Resolves at the next change, or after the polling interval. */
-const nextChange = ({ clock, onChange }: ReadyMadeDeps): Promise<void> =>
+const nextChange = ({ clock, onChange, pollsSlowly = onChange !== undefined }: ReadyMadeDeps): Promise<void> =>
   new Promise((resolve) => {
     const settle = (): void => {
       cancel()
@@ -63,7 +65,7 @@ const nextChange = ({ clock, onChange }: ReadyMadeDeps): Promise<void> =>
       resolve()
     }
     const end = onChange?.(settle)
-    const cancel = clock.after(onChange === undefined ? POLL_MILLIS : SLOW_POLL_MILLIS, settle)
+    const cancel = clock.after(pollsSlowly ? SLOW_POLL_MILLIS : POLL_MILLIS, settle)
   })
 
 const isSettled = ({ State }: DescribedCluster): boolean =>
