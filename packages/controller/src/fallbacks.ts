@@ -20,6 +20,6 @@ export const fallbackProblems = (plane: ControlPlane): ReadonlyArray<LogProblem>
     const hsm = hsmsOf(cluster).find((each) => hasFallenBack(plane, cluster, each))
     if (hsm === undefined) return []
     const message = `No HSM of ${cluster.clusterId} had intact storage, so ${hsm.hsmId} was restored from ${hsm.restoredFrom}. Keys and users that were created or changed after that backup are lost.
-  To get them back, restore a copy of the data folder, or start a new one from a saved state: hsmlab up --from FILE`
+  To get them back, restore a copy of the data folder (under Compose, of all volumes), or start a new one from a saved state: hsmlab up --from FILE`
     return [{ log: hsm.hsmId, kind: 'history-damaged', message }]
   })

@@ -18,7 +18,7 @@ import { CONTROLLER_LOG } from './controller-fold.ts'
  */
 
 const RECOVERY_HINT =
-  'To get it back, restore a copy of the data folder, or start a new one from a saved state: hsmlab up --from FILE. To start over: hsmlab reset --stop'
+  'To get it back, restore a copy of the data folder (under Compose, of all volumes), or start a new one from a saved state: hsmlab up --from FILE. To start over: hsmlab reset --stop'
 
 const lacksCertificate = ({ phase, trustAnchor }: Cluster): boolean =>
   (phase === 'INITIALIZED' || phase === 'ACTIVE') && trustAnchor === undefined

@@ -51,7 +51,7 @@ export const mechanismInfo = (type: number): MechanismInfo | undefined => {
 
 /** The hint for operations that a cluster in FIPS mode refuses. */
 export const NON_FIPS_HINT =
-  'A cluster in non-FIPS mode allows it: hsmlab up --mode NON_FIPS --data NEW_FOLDER --port 0'
+  'A cluster in non-FIPS mode allows it (for new containers, set HSMLAB_MODE=NON_FIPS): hsmlab up --mode NON_FIPS --data NEW_FOLDER --port 0'
 
 const ED25519_HINT = 'For Ed25519 it has CKM_EC_KEY_PAIR_GEN and its own CKM_CLOUDHSM_EDDSA, and only in non-FIPS mode.'
 

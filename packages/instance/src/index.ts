@@ -2,6 +2,7 @@ export {
   clearDataFolder,
   isDataFolder,
   isOfContainers,
+  isOperatorVolume,
   PID_FILE,
   startCommand,
   userFilesIn,

@@ -1,35 +1,24 @@
-import { createHash, randomBytes } from 'node:crypto'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fc, testProp } from '@fast-check/ava'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { levelDisk } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readHostLosses } from '@hsmlab/adapter-node/local'
-import { openEventStore } from '@hsmlab/event-store'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import { auditSink } from '../src/services/audit-sink.ts'
 import { controller } from '../src/services/controller.ts'
 import { findGap, RUNS_MAX } from '../src/watermarks/find-gap.ts'
 import { beginRun, readFolderReport } from '../src/watermarks/folder-watermarks.ts'
 import { type Ledger, openLedger } from '../src/watermarks/ledger.ts'
+import { watchHeads } from '../src/watermarks/log-heads.ts'
+import { append } from './support/append.ts'
 
 const SERVICE = { title: 'controller', address: '192.0.2.2' }
-const primitives = { sha256: (bytes: Uint8Array) => createHash('sha256').update(bytes).digest() }
 
 const right = <A>(result: E.Either<unknown, A>): A => {
   if (E.isLeft(result)) throw new Error(JSON.stringify(result.left))
   return result.right
-}
-
-/** Appends records to a real log, and creates it if necessary. */
-const append = async (folder: string, count: number): Promise<void> => {
-  const options = { macKey: new Uint8Array(32), identity: 'log', create: true }
-  const store = right(await openEventStore({ disk: levelDisk(folder), primitives }, options)())
-  const payloads = Array.from({ length: count }, () => randomBytes(8))
-  right(await right(store.append(store.speculativeHead().revision, payloads)).durable())
-  await store.close()()
 }
 
 const setUp = (t: ExecutionContext) => {
@@ -180,4 +169,13 @@ test('a folder is accepted even if it has dropped the last run that the operator
   const runs = Array.from({ length: RUNS_MAX }, (_, index) => at(10 + 2 * index))
   t.is(findGap(runs, { ...at(9), isStopped: false }), undefined)
   t.not(findGap(runs, { ...at(11), isStopped: false }), undefined)
+})
+
+test('a new record ends the wait for a change of the logs', async (t) => {
+  const { at } = setUp(t)
+  await append(at('a', 'controller'), 1)
+  const heads = await watchHeads(at('a'), controller, 3_600_000)
+  t.teardown(heads.close)
+  await append(at('a', 'controller'), 1)
+  await t.notThrowsAsync(heads.changed)
 })

@@ -35,6 +35,8 @@ export type OperatorDeps = StatusDeps &
     readyMadeLogins: ReadonlyArray<KnownLogin>
     /** Begins to stop the instance. If the operator cannot do that, this is a message that explains how to stop it. */
     stop: (() => void) | string
+    /** What to use instead of checkpoints. The default is for processes over NATS. */
+    checkpointHint?: string | undefined
     /** Returns when the hold has ended. Missing if the services are not child processes of the operator. */
     holdWrites?: ((pid: number) => void) | undefined
     /** Missing if there is no data folder. */
@@ -47,19 +49,13 @@ type ScenarioList = ReadonlyArray<Readonly<{ name: string; description: string }
 
 const noScenariosHere = E.left({
   code: 'NotPossibleHere',
-  message: 'This instance runs in containers. Start scenarios on the host: hsmlab chaos run NAME --data DIR',
+  message: 'This instance runs in containers. Start scenarios on the host: hsmlab chaos run NAME --docker',
 })
 
 const noCommandLineHere = async () =>
   E.left({ code: 'NotPossibleHere', message: 'This instance runs in containers. Run the command on the host.' })
 
-/** An embedded instance replaces these handlers, because a reset replaces the services that the others call. */
-const notEmbedded = async () =>
-  E.left({
-    code: 'NotPossibleHere',
-    message:
-      'Checkpoints need all services in one process. Start hsmlab without --nats, or use hsmlab save and --from.',
-  })
+const WITHOUT_NATS = 'Start hsmlab without --nats, or use hsmlab save and --from.'
 
 const oneProcess = E.left({
   code: 'NotPossibleHere',
@@ -70,6 +66,12 @@ const oneProcess = E.left({
 export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> => {
   const { facts, hsmNodes, controller, audit, region, proxies, chaos, clock } = deps
   const status = statusHandler(deps)
+  /** An embedded instance replaces these handlers, because a reset replaces the services that the others call. */
+  const notEmbedded = async () =>
+    E.left({
+      code: 'NotPossibleHere',
+      message: `Checkpoints need all services in one process. ${deps.checkpointHint ?? WITHOUT_NATS}`,
+    })
   const dueWork = [
     { ...controller, owner: 'controller' },
     { ...region, owner: 'region' },

@@ -35,6 +35,13 @@ export const startOperatorService = async (environment: Environment): Promise<E.
     strict: environment['HSMLAB_STRICT'] === 'true',
     version: packageVersion(),
   })
+  if (E.isLeft(started) && started.left._tag === 'OtherMode') {
+    const { clusterId, mode: kept } = started.left
+    const remove = `docker compose down --volumes${hostFolder === undefined ? '' : ', and then hsmlab reset'}`
+    return E.left(
+      `${clusterId} is in ${kept} mode, and a cluster cannot change its mode. Unset HSMLAB_MODE, or remove all clusters and keys with: ${remove}`,
+    )
+  }
   if (E.isLeft(started)) return E.left(describeStartFailure(started.left, hostFolder ?? folder))
   const health = await serveHealth(environment, () => true)
   if (E.isLeft(health)) return health

@@ -34,7 +34,7 @@ export const DEBIAN_IMAGE = 'hsmlab-test/debian'
 const librariesOf = ({ tool }: Docker, program: string): ReadonlyArray<string> =>
   [...spawnSync(tool('ldd'), [program]).stdout.matchAll(/(\/\S+) \(0x/g)].map(([, path = '']) => path)
 
-const APPLETS = ['sh', 'cp', 'rm', 'mkdir', 'ln', 'wget', 'grep', 'ls', 'cat', 'id', 'chmod']
+const APPLETS = ['sh', 'cp', 'rm', 'mkdir', 'ln', 'wget', 'grep', 'ls', 'cat', 'id', 'chmod', 'tar']
 
 /** Creates a root file system that contains one program of this system. */
 const rootWith = (docker: Docker, program: string, name: string, busybox: string): string => {

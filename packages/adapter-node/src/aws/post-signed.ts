@@ -29,7 +29,7 @@ export const postSigned = async (
     )
   } catch {
     return E.left(
-      `The AWS endpoint ${endpoint.url} does not answer. Start hsmlab with hsmlab up, or set another endpoint with --endpoint`,
+      `The AWS endpoint ${endpoint.url} does not answer. Start hsmlab with hsmlab up or docker compose up, or set another endpoint with --endpoint`,
     )
   }
 }

@@ -14,13 +14,14 @@ import { shellWord } from '@hsmlab/user-files'
 import { NOT_RUNNING } from '../remote/connect-failure.ts'
 import { isRemote, type InstanceAddress } from '../remote/remote-instance.ts'
 import { findInstance } from './instance.ts'
+import { upCommand } from './of-containers.ts'
 import { systemReason } from './system-reason.ts'
 import { connectToUnixSocket } from './unix-socket.ts'
 
 const notRunning = (dataDirectory: string): E.Either<LocalError, never> =>
   E.left({
     code: NOT_RUNNING,
-    message: `hsmlab is not running on ${dataDirectory}. Start it with: hsmlab up --data ${shellWord(dataDirectory)}`,
+    message: `hsmlab is not running on ${dataDirectory}. Start it with: ${upCommand(dataDirectory, '--data', shellWord(dataDirectory))}`,
   })
 
 /** An instance may be running, but its files are damaged or belong to another user. */

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { headCopyPath, levelFolders, levelStorage } from '@hsmlab/adapter-leveldb'
-import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
+import { instancePaths, readServiceKeys, upCommand } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { describeOpenFailure, type HasSha256, inspectLog, payloadOf } from '@hsmlab/event-store'
@@ -105,7 +105,7 @@ export const storedLogs = async (dataDirectory: string, env: HasSha256): AsyncRe
   if (!existsSync(controller) && !existsSync(headCopyPath(controller)) && !elsewhere.includes('controller')) {
     return E.left({
       code: 'NoHistory',
-      message: `There is no history in ${dataDirectory}. Start hsmlab with: hsmlab up`,
+      message: `There is no history in ${dataDirectory}. Start hsmlab with: ${upCommand(dataDirectory)}`,
     })
   }
   const found = await logsInFolder(dataDirectory, env).then(E.right, (cause: Error) => E.left(cause.message))

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { headCopyPath, levelFolders } from '@hsmlab/adapter-leveldb'
-import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
+import { instancePaths, readServiceKeys, upCommand } from '@hsmlab/adapter-node/local'
 import { decodeAuditSinkEvent, findAuditDamage } from '@hsmlab/audit-sink'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
@@ -28,7 +28,8 @@ export type KeptAudit = Readonly<{
 }>
 
 const AUDIT_LOG_IDENTITY = 'audit-sink'
-const HINT = 'Start hsmlab with: hsmlab up. It keeps the intact records, and gets the others from the HSMs again.'
+const HINT =
+  'Start hsmlab with: hsmlab up (or docker compose up). It keeps the intact records, and gets the others from the HSMs again.'
 
 const problem = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
 
@@ -50,7 +51,10 @@ export const storedAudit = async (dataDirectory: string): AsyncResult<KeptAudit>
     return E.left(keptElsewhere('audit-sink', 'the audit log'))
   }
   if (!existsSync(paths.audit) && !existsSync(headCopyPath(paths.audit))) {
-    return problem('NoHistory', `There is no history in ${dataDirectory}. Start hsmlab with: hsmlab up`)
+    return problem(
+      'NoHistory',
+      `There is no history in ${dataDirectory}. Start hsmlab with: ${upCommand(dataDirectory)}`,
+    )
   }
   const keys = await readServiceKeys(paths.auditSinkKeys, AuditSinkKeys)
   if (E.isLeft(keys)) return problem('MacKeyMissing', 'The MAC key of the audit log cannot be read.')

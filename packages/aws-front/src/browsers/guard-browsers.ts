@@ -19,9 +19,10 @@ const reasonOf = (visit: Visit): string => {
   const [own, page] = [visit.own.slice(0, ORIGIN_LENGTH_MAX), visit.page.slice(0, ORIGIN_LENGTH_MAX)]
   const isOwn = page === own || page === 'null'
   if (isOwn && !hasSafeHost(visit)) {
-    return `hsmlab answers browsers at localhost and at IP addresses, not at ${own}. To allow this name: hsmlab up --allow-origin ${own}`
+    return `hsmlab answers browsers at localhost and at IP addresses, not at ${own}. To allow this name, set HSMLAB_ALLOW_ORIGIN for containers, or start with: hsmlab up --allow-origin ${own}`
   }
-  const fix = 'To allow it, give the bucket a CORS rule, or start with: hsmlab up --allow-origin'
+  const fix =
+    'To allow it, give the bucket a CORS rule, set HSMLAB_ALLOW_ORIGIN for containers, or start with: hsmlab up --allow-origin'
   return isOwn
     ? `hsmlab does not answer web pages of an unknown origin. ${fix} '*'`
     : `hsmlab does not answer web pages of ${page}. ${fix} ${page}`

@@ -5,7 +5,7 @@ import type { ObjectVersion } from '../state/versions.ts'
 
 const ARCHIVES: ReadonlyArray<string> = ['GLACIER', 'DEEP_ARCHIVE']
 const MESSAGE =
-  "The operation is not valid for the object's storage class. hsmlab restores no objects: use GLACIER_IR, or start without --strict."
+  "The operation is not valid for the object's storage class. hsmlab restores no objects: use GLACIER_IR, or start without --strict and HSMLAB_STRICT."
 
 /** In strict mode the bytes of an archived object cannot be read ("GetObject", Amazon S3 API Reference). */
 export const refuseArchived = ({ strictness }: Pick<S3, 'strictness'>, { headers }: ObjectVersion): Outcome<void> => {

@@ -1,9 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { repairLossText } from '@hsmlab/audit'
-import { type RepairSummary, repairLogs, type RepairReport, startCommand } from '@hsmlab/instance'
+import { isOperatorVolume, type RepairSummary, repairLogs, type RepairReport, startCommand } from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
+
+const IN_VOLUMES = `Each service has its logs in its own volume. Stop all with docker compose down, and then repair that volume:
+  AWS services: docker compose run --rm instance hsmlab repair --data /services/region
+  controller:   docker compose run --rm instance hsmlab repair --data /services/controller --region-data /services/region
+  key uses:     docker compose run --rm instance hsmlab repair key-uses --data /services/client-proxy`
 
 export type RepairOptions = ChangeOptions &
   Readonly<{ log: string | undefined; isReset: boolean; regionDirectory?: string | undefined }>
@@ -42,8 +47,9 @@ const resultText = ({ dataDirectory, log }: RepairOptions, { repaired, left }: R
 }
 
 /** Implements `hsmlab repair`: keeps the intact records of damaged logs, or resets one service. */
-export const repair = (options: RepairOptions): Promise<Outcome> =>
-  whileStopped(options, async () => {
+export const repair = async (options: RepairOptions): Promise<Outcome> => {
+  if (isOperatorVolume(options.dataDirectory)) return refuse('KeptElsewhere', IN_VOLUMES)
+  return whileStopped(options, async () => {
     const confirm = (planned: ReadonlyArray<RepairReport>) => {
       const plan = planText(planned)
       const declined = 'Nothing was changed.'
@@ -56,3 +62,4 @@ export const repair = (options: RepairOptions): Promise<Outcome> =>
       return refuse('NotRepaired', `The repair was not finished: ${systemErrorMessage(cause)}`)
     }
   })
+}

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { GIT_IGNORE, keepOutOfGit, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { clearDataFolder, isOfContainers } from '@hsmlab/instance'
+import { clearDataFolder, isOfContainers, isOperatorVolume } from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 
@@ -27,11 +27,17 @@ export const reset = async (options: ChangeOptions): Promise<Outcome> => {
   if (!existsSync(dataDirectory) || readdirSync(dataDirectory).every((name) => name === GIT_IGNORE)) {
     return E.right(commandResult({ dataDirectory, removed: [], kept: [] }, `There is nothing in ${dataDirectory}.`))
   }
+  if (isOperatorVolume(dataDirectory))
+    return refuse(
+      'KeptElsewhere',
+      'Each service has its own volume. Remove all data with: docker compose down --volumes',
+    )
+  const instead = isOfContainers(dataDirectory) ? '' : `${INSTEAD}\n`
   const all = `all clusters, users, keys, backups and logs in ${dataDirectory}`
-  const removes = `Without that option, this removes ${all}.`
+  const removes = `${instead === '' ? 'This' : 'Without that option, this'} removes ${all}.`
   const texts = {
-    question: `${INSTEAD}\nRemove ${all}?`,
-    refusal: `${INSTEAD}\n${removes}`,
+    question: `${instead}Remove ${all}?`,
+    refusal: `${instead}${removes}`,
     declined: 'Nothing was removed.',
   }
   const outcome = await whileStopped(
@@ -40,5 +46,5 @@ export const reset = async (options: ChangeOptions): Promise<Outcome> => {
     () => confirmed(options, texts),
   )
   if (E.isRight(outcome) || outcome.left.code !== 'StillRunning') return outcome
-  return refuse('StillRunning', `${INSTEAD}\n${removes} ${outcome.left.message}`)
+  return refuse('StillRunning', `${instead}${removes} ${outcome.left.message}`)
 }

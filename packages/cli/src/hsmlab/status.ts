@@ -105,7 +105,7 @@ const statusText = (
       ? colour.bad(
           'The controller does not answer, so the clusters cannot be shown. Programs can still use their keys.',
         )
-      : `No cluster. Start hsmlab without --empty, or create a cluster with: ${awsCommand('cloudhsmv2 create-cluster …')}`
+      : `No cluster. Start hsmlab without --empty (under Compose, HSMLAB_EMPTY), or create a cluster with: ${awsCommand('cloudhsmv2 create-cluster …')}`
   const alone =
     status.keysInOneZone === 0
       ? []

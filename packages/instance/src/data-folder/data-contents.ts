@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { readdir, rm, rmdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { GIT_IGNORE } from '@hsmlab/adapter-node/local'
+import { GIT_IGNORE, isOfContainers } from '@hsmlab/adapter-node/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 
 /** `--from` unpacks a saved state here, and then moves it up. */
@@ -78,8 +78,13 @@ export const userFilesIn = async (dataDirectory: string): Promise<ReadonlyArray<
   return (await Promise.all((await readdir(dataDirectory)).map(pathsOf))).flat()
 }
 
-/** Whether `scripts/make-nats-credentials` prepared the folder for containers. */
-export const isOfContainers = (dataDirectory: string): boolean => existsSync(join(dataDirectory, 'nats', 'ca'))
+export { isOfContainers }
+
+/** Whether the folder is the operator's volume of a composition, whose services have volumes of their own. */
+export const isOperatorVolume = (dataDirectory: string): boolean =>
+  isOfContainers(dataDirectory) &&
+  existsSync(join(dataDirectory, 'keys', 'elsewhere')) &&
+  !existsSync(join(dataDirectory, 'services', 'controller'))
 
 /** The command that starts the instance or the containers of this data folder. */
 export const startCommand = (dataDirectory: string): string => {

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
-import { listenOnUnixSocket, readHostLosses, readResetRecord } from '@hsmlab/adapter-node/local'
+import { listenOnUnixSocket, readHostLosses, readResetRecord, COMPOSE_BACKUP_HINT } from '@hsmlab/adapter-node/local'
 import { serviceMacKey } from '@hsmlab/audit'
 import { actionsIn } from '@hsmlab/aws-front'
 import {
@@ -89,6 +89,8 @@ export interface OperatorServer {
   readonly close: () => Promise<void>
 }
 
+const COMPOSE_CHECKPOINT_HINT = `For resets between tests, use hsmlab run, or a single container with --allow-reset. ${COMPOSE_BACKUP_HINT}`
+
 type Operator = Readonly<{ handlers: LocalHandlers<ControlMethods>; chaos: Chaos; close: () => void }>
 
 const openOperator = async (
@@ -132,6 +134,7 @@ const openOperator = async (
     },
     readyMadeLogins: READY_MADE_LOGINS,
     stop: options.stop,
+    checkpointHint: runMode === 'compose' ? COMPOSE_CHECKPOINT_HINT : undefined,
     holdWrites: runMode === 'compose' ? undefined : (pid) => holdWrites(options.root, pid),
     writeLogs: options.writeLogs,
     ...historyReader(options.root),

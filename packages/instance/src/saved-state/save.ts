@@ -16,6 +16,8 @@ import {
   systemErrorMessage,
   systemReason,
   withControl,
+  COMPOSE_BACKUP_HINT,
+  isOfContainers,
 } from '@hsmlab/adapter-node/local'
 import { servicesElsewhere } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
@@ -150,7 +152,9 @@ export const saveState = async (options: SaveOptions): Promise<E.Either<Problem,
   }
   const elsewhere = await servicesElsewhere(dataDirectory)
   if (elsewhere.length > 0) {
-    const fix = 'To back it up, stop all services, and copy the data folder or volume of each.'
+    const fix = isOfContainers(dataDirectory)
+      ? COMPOSE_BACKUP_HINT
+      : 'To back it up, stop all services, and copy the data folder or volume of each.'
     return refuse(
       'KeptElsewhere',
       `These services keep their data on other hosts or volumes: ${elsewhere.join(', ')}. ${fix}`,

@@ -1,4 +1,5 @@
 import { once } from 'node:events'
+import { get } from 'node:http'
 import { connect, isIP } from 'node:net'
 import { hostname } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
@@ -22,6 +23,7 @@ type Variables = Promise<E.Either<Problem, ReadonlyArray<Variable>>>
 export type Warn = (text: string) => void
 
 const PROBE_MILLIS_MAX = 2000
+const PLAIN_MILLIS_MAX = 15_000
 
 const listed = (values: Readonly<Record<string, string | undefined>>): ReadonlyArray<Variable> =>
   Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [{ name, value }]))
@@ -50,10 +52,25 @@ const endpointAt = async (own: string, { hostname: host }: URL, warn: Warn): Pro
   if (isLoopback(url.hostname)) url.hostname = host
   if (!(await isListening(url))) {
     warn(
-      `The AWS endpoint does not answer at ${url.origin}. Start hsmlab there with --host 0.0.0.0, or give its address in HSMLAB_ENDPOINT.`,
+      `The AWS endpoint does not answer at ${url.origin}. Start hsmlab there with --host 0.0.0.0, or give its address in HSMLAB_ENDPOINT. Under Compose, check that the service region runs.`,
     )
   }
   return url.origin
+}
+
+/**
+ * curl and the test kits do not know the instance's CA, so they get `http` on the loopback. The port may be forwarded to another machine:
+ * a request without the token first shows whether the instance accepts plain HTTP from here.
+ */
+const apiUrlAt = async ({ origin, protocol, hostname: host, port }: URL): Promise<string> => {
+  if (protocol === 'http:' || !isLoopback(host)) return origin
+  const plain = `http://${host}:${port || 443}`
+  return new Promise((resolve) => {
+    get(plain, { agent: false, signal: AbortSignal.timeout(PLAIN_MILLIS_MAX) }, (response) => {
+      resolve(response.statusCode === 200 ? plain : origin)
+      response.destroy()
+    }).on('error', () => resolve(origin))
+  })
 }
 
 /** The variables for using a remote instance from this host. They have addresses, but no paths. `published`: `HSMLAB_ENDPOINT`. */
@@ -73,7 +90,7 @@ export const remoteVariables = (remote: RemoteInstance, published: string | unde
         AWS_ENDPOINT_URL: published ?? (own && (await endpointAt(own, url, warn))),
       }),
       ...variables.filter(({ name }) => name.startsWith('AWS_') && name !== 'AWS_ENDPOINT_URL'),
-      ...listed({ HSMLAB_API_URL: url.origin, HSMLAB_API_TOKEN: token }),
+      ...listed({ HSMLAB_API_URL: await apiUrlAt(url), HSMLAB_API_TOKEN: token }),
     ])
   })
 

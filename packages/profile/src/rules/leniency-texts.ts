@@ -36,7 +36,7 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
   ],
   'long-pin': [
     "The program read the token's PIN limits, and logged in with a PIN of more than 32 bytes.",
-    'CloudHSM reports a maximum of 32 bytes, so a program that checks this limit refuses the PIN. Run with --strict to test that, or shorten the PIN.',
+    'CloudHSM reports a maximum of 32 bytes, so a program that checks this limit refuses the PIN. Run with --strict or HSMLAB_STRICT=true to test that, or shorten the PIN.',
   ],
   'non-private-key': [
     'A template had CKA_PRIVATE false for a key, or true for a certificate.',
