@@ -216,7 +216,7 @@ services:
     depends_on:
       <<: *after-nats
       controller:
-        condition: service_started
+        condition: service_healthy
     environment:
       <<: *environment
       HSMLAB_LISTEN: 0.0.0.0
@@ -234,22 +234,21 @@ services:
   operator:
     <<: *hsmlab
     command: ['services/operator/dist/bundle/main.js']
-    # It waits for these services itself, so that `hsmlab status` works when one cannot start.
     depends_on:
       hsm-node-us-east-1a:
-        condition: service_started
+        condition: service_healthy
       hsm-node-us-east-1b:
-        condition: service_started
+        condition: service_healthy
       hsm-node-us-east-1c:
-        condition: service_started
+        condition: service_healthy
       controller:
-        condition: service_started
+        condition: service_healthy
       region:
-        condition: service_started
+        condition: service_healthy
       audit-sink:
-        condition: service_started
+        condition: service_healthy
       client-proxy:
-        condition: service_started
+        condition: service_healthy
     environment:
       HSMLAB_DATA: /data
       HSMLAB_HOST_DATA: ${HSMLAB_COMPOSE_DATA:-}

@@ -50,3 +50,4 @@ export { type RepairSummary, repairLogs, type RepairReport } from './repair/repa
 export { storedLogs } from './repair/stored-logs.ts'
 export { finishInterruptedReset } from './reset/finish-interrupted-reset.ts'
 export { servicesIn } from './services/index.ts'
+export { outdatedVolumes } from './watermarks/outdated-volumes.ts'

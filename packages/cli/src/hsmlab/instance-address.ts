@@ -8,7 +8,7 @@ export class FolderNeeded extends Error implements Problem {
   constructor(remote: RemoteInstance) {
     super(
       `This command works on a data folder, and HSMLAB_URL names an instance on the network (${addressText(remote)}). ` +
-        "Run it on that instance's host. Under Compose, put this before it: docker compose exec operator. For a folder here, give --data DIR, or unset HSMLAB_URL.",
+        "Run it on that instance's host (under Compose: docker compose exec operator hsmlab …). For a folder here, give --data DIR, or unset HSMLAB_URL.",
     )
   }
 }

@@ -4,11 +4,14 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   addressText,
   type ControlClient,
+  isOfContainers,
   isRemote,
+  NOT_RUNNING,
   type InstanceAddress,
   withControl,
 } from '@hsmlab/adapter-node/local'
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
+import { outdatedVolumes } from '@hsmlab/instance'
 import { type ClusterStatus, type HsmStatus, LOCAL_ERROR, type Problem, InstanceStatus } from '@hsmlab/protocol/local'
 import { awsCommand } from '@hsmlab/user-files'
 import type { WatchOutput } from './calls/calls.ts'
@@ -144,7 +147,7 @@ const settingsProblems = async (instance: InstanceAddress, control: ControlClien
   return E.isLeft(answer) ? [] : answer.right.proxies.flatMap(({ mistakes }) => mistakes)
 }
 
-export const status = (instance: InstanceAddress, colour: Colour): Promise<Outcome> =>
+const runningStatus = (instance: InstanceAddress, colour: Colour): Promise<Outcome> =>
   withControl(instance, async (control): Promise<Outcome> => {
     const [answer, problems] = await Promise.all([control.call('status', {}), settingsProblems(instance, control)])
     if (E.isLeft(answer)) return answer
@@ -154,6 +157,15 @@ export const status = (instance: InstanceAddress, colour: Colour): Promise<Outco
       commandResult({ ...statusJson(dated), ...(problems.length > 0 && { settingsProblems: problems }) }, text),
     )
   })
+
+/** Compose does not start the operator while a volume is refused. The reasons are in the operator's volume. */
+export const status = async (instance: InstanceAddress, colour: Colour): Promise<Outcome> => {
+  const outcome = await runningStatus(instance, colour)
+  if (E.isRight(outcome) || outcome.left.code !== NOT_RUNNING || isRemote(instance) || !isOfContainers(instance))
+    return outcome
+  const notes = await outdatedVolumes(instance)
+  return notes.length === 0 ? outcome : E.left({ code: NOT_RUNNING, message: notes.join('\n') })
+}
 
 /** The status changes with every call, and reading the clock means reading the controller's log. */
 const CLOCK_MILLIS = 1000

@@ -3,13 +3,13 @@ import { newNkeySeed } from '@hsmlab/adapter-nats'
 import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { ServiceCredentials } from '@hsmlab/protocol/local'
 import { JOIN_PORT } from '../hosts/open-links.ts'
+import { COMPOSE_OPERATOR_HOST } from '../link/greet-operator.ts'
 import { nearestFirst, regionVariables } from '../processes/service-variables.ts'
 import { type Service, titleOf } from '../services/service.ts'
 import { COMPOSE_ZONES, composeZoneOf } from './compose-zone.ts'
 import { natsNearName, natsServerName } from './nats-configuration.ts'
 
-/** docker-compose.yml gives the operator this name, on a network without NATS servers. */
-export const OPERATOR_AT = { host: 'operator.control', port: JOIN_PORT } as const
+export const OPERATOR_AT = { host: COMPOSE_OPERATOR_HOST, port: JOIN_PORT } as const
 
 /** The folder for sockets that are used only inside the container. */
 export const OWN_SOCKETS = '/tmp'

@@ -126,7 +126,7 @@ export const openHosts = (deps: HostsDeps): Hosts & Admission => {
     follow: (caller, drop) => pollWatermarks(deps, caller, drop),
     invite: (params) => inTurn(() => invite(params)),
     forget: (params) => inTurn(() => forget(params)),
-    outdatedVolumes: async () => (home === undefined ? outdatedVolumes(instance) : []),
+    outdatedVolumes: async () => (home === undefined ? outdatedVolumes(instance.paths.root) : []),
     forgotten: () => roster().forgotten,
     services: () =>
       members().map(({ title, isElsewhere }) => {

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { Resolver, TIMEOUT } from 'node:dns/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ServiceLink, dialLink, type LinkServers, servingLines } from '@hsmlab/adapter-node/link'
 import {
@@ -23,6 +24,20 @@ export type GreetingOptions = Readonly<{
   servers?: LinkServers
 }>
 
+/** docker-compose.yml gives the operator this name, on a network without NATS servers. */
+export const COMPOSE_OPERATOR_HOST = 'operator.control'
+const LOOKUP_MILLIS_MAX = 1000
+
+/**
+ * Docker forwards the name of a stopped container to the host's name servers. Without a network, the system's lookup then takes ten
+ * seconds, and the process cannot exit meanwhile. This query has a limit.
+ */
+const isLookupStuck = (host: string): Promise<boolean> =>
+  new Resolver({ timeout: LOOKUP_MILLIS_MAX, tries: 1 }).resolve4(host).then(
+    () => false,
+    ({ code }: NodeJS.ErrnoException) => code === TIMEOUT,
+  )
+
 const RUN = randomUUID()
 
 const unasked = async () => E.left({ code: 'NotAskedFor', message: 'This was not asked for.' })
@@ -40,6 +55,8 @@ export const greetOperator = async ({
   const at = addressText(operator)
   const unreachable = (why: string) =>
     E.left({ code: 'OperatorUnreachable', message: `The operator at ${at} cannot be reached: ${why}.` })
+  if (operator.host === COMPOSE_OPERATOR_HOST && (await isLookupStuck(operator.host)))
+    return unreachable('its host name cannot be resolved')
   let decide: (verdict: E.Either<LocalError, void>) => void = () => undefined
   const decided = new Promise<E.Either<LocalError, void>>((resolve) => {
     decide = resolve

@@ -1,4 +1,5 @@
-import { rm } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { composeNameOf } from '../compose/compose-zone.ts'
@@ -25,8 +26,10 @@ export const noteOutdated = (instance: Instance, service: Service, message?: str
     ? rm(pathOf(instance, service), { force: true })
     : writeSecretFile(pathOf(instance, service), message)
 
-/** The messages of all refused volumes. Rejects with the system's error. */
-export const outdatedVolumes = async (instance: Instance): Promise<ReadonlyArray<string>> => {
-  const notes = await Promise.all(instance.services.map((service) => readFileIfAny(pathOf(instance, service))))
+/** The messages of all refused volumes, from the operator's folder `root`. Rejects with the system's error. */
+export const outdatedVolumes = async (root: string): Promise<ReadonlyArray<string>> => {
+  const folder = join(root, 'services')
+  const names = existsSync(folder) ? (await readdir(folder)).filter((name) => name.endsWith('.outdated')) : []
+  const notes = await Promise.all(names.map((name) => readFileIfAny(join(folder, name))))
   return notes.filter((note) => note !== undefined)
 }
