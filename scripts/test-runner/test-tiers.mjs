@@ -21,6 +21,7 @@ export const CI_PART_SECONDS_MAX = 90
 export const NEVER_IN_CI = [
   'applications/',
   'windows/',
+  'compose/docker-run',
   'hosts/hosts',
   'kits/junit',
   'terraform-alarms',

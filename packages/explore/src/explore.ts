@@ -9,6 +9,7 @@ import { type Host, openHost, type PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { Recipe } from '@hsmlab/scenario'
 import { commandsOn, commandText, PORT, reachesHsm, type Subject } from '@hsmlab/scenario/engine'
+import { containerProblem } from './host/container-command.ts'
 import { hostLab } from './host/host-lab.ts'
 import { prepare } from './host/prepare.ts'
 import { watchingFolder } from './host/shared-files.ts'
@@ -125,6 +126,8 @@ const searchOn = async (
 
 const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions): AsyncResult<Report> => {
   const { recipe, instance, seconds, reportFolder, signal, log } = options
+  const unusable = containerProblem(recipe.subject.command)
+  if (unusable !== undefined) return E.left(unusable)
   const state = await prepare(hostOf(0), instance, recipe, signal)
   if (E.isLeft(state)) return state
   const labOf = (job: number, subject: Subject): Lab => hostLab(hostOf(job), { ...state.right, subject }, signal)

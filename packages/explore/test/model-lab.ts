@@ -190,7 +190,7 @@ class ModelLab implements Lab {
       process.isAlive = false
       end({ code: 'SIGKILL' })
     }
-    const suspend = () => {
+    const suspend = async () => {
       let resume = (): void => undefined
       process.resumed = new Promise((resolve) => (resume = resolve))
       return resume

@@ -24,7 +24,12 @@ const CASES = [
     'mine',
     { command: 'mine', request: { url: URL }, ready: { port: 8080 } },
   ],
-  ['a container cannot be explored', CONTAINER, undefined, 'its program is a container. Name your command after --'],
+  [
+    'a container cannot be explored',
+    CONTAINER,
+    undefined,
+    'its program is a Compose service. Name its image after --, as in: -- docker run --hsmlab IMAGE (docs/guides/search.md#containers)',
+  ],
 ] as const
 
 for (const [title, source, command, expected] of CASES) {

@@ -113,6 +113,11 @@ export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, for
     return followed
   }
 
+  const requireDocker = (): void => {
+    const problem = runner.dockerProblem()
+    if (problem !== undefined) throw new LabFailure(problem)
+  }
+
   /** Commands get the variables as they are at their start. */
   const onPort = <A>({ port }: Server, start: () => A): A => {
     if (subject.request === undefined) return start()
@@ -164,6 +169,7 @@ export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, for
     resources: instance.resources,
     forwardClock: instance.forwardClock,
     reset: async () => {
+      requireDocker()
       const variables = await required('start an instance', host.startOver(prepared.instance))
       await required('restore the files of the setup', restoreSetupFiles(prepared.files, host.dataDirectory))
       const lend: typeof lender.lend = async (...args) => {
@@ -184,6 +190,7 @@ export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, for
     stretches: async () => {
       isRunning = false
       await endFollowing()
+      requireDocker()
       return run().stretches()
     },
     startProgram: async () => {
@@ -207,7 +214,7 @@ export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, for
     check: async (millis) => {
       if (subject.check === undefined) return undefined
       lender.keepState()
-      return runCheck(runner, subject.check, millis)
+      return runCheck(runner, subject.check, millis).finally(requireDocker)
     },
     output: () => {
       const lines = runner.output().lines.map(({ text }) => text)

@@ -16,9 +16,11 @@ const subjectOf = ({ program, load = [] }: Scenario, given: Command | undefined)
     return E.right({ command: given ?? batch.command, ...(batch.timeout !== undefined && { timeout: batch.timeout }) })
   const [command, client] = [given ?? program?.command, load.find(isOwnClient)]
   if (command === undefined) {
-    const cause =
-      program === undefined ? 'it has neither a program nor a client of the kind command' : 'its program is a container'
-    return E.left(`${cause}. Name your command after --`)
+    return E.left(
+      program === undefined
+        ? 'it has neither a program nor a client of the kind command. Name your command after --'
+        : 'its program is a Compose service. Name its image after --, as in: -- docker run --hsmlab IMAGE (docs/guides/search.md#containers)',
+    )
   }
   if (client === undefined) {
     return program === undefined

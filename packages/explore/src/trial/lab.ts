@@ -13,7 +13,7 @@ export type RunningCommand = Readonly<{
   stop: () => Promise<void>
   kill: () => Promise<void>
   /** Freezes the command, where the system can. Returns the function that lets it continue. */
-  suspend?: () => () => void
+  suspend?: () => Promise<() => void>
 }>
 
 /** A second copy of the program. Only a server has `isReady`. */

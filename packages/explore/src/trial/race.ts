@@ -81,7 +81,7 @@ export const raceWith = async (
   while (!(await lab.recording()).calls.some(({ held }) => held === true)) {
     if ((await Promise.race([ended, lab.pause(POLL_MILLIS, over)])) === true || over.aborted) return undefined
   }
-  const resume = first.program()?.suspend?.()
+  const resume = await first.program()?.suspend?.()
   const callCount = async (): Promise<number> => (await lab.recording()).calls.length
   const [start, from] = [await lab.resources(), await callCount()]
   const copy = await lab.startCopy()

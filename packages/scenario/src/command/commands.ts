@@ -1,5 +1,6 @@
 import { setTimeout as after } from 'node:timers/promises'
 import { seconds } from '@hsmlab/html-report'
+import type { Problem } from '@hsmlab/protocol/local'
 import { type Command, commandText } from '../file/own-programs.ts'
 import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'
 import { type CommandEnd, type Group, type GroupOptions, startInGroup } from './group.ts'
@@ -20,12 +21,14 @@ export type Commands = Readonly<{
   /**
    * Runs a command until it exits or `timeout` milliseconds pass. Output is kept only for the first run of each name and for failed runs.
    */
-  run: (of: string, command: Command, timeout: number) => Promise<Result>
+  run: (of: string, command: Command, timeout: number, options?: GroupOptions) => Promise<Result>
   /** The variables that were set with `set`. */
   added: () => Readonly<Record<string, string>>
   /** Masks the secrets of the run in a text. */
   masked: (text: string) => string
   output: () => Output
+  /** Set once Docker could not start or remove a container. The results of the commands then say nothing about the program. */
+  dockerProblem: () => Problem | undefined
 }>
 
 export type CommandsOptions = Readonly<{
@@ -47,8 +50,16 @@ const OF_HSMLAB = /^(?:libhsmlab|hsmlab chaos )/
 /** `cloudhsm-cli` prints its errors as JSON, whose last line is only a brace. The text of an injected error is removed. */
 const CLI_ERROR = /^\s+"data": "(.*)",?$/
 
+const dockerProblemOf = (why: string): Problem => {
+  const hint = /already (?:in use|allocated)/.test(why)
+    ? ' Several copies may run at once, so leave out --name and --publish.'
+    : ''
+  return { code: 'DockerFailed', message: `Docker has failed. This is not a failure of your program. ${why}${hint}` }
+}
+
 const resultOf = (ended: CommandEnd, why: string | undefined): Result => {
   if (ended._tag === 'NotStarted') return { code: 'not started', why: ended.reason }
+  if (ended._tag === 'DockerFailed') return { code: 'docker failed', why: ended.reason ?? why ?? 'exit 125' }
   if (ended._tag === 'Exited' && ended.code === 0) return { code: OK }
   const code = ended._tag === 'Exited' ? `exit ${ended.code}` : ended.signal
   return { code, ...(why !== undefined && { why }) }
@@ -59,6 +70,7 @@ export const commands = ({ variables, secrets, now, signal, edit = (line) => lin
   const output = ends<OutputLine>(LINES_OF_RUN)
   const seen = new Set<string>()
   let leftOut = 0
+  let dockerProblem: Problem | undefined
   const masked = (text: string): string => secrets().reduce((rest, secret) => rest.replaceAll(secret, '****'), text)
 
   const start = (
@@ -82,12 +94,17 @@ export const commands = ({ variables, secrets, now, signal, edit = (line) => lin
         keep({ at: now(), of, text })
       })
     }
-    return { ...process, ended: ended.then((how) => resultOf(how, mostRelevant?.text)) }
+    const finish = (how: CommandEnd): Result => {
+      const result = resultOf(how, mostRelevant?.text)
+      if (how._tag === 'DockerFailed') dockerProblem ??= dockerProblemOf(result.why ?? result.code)
+      return result
+    }
+    return { ...process, ended: ended.then(finish) }
   }
 
-  const run: Commands['run'] = async (of, command, timeout) => {
+  const run: Commands['run'] = async (of, command, timeout, options) => {
     const lines = ends<OutputLine>(LINES_OF_COMMAND)
-    const { ended, stop } = start(of, command, lines.add)
+    const { ended, stop } = start(of, command, lines.add, { keepsContainers: true, ...options })
     const over = new AbortController()
     const end = (): void => over.abort()
     signal.addEventListener('abort', end)
@@ -110,6 +127,7 @@ export const commands = ({ variables, secrets, now, signal, edit = (line) => lin
     run,
     set: (name, value) => void (added[name] = value),
     added: () => added,
+    dockerProblem: () => dockerProblem,
     start: (of, command, see, options) => {
       const keep = (line: OutputLine): void => {
         output.add(line)
