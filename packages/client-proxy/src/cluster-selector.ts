@@ -95,14 +95,15 @@ export const clusterSelector = (
     select: async (tool, preferences = {}) => {
       const { remote, own = remote && NO_SETTINGS } = preferences
       const authority = { controllerKey, isOwnAddress, knownClusters, choose: chooser(clients, tool, preferences) }
-      const ofDataFolder = () => configuredClients(env, authority, tool, warn)
+      const withoutNote = { ...authority, choose: chooser(clients, tool, { wanted: preferences.wanted }) }
       // An error in the data folder's settings must not stop a program that has its own.
-      const defaults = async (): Promise<ReadonlyArray<ConfiguredClient>> => {
-        const present = await ofDataFolder()
-        return E.isRight(present) ? present.right : defaultClusters(authority, tool)
+      const defaults = async (isSelectedByAddress: boolean): Promise<ReadonlyArray<ConfiguredClient>> => {
+        const chosen = isSelectedByAddress ? withoutNote : authority
+        const present = await configuredClients(env, chosen, tool, warn)
+        return E.isRight(present) ? present.right : defaultClusters(chosen, tool)
       }
       const configured = await (own === undefined
-        ? ofDataFolder()
+        ? configuredClients(env, authority, tool, warn)
         : ownClients(env, authority, { tool, own, remote }, defaults))
       if (E.isLeft(configured)) return configured
       return E.right(

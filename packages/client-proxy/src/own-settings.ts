@@ -28,8 +28,8 @@ export type Program = Readonly<{ tool: ClientTool; own: OwnSettings; remote: Rem
 
 type Origin = Readonly<{ bytes: Uint8Array; tool: ClientTool; name: string }>
 
-/** The clusters of the data folder's settings. They are read only for a program that names no cluster. */
-type Defaults = () => Promise<ReadonlyArray<ConfiguredClient>>
+/** The clusters of the data folder's settings. They are read only for a program that names no cluster id. */
+type Defaults = (isSelectedByAddress: boolean) => Promise<ReadonlyArray<ConfiguredClient>>
 
 const TOOLS: ReadonlyArray<ClientTool> = ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider', 'ksp']
 
@@ -77,7 +77,8 @@ const targetOf = async (
   addresses: ReadonlyArray<string>,
 ): Promise<E.Either<ConfigurationProblem, Target | undefined>> => {
   const { controllerKey, knownClusters } = authority
-  const usual = named === undefined ? (await defaults())[0]?.settings : undefined
+  const isSelectedByAddress = named === undefined && (await clusterAt(authority, addresses, () => true)) !== undefined
+  const usual = named === undefined ? (await defaults(isSelectedByAddress))[0]?.settings : undefined
   const clusterId = named ?? (await clusterAt(authority, addresses, (id) => id === usual?.clusterId))
   if (clusterId === undefined || clusterId === usual?.clusterId) {
     if (usual === undefined) return E.right(undefined)
