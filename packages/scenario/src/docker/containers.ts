@@ -17,7 +17,7 @@ const Inspected = t.array(
     State: t.type({
       Running: t.boolean,
       Paused: t.boolean,
-      StartedAt: t.string,
+      FinishedAt: t.string,
       Health: orNull(t.type({ Status: t.string })),
     }),
     Config: t.type({ Labels: t.record(t.string, t.string), Env: orNull(t.array(t.string)) }),
@@ -42,7 +42,8 @@ export type Container = Readonly<{
   isPaused: boolean
   /** True also for a container without a health check. */
   isHealthy: boolean
-  startedAt: string
+  /** When it last exited. `undefined`: never. */
+  exitedAt: string | undefined
   /** As `docker update --restart` takes it. */
   restartPolicy: string
   /** The services in its `depends_on`. docker-compose 1.29 does not record them. */
@@ -77,7 +78,7 @@ const containerOf = ({
     isRunning: State.Running,
     isPaused: State.Paused,
     isHealthy: State.Running && (State.Health?.Status ?? 'healthy') === 'healthy',
-    startedAt: State.StartedAt,
+    exitedAt: State.FinishedAt.startsWith('0001-') ? undefined : State.FinishedAt,
     restartPolicy: retries > 0 ? `${policy}:${retries}` : policy || 'no',
     dependencies: Config.Labels[`${LABEL}.depends_on`]?.match(/(?<=^|,)[^:,]+/g) ?? [],
     volumes: (Mounts ?? []).flatMap(({ Name }) => Name ?? []),

@@ -23,12 +23,12 @@ const programIn = (
     const found = await programContainer(composition, service)
     const { id } = found
     const keepsRunning = found.isRunning && !restartsProgram
-    if (!keepsRunning) {
-      await stopContainers(docker, [found])
-      await docker(['start', id])
-    }
+    if (!keepsRunning) await stopContainers(docker, [found])
+    const [{ exitedAt } = found] = await inspect(docker, [id])
+    if (!keepsRunning) await docker(['start', id])
     const [now = found] = await inspect(docker, [id])
-    const lines = wantsPast || !keepsRunning ? `--since ${now.startedAt}` : '--tail 0'
+    // docker takes the time of a start so late that the first lines can be older.
+    const lines = wantsPast || !keepsRunning ? `--since ${exitedAt ?? 0}` : '--tail 0'
     // The log ends before docker knows the exit code. Under a restart policy, `wait` could miss the exit.
     const exitCode = now.restartPolicy === 'no' ? 'wait' : `inspect --format '{{.State.ExitCode}}'`
     return {

@@ -36,7 +36,7 @@ export const fakeDocker = (
     Object.entries(labels).map(([name, value]) => [`com.docker.compose.${name}`, value])
   const inspected = (one: (typeof all)[number]): object => ({
     Id: one.id,
-    State: { Running: one.state.isRunning, Paused: one.state.isPaused, StartedAt: '' },
+    State: { Running: one.state.isRunning, Paused: one.state.isPaused, FinishedAt: '' },
     Config: { Labels: Object.fromEntries(labelsOf(one)), Env: ['HSMLAB_CONTROLLER_URL=x'] },
     Mounts: [{ Source: one.data ?? '/volumes' }],
     NetworkSettings: { Networks: one.state.isConnected ? { region: {} } : {}, Ports: null },
