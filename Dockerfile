@@ -34,6 +34,8 @@ RUN mkdir -p /app/bin /app/packages/cli/dist \
          mkdir -p "/app/$dist" && for library in "$dist"/*.so; do [ ! -e "$library" ] || cp "$library" "/app/$dist/"; done; \
        done
 
+RUN node scripts/build/precompile.mjs /app/packages/cli/dist/bundle/*.bundle.js
+
 # The client, for the images of programs: COPY --from=hsmlab /opt/cloudhsm /opt/cloudhsm
 # The image runs as another user, who must be able to read the files whatever the umask of the clone was.
 RUN node packages/cli/bin/hsmlab.mjs install-client && chmod -R a+rX /app /opt/cloudhsm

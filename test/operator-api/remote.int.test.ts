@@ -89,6 +89,7 @@ test.serial('env and open print addresses for the requesting host, and no paths'
   const named = far.with({ HSMLAB_URL: url.replace('127.0.0.1', 'localhost') })
   const printed = await named.asked<Variables>('env')
   t.is(printed['AWS_ENDPOINT_URL'], instance.ready.endpoint.replace('127.0.0.1', 'localhost'))
+  t.is(printed['HSMLAB_API_URL'], printed['HSMLAB_URL']?.replace('https:', 'http:'), 'curl needs no CA on the loopback')
   t.false(JSON.stringify(printed).includes(instance.folder))
   const opened = (await named.hsmlab('open', '--print')).text
   t.is(opened, `${printed['HSMLAB_URL']}/#token=${variables['HSMLAB_API_TOKEN']}\n`)

@@ -120,6 +120,21 @@ const scheduleSaves = (thresholdMillis, write) => {
   setTimeout(() => process.off('exit', save), SAVE_AFTER_MILLIS.at(-1)).unref()
 }
 
+/** A read-only container has no cache folder, so its image has an entry beside the bundle. That entry is as trusted as the bundle. */
+const readEntryBeside = (bundle, source) => {
+  const entry = fs.readFileSync(`${bundle}.code`)
+  return entry.readUInt32LE(0) === checksumOf(source, entry) ? entry.subarray(HEADER_SIZE) : undefined
+}
+
+/** For the Dockerfile. The entry saves the parsing of the whole bundle; functions are still compiled when they first run. */
+export const writeEntryBeside = (bundle) => {
+  const source = fs.readFileSync(bundle)
+  const code = new Script(source.toString('latin1'), { filename: bundle }).createCachedData()
+  const entry = Buffer.concat([Buffer.alloc(HEADER_SIZE), code])
+  entry.writeUInt32LE(checksumOf(source, entry), 0)
+  fs.writeFileSync(`${bundle}.code`, entry)
+}
+
 /**
  * Returns the `vm.Script` of the file `bundle`, which must be ASCII. Each `program` and `subcommand` runs other functions, so each has its
  * own entry. Throws only if the bundle cannot be read or compiled.
@@ -128,8 +143,9 @@ export const compileCached = (bundle, program, subcommand) => {
   const { stats, content } = readWithStats(bundle)
   const source = content.toString('latin1')
   const compile = (cachedData) => new Script(source, { filename: bundle, cachedData })
-  const folder = process.env.NODE_DISABLE_COMPILE_CACHE === undefined ? attempt(openFolder) : undefined
-  if (folder === undefined) return compile()
+  if (process.env.NODE_DISABLE_COMPILE_CACHE !== undefined) return compile()
+  const folder = attempt(openFolder)
+  if (folder === undefined) return compile(attempt(() => readEntryBeside(bundle, content)))
 
   // The tag stands for V8's version and flags. V8 rejects code that was saved under others.
   const tag = cachedDataVersionTag()

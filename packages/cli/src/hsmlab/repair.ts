@@ -8,7 +8,7 @@ import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-sto
 const IN_VOLUMES = `Each service has its logs in its own volume. Stop all with docker compose down, and then repair that volume:
   AWS services: docker compose run --rm instance hsmlab repair --data /services/region
   controller:   docker compose run --rm instance hsmlab repair --data /services/controller --region-data /services/region
-  key uses:     docker compose run --rm instance hsmlab repair key-uses --data /services/client-proxy`
+  key uses:     docker compose run --rm instance hsmlab repair key-uses --data /services/client-proxy --region-data /services/region`
 
 export type RepairOptions = ChangeOptions &
   Readonly<{ log: string | undefined; isReset: boolean; regionDirectory?: string | undefined }>

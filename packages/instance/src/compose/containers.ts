@@ -6,7 +6,7 @@ import { JOIN_PORT } from '../hosts/open-links.ts'
 import { COMPOSE_OPERATOR_HOST } from '../link/greet-operator.ts'
 import { nearestFirst, regionVariables } from '../processes/service-variables.ts'
 import { type Service, titleOf } from '../services/service.ts'
-import { COMPOSE_ZONES, composeZoneOf } from './compose-zone.ts'
+import { COMPOSE_ZONES, composeZoneOf } from '../services/compose-zone.ts'
 import { natsNearName, natsServerName } from './nats-configuration.ts'
 
 export const OPERATOR_AT = { host: COMPOSE_OPERATOR_HOST, port: JOIN_PORT } as const

@@ -96,9 +96,14 @@ export const startCommand = (dataDirectory: string): string => {
 /** Whether hsmlab or its containers were ever started with this folder. */
 export const isDataFolder = (dataDirectory: string): boolean =>
   isOfContainers(dataDirectory) ||
-  ['keys/controller.json', 'hsmlab.log', 'ready-made', 'services/controller', 'services/region'].some((name) =>
-    existsSync(join(dataDirectory, name)),
-  )
+  [
+    'keys/controller.json',
+    'hsmlab.log',
+    'ready-made',
+    'services/controller',
+    'services/region',
+    'services/client-proxy',
+  ].some((name) => existsSync(join(dataDirectory, name)))
 
 /** Removes the files whose names match `ours`. Resolves to true when the folder is then empty. */
 const clearShared = async (folder: string, ours: RegExp): Promise<boolean> => {

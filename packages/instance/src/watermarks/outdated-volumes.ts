@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
-import { composeNameOf } from '../compose/compose-zone.ts'
+import { composeNameOf } from '../services/compose-zone.ts'
 import type { Instance } from '../data-folder/instance-folder.ts'
 import { type Service, titleOf } from '../services/service.ts'
 

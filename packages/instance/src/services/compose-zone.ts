@@ -1,6 +1,6 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { DEFAULT_HOME_REGION, homeZonesOf } from '@hsmlab/domain/cluster'
-import { type Service, titleOf } from '../services/service.ts'
+import { type Service, titleOf } from './service.ts'
 
 /** Compose has no variables in the names of services, volumes and networks. They are named after these zones in every home Region. */
 export const COMPOSE_ZONES = homeZonesOf(DEFAULT_HOME_REGION)
