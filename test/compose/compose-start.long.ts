@@ -23,11 +23,12 @@ const awsSeesTheCluster = async (t: ExecutionContext, { env, folder, ready }: Co
 }
 
 /** The operator's container serves the console, and prints an address that works in the host's browser. */
-const consoleAnswers = async (t: ExecutionContext, { compose, hsmlab }: Composition): Promise<void> => {
+const consoleAnswers = async (t: ExecutionContext, { compose, hsmlab, env }: Composition): Promise<void> => {
   const { stdout } = await compose('exec', '-T', 'operator', 'hsmlab', 'open', '--print')
   const url = stdout.toString().trim()
   t.is(url, (await hsmlab('open', '--print')).stdout.toString().trim())
   t.regex(await (await fetch(url)).text(), /<title>hsmlab/)
+  t.is(env['HSMLAB_API_URL'], new URL(url).origin)
 }
 
 /** Containers run as an unprivileged user, and can write only to the folders that they need. */
