@@ -36,7 +36,7 @@ test.serial('docker compose up --wait succeeds while every core is busy', async 
 const PAGE = 'docs/reference/containers.md'
 const VERIFY = 'docker compose exec -T operator hsmlab audit verify || echo "exit $?"'
 const OLD_REGION = `docker compose stop operator region
-docker compose run --rm -T instance sh -c 'rm -r /services/region/* && tar -C / -x services/region' < backup.tar
+docker compose run --rm -T instance sh -c 'rm -r /services/region/* && tar -C /tmp -x && cp -R /tmp/services/region/* /services/region' < backup.tar
 docker compose up --wait || docker compose run --rm -T instance hsmlab status || true`
 
 /** Runs the manual's commands for backups and for an outdated volume. */
