@@ -74,7 +74,7 @@ const describe = (event: HsmKeyEvent, other: (handle: number) => string): Descri
     case 'Deleted':
       return { what: 'deleted', detail: '' }
     case 'Zeroized':
-      return { what: 'erased', detail: 'the HSM was zeroized' }
+      return { what: 'erased', detail: 'the last HSM that held it was zeroized' }
   }
 }
 
@@ -99,7 +99,7 @@ const actionsOn = (index: KeyIndex, { clusterId, handle, steps }: HsmKey): Reado
       continue
     }
     if (isArrival(event)) copies.set(reference, (ownCopies = []))
-    isPresent = isArrival(event) || (isPresent && event._tag !== 'Deleted')
+    isPresent = isArrival(event) || (isPresent && event._tag !== 'Deleted' && event._tag !== 'Zeroized')
     const description = describe(event, (each) => keyText(index, clusterId, each))
     const key = handleText(handle)
     const action = {

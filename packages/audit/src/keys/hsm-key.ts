@@ -30,6 +30,7 @@ export type HsmKeyEvent =
   | Tagged<'WrappedOther', { handle: number }>
   | Tagged<'Copied', { handle: number }>
   | Tagged<'Deleted'>
+  /** The last HSM that held the key, in any cluster, was zeroized. */
   | Tagged<'Zeroized'>
 
 /** `atMicros` is in the Region's time. `by` is the logged-in user, or `credentials` if hsmlab acted by itself. `reference` points to the HSM's audit record. */

@@ -1,19 +1,24 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { HsmIdCodec } from '@hsmlab/domain'
+import { AvailabilityZoneCodec, HsmIdCodec } from '@hsmlab/domain'
 import { decodeHsmFact, type HsmFact, type KeyRecord, latestStamp } from '@hsmlab/domain/hsm'
+import { groupBy } from '../group-by.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { scanLog } from '../logs/scan-log.ts'
-import { type BrokenLog, departuresIn } from '../replay/departures.ts'
+import { type BrokenLog, departuresIn, isCurrent } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { type Moment, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 import type { HsmKey, HsmKeyStep, KeyCreation } from './hsm-key.ts'
 import { hsmFollower, type Sighting, type Sightings } from './hsm-key-sightings.ts'
+
+/** A period in which one HSM held a key. */
+type Stay = { readonly hsmId: string; readonly fromMicros: number; toMicros: number }
 
 type KeyDraft = {
   readonly clusterId: string
   readonly handle: number
   readonly steps: HsmKeyStep[]
   readonly holders: string[]
+  readonly stays: Stay[]
   otherHalf?: number
   record?: KeyRecord
   /** The first deletion of each generation. An HSM that was offline records the same deletion later. */
@@ -35,6 +40,19 @@ const note = (key: KeyDraft, { record, otherHalf, isDeleted }: Sighting, atMicro
   }
 }
 
+const noteStay = ({ stays }: KeyDraft, hsmId: string, isHeld: boolean, atMicros: number): void => {
+  const open = stays.find((stay) => stay.hsmId === hsmId && stay.toMicros === Infinity)
+  if (isHeld && open === undefined) stays.push({ hsmId, fromMicros: atMicros, toMicros: Infinity })
+  if (!isHeld && open !== undefined) open.toMicros = atMicros
+}
+
+/** Whether another HSM still held the key after this step. Of two HSMs that lose it at once, the greater id counts as the later. */
+const isHeldElsewhere = (stays: ReadonlyArray<Stay>, { atMicros, hsmId }: HsmKeyStep): boolean =>
+  stays.some(
+    (stay) =>
+      stay.fromMicros <= atMicros && (stay.toMicros > atMicros || (stay.toMicros === atMicros && stay.hsmId > hsmId)),
+  )
+
 /** Clones of a cluster assign the same handles, so the identity also depends on the key's value. */
 const identityOf = ({ clusterId, handle, record }: KeyDraft): string => {
   if (record === undefined) return `${clusterId} ${handle}`
@@ -44,14 +62,22 @@ const identityOf = ({ clusterId, handle, record }: KeyDraft): string => {
 
 const isMade = (step: HsmKeyStep): step is HsmKeyStep<KeyCreation> => step.event._tag === 'Made'
 
-/** A key from a backup or a clone inherits the creation step of the original key. */
-const finished = (gathered: ReadonlyArray<KeyDraft>): ReadonlyArray<HsmKey> => {
+/**
+ * A key from a backup or a clone inherits the creation step of the original key. A zeroization is a step only if it removed the key from
+ * the last HSM of all clusters, which is unknown while the log of an HSM in service is unreadable.
+ */
+const finished = (gathered: ReadonlyArray<KeyDraft>, hasAllHsms: boolean): ReadonlyArray<HsmKey> => {
   const originals = new Map(gathered.filter(({ steps }) => steps.some(isMade)).map((key) => [identityOf(key), key]))
+  const relatives = groupBy(gathered, identityOf)
   return gathered.map((key) => {
     const { clusterId, handle, record, holders, deleted, steps } = key
     const identity = identityOf(key)
     const original = originals.get(identity)
     const isDeleted = deleted !== undefined && deleted.generation >= (record?.generation ?? 0)
+    const isErasure = (step: HsmKeyStep): boolean =>
+      hasAllHsms &&
+      !(isDeleted && deleted.atMicros <= step.atMicros) &&
+      !(relatives.get(identity) ?? []).some(({ stays }) => isHeldElsewhere(stays, step))
     return {
       clusterId,
       handle,
@@ -61,7 +87,9 @@ const finished = (gathered: ReadonlyArray<KeyDraft>): ReadonlyArray<HsmKey> => {
       made: original?.steps.find(isMade),
       holders: holders.sort(),
       deletedAtMicros: isDeleted ? deleted.atMicros : undefined,
-      steps: steps.sort((a, b) => a.atMicros - b.atMicros),
+      steps: steps
+        .filter((step) => step.event._tag !== 'Zeroized' || isErasure(step))
+        .sort((a, b) => a.atMicros - b.atMicros),
     }
   })
 }
@@ -120,7 +148,7 @@ export const hsmKeysIn = async (
   const keyAt = (clusterId: string, handle: number): KeyDraft => {
     const known = byCluster.get(clusterId)?.get(handle)
     if (known !== undefined) return known
-    const key: KeyDraft = { clusterId, handle, steps: [], holders: [] }
+    const key: KeyDraft = { clusterId, handle, steps: [], holders: [], stays: [] }
     byCluster.set(clusterId, (byCluster.get(clusterId) ?? new Map<number, KeyDraft>()).set(handle, key))
     keys.push(key)
     return key
@@ -141,17 +169,24 @@ export const hsmKeysIn = async (
       for (const sighting of sightings) {
         const key = keyAt(clusterId, sighting.handle)
         note(key, sighting, atMicros, generation)
-        const { event } = sighting
+        const { event, record, isDeleted = false } = sighting
+        if (record !== undefined || isDeleted || event?._tag === 'Zeroized')
+          noteStay(key, hsmId, record !== undefined, atMicros)
         if (event !== undefined && reference !== undefined)
           key.steps.push({ atMicros, hsmId, reference, by, ...(credentials !== undefined && { credentials }), event })
       }
     })
     clusterOf.set(hsmId, hsm.clusterId())
     if (problem !== false) broken.push({ log: hsmId, ...problem, ...(departure && { departure }) })
-    if (departure !== undefined && departure.atMicros <= (end?.regionMicros ?? Infinity)) continue
-    for (const handle of hsm.held()) keyAt(hsm.clusterId(), handle).holders.push(hsmId)
+    const hasLeft = departure !== undefined && departure.atMicros <= (end?.regionMicros ?? Infinity)
+    for (const handle of hsm.held()) {
+      const key = keyAt(hsm.clusterId(), handle)
+      if (hasLeft) noteStay(key, hsmId, false, departure.atMicros)
+      else key.holders.push(hsmId)
+    }
   }
   // A backup also contains tombstones of keys that this cluster never held.
   const known = keys.filter(({ record, steps }) => record !== undefined || steps.length > 0)
-  return { keys: finished(known), clusterOf, broken }
+  const hasAllHsms = !broken.some(isCurrent) && logs.sources.every(({ log }) => !AvailabilityZoneCodec.is(log))
+  return { keys: finished(known, hasAllHsms), clusterOf, broken }
 }
