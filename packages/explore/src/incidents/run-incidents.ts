@@ -16,6 +16,7 @@ import {
   withSetup,
   writeReport,
 } from '@hsmlab/scenario/engine'
+import { containerProblem } from '../host/container-command.ts'
 import { incidentsJunit } from './junit.ts'
 import { incidentsPage } from './page.ts'
 import { FILES_NOT_CHECKED } from './result.ts'
@@ -109,6 +110,8 @@ export const runIncidents = async (
   onIncident: OnIncident,
   signal: AbortSignal,
 ): AsyncResult<RanIncidents> => {
+  const unusable = options.docker === undefined ? containerProblem(options.recipe.subject.command) : undefined
+  if (unusable !== undefined) return E.left(unusable)
   const inFolder = (ending: string): string => join(options.reportFolder, `incidents.${ending}`)
   const { html = inFolder('html'), jsonReport: json = inFolder('json'), junit = inFolder('xml') } = options
   const writable = await prepareReports([html, json, junit])

@@ -24,7 +24,9 @@ const plainCall = async (client: LoadClient, target: OwnTarget): Promise<Result>
   const { commands, port, beforeStart, signal } = target
   if (command !== undefined) {
     const before = await beforeStart?.()
-    return before === undefined || before.code === OK ? commands.run(name, command, timeout) : before
+    return before === undefined || before.code === OK
+      ? commands.run(name, command, timeout, { keepsContainers: false })
+      : before
   }
   const { code, why } = await request({ ...client, url: withPort(url, port()), timeout }, signal)
   return { code, ...(why !== undefined && { why: plainLine(commands.masked(why)) }) }

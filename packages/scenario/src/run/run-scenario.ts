@@ -275,6 +275,8 @@ export const runScenario = async (
   watchEnd.abort()
   await watching.done
   if (E.isLeft(recovery) && !signal.aborted) return recovery
+  const dockerProblem = commands.dockerProblem()
+  if (dockerProblem !== undefined) return E.left(dockerProblem)
 
   phase('promises')
   const state = await finalState(scenario, instance, drawn)
