@@ -110,7 +110,7 @@ export type Call = RequestBase & {
   tried: ReadonlyArray<Link>
   moves: number
   lookUps: number
-  /** A look-up found too few HSMs with the key, and the call has been parked once for that reason. */
+  /** Too few HSMs were known to serve the key, and the call has been parked once for that reason. */
   hasWaitedForHolders: boolean
   throttled: number
   /** A parked call is not tried before this time. */

@@ -44,6 +44,17 @@ test('a device error does not move the call of a session key', async (t) => {
   t.is(requestsOf(hsms, 'sign').length, 1)
 })
 
+test('a call that the last known holder refuses as it leaves moves to an HSM that got the key since', async (t) => {
+  const { hsms, loggedIn, settled } = scriptedCluster()
+  const application = await loggedIn(false)
+  const handle = placeKey(hsms.slice(0, 1), 1)
+  t.is(outcome(await settled(signWith(application, handle))), 'OK')
+  script(hsms.slice(0, 1), 'sign', () => refuse('CKR_DEVICE_ERROR'))
+  t.regex(outcome(await settled(signWith(application, handle))), /^CKR_DEVICE_ERROR/)
+  placeKey(hsms, 1)
+  t.is(outcome(await settled(signWith(application, handle))), 'OK')
+})
+
 test('closing an application fails its waiting calls, but not those of another application', async (t) => {
   const { hsms, application, loggedIn, settled, clock } = await clusterWithKey({ hsms: 2 })
   const other = await loggedIn()

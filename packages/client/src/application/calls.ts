@@ -184,14 +184,16 @@ const handleTooFewHolders = (request: Call): void => {
   const { cluster } = application
   if (!anyAlive(cluster) || !isReachSettled(cluster)) return park(request)
   if (request.lookUps === 0) return lookUp(request)
-  if (!request.hasWaitedForHolders) {
-    request.hasWaitedForHolders = true
-    request.notBefore = cluster.now + LOOK_UP_WAIT_MILLIS
-    return park(request)
-  }
+  if (!request.hasWaitedForHolders) return waitForHolders(request)
   if (request.lookUps < LOOK_UPS_MAX) return lookUp(request)
   cluster.env.logger.log('error', availabilityMessage(handle))
   settle(request, E.left(availabilityFailure(handle)))
+}
+
+const waitForHolders = (request: Call): void => {
+  request.hasWaitedForHolders = true
+  request.notBefore = request.application.cluster.now + LOOK_UP_WAIT_MILLIS
+  park(request)
 }
 
 /** A session key exists only in one session on one HSM, and is lost with that session. */
@@ -315,10 +317,18 @@ const handleDeviceError = (request: Call, why: Rejection): void => {
   const { application, handle, hsmSession } = request
   if (hsmSession === undefined || !application.failsOver || application.sessionKeys.has(handle))
     return settle(request, E.left(why))
-  request.tried = [...request.tried, hsmSession.link]
-  const other = chooseHsm(application, application.placements.get(handle)?.holders, request.tried)
-  if (other === undefined || !mayFailOver(application)) settle(request, E.left(why))
-  else send(request, other)
+  const [tried, placement] = [[...request.tried, hsmSession.link], application.placements.get(handle)]
+  const other = chooseHsm(application, placement?.holders, tried)
+  // When HSMs are replaced in quick succession, the last known holder may leave before the key was looked up on the new ones.
+  const mayBeElsewhere =
+    !request.hasWaitedForHolders && application.hsmSessions.some(({ link }) => !tried.includes(link))
+  if ((other === undefined && !mayBeElsewhere) || !mayFailOver(application)) return settle(request, E.left(why))
+  if (other !== undefined) {
+    request.tried = tried
+    return send(request, other)
+  }
+  if (placement !== undefined) refreshPlacement(application, handle, placement)
+  waitForHolders(request)
 }
 
 /** Handles a missing reply. With failover, the call moves to another HSM. */
