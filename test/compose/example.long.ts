@@ -16,6 +16,9 @@ const PAGE = `${EXAMPLE}/README.md`
 const STATE = String.raw`docker compose exec -T operator hsmlab status | grep -o '10\.0\.[0-9.]*' | sort
 docker inspect --format '{{.Name}} {{.State.Status}} {{.HostConfig.RestartPolicy.Name}}' $(docker ps --all --quiet) | sort`
 
+const SIGNING_CHECK =
+  'services: { careless: { healthcheck: { test: "curl -f 127.0.0.1:8080", interval: 3s, retries: 99 } } }'
+
 /** Sends a signal to a run as soon as it has replaced an HSM. */
 const interrupted = (command: string, signal: string): string => `: > run.log
 ${command.replace('incidents', 'stale-addresses')} > run.log 2>&1 &
@@ -45,7 +48,9 @@ test('in examples/compose, the signer outlasts lost zones, and the incidents giv
   const [up = '', careless = '', careful = '', down = ''] = commandsUnder(PAGE, 'A careless and a careful image').split(
     '\n',
   )
-  await type(up)
+  await type(`echo '${SIGNING_CHECK}' > compose.override.yaml`, up)
+  t.regex(await type(`${careless} 2>&1 || echo "exit $?"`), /during its health check[^]*exit [1-9]/)
+  await type('rm compose.override.yaml', up)
   const before = await type(STATE)
   t.regex(await type(interrupted(careless, 'INT')), /exit 130/)
   t.is(await type(STATE), before)

@@ -20,7 +20,11 @@ const Inspected = t.array(
       FinishedAt: t.string,
       Health: orNull(t.type({ Status: t.string })),
     }),
-    Config: t.type({ Labels: t.record(t.string, t.string), Env: orNull(t.array(t.string)) }),
+    Config: t.type({
+      Labels: t.record(t.string, t.string),
+      Env: orNull(t.array(t.string)),
+      Healthcheck: orNull(t.type({ Test: orNull(t.array(t.string)) })),
+    }),
     HostConfig: orNull(t.type({ RestartPolicy: orNull(t.partial({ Name: t.string, MaximumRetryCount: t.number })) })),
     Mounts: orNull(t.array(t.partial({ Source: t.string, Name: t.string }))),
     NetworkSettings: t.type({
@@ -42,6 +46,8 @@ export type Container = Readonly<{
   isPaused: boolean
   /** True also for a container without a health check. */
   isHealthy: boolean
+  /** The command line of its health check. It is empty if there is none. */
+  healthCheck: ReadonlyArray<string>
   /** When it last exited. `undefined`: never. */
   exitedAt: string | undefined
   /** As `docker update --restart` takes it. */
@@ -70,6 +76,7 @@ const containerOf = ({
     .toSorted(([a], [b]) => Number.parseInt(a, 10) - Number.parseInt(b, 10))
     .flatMap(([, bindings]) => bindings ?? [])
   const { Name: policy = '', MaximumRetryCount: retries = 0 } = HostConfig?.RestartPolicy ?? {}
+  const [form, ...check] = Config.Healthcheck?.Test ?? []
   return {
     id: Id,
     project: Config.Labels[`${LABEL}.project`] ?? '',
@@ -78,6 +85,7 @@ const containerOf = ({
     isRunning: State.Running,
     isPaused: State.Paused,
     isHealthy: State.Running && (State.Health?.Status ?? 'healthy') === 'healthy',
+    healthCheck: form === 'CMD-SHELL' ? ['/bin/sh', '-c', ...check] : check,
     exitedAt: State.FinishedAt.startsWith('0001-') ? undefined : State.FinishedAt,
     restartPolicy: retries > 0 ? `${policy}:${retries}` : policy || 'no',
     dependencies: Config.Labels[`${LABEL}.depends_on`]?.match(/(?<=^|,)[^:,]+/g) ?? [],

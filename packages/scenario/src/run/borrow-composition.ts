@@ -18,12 +18,11 @@ import {
   type RestorePoint,
   writeRestorePoint,
 } from '../docker/restore-point.ts'
-import { reachesHsm } from '../evaluate/hits.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { actionsOf } from '../file/uses.ts'
-import { pause } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import { arrangeHsms, spreadPlaces } from './arrange-hsms.ts'
+import { requireNoOtherCallers } from './other-callers.ts'
 import { notRun } from './prepare.ts'
 
 /** What a scenario changes in a composition, besides its faults. */
@@ -38,9 +37,6 @@ export type Loan = Readonly<{
 
 export type Lender = Readonly<{ composition: Composition; instance: RunningInstance; log: (text: string) => void }>
 
-/** How long the cluster is watched for the calls of other programs. */
-const QUIET_MILLIS = 2000
-
 /** `isSubject`: the command line names the service. `undefined`: the scenario uses the composition as it is. */
 export const loanOf = (scenario: Scenario, isSubject: boolean): Loan | undefined => {
   const isIncident = scenario.incident !== undefined
@@ -48,19 +44,6 @@ export const loanOf = (scenario: Scenario, isSubject: boolean): Loan | undefined
   const service = restarts ? scenario.program?.service : undefined
   const hsms = scenario.setup?.hsms ?? (isIncident ? 'as found' : undefined)
   return (service ?? hsms) === undefined ? undefined : { service, hsms, isExclusive: isIncident && isSubject }
-}
-
-const requireQuiet = async (instance: RunningInstance, signal: AbortSignal): AsyncResult<void> => {
-  const stopRecording = await instance.record()
-  await pause(QUIET_MILLIS, signal)
-  const recording = await stopRecording()
-  if (E.isLeft(recording)) return recording
-  const call = recording.right.calls.find(reachesHsm)
-  return call === undefined
-    ? E.right(undefined)
-    : notRun(
-        `Another program uses the HSMs (${call.name}), and its calls would count as those of your service. Stop it for this run.`,
-      )
 }
 
 /** Stores the restore point, and takes over the containers. After Left, a point may exist too. */
@@ -92,10 +75,12 @@ export const borrow = async (
     if (others.length > 0)
       log(`stopping the cluster's other clients until the end: ${others.map((each) => each.service).join(', ')}`)
     if (isExclusive) await stopContainers(docker, all)
-    return point
+    return { point, own }
   })
-  const quiet = E.isRight(stored) && isExclusive ? await requireQuiet(instance, signal) : stored
-  return E.isLeft(quiet) ? quiet : stored
+  if (E.isLeft(stored)) return stored
+  const { point, own } = stored.right
+  const alone = isExclusive ? await requireNoOtherCallers(docker, own, instance, signal) : stored
+  return E.isLeft(alone) ? alone : E.right(point)
 }
 
 /** Puts HSMs at the addresses of a restore point, unless its cluster is gone. */
