@@ -1,7 +1,8 @@
 import { writeFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { container, startContainers } from '../support/compose/composition.ts'
+import { container, PROJECT, startContainers } from '../support/compose/composition.ts'
+import { NODE_IMAGE } from '../support/compose/images.ts'
 import { exportsOf, makeHome, startInstance } from '../support/instance.ts'
 import { overNats, startNats, startOverNats } from '../support/nats.ts'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
@@ -34,8 +35,7 @@ const CHECKS: Readonly<Record<string, Readonly<{ script: string; refusal?: RegEx
   Scenarios: { script: 'hsmlab chaos run zone.yaml $RUNNING' },
   'Killing a service': { script: 'hsmlab chaos run service.yaml $RUNNING', refusal: /NATS|--nats/ },
   Incidents: {
-    script:
-      'hsmlab chaos run incidents --skip "$SKIPPED" --fail-on never $FRESH -- ./encrypt >table || cat table; grep "throttles.*lost" table',
+    script: `hsmlab chaos run incidents --skip "$SKIPPED" --fail-on never $FRESH \${SERVER:--- ./encrypt} >table || cat table; grep "throttles.*lost" table`,
     refusal: /unknown option '--nats'/,
   },
   'The search': {
@@ -63,9 +63,13 @@ const FILES = {
   encrypt: `#!/bin/sh
 exec curl -fsS --aws-sigv4 aws:amz:us-east-1:kms --user 000000000000:any -H 'X-Amz-Target: TrentService.Encrypt' \\
   -H 'Content-Type: application/x-amz-json-1.1' -d '{"KeyId":"alias/hsmlab","Plaintext":"eA=="}' "\${AWS_ENDPOINT_URL:?}/"`,
+  request: '#!/bin/sh\nAWS_ENDPOINT_URL=http://127.0.0.1:$PORT exec ./encrypt',
   'zone.yaml': '{ name: zone, duration: 2s, timeline: [{ at: 0s, fault: pause-az, zone: zone-1, for: 1s }] }',
   'service.yaml': '{ name: service, duration: 1s, timeline: [{ at: 0s, fault: restart-service, service: audit }] }',
 }
+
+/** A server that passes its requests on to KMS. */
+const RELAY = `net.createServer((a) => stream.pipeline(a, net.connect(4580, 'region'), a, () => {})).listen(80)`
 
 const [HEAD = [], , ...ROWS] = (
   sectionOf(read('docs/guides/distributed.md'), 'What works in which mode').match(/^\|.*/gm) ?? []
@@ -130,6 +134,10 @@ test.serial('the table of modes is right under Compose', async (t) => {
     () => compose('ps', 'operator'),
     ({ text }) => text.includes('(healthy)'),
   )
+  const labels = [`project=${PROJECT}`, 'service=app', 'oneoff=False'].map((each) => `-lcom.docker.compose.${each}`)
+  const place = ['--name=app', `--network=${PROJECT}_programs`, '-p127.0.0.1::80', '--init', '--health-cmd=ls']
+  await dockerd.docker('create', ...labels, ...place, NODE_IMAGE, 'node', '-e', RELAY)
+  t.teardown(async () => void (await dockerd.docker('rm', '--force', 'app')))
   const { stdout } = await compose('exec', '-T', 'operator', 'hsmlab', 'env', '--remote', '127.0.0.1')
   await agreesWithTable(
     t,
@@ -139,6 +147,7 @@ test.serial('the table of modes is right under Compose', async (t) => {
       ...exportsOf(stdout.toString()),
       RUNNING: '--docker',
       FRESH: '--docker',
+      SERVER: '--service app --request ./request',
       CLIENT_HOST: `docker exec -e CLOUDHSM_ROLE -e CLOUDHSM_PIN ${container('operator')}`,
     },
     dockerd.enter,

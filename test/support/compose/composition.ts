@@ -15,7 +15,7 @@ import { APPLICATION_IMAGE, HSMLAB_IMAGE, makeHsmlabImage, makeNatsImage, NATS_I
 export const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c'] as const
 export type Zone = (typeof ZONES)[number]
 
-const PROJECT = 'hsmlabtest'
+export const PROJECT = 'hsmlabtest'
 export const container = (service: string): string => `${PROJECT}_${service}_1`
 const partsOf = (zone: Zone): ReadonlyArray<string> => [`nats-${zone}`, `hsm-node-${zone}`]
 

@@ -120,7 +120,7 @@ export const readyMadeUser = (env: StoresEnv, sessions: StoreSessions, kmsOf: ()
   /** The cluster's list also has the HSMs that are still being restored, from a backup without the user. */
   const isOnAllHsms = async ({ account, region, clusterId }: KeyStore): Promise<boolean> => {
     const cluster = await describeCluster(env.callAws, { account, region }, clusterId)
-    return E.isRight(cluster) && (cluster.right?.Hsms ?? []).every(({ HsmId: hsmId = '' }) => covered.includes(hsmId))
+    return E.isRight(cluster) && (cluster.right?.Hsms ?? []).every(({ HsmId: hsmId }) => covered.includes(hsmId))
   }
 
   /** Returns whether the set-up is over. */
@@ -159,7 +159,8 @@ export const readyMadeUser = (env: StoresEnv, sessions: StoreSessions, kmsOf: ()
   return {
     create: async (cluster, password) => {
       const client = env.openClient(cluster, [])
-      const done = await setUser(client, cluster, password).finally(client.close)
+      const done = await setUser(client, cluster, password)
+      await client.close()
       covered = E.isRight(done) ? done.right : []
       return E.isLeft(done) ? refusalOf(done.left) : E.right(undefined)
     },
