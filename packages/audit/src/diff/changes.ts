@@ -19,9 +19,9 @@ const fieldChanges = (before: Item['fields'], after: Item['fields']): ReadonlyAr
     return [{ name, ...(from !== undefined && { from }), ...(to !== undefined && { to }) }]
   })
 
-/** A new HSM only has copies of existing verifiers, which is not a password change. */
-const hasNewPassword = ({ verifiers: known = [] }: Item, { verifiers = [] }: Item): boolean =>
-  verifiers.some((verifier) => !known.includes(verifier))
+/** Verifiers cannot be compared, because each HSM seals them under its own key. A backup keeps the time of the change. */
+const hasNewPassword = ({ passwordTimes: known = [] }: Item, { passwordTimes = [] }: Item): boolean =>
+  passwordTimes.some((time) => !known.includes(time))
 
 const changeOf = (item: Item, before: Item | undefined, after: Item | undefined): ReadonlyArray<Change> => {
   const fields = [...fieldChanges(before?.fields ?? {}, after?.fields ?? {})]

@@ -31,7 +31,7 @@ const userItems = (within: string, hsms: ReadonlyArray<HsmState>): ReadonlyArray
       quorum: agreed(copies, ({ signer }) => signer !== undefined),
       'cluster-coverage': copies.length === hsms.length ? 'full' : 'inconsistent',
     }
-    return { kind: 'user', id, within, fields, verifiers: copies.map(({ verifier }) => verifier) }
+    return { kind: 'user', id, within, fields, passwordTimes: copies.map(({ changedAt = 0 }) => changedAt) }
   })
 
 /** `CKA_WRAP_WITH_TRUSTED` is `wrap-with-trusted` in CloudHSM CLI, and `CKO_SECRET_KEY` is `secret-key`. */

@@ -14,8 +14,8 @@ export type Item = Readonly<{
   fields: Readonly<Record<string, FieldValue | undefined>>
   /** The JSON text of a key's or a bucket's policy. */
   policy?: string | undefined
-  /** The verifiers of a user's password on the HSMs. They are compared but never printed. */
-  verifiers?: ReadonlyArray<string>
+  /** The client's time at which each HSM's copy of a user got its password. It is compared but never printed. */
+  passwordTimes?: ReadonlyArray<number>
   /** Identifies the material of a token key, also under another handle. It is missing for a session key. */
   material?: string
 }>

@@ -18,9 +18,12 @@ const userSubject = ({ clusterId }: ClusterFacts, username: string): Subject => 
   clusterId,
 })
 
-/** The HSM's last record about the user. For a user restored from a backup, this is the record of the restore. */
-const userEvidence = (hsm: HsmFacts, username: string, text: string): Evidence =>
-  evidenceOf(hsm.userRecords.get(username) ?? hsm.began, text)
+/** The last record that changed the HSM's account of the user. If no readable log has it, only the time of the restore is known. */
+const userEvidence = ({ hsmId, users, userRecords, began }: HsmFacts, username: string, text: string): Evidence => {
+  const record = userRecords.get(username)
+  if (record !== undefined) return evidenceOf(record, text)
+  return evidenceOf(began, users.has(username) ? `${text}, at an unknown time before ${hsmId} was restored` : text)
+}
 
 const accountsOf = ({ hsms }: ClusterFacts, username: string): ReadonlyArray<UserFacts> =>
   hsms.flatMap(({ users }) => users.get(username) ?? [])

@@ -1,4 +1,12 @@
-import { blankHsm, evolveHsm, type HsmEvent, type HsmState, isLocked, quorumPolicyOf } from '@hsmlab/domain/hsm'
+import {
+  blankHsm,
+  evolveHsm,
+  type HsmEvent,
+  type HsmState,
+  isLocked,
+  quorumPolicyOf,
+  type UserRecord,
+} from '@hsmlab/domain/hsm'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import type { HsmFacts, RecordRef, UserFacts } from './facts.ts'
 
@@ -50,8 +58,21 @@ const usersOf = ({ users }: HsmState): ReadonlyMap<string, UserFacts> =>
       }),
   )
 
+/** Identifies one version of an account on every HSM that has it, also in a clone. */
+const versionOf = ({ maskingKeyId }: HsmState, user: UserRecord): string =>
+  JSON.stringify([maskingKeyId, user.username, user.changedAt, isLocked(user)])
+
 export const hsmUsers = (): HsmUsers => {
   const hsms = new Map<string, HsmUserState>()
+  /** The record that caused each version. An HSM that got an account from a backup has no such record of its own. */
+  const origins = new Map<string, RecordRef>()
+  const userRecordsOf = ({ state, userRecords }: HsmUserState): HsmFacts['userRecords'] => {
+    const inherited = [...state.users.values()].flatMap((user) => {
+      const origin = origins.get(versionOf(state, user))
+      return origin === undefined ? [] : [[user.username, origin] as const]
+    })
+    return new Map([...inherited, ...userRecords])
+  }
   return {
     watch: (hsmId, fact, ref) => {
       const { event } = fact
@@ -62,13 +83,16 @@ export const hsmUsers = (): HsmUsers => {
       evolveHsm(hsm.state, fact)
       const username = changedUser(event, wasLocked, hsm.state)
       if (username !== undefined) hsm.userRecords.set(username, ref)
+      const user = hsm.state.users.get(username as UserRecord['username'])
+      if (user !== undefined) origins.set(versionOf(hsm.state, user), ref)
       if (event.type === 'QuorumValueSet' && event.service === 'user') hsm.quorumRecord = ref
       if (hsm.state.phase === 'ACTIVE') hsm.began ??= ref
     },
     factsOf: (hsmId, zone) => {
       const hsm = hsms.get(hsmId)
       if (hsm?.began === undefined || hsm.state.phase !== 'ACTIVE') return undefined
-      const { state, began, userRecords, quorumRecord } = hsm
+      const { state, began, quorumRecord } = hsm
+      const userRecords = userRecordsOf(hsm)
       const [users, quorum] = [usersOf(state), quorumPolicyOf(state).values]
       return { hsmId, zone, users, deletedUsers: state.deletedUsers, quorum, began, userRecords, quorumRecord }
     },

@@ -33,15 +33,15 @@ test('statements are paired once by Sid, and a changed statement without Sid is 
   )
 })
 
-test('a password change is reported without the verifier, and a copy on a new HSM is not a change', (t) => {
-  const user = (...verifiers: ReadonlyArray<string>): Item => ({
+test('a password change is reported without a value, and a copy on a new HSM is not a change', (t) => {
+  const user = (...passwordTimes: ReadonlyArray<number>): Item => ({
     kind: 'user',
     id: 'u',
     fields: { role: 'admin' },
-    verifiers,
+    passwordTimes,
   })
-  t.deepEqual(changesBetween([user('a', 'b')], [user('b', 'b')]), [])
-  t.deepEqual(changesBetween([user('a', 'b')], [user('a', 'c')]), [
+  t.deepEqual(changesBetween([user(1, 2)], [user(2, 2)]), [])
+  t.deepEqual(changesBetween([user(1, 2)], [user(1, 3)]), [
     { change: 'changed', kind: 'user', id: 'u', fields: [{ name: 'password' }], statements: [] },
   ])
 })
