@@ -2,9 +2,10 @@ import { writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl } from '@hsmlab/adapter-node/local'
-import { type KeyUse, readUses, withAllLogs } from '@hsmlab/audit'
+import { type FindingsReport, type KeyUse, readUses, withAllLogs } from '@hsmlab/audit'
+import { historyOf } from '../support/audit/key-history.ts'
 import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { type Home, type Instance, startInstance, up } from '../support/instance.ts'
+import { type Home, type Instance, makeHome, PIN, startInstance, up } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 
 export const usesIn = async ({ data }: Pick<Home, 'data'>): Promise<ReadonlyArray<KeyUse>> => {
@@ -69,6 +70,16 @@ const lengthIn = async ({ data }: Home): Promise<number> => {
 const signatures = async (home: Home): Promise<number | undefined> =>
   sumsOf(await usesIn(home))['user1 pkcs11-tool sign']
 
+const showsOneGap = async (t: ExecutionContext, home: Home): Promise<void> => {
+  for (const view of [['key', 'idle'], ['user', 'user1'], ['inventory'], ['verify']]) {
+    const { status, text } = await home.hsmlab('audit', ...view)
+    t.deepEqual([status, text.match(/INCOMPLETE: key-uses .* did not stop cleanly/g)?.length], [0, 1], text)
+  }
+  const { findings, notes } = await home.asked<FindingsReport>('audit', 'findings')
+  t.regex(notes.join(), /did not stop cleanly/)
+  t.false(findings.some(({ rule, message }) => rule === 'unused-key' && message.includes('idle')))
+}
+
 /** `args`: options of `hsmlab up`. */
 export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<void> => {
   const instance = await startInstance(t, { permanent: true, args })
@@ -80,6 +91,12 @@ export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray
     () => lengthIn(instance),
     (length) => length === 2,
   )
+  await programs.asUser('--keygen', '--key-type', 'AES:32', '--label', 'idle', '--sensitive')
+  await programs.asUser('--keygen', '--key-type', 'AES:32', '--label', 'open', '--extractable')
+  const read = () => programs.tool('--login', '--pin', PIN, '--read-object', '--type', 'secrkey', '--label', 'open')
+  const reads = async () => (await historyOf(instance, 'open')).lines.filter(({ kind }) => kind === 'export').length
+  const readsBefore = await reads()
+  t.like(await read(), { status: 0 })
   await instance.kill()
   // A client proxy in a separate process keeps the log locked until it detects the exit.
   t.is(
@@ -89,16 +106,24 @@ export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray
     ),
     1,
   )
+  await showsOneGap(t, instance)
+  await instance.hsmlab('save', 'killed.tgz')
+  const restored = await makeHome(t)
+  await (await up(t, restored, '--from', instance.file('killed.tgz'))).stop()
+  t.is((await historyOf(restored, 'idle')).gaps.length, 1)
 
   const again = await up(t, instance, ...args)
   await instance.hsmlab('chaos', 'disk-full', 'proxy')
   await sign()
   t.is((await until(instance.status, ({ logProblems }) => logProblems !== undefined)).logProblems?.[0]?.log, 'key-uses')
   await sign()
+  t.regex((await read()).text, /value is withheld.* is full/)
   await instance.hsmlab('chaos', 'heal')
   await until(instance.status, ({ logProblems }) => logProblems === undefined)
   t.is(await signatures(instance), 3)
   await sign()
   await again.stop()
   t.is(await signatures(instance), 4)
+  t.is(await reads(), readsBefore + 1)
+  await showsOneGap(t, instance)
 }

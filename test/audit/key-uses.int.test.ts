@@ -174,7 +174,9 @@ test.serial("a test's own client is counted, and all session keys count as one",
   t.deepEqual([sumsOf(uses), new Set(uses.map(({ handle }) => handle))], [{ 'user1 tests sign': 3 }, new Set([0])])
 })
 
-test.serial('counts survive kill -9, a full disk and a stop, and signing continues', (t) => outlivesFaults(t))
+test.serial('kill -9 leaves a gap and loses no read, and a full disk stops reads but not signing', (t) =>
+  outlivesFaults(t),
+)
 
 test.serial(
   'a saved state has the latest uses, and a damaged use log is reported permanently without stopping the instance',

@@ -204,7 +204,7 @@ export const REQUEST_CASES: Readonly<Record<OfInterest, Cases>> = {
   setMtlsLevel: {
     cli: [
       ['bob', 'cluster mtls set-enforcement --level none', 'refusal set the mTLS enforcement'],
-      ['admin', 'cluster mtls set-enforcement --level none', 'change set the mTLS enforcement'],
+      ['admin', 'cluster mtls set-enforcement --level none'],
     ],
   },
   deregisterTrustAnchor: {

@@ -33,6 +33,7 @@ export {
   proveGrowth,
   proveRecord,
 } from './provable/signer.ts'
+export { gapNotes, periodText } from './gap-notes.ts'
 export { parseReference } from './keys/reference.ts'
 export type { Proof } from './provable/prove.ts'
 export { brokenText, isoTimeText } from './replay/broken-text.ts'
@@ -54,7 +55,6 @@ export {
   emptyText,
   isChange,
   lackTexts,
-  periodText,
   type Table,
   timeNotes,
   totalTable,

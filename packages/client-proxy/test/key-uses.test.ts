@@ -9,6 +9,7 @@ import type { Disk, DiskReplacement } from '@hsmlab/ports'
 import { memoryDisk, memoryLogger, virtualClock } from '@hsmlab/ports/memory'
 import type { UseEvent } from '../src/key-uses/events.ts'
 import { type Count, type KeyUses, openKeyUses, useFacts } from '../src/key-uses/index.ts'
+import { DISCLOSURE_MILLIS_MAX } from '../src/key-uses/key-uses.ts'
 import { DUE_MILLIS, OPEN_COUNTS_MAX, REASON_LENGTH_MAX, REASONS_MAX } from '../src/key-uses/open-counts.ts'
 import { MISSES_PER_USER_MAX } from '../src/key-uses/open-misses.ts'
 import { openRequests, REFUSALS_PER_USER_MAX } from '../src/key-uses/open-requests.ts'
@@ -28,14 +29,14 @@ const right = <A>(answer: E.Either<unknown, A>): A => {
 /** Creates a test machine whose disk persists when the log is reopened. */
 const machine = () => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
-  const faults = { isLow: false, headFileFailures: 0 }
+  const faults = { isLow: false, headFileFailures: 0, stall: Promise.resolve() }
   let [present, next] = [memoryDisk(), memoryDisk()]
   const disk: Disk = {
     open: (create) => present.open(create),
     nvram: {
       read: () => present.nvram.read(),
       write: (cell) => async () =>
-        faults.headFileFailures-- > 0 ? E.left({ _tag: 'StoreFull' }) : present.nvram.write(cell)(),
+        faults.headFileFailures-- > 0 ? E.left({ _tag: 'StoreFull' }) : faults.stall.then(present.nvram.write(cell)),
     },
   }
   const replacement: DiskReplacement = {
@@ -46,7 +47,11 @@ const machine = () => {
   }
   const space = { isLow: () => faults.isLow, keepReserve: () => undefined, releaseReserve: () => undefined }
   const env = { clock, logger: memoryLogger(), primitives, disk, replacement, space }
-  const open = (create = false): Promise<KeyUses> => openKeyUses({ ...env, create }, new Uint8Array(32))
+  let marked: number | undefined
+  const set = async (sinceMicros: number): Promise<boolean> => (marked ??= sinceMicros) > 0
+  const remove = async (): Promise<void> => void (marked = undefined)
+  const open = (create = false): Promise<KeyUses> =>
+    openKeyUses({ ...env, create }, new Uint8Array(32), { leftSinceMicros: marked, set, remove })
   const removeRecords = async (...positions: ReadonlyArray<number>): Promise<void> => {
     const store = right(await disk.open(false)())
     await store.batch(positions.map((position) => ({ type: 'del', key: recordKey(position) })))()
@@ -262,14 +267,13 @@ test("a flood of refusals adds few records, is counted whole, and hides neither 
   const denied = rejection('CKR_ACTION_PROHIBITED', 'Only the owner can delete a key.')
   for (let handle = 1; handle <= 10_000; handle += 1)
     uses.counter.record({ ...WHO, program: `p${handle}` }, { operation: 'delete', handle }, denied)
-  uses.counter.record(WHO, { operation: 'read in the clear', handle: 7 }, undefined)
   uses.counter.record({ ...WHO, user: 'bob' }, { operation: 'delete', handle: 7 }, denied)
-  await uses.flush()
+  await uses.counter.disclose(WHO, 7)
   const requests = (await eventsOf(uses)).flatMap((event) => (event.type === 'RequestMade' ? [event] : []))
   t.like(requests.slice(REFUSALS_PER_USER_MAX), [
     { operation: 'delete', isExcess: true, handle: undefined, count: 10_000 - REFUSALS_PER_USER_MAX },
-    { operation: 'read in the clear', handle: 7, refusal: undefined, count: 1 },
     { user: 'bob', handle: 7, refusal: { code: 'CKR_ACTION_PROHIBITED' } },
+    { operation: 'read in the clear', handle: 7, refusal: undefined, count: 1 },
   ])
   t.is(requests.length, REFUSALS_PER_USER_MAX + 3)
 })
@@ -336,7 +340,11 @@ test('a repeated request is written without a flush, with its times and a subjec
   const firstMicros = clock.wallMicros()
   const uses = await open(true)
   for (const millis of [100, DUE_MILLIS]) {
-    uses.counter.record(WHO, { operation: 'share', subject: 'x'.repeat(1000) }, undefined)
+    uses.counter.record(
+      WHO,
+      { operation: 'share', subject: 'x'.repeat(1000) },
+      rejection('CKR_ACTION_PROHIBITED', 'No.'),
+    )
     await clock.advance(millis)
   }
   t.like((await eventsOf(uses))[1], {
@@ -381,7 +389,59 @@ test('a locked log is not repaired, and gets the waiting counts when it is free'
 test('at the memory limit, a new request is dropped and a known one is still counted', (t) => {
   const { add } = openRequests(virtualClock(), 2)
   t.deepEqual(
-    [1, 2, 3, 1].map((handle) => add(WHO, { operation: 'read in the clear', handle }, undefined)),
+    [1, 2, 3, 1].map((handle) => add(WHO, { operation: 'read in the clear', handle }, { code: '', reason: '' })),
     [true, true, false, true],
   )
+})
+
+test('reads in the clear are on the disk when they are answered', async (t) => {
+  const uses = await machine().open(true)
+  const read = async (handle: number): Promise<void> => {
+    t.is(await uses.counter.disclose(WHO, handle), undefined)
+    t.true(right(uses.log()).store.durableHead().revision > handle)
+  }
+  await Promise.all([1, 2, 3].map(read))
+  t.is((await eventsOf(uses)).length, 4)
+})
+
+test('a read fails on a full disk and after the stop, and is not recorded later', async (t) => {
+  const { faults, open } = machine()
+  const uses = await open(true)
+  faults.isLow = true
+  uses.counter.of(WHO)('sign', 7, undefined)
+  t.like(await uses.counter.disclose(WHO, 7), { _tag: 'CKR_DEVICE_ERROR' })
+  t.false(await uses.flush())
+  faults.isLow = false
+  await uses.close()
+  t.like(await uses.counter.disclose(WHO, 7), { _tag: 'CKR_DEVICE_ERROR' })
+  t.deepEqual(
+    (await eventsOf(await open())).map(({ type }) => type),
+    ['RecordingBegan', 'KeyUsed'],
+  )
+})
+
+test('a read does not wait for a stalled disk for ever', async (t) => {
+  const { clock, faults, open } = machine()
+  const uses = await open(true)
+  faults.stall = new Promise(() => undefined)
+  const read = uses.counter.disclose(WHO, 7)
+  await clock.advance(DISCLOSURE_MILLIS_MAX)
+  t.regex((await read)?.message ?? '', /too slow/)
+})
+
+test('a stop with unwritten counts leaves one gap from the last write, even if the next run cannot record it', async (t) => {
+  const { clock, faults, open } = machine()
+  const uses = await open(true)
+  uses.counter.of(WHO)('sign', 7, undefined)
+  await clock.advance(DUE_MILLIS)
+  const fromMicros = clock.wallMicros()
+  faults.isLow = true
+  uses.counter.of(WHO)('sign', 8, undefined)
+  await clock.advance(DUE_MILLIS)
+  await uses.close()
+  await (await open()).close()
+  faults.isLow = false
+  await (await open()).close()
+  const last = await open()
+  t.deepEqual([(await eventsOf(last)).slice(2), last.problems()], [[{ type: 'StoppedUncleanly', fromMicros }], []])
 })

@@ -133,8 +133,11 @@ export interface Application {
   readonly createKey: (template: KeyTemplate, value: Uint8Array, options: ImportOptions) => ClientResult<KeyView>
   /** Creates a new key with the same value. CloudHSM has no such operation; only C_CopyObject uses it. */
   readonly copyKey: (handle: KeyHandle, template: KeyTemplate, options: ImportOptions) => ClientResult<KeyView>
-  /** Returns the value of a secret key that is extractable and not sensitive. Fails with CKR_ATTRIBUTE_SENSITIVE otherwise. */
-  readonly revealKey: (handle: KeyHandle) => ClientResult<Uint8Array>
+  /**
+   * Returns the value of a secret key that is extractable and not sensitive. Fails with CKR_ATTRIBUTE_SENSITIVE otherwise, and with
+   * CKR_DEVICE_ERROR if the read cannot be recorded. `view` saves a request if the caller has just got it from `getKey`.
+   */
+  readonly revealKey: (handle: KeyHandle, view?: KeyView) => ClientResult<Uint8Array>
   /** Certificates have the CKA_CLASS CKO_CERTIFICATE. `findKeys`, `getKey` and `destroyKey` work on them too. */
   readonly createCertificate: (certificate: CertificateTemplate) => ClientResult<KeyView>
   readonly changeCertificate: (handle: KeyHandle, changes: CertificateChanges) => ClientResult<void>
@@ -170,7 +173,7 @@ export interface Application {
   readonly beginUse: (operation: KeyFunction, handle: number) => EndUse
   /** Counts an attempt with a handle that the caller could not resolve. Failed searches and `getKey` calls are counted without it. */
   readonly countMiss: CountMiss
-  /** Begins a change or a disclosure, for the audit. Its result is recorded when the returned function is called. */
+  /** Begins a change or a disclosure, for the audit. A refusal that is passed to the returned function is recorded. */
   readonly beginRequest: (request: AuditedRequest) => EndUse
 
   /** Changes the default password on the only HSM of an INITIALIZED cluster. The cluster becomes ACTIVE. */

@@ -31,6 +31,8 @@ export type AuditedRequest = Readonly<{
 export interface UseCounter {
   readonly of: (user: KeyUser) => CountUse
   readonly missesOf: (user: KeyUser) => CountMiss
-  /** Records a request that the HSMs' audit logs lack: a refused one, or one for which CloudHSM has no audit record. */
-  readonly record: (user: KeyUser, request: AuditedRequest, refusal: Rejection | undefined) => void
+  /** Records a refused request, which the HSMs' logs lack. */
+  readonly record: (user: KeyUser, request: AuditedRequest, refusal: Rejection) => void
+  /** Stores a read in the clear durably. If it resolves to a failure, the key's value must not be returned. */
+  readonly disclose: (user: KeyUser, handle: number) => Promise<Rejection | undefined>
 }

@@ -1,13 +1,14 @@
 import test from 'ava'
 import type { KeyHandle, Username } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { UseCounter } from '../src/use-counter.ts'
 import { accept, refuse } from './scripted/scripted-api.ts'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
 import { BYTES, keyRecord, keyView, MECHANISM, placeKey, right, script } from './scripted/scripts.ts'
 import { makeKey, signWith } from './scripted/with-key.ts'
 
-const counting = async () => {
+const counting = async (diskFailure?: Rejection) => {
   const lines: string[] = []
   const add = (...parts: ReadonlyArray<string | number | undefined>): void =>
     void lines.push(parts.filter((part) => part !== undefined).join(' '))
@@ -20,8 +21,8 @@ const counting = async () => {
       ({ user }) =>
       (_, { handle }) =>
         add(user, 'misses', handle),
-    record: ({ user }, { operation, handle, subject }, refusal) =>
-      add(user, refusal ? 'may not' : 'did', operation, handle, subject),
+    record: ({ user }, { operation, handle, subject }) => add(user, 'may not', operation, handle, subject),
+    disclose: async ({ user }, handle) => diskFailure ?? void add(user, 'did read in the clear', handle),
   }
   const cluster = scriptedCluster({ hsms: 2, uses })
   /** Waits for a call, and returns everything that was counted since the last one. */
@@ -55,8 +56,12 @@ test('a use or request belongs to the user who began it, and only crypto users h
   const ends = [application.beginUse('sign', key), application.beginRequest({ operation: 'read in the clear' })]
   right(await settled(application.logout()))
   right(await settled(application.login('admin', 'admin', utf8Bytes('password1'))))
-  for (const end of ends) end()
-  t.is(await counted(signWith(application, key)), 'user1 test sign 7; user1 did read in the clear; admin test sign 7')
+  ends[0]?.()
+  ends[1]?.(rejection('CKR_ATTRIBUTE_SENSITIVE', 'No.'))
+  t.is(
+    await counted(signWith(application, key)),
+    'user1 test sign 7; user1 may not read in the clear; admin test sign 7',
+  )
   t.is(await counted(application.getKey(8 as KeyHandle)), '')
 })
 
@@ -138,6 +143,17 @@ test('reading a value is recorded unless the key is known to be public', async (
   ] as const) {
     script(hsms, 'getKey', () => view)
     t.is(await counted(application.revealKey(key)), expected)
+  }
+})
+
+test('no kind of application returns a value whose read cannot be stored', async (t) => {
+  const failure = rejection('CKR_DEVICE_ERROR', 'The disk is full.')
+  const { client, key, hsms, settled } = await counting(failure)
+  script(hsms, 'revealKey', () => ({ reply: INPUT }))
+  for (const countsItself of [true, false]) {
+    const application = client.openApplication('test', { keyAvailabilityCheck: true, countsItself })
+    right(await settled(application.login('crypto-user', 'user1', utf8Bytes('password1'))))
+    t.like(await settled(application.revealKey(key)), { left: failure })
   }
 })
 

@@ -80,3 +80,4 @@ export {
 export { roomFor, scratchRoom } from './room.ts'
 export { digestInfo } from './rsa/digest-info.ts'
 export { fitsExponent, rsaKeyFromPrimes } from './rsa/key-from-primes.ts'
+export { commonNameOf } from './der/common-name.ts'

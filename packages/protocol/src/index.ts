@@ -16,12 +16,7 @@ export {
   type LoggedInRole,
   type PasswordRequest,
 } from './session/binary-operations.ts'
-export {
-  type AuditClass,
-  AUDITED_OPERATIONS,
-  type AuditedOperation,
-  HSM_REQUEST_CLASSES,
-} from './session/audit-classes.ts'
+export { type AuditClass, type AuditedOperation, HSM_REQUEST_CLASSES } from './session/audit-classes.ts'
 export { byteReader, byteWriter } from './session/bytes.ts'
 export {
   bodyReason,

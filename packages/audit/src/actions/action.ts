@@ -22,6 +22,10 @@ export type Action = Readonly<{
   by: string
   /** For an automatic action: the HSM user or the principal whose credentials hsmlab used. */
   credentials?: string
+  /** For a change of an HSM user: that user's name. */
+  targetUser?: string
+  /** For a quorum approval: the users who signed it. Missing if they were not recorded. */
+  approvers?: ReadonlyArray<string>
   /** An HSM, a program, or an AWS service. For a call that a service made to KMS for the caller, it is that service. */
   through: string
   what: string
@@ -47,7 +51,7 @@ export type Coverage = Readonly<{
   usesCountedSinceMicros: number | null
   /** A sentence for each kind of action that no log may have recorded. */
   blindSpots?: ReadonlyArray<string>
-  /** Periods for which a repaired log has lost records. */
+  /** Periods for which a log lacks records, as after a repair or an unclean stop. */
   gaps: ReadonlyArray<LogGap>
   /** Logs that could not be read completely. The actions in their unread records are missing. */
   broken: ReadonlyArray<BrokenLog>

@@ -2,7 +2,7 @@ import { SESSION_KEYS } from '@hsmlab/client-proxy/key-uses'
 import { handleText } from '@hsmlab/domain'
 import type { KeyIndex } from '../keys/key-index.ts'
 import { referenceTo } from '../keys/reference.ts'
-import { type KeyUse, readAllUses, type VisitUse } from '../keys/uses.ts'
+import { gapsOf, type KeyUse, readAllUses, type VisitUse } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
 import { type Action, ALL_SESSION_KEYS, type Coverage, type LogGap } from './action.ts'
@@ -12,7 +12,7 @@ import { EXCESS_TEXT, requestActions } from './request-actions.ts'
 
 const MINUTE_MICROS = 60_000_000
 
-/** Visits what the client proxies recorded: uses, reads in the clear, refusals, and changes for which CloudHSM has no audit record. */
+/** Visits what the client proxies recorded: uses, reads in the clear, and refusals. */
 export const countedActions = async (
   logs: Logs,
   keyIndex: KeyIndex,
@@ -68,12 +68,7 @@ export const countedActions = async (
   return {
     usesCountedSinceMicros: since(countedSinceMicros),
     blindSpots: hasAllRequests || broken.length > 0 ? [] : [requestsBlindSpot(since(requestsSinceMicros))],
-    gaps: [...losses, ...floods].map(({ log, why, fromMicros, toMicros }) => ({
-      log,
-      why,
-      fromMicros: inRegion(fromMicros),
-      toMicros: inRegion(toMicros),
-    })),
+    gaps: gapsOf([...losses, ...floods], inRegion),
     broken,
   }
 }

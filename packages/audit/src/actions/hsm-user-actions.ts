@@ -1,9 +1,13 @@
-import { HSM_RETURN, type HsmEvent } from '@hsmlab/domain/hsm'
+import { handleText } from '@hsmlab/domain'
+import { HSM_RETURN, type HsmEvent, isKeyService } from '@hsmlab/domain/hsm'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
+import { changesLogOf, referenceTo } from '../keys/reference.ts'
 import { joinedAcrossHsms, type HsmActionRecord } from './across-hsms.ts'
 import type { Action } from './action.ts'
+import { type ChangeFollower, unauditedChanges } from './unaudited-changes.ts'
 
-type Description = Pick<Action, 'what' | 'detail'> & Partial<Pick<Action, 'kind' | 'by'>>
+type Description = Pick<Action, 'what' | 'detail'> &
+  Partial<Pick<Action, 'kind' | 'by' | 'key' | 'targetUser' | 'approvers'>>
 
 const LOGIN_REFUSALS: Readonly<Record<number, string>> = {
   [HSM_RETURN.userUnknown]: 'The HSM has no user of this name and role.',
@@ -20,21 +24,30 @@ const describe = (event: HsmEvent): Description | undefined => {
       return { kind: 'refusal', by: event.username, what: 'login', detail }
     }
     case 'UserCreated':
-      return { what: 'created a user', detail: `${event.username}, ${event.role}` }
+      return { what: 'created a user', targetUser: event.username, detail: `${event.username}, ${event.role}` }
     case 'UserReplicated':
-      return { what: 'replicated a user', detail: `${event.user.username}, ${event.user.role}` }
+      return {
+        what: 'replicated a user',
+        targetUser: event.user.username,
+        detail: `${event.user.username}, ${event.user.role}`,
+      }
     case 'UserDeleted':
-      return { what: 'deleted a user', detail: `${event.username}, ${event.role}` }
+      return { what: 'deleted a user', targetUser: event.username, detail: `${event.username}, ${event.role}` }
     case 'PasswordChanged':
-      return { what: 'changed a password', detail: `of ${event.username}` }
+      return { what: 'changed a password', targetUser: event.username, detail: `of ${event.username}` }
     case 'QuorumTokenIssued':
       return { by: event.username, what: 'requested a quorum token', detail: `for ${event.service}` }
-    case 'QuorumTokenApproved':
+    case 'QuorumTokenApproved': {
+      const { username: by, approvals, service, approvers, key } = event
+      const unknown = `the approvers ${isKeyService(service) ? 'and the key ' : ''}were not recorded`
       return {
-        by: event.username,
+        by,
         what: 'presented quorum approvals',
-        detail: `${event.approvals} for ${event.service}`,
+        detail: `${approvals} for ${service}, ${approvers ? `approved by ${approvers.join(', ')}` : unknown}`,
+        ...(approvers && { approvers }),
+        ...(key !== undefined && { key: handleText(key) }),
       }
+    }
     case 'QuorumTokensDeleted':
       return { by: event.username, what: 'deleted quorum tokens', detail: '' }
     case 'QuorumValueSet':
@@ -48,7 +61,7 @@ const describe = (event: HsmEvent): Description | undefined => {
   }
 }
 
-/** Collects the logins and the changes to users and policies, while the key index reads the HSM logs. */
+/** Collects the logins and the changes to users, policies and certificates, while the key index reads the HSM logs. */
 export interface HsmUserActions {
   readonly watch: WatchHsms
   readonly actions: () => ReadonlyArray<Action>
@@ -56,13 +69,19 @@ export interface HsmUserActions {
 
 export const hsmUserActions = (): HsmUserActions => {
   const clusters = new Map<string, string>()
+  const followers = new Map<string, ChangeFollower>()
   const records: HsmActionRecord[] = []
   return {
-    watch: (hsmId, { event }, { atMicros, reference, by: loggedIn = '', credentials: own }) => {
+    watch: (hsmId, { event }, { atMicros, reference: audited, by: loggedIn = '', credentials: own }) => {
       if (event.type === 'HsmProvisioned') clusters.set(hsmId, event.clusterId)
-      const description = describe(event)
+      if (!followers.has(hsmId)) followers.set(hsmId, unauditedChanges())
+      const change = followers.get(hsmId)?.(event)
+      const description: Description | undefined = change
+        ? { what: change.what, detail: change.detail }
+        : describe(event)
+      const reference = change ? referenceTo(changesLogOf(hsmId), change.index) : audited
       if (description === undefined || reference === undefined) return
-      const { kind = 'change', by: named, what, detail } = description
+      const { kind = 'change', by: named, key = '', what, detail, ...people } = description
       const by = own === undefined ? (named ?? loggedIn) : ''
       const credentials = own === undefined ? '' : (named ?? own)
       const clusterId = clusters.get(hsmId) ?? ''
@@ -71,17 +90,18 @@ export const hsmUserActions = (): HsmUserActions => {
           atMicros,
           reference,
           kind,
-          key: '',
+          key,
           clusterId,
           by,
           ...(credentials !== '' && { credentials }),
           through: hsmId,
           what,
           detail,
+          ...people,
           count: 1,
         },
-        identity: JSON.stringify([clusterId, by, credentials, what, detail]),
-        isStamped: false,
+        identity: JSON.stringify([clusterId, change?.stamp ?? [by, credentials, key, what, detail]]),
+        isStamped: change?.stamp !== undefined,
       })
     },
     actions: () => joinedAcrossHsms(records),

@@ -1,6 +1,5 @@
 import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
 import { handleText } from '@hsmlab/domain'
-import { AUDITED_OPERATIONS } from '@hsmlab/protocol'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Reference } from '../keys/reference.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
@@ -39,12 +38,9 @@ export const requestActions = (index: KeyIndex, request: RequestCount, reference
     count,
   }
   if (request.isExcess) return [{ ...common, kind: 'refusal', what: operation, detail: EXCESS_TEXT }]
-  if (refusal === undefined) {
-    const { auditClass, success = operation } = AUDITED_OPERATIONS.get(operation) ?? {}
-    return [
-      { ...common, kind: auditClass === 'disclosure' ? 'export' : 'change', what: success, detail: subject ?? '' },
-    ]
-  }
+  // Older logs also have some successful changes. Their actions come from the logs of the HSMs.
+  if (refusal === undefined)
+    return operation === 'read in the clear' ? [{ ...common, kind: 'export', what: operation, detail: '' }] : []
   const refused = (about: string | undefined): Pick<Action, 'kind' | 'detail'> => ({
     kind: 'refusal',
     detail: `${refusal.code}: ${refusal.reason}${about === undefined || about === '' ? '' : ` (${about})`}`,

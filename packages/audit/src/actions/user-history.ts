@@ -14,7 +14,7 @@ import { type KeyNames, type NamedAction, namedAction } from './hsm-activity.ts'
 import { isHsmUser, namesOfPerson, personText } from './person.ts'
 import { totalsOf } from './totals.ts'
 
-/** What one person did. */
+/** What one person did, and what other people did to that person's HSM account. */
 export type UserHistory = Span &
   Coverage &
   Readonly<{
@@ -50,10 +50,11 @@ export const userHistoryIn = async (logs: Logs, name: string, period: Period): A
       )
     return matches.get(by) === true
   }
-  const found = await activityIn(logs, period, ({ by, credentials }) => {
+  const found = await activityIn(logs, period, ({ by, credentials, targetUser = '' }) => {
     // A person whose credentials only hsmlab has used is known, and has done nothing.
     if (credentials !== undefined) isMatch(credentials)
-    return isMatch(by)
+    const isTarget = by !== '' && isMatch(targetUser)
+    return isMatch(by) || isTarget
   })
   if (E.isLeft(found)) return found
   const { actions, span, namesOf, secondLines: _lines, index: _index, keys: _keys, ...coverage } = found.right

@@ -1,5 +1,6 @@
 import { countText } from '@hsmlab/event-sourcing'
 import type { DiscardedFinding } from '@hsmlab/protocol/local'
+import { gapNotes } from '../gap-notes.ts'
 import { withAccepted } from './accepted.ts'
 import { alarmFindings } from './alarm-findings.ts'
 import { clusterFindings, waivedCheckFinding } from './cluster-findings.ts'
@@ -69,9 +70,10 @@ export const evaluateFacts = (
     atMicros: facts.atMicros,
     ...(facts.aheadMicros !== undefined && { aheadMicros: facts.aheadMicros }),
     usesCountedSinceMicros: facts.usesCountedSinceMicros,
+    ...(facts.gaps && { gaps: facts.gaps }),
     ...(facts.resets && { resets: facts.resets }),
     ...withAccepted(all, accepted),
-    notes: [...usesNotes(facts), ...(keyManagers.length === 0 ? managerNotes(facts) : [])],
+    notes: [...gapNotes(facts), ...usesNotes(facts), ...(keyManagers.length === 0 ? managerNotes(facts) : [])],
     broken: facts.broken,
   }
 }

@@ -91,6 +91,7 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
     ...clockOf(index.moves),
     ...resetsOf(logs, index.moves),
     usesCountedSinceMicros: uses.countedSinceMicros,
+    ...(uses.gaps.length > 0 && { gaps: uses.gaps }),
     clusters: active.map(clusterFacts),
     kmsKeys: kms.kmsKeys,
     deletedKmsKeys: kms.deletedKmsKeys,

@@ -5,6 +5,7 @@ import type { FixedAttributes, KeyOrigin, MutableAttributes, QuorumPolicy, Share
 import type { Username } from '@hsmlab/domain'
 import type { ClientTool } from '@hsmlab/ports'
 import type { Resets } from '@hsmlab/protocol/local'
+import type { LogGap } from '../actions/action.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 
 /** A record of a log, and who caused it. `atMicros`: microseconds since 1970, in the Region's time. */
@@ -118,6 +119,8 @@ export type Facts = Readonly<{
   aheadMicros?: number
   resets?: Resets | undefined
   usesCountedSinceMicros: number | undefined
+  /** The periods in which uses of HSM keys may have been lost. Missing if there are none. */
+  gaps?: ReadonlyArray<LogGap> | undefined
   clusters: ReadonlyArray<ClusterFacts>
   kmsKeys: ReadonlyArray<KmsKeyFacts>
   deletedKmsKeys: ReadonlyArray<DeletedKeyFacts>

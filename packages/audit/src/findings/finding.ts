@@ -1,4 +1,5 @@
 import type { Resets } from '@hsmlab/protocol/local'
+import type { LogGap } from '../actions/action.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type RuleName, RULES, type Severity } from './rules.ts'
 
@@ -58,6 +59,8 @@ export type FindingsReport = Readonly<{
   aheadMicros?: number
   /** Missing if PKCS#11 uses had not been counted up to that moment. */
   usesCountedSinceMicros?: number | undefined
+  /** The periods in which uses of HSM keys may have been lost. Missing if there are none. */
+  gaps?: ReadonlyArray<LogGap> | undefined
   /** The history that resets have discarded. Missing if there was no reset. */
   resets?: Resets | undefined
   /** Set if `findings` should cover discarded history that could not be evaluated. */

@@ -1,8 +1,9 @@
 import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
+import type { LogGap } from '../actions/action.ts'
 import { type HsmKey, type HsmKeyStep, labelOf } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import { referenceTo } from '../keys/reference.ts'
-import { readAllUses, type VisitUse } from '../keys/uses.ts'
+import { gapsOf, readAllUses, type VisitUse } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
@@ -18,6 +19,7 @@ export type HsmUses = Readonly<{
   countedSinceMicros: number | undefined
   /** All uses after this moment are on record. */
   wholeSinceMicros: number
+  gaps: ReadonlyArray<LogGap>
   /** All reads in the clear after this moment are on record. */
   readsSinceMicros: number
   /** The first reads in the clear of each key, by key identity. */
@@ -100,10 +102,11 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
   )
   const { countedSinceMicros: since = Infinity, losses, broken } = read
   const isCounted = Number.isFinite(since) && since <= endMicros
-  const gaps = losses.filter(({ fromMicros }) => fromMicros <= endMicros).map(({ toMicros }) => toMicros)
+  const gaps = losses.filter(({ fromMicros }) => fromMicros <= endMicros)
   return {
     countedSinceMicros: isCounted ? inRegion(since) : undefined,
-    wholeSinceMicros: isCounted ? inRegion(Math.max(since, ...gaps)) : Infinity,
+    wholeSinceMicros: isCounted ? inRegion(Math.max(since, ...gaps.map(({ toMicros }) => toMicros))) : Infinity,
+    gaps: gapsOf(gaps, inRegion),
     readsSinceMicros: inRegion(read.requestsSinceMicros ?? Infinity),
     reads,
     last,

@@ -1,3 +1,4 @@
+import { gapNotes } from '../gap-notes.ts'
 import { secondText } from '../findings/texts.ts'
 import { clockNotes } from '../format.ts'
 import type { Algorithm } from '../keys/algorithms.ts'
@@ -82,13 +83,14 @@ const keyComponent = (key: InventoryKey) => ({
 
 /** The inventory as a CycloneDX 1.6 bill of materials. It contains no key material. `uuid` identifies the document. */
 export const inventoryCycloneDx = (
-  { atMicros, aheadMicros, resets, keys, broken }: Inventory,
+  { atMicros, aheadMicros, resets, gaps, keys, broken }: Inventory,
   { version, uuid }: Readonly<{ version: string; uuid: string }>,
 ): object => {
   const algorithms = [...new Map(keys.map(({ algorithm }) => [algorithm.name, algorithm])).values()]
   const properties = [
     ...clockNotes({ aheadMicros }).map((value) => ({ name: 'hsmlab:clock', value })),
     ...resetNotes({ resets }).map((value) => ({ name: 'hsmlab:resets', value })),
+    ...gapNotes({ gaps }).map((value) => ({ name: 'hsmlab:gap', value })),
   ]
   return {
     $schema: 'http://cyclonedx.org/schema/bom-1.6.schema.json',

@@ -39,6 +39,7 @@ export type InventoryKey = Readonly<{
 export type Inventory = Readonly<{
   atMicros: number
   usesCountedSinceMicros?: number | undefined
+  gaps?: Facts['gaps']
   /** How far `hsmlab clock forward` has moved the Region's clock. */
   aheadMicros?: number | undefined
   resets?: Facts['resets']
@@ -112,6 +113,7 @@ export const inventoryOf = ({
   kmsKeys,
   broken,
   resets,
+  gaps,
 }: Facts): Inventory => {
   const held = clusters.flatMap((cluster) =>
     [...cluster.keys.values()]
@@ -123,5 +125,5 @@ export const inventoryOf = ({
     ...key,
     ageDays: Math.max(0, Math.floor((atMicros - key.createdAtMicros) / DAY_MICROS)),
   }))
-  return { atMicros, usesCountedSinceMicros, ...(resets && { resets }), keys, broken }
+  return { atMicros, usesCountedSinceMicros, ...(resets && { resets }), ...(gaps && { gaps }), keys, broken }
 }

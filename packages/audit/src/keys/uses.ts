@@ -24,8 +24,8 @@ import type { BrokenLog } from '../replay/departures.ts'
  */
 export type KeyUse = Omit<Count, 'operation'> & Readonly<{ operation: Count['operation'] | 'lost' }>
 
-/** A loss of counts. `usesLossText` formats it. */
-export type UseLoss = NoticedLoss & Readonly<{ log: LogName }>
+/** A loss of counts. `usesLossText` formats it. After an unclean stop, the log itself is intact. */
+export type UseLoss = NoticedLoss & Readonly<{ log: LogName; isUncleanStop?: true }>
 
 /**
  * The times since which uses and requests are recorded, on the machine's clock. A time is `undefined` if the data folder has no such
@@ -40,7 +40,7 @@ export type UsesRead = Readonly<{
 /** `index` counts all kinds of records together from 0, in each `log`. `entry` gives the canonical JSON of `use`. */
 export type VisitUse<Use = KeyUse> = (use: Use, index: number, entry: () => Uint8Array, log: LogName) => void
 
-/** The visitors of the records that are not counts of uses. `marker` receives the start of the recording of requests in an older log. */
+/** The visitors of the records that are not counts of uses. `marker` receives unclean stops, and the start of the recording of requests. */
 export type OtherVisitors = Readonly<{
   miss?: VisitUse<Miss>
   request?: VisitUse<RequestCount>
@@ -49,13 +49,37 @@ export type OtherVisitors = Readonly<{
 
 const LOST: KeyUse = { minuteMicros: 0, clusterId: '', handle: 0, user: '', program: '', operation: 'lost', count: 0 }
 
+const uncleanStop = (log: LogName, fromMicros: number, toMicros: number): UseLoss => ({
+  log,
+  why: 'The client proxy did not stop cleanly, so its last uses and refusals may be missing. Changes and exports are not affected.',
+  records: 0,
+  fromMicros: Math.min(fromMicros, toMicros),
+  toMicros,
+  atMicros: toMicros,
+  keptIn: '',
+  isUncleanStop: true,
+})
+
+/** The periods of losses on the Region's clock. */
+export const gapsOf = (
+  losses: ReadonlyArray<Pick<UseLoss, 'log' | 'why' | 'fromMicros' | 'toMicros'>>,
+  inRegion: (machineMicros: number) => number,
+) =>
+  losses.map(({ log, why, fromMicros, toMicros }) => ({
+    log,
+    why,
+    fromMicros: inRegion(fromMicros),
+    toMicros: inRegion(toMicros),
+  }))
+
 /** Visits every count in one client proxy's log, oldest first. Fails if the log is damaged or unreadable. */
 export const readUsesOf = async (
   source: LogSource,
   visit: VisitUse,
   others: OtherVisitors = {},
 ): AsyncResult<UsesRead> => {
-  const { log } = source
+  const { log, openSinceMicros } = source
+  let countedUntilMicros = 0
   let countedSinceMicros: number | undefined
   let requestsSinceMicros: number | undefined
   const losses: UseLoss[] = []
@@ -84,11 +108,14 @@ export const readUsesOf = async (
     } else if (event.type === 'KeyNotFound') {
       const { type: _, ...miss } = event
       pass(others.miss, miss, position)
+    } else if (event.type === 'StoppedUncleanly') {
+      losses.push(uncleanStop(log, event.fromMicros, at))
+      pass(others.marker, { uncleanStop: { fromMicros: event.fromMicros, toMicros: at } }, position)
     } else pass(visit, LOST, position)
     if (event.type === 'UsesLost') {
       const { type: _, ...loss } = event
       losses.push({ ...loss, atMicros: at, log })
-    }
+    } else countedUntilMicros = at
     return true
   })
   if (E.isLeft(read)) {
@@ -98,6 +125,8 @@ export const readUsesOf = async (
       ? E.left({ code, message: `${message} To keep the intact records${where}: hsmlab repair ${KEY_USES_LOG} --stop` })
       : read
   }
+  if (openSinceMicros !== undefined)
+    losses.push(uncleanStop(log, Math.max(openSinceMicros, countedUntilMicros), Date.now() * 1000))
   return unreadable === undefined ? E.right({ countedSinceMicros, requestsSinceMicros, losses }) : E.left(unreadable)
 }
 

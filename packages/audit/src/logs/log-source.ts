@@ -23,6 +23,8 @@ export type LogSource = Readonly<{
   bookmarks?: Readonly<{ byScan: Map<unknown, ReadonlyArray<Bookmark>>; lengths: ReadonlyArray<number> }>
   /** Set if the log's service is unreachable. `read` then fails with this problem. */
   absent?: Problem
+  /** For a log of key uses that is read from its folder: the start of a run of its client proxy that has not stopped cleanly. */
+  openSinceMicros?: number | undefined
   /** `undefined` if the instance or the HSM is not running. */
   live: (() => AsyncResult<LiveState>) | undefined
 }>

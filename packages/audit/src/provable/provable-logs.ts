@@ -1,14 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { KMS } from '@hsmlab/aws-kms'
-import type { AuditFinding, ChainedAuditRecord } from '@hsmlab/domain/hsm'
+import { HsmIdCodec } from '@hsmlab/domain'
+import { type AuditFinding, type ChainedAuditRecord, decodeHsmFact } from '@hsmlab/domain/hsm'
 import { canonicalJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { ENTRY_SIZE_MAX } from '@hsmlab/transparency-log'
 import { bytesToHex } from '@noble/hashes/utils.js'
+import { isUnauditedChange } from '../actions/unaudited-changes.ts'
 import { auditVerdicts } from '../records/verdicts.ts'
 import type { KeptAudit } from '../records/stored-audit.ts'
 import { HASHES } from '../hashes.ts'
 import { callOf } from '../keys/kms-keys.ts'
+import { changesLogOf } from '../keys/reference.ts'
 import { trailLines } from '../keys/scan-trail.ts'
 import { readUsesOf, type VisitUse } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
@@ -97,3 +100,27 @@ const otherLog = (logs: Logs, source: LogSource): ReadonlyArray<ProvableLog> => 
 /** The logs of CloudTrail events, KMS changes and use counts, if the data folder has them. */
 export const otherLogs = (logs: Logs): ReadonlyArray<ProvableLog> =>
   logs.sources.flatMap((source) => otherLog(logs, source))
+
+/** For each HSM, the changes for which CloudHSM has no audit record. An HSM without such changes has no log, unless `names` asks for it. */
+export const changeLogs = async (
+  { sources }: Logs,
+  names?: ReadonlyArray<string>,
+): Promise<ReadonlyArray<ProvableLog>> => {
+  const logs: ProvableLog[] = []
+  for (const source of sources) {
+    const name = changesLogOf(source.log)
+    if (!HsmIdCodec.is(source.log) || names?.includes(name) === false) continue
+    const entries: Uint8Array[] = []
+    const result = await source.read(undefined, (_position, payload) => {
+      const fact = decodeHsmFact(payload)
+      if (E.isRight(fact) && isUnauditedChange(fact.right.event)) entries.push(fitting(Uint8Array.from(payload)))
+      return E.isRight(fact)
+    })
+    const read: ProvableLog['read'] = async (visit) => {
+      for (const [index, entry] of entries.entries()) visit(entry, index)
+      return result
+    }
+    if (entries.length > 0 || names !== undefined) logs.push({ name, findings: [], read })
+  }
+  return logs
+}

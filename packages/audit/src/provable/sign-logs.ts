@@ -6,7 +6,7 @@ import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { keptAudit } from '../records/kept-audit.ts'
 import { logKey } from './log-key.ts'
-import { hsmLogs, otherLogs, type ProvableLog } from './provable-logs.ts'
+import { changeLogs, hsmLogs, otherLogs, type ProvableLog } from './provable-logs.ts'
 import {
   earlierCheckpoints,
   publish,
@@ -64,7 +64,13 @@ export const signLogs = async (
   if (kept !== undefined && E.isLeft(kept)) return kept
   const ofHsms = kept === undefined ? [] : hsmLogs(kept.right)
   if (names?.every(HsmIdCodec.is) === true) return signEach(dataDirectory, ofHsms, earlier, options)
-  return withAllLogs(dataDirectory, (logs) =>
-    signEach(dataDirectory, [...ofHsms, ...otherLogs(withProgress(logs, options.progress))], earlier, options),
-  )
+  return withAllLogs(dataDirectory, async (all) => {
+    const logs = withProgress(all, options.progress)
+    return signEach(
+      dataDirectory,
+      [...ofHsms, ...otherLogs(logs), ...(await changeLogs(logs, names))],
+      earlier,
+      options,
+    )
+  })
 }

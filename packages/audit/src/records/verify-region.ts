@@ -10,7 +10,8 @@ import {
 import { type KEY_USES_LOG, usesLossText } from '@hsmlab/client-proxy/key-uses'
 import type { CallLoss, LogRepair, Problem } from '@hsmlab/protocol/local'
 import { type ListedService, REGION_LOGS } from '@hsmlab/region/services'
-import { readUsesOf } from '../keys/uses.ts'
+import type { LogGap } from '../actions/action.ts'
+import { gapsOf, readUsesOf } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { isDamage } from '../problem.ts'
@@ -27,6 +28,8 @@ export type LogVerdict = Readonly<{
   needsRepair?: true
   unread?: string
   losses?: ReadonlyArray<CallLoss>
+  /** The periods whose counts an unclean stop may have lost before they were written. The log is still intact. */
+  gaps?: ReadonlyArray<LogGap>
 }>
 
 /**
@@ -56,13 +59,20 @@ const verifyUses = async (source: LogSource, { fromMachine }: RegionClock): Prom
   const count = (): void => void (records += 1)
   const read = await readUsesOf(source, count, { miss: count, request: count })
   if (E.isLeft(read)) return failed(records, read.left)
-  const losses = read.right.losses.map(({ atMicros, fromMicros, toMicros, ...loss }) => ({
-    ...loss,
-    atMicros: fromMachine(atMicros),
-    fromMicros: fromMachine(fromMicros),
-    toMicros: fromMachine(toMicros),
-  }))
-  return losses.length === 0 ? { records } : { records, damage: losses.map(usesLossText).join('\n') }
+  const stops = read.right.losses.filter(({ isUncleanStop }) => isUncleanStop)
+  const losses = read.right.losses
+    .filter(({ isUncleanStop }) => !isUncleanStop)
+    .map(({ atMicros, fromMicros, toMicros, ...loss }) => ({
+      ...loss,
+      atMicros: fromMachine(atMicros),
+      fromMicros: fromMachine(fromMicros),
+      toMicros: fromMachine(toMicros),
+    }))
+  return {
+    records,
+    ...(losses.length > 0 && { damage: losses.map(usesLossText).join('\n') }),
+    ...(stops.length > 0 && { gaps: gapsOf(stops, fromMachine) }),
+  }
 }
 
 /** The log of trails records the length that the event log has reached, and the event log's losses. */

@@ -1,6 +1,7 @@
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import { countText } from '@hsmlab/event-sourcing'
 import type { FileDefect, LogRepair } from '@hsmlab/protocol/local'
+import { gapNotes } from '../gap-notes.ts'
 import { readFromFolderText } from '../replay/broken-text.ts'
 import { type AuditVerdict, isIntact } from './verdicts.ts'
 import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
@@ -18,11 +19,14 @@ const verdictText = (verdict: AuditVerdict): string => {
 
 const logText = (
   log: string,
-  { records, damage, unread, losses = [] }: LogVerdict,
+  { records, damage, unread, losses = [], gaps }: LogVerdict,
   repairs: ReadonlyArray<LogRepair>,
 ): string => {
   const findings = [...(damage === undefined ? [] : [damage]), ...losses.map(callLossText)]
-  if (findings.length > 0) return [`${log}  NOT INTACT`, findings.join('\n').replaceAll(/^/gm, '  ')].join('\n')
+  const details = [...findings, ...gapNotes({ gaps })].join('\n').replaceAll(/^/gm, '  ')
+  if (findings.length > 0) return `${log}  NOT INTACT\n${details}`
+  if (gaps !== undefined)
+    return `${log}  ${records} records: unaltered, with ${countText(gaps.length, 'gap')}\n${details}`
   const mayLackRecords = repairs.some(
     (each) => each.log === log && (each.lost + each.dropped > 0 || each.isLossUnknown),
   )

@@ -1,9 +1,10 @@
 import { type Action, type ActionTotal, type Coverage, referencesOf } from '../actions/action.ts'
 import { personText } from '../actions/person.ts'
 import { clockNotes, knownTimeText, timeText } from '../format.ts'
+import { gapNotes } from '../gap-notes.ts'
+import { changesLogOf } from '../keys/reference.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import { resetNotes } from '../open/resets.ts'
-import type { Span } from '../replay/when.ts'
 import { isOfKind } from './counts.ts'
 
 /** Actions as tables of text, for the terminal and for the report. */
@@ -52,7 +53,8 @@ const referenceText = (action: Action, isWhole = false): string => {
 }
 
 /** An HSM is already named by the reference, and is only the first of those that recorded the action. */
-const throughText = ({ through, reference }: Subject): string => (reference.startsWith(`${through}/`) ? 'HSM' : through)
+const throughText = ({ through, reference }: Subject): string =>
+  [through, changesLogOf(through)].some((log) => reference.startsWith(`${log}/`)) ? 'HSM' : through
 
 /** One row for each action. */
 export const actionTable = <A extends Subject>(
@@ -114,10 +116,6 @@ export const clusterColumns = (actions: ReadonlyArray<Subject>): ReadonlyArray<C
   return hasOthers ? [['Cluster', ({ clusterId = '' }) => clusterId]] : []
 }
 
-/** The end of a period is exclusive, so its last second is printed. */
-export const periodText = ({ fromMicros, toMicros }: Span): string =>
-  `From ${fromMicros === undefined || fromMicros === 0 ? 'the first record' : timeText(fromMicros)} until ${toMicros === undefined ? 'now' : timeText(toMicros - 1)} (UTC)`
-
 export const countedText = ({ usesCountedSinceMicros: since, broken }: Coverage): string => {
   if (broken.some(({ log }) => isUsesLog(log))) return 'Uses by PKCS#11 are not all known: their log cannot be read.'
   return since === null
@@ -127,7 +125,7 @@ export const countedText = ({ usesCountedSinceMicros: since, broken }: Coverage)
 
 /** Warnings about gaps and unreadable logs. */
 export const lackTexts = ({ gaps, broken }: Pick<Coverage, 'gaps' | 'broken'>): ReadonlyArray<string> => [
-  ...gaps.map(({ log, why, ...span }) => `INCOMPLETE: ${log} has lost records. ${periodText(span)}. ${why}`),
+  ...gapNotes({ gaps }),
   ...broken.map(({ message }) => `INCOMPLETE: ${message}`),
 ]
 

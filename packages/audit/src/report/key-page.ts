@@ -1,7 +1,8 @@
 import { html } from '@hsmlab/html-report'
 import { timeText } from '../format.ts'
+import { periodText } from '../gap-notes.ts'
 import type { KeyHistory } from '../key-history/history.ts'
-import { actionTable, isChange, periodText, totalTable } from './action-tables.ts'
+import { actionTable, isChange, totalTable } from './action-tables.ts'
 import { dependantTable, keySummary, keyView, notesOf } from './key-history-tables.ts'
 import { notes, pageOf, person, htmlTable } from './markup.ts'
 

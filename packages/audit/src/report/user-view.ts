@@ -10,9 +10,13 @@ const whatOf = ({ kind, key, what }: Subject): string => {
 }
 
 /** How the tables of one person's actions are laid out. A name can select several persons, such as the sessions of a role. */
-export const userView = (actions: ReadonlyArray<NamedAction>, empty: string): View<Subject> => ({
+export const userView = (
+  actions: ReadonlyArray<NamedAction>,
+  empty: string,
+  users?: ReadonlyArray<string>,
+): View<Subject> => ({
   empty,
   what: whatOf,
-  hasOnePerson: actions.every(({ by }) => by === actions[0]?.by),
+  hasOnePerson: actions.every(({ by }) => by === actions[0]?.by && (users?.includes(by) ?? true)),
   columns: [...clusterColumns(actions), ['Key', ({ keyNames }) => keyNames?.name ?? '']],
 })

@@ -95,6 +95,8 @@ const EVENTS = {
   /** Uses and requests are recorded from here on. It is the first record, unless that is `CountingBegan`. */
   RecordingBegan: t.strict({}),
   RequestMade: RequestCount,
+  /** The previous run ended without writing its pending counts. They began after `fromMicros`, and before the time of this record. */
+  StoppedUncleanly: t.strict({ fromMicros: t.number }),
 }
 
 export type UseEvent = EventOf<typeof EVENTS>

@@ -1,3 +1,12 @@
+/**
+ * Writes the log of key uses. A write for each signature would be too slow, so counts wait in memory, and a kill loses them. Two rules keep
+ * the audit true:
+ *
+ * 1. A read in the clear is stored before its answer leaves. If that fails, the read fails.
+ * 2. A marker exists while counts may be in memory. A start that finds the marker records a gap. The marker is not a record of the log,
+ *    because each copy of a running log, as in a saved state or a checkpoint, would then look like a crash.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import type { UseCounter } from '@hsmlab/client'
 import { countText, mutex } from '@hsmlab/event-sourcing'
@@ -8,17 +17,28 @@ import {
   type OpenFailure,
   type RecordUnreadable,
 } from '@hsmlab/event-store'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import { inTime } from '@hsmlab/ports'
 import type { LogProblem } from '@hsmlab/protocol/local'
 import { KEY_USES_LOG, RECORDING_BEGAN, type UseEvent } from './events.ts'
 import { usesLossText } from './loss-text.ts'
 import { type DroppedUses, openCounts } from './open-counts.ts'
 import { openUseLog, type UseLog, type UseLogEnv } from './open-use-log.ts'
 
-/** Counts key uses and writes them to disk. Log failures never affect a program: the counts wait in memory until the log works again. */
+/** Exists from a start until a stop that has written all counts. */
+export interface RunMarker {
+  /** The start of an earlier run that has left its marker behind. */
+  readonly leftSinceMicros: number | undefined
+  /** Creates the marker unless it exists. Resolves to false if that fails. */
+  readonly set: (sinceMicros: number) => Promise<boolean>
+  readonly remove: () => Promise<void>
+}
+
+/** Counts key uses and writes them to disk. While the log fails, counts wait in memory, and only reads in the clear are affected. */
 export interface KeyUses {
   readonly counter: UseCounter
-  /** Writes the pending counts, if the log is writable. */
-  readonly flush: () => Promise<void>
+  /** Writes the pending counts, and resolves to false if the log is not writable. */
+  readonly flush: () => Promise<boolean>
   /** Returns the log, or the reason why it is not open. */
   readonly log: () => E.Either<OpenFailure | RecordUnreadable, Pick<UseLog, 'store'>>
   /** Lists the log's past losses and current failures. */
@@ -29,7 +49,18 @@ export interface KeyUses {
 /** Events to append, starting at position `from`. */
 type Batch = Readonly<{ from: number; events: ReadonlyArray<UseEvent>; at?: number }>
 
+/** A read in the clear whose answer waits for its record. */
+type Disclosure = { readonly event: UseEvent; isStored: boolean }
+
 const RETRY_MILLIS = 2000
+export const DISCLOSURE_MILLIS_MAX = 10_000
+
+const notStored = (trouble: LogTrouble | undefined): Rejection =>
+  rejection(
+    'CKR_DEVICE_ERROR',
+    `The key's value is withheld, because the client proxy cannot record the read. ${trouble === undefined ? 'Its disk fails or is too slow.' : describeOpenFailure(trouble.cause, KEY_USES_LOG)}`,
+    'Make room on its disk, or end the disk fault, and read the key again.',
+  )
 
 const troubleProblem = ({ kind, cause }: LogTrouble): LogProblem => {
   const [log, why] = [KEY_USES_LOG, describeOpenFailure(cause, KEY_USES_LOG)]
@@ -44,8 +75,11 @@ const lossOf = ({ uses, fromMicros }: DroppedUses, toMicros: number): UseEvent =
   return { type: 'UsesLost', why, records: 0, fromMicros, toMicros, keptIn: '' }
 }
 
+/** The time up to which all counts are stored. A repair adds its record later, so that record's time says nothing about counts. */
+const countedUntil = (log: UseLog): number => (log.state().losses.at(-1)?.atMicros === log.lastAt() ? 0 : log.lastAt())
+
 /** Opens the log of key uses and starts counting. This never fails: opening is retried, and `problems` reports the error. */
-export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<KeyUses> => {
+export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array, marker?: RunMarker): Promise<KeyUses> => {
   const { clock, logger } = env
   const startedAt = clock.wallMicros()
   const inTurn = mutex()
@@ -55,6 +89,9 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
   let unconfirmed: Batch | undefined
   let cancelRetry: (() => void) | undefined
   let isClosed = false
+  let isMarked = false
+  let unrecordedStop = marker?.leftSinceMicros
+  const disclosures = new Set<Disclosure>()
 
   const write = async (log: UseLog, batch: Batch): Promise<boolean> => {
     const { from, events, at } = batch
@@ -65,16 +102,31 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
     return isWritten
   }
 
+  const append = async (log: UseLog, events: ReadonlyArray<UseEvent>, at: number): Promise<boolean> =>
+    events.length === 0 || write(log, { from: log.store.durableHead().revision, events, at })
+
+  const writeStart = (log: UseLog): Promise<boolean> => {
+    const events = log.state().hasBegun ? [] : [RECORDING_BEGAN]
+    if (unrecordedStop !== undefined)
+      events.push({ type: 'StoppedUncleanly', fromMicros: Math.max(unrecordedStop, countedUntil(log)) })
+    unrecordedStop = undefined
+    return append(log, events, startedAt)
+  }
+
   const writeAll = async (log: UseLog): Promise<boolean> => {
     if (unconfirmed !== undefined && !(await write(log, unconfirmed))) return false
-    const beginning = { from: log.store.durableHead().revision, events: [RECORDING_BEGAN], at: startedAt }
-    if (!log.state().hasBegun && !(await write(log, beginning))) return false
-    const taken = counts.take()
+    if (!(await writeStart(log))) return false
+    const [taken, waiting, at] = [counts.take(), [...disclosures], clock.wallMicros()]
+    disclosures.clear()
     const events = taken.counts.map((count): UseEvent => ({ type: 'KeyUsed', ...count }))
     for (const miss of taken.misses) events.push({ type: 'KeyNotFound', ...miss })
     for (const request of taken.requests) events.push({ type: 'RequestMade', ...request })
-    if (taken.dropped !== undefined) events.push(lossOf(taken.dropped, clock.wallMicros()))
-    return events.length === 0 || write(log, { from: log.store.durableHead().revision, events })
+    if (taken.dropped !== undefined) events.push(lossOf(taken.dropped, at))
+    const isWritten = await append(log, [...events, ...waiting.map(({ event }) => event)], at)
+    for (const each of waiting) each.isStored = isWritten
+    // These reads fail, so the retry must not record them.
+    unconfirmed &&= { ...unconfirmed, events }
+    return isWritten
   }
 
   /** After a failed write the log reopens itself, but only seconds later. A shutdown or a reader does not wait for that. */
@@ -84,6 +136,7 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
   /** Returns false if counts may still be unwritten. */
   const attempt = async (): Promise<boolean> => {
     cancelRetry?.()
+    isMarked ||= (await marker?.set(startedAt)) ?? true
     if (await needsOpening()) {
       if (E.isRight(opened)) await opened.right.close()
       opened = await openUseLog(env, macKey)
@@ -93,19 +146,28 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
     return false
   }
 
-  const flush = (): Promise<void> =>
-    inTurn(async () => {
-      if (!isClosed) await attempt()
-    })
+  const flush = (): Promise<boolean> => inTurn(async () => !isClosed && attempt())
 
   const trouble = (): LogTrouble | undefined =>
     E.isRight(opened)
       ? opened.right.trouble()
       : { kind: mayPass(opened.left) ? 'not-writable' : 'damaged', cause: opened.left }
 
+  const disclose: UseCounter['disclose'] = async (who, handle) => {
+    const now = clock.wallMicros()
+    const read = { ...who, operation: 'read in the clear', handle, firstMicros: now, lastMicros: now, count: 1 }
+    const disclosure: Disclosure = { event: { type: 'RequestMade', ...read }, isStored: false }
+    disclosures.add(disclosure)
+    // Reads that arrive during a write share the next one.
+    const written = inTurn(async () => !isClosed && disclosures.has(disclosure) && attempt())
+    await inTime(clock, DISCLOSURE_MILLIS_MAX, written)
+    disclosures.delete(disclosure)
+    return disclosure.isStored ? undefined : notStored(trouble())
+  }
+
   await flush()
   return {
-    counter: counts,
+    counter: { ...counts, disclose },
     flush,
     log: () => opened,
     problems: () => {
@@ -128,8 +190,9 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
         await attempt()
         cancelRetry?.()
         const left = counts.take()
-        const lost = left.counts.length + left.requests.length + (unconfirmed?.events.length ?? 0)
+        const lost = left.counts.length + left.misses.length + left.requests.length + (unconfirmed?.events.length ?? 0)
         if (lost > 0) logger.log('error', 'uses of keys could not be written before the stop', { counts: lost })
+        else if (unrecordedStop === undefined) await marker?.remove()
         if (E.isRight(opened)) await opened.right.close()
       }),
   }

@@ -11,7 +11,7 @@ type OpenCount = { -readonly [Name in keyof Count]: Count[Name] }
 export type DroppedUses = Readonly<{ uses: number; fromMicros: number }>
 
 /** The counts that have not been written to the log yet. */
-export interface OpenCounts extends UseCounter {
+export interface OpenCounts extends Omit<UseCounter, 'disclose'> {
   /** Returns the counts and resets them. */
   readonly take: () => Readonly<{
     counts: ReadonlyArray<Count>
@@ -103,7 +103,7 @@ export const openCounts = (clock: Clock, onDue: () => void): OpenCounts => {
     missesOf: misses.of,
     record: (who, request, refusal) => {
       period ??= beginPeriod()
-      if (!requests.add(who, request, refusal && { code: refusal._tag, reason: shortReason(refusal) })) drop(period)
+      if (!requests.add(who, request, { code: refusal._tag, reason: shortReason(refusal) })) drop(period)
     },
     of: (who) => {
       /** The counts of successful uses in `recentPeriod`. */

@@ -4,15 +4,15 @@ import type { RequestCount } from './events.ts'
 
 /**
  * The maximum number of different refusals per user between two writes. Further ones are counted by their operation alone, so that a flood
- * of refusals cannot fill the disk. Successes have no such limit, because each needs a key or a privilege.
+ * of refusals cannot fill the disk.
  */
 export const REFUSALS_PER_USER_MAX = 64
 const SUBJECT_LENGTH_MAX = 200
 
-/** The requests that have not been written to the log yet. */
+/** The refused requests that have not been written to the log yet. */
 export interface OpenRequests {
   /** Returns false if the request was dropped, because `sizeMax` counts are waiting. */
-  readonly add: (who: KeyUser, request: AuditedRequest, refusal: RequestCount['refusal']) => boolean
+  readonly add: (who: KeyUser, request: AuditedRequest, refusal: NonNullable<RequestCount['refusal']>) => boolean
   /** Returns the counts and resets them. */
   readonly take: () => ReadonlyArray<RequestCount>
 }
@@ -28,14 +28,14 @@ export const openRequests = (clock: Clock, sizeMax: number): OpenRequests => {
         ...who,
         ...request,
         ...(subject !== undefined && { subject: subject.slice(0, SUBJECT_LENGTH_MAX) }),
-        ...(refusal && { refusal }),
+        refusal,
       }
       const isNew = !counts.has(JSON.stringify(whole))
-      const isExcess = isNew && refusal !== undefined && refusals >= REFUSALS_PER_USER_MAX
+      const isExcess = isNew && refusals >= REFUSALS_PER_USER_MAX
       const members = isExcess ? { ...who, program: '', operation: request.operation, isExcess } : whole
       const name = JSON.stringify(members)
       if (!counts.has(name) && counts.size >= sizeMax) return false
-      if (isNew && refusal !== undefined) refusalsOfUser.set(user, refusals + 1)
+      if (isNew) refusalsOfUser.set(user, refusals + 1)
       const lastMicros = clock.wallMicros()
       const { firstMicros = lastMicros, count = 0 } = counts.get(name) ?? {}
       counts.set(name, { ...members, firstMicros, lastMicros, count: count + 1 })

@@ -30,7 +30,7 @@ import { restoreSession } from './present-password.ts'
 import { closeSession, createHsmSession } from './hsm-sessions.ts'
 import { mtlsOf } from './mtls.ts'
 import { quorumOf } from './quorum.ts'
-import { recordingRequests, requestBeginner } from './record-requests.ts'
+import { recordingRequests, requestBeginner, storingReads } from './record-requests.ts'
 import { endTag } from './session-keys.ts'
 import { isSilent, awaitTasks } from './await-tasks.ts'
 import { changeCertificate, createCertificate } from './store-certificate.ts'
@@ -194,5 +194,6 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     mtls: mtlsOf(application),
   }
   if (cluster.env.uses === undefined || application.isOwn) return opened
-  return countingMisses(settings.countsItself === true ? opened : recordingRequests(countingCalls(opened)))
+  const storing = storingReads(opened, application, settings.program ?? name)
+  return countingMisses(settings.countsItself === true ? storing : recordingRequests(countingCalls(storing)))
 }

@@ -1,23 +1,40 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyChange } from '@hsmlab/domain/hsm'
-import { AUDITED_OPERATIONS } from '@hsmlab/protocol'
 import type { Application, ClientResult } from '../api.ts'
 import { isRefusal } from '../failure.ts'
 import type { ApplicationState } from '../state.ts'
-import type { AuditedRequest } from '../use-counter.ts'
+import type { AuditedRequest, KeyUser } from '../use-counter.ts'
 
-/** Implements `Application.beginRequest`. The user is recorded at the start, because a logout may happen before the response. */
+/** Call this at the start of a request, because a logout may happen before the response. */
+const userOf = ({ cluster, identity }: ApplicationState, program: string): KeyUser => ({
+  clusterId: cluster.clusterId ?? '',
+  user: identity?.username ?? '',
+  program,
+})
+
+/** Implements `Application.beginRequest`. A change that took effect is in the logs of the HSMs. */
 export const requestBeginner =
   (application: ApplicationState, program: string): Application['beginRequest'] =>
   (request) => {
-    const { cluster, identity } = application
-    const who = { clusterId: cluster.clusterId ?? '', user: identity?.username ?? '', program }
+    const who = userOf(application, program)
     return (failure) => {
-      const isRecorded =
-        failure === undefined ? AUDITED_OPERATIONS.get(request.operation)?.success !== undefined : isRefusal(failure)
-      if (isRecorded) cluster.env.uses?.record(who, request, failure)
+      if (failure !== undefined && isRefusal(failure)) application.cluster.env.uses?.record(who, request, failure)
     }
   }
+
+/** Wraps the application so that it returns a secret key's value only after the read is stored. The HSM does the same for a wrap. */
+export const storingReads = (application: Application, state: ApplicationState, program: string): Application => ({
+  ...application,
+  revealKey: async (handle, known) => {
+    const who = userOf(state, program)
+    const value = await application.revealKey(handle)
+    if (E.isLeft(value)) return value
+    const view = known === undefined ? await application.getKey(handle) : E.right(known)
+    if (E.isRight(view) && view.right.attributes.CKA_CLASS === 'CKO_PUBLIC_KEY') return value
+    const failure = await state.cluster.env.uses?.disclose(who, handle)
+    return failure === undefined ? value : E.left(failure)
+  },
+})
 
 /** The request for a change of a key. */
 export const keyChangeRequest = (handle: number, change: KeyChange): AuditedRequest => {
@@ -34,7 +51,7 @@ export const keyChangeRequest = (handle: number, change: KeyChange): AuditedRequ
   }
 }
 
-/** Wraps the application so that its refused changes, and the successes that no HSM's audit log has, are recorded. */
+/** Wraps the application so that its refused changes and disclosures are recorded. */
 export const recordingRequests = (application: Application): Application => {
   const { quorum, mtls } = application
   const recorded =
@@ -60,15 +77,6 @@ export const recordingRequests = (application: Application): Application => {
       subject: `${username}, ${role}`,
     })
 
-  const revealKey: Application['revealKey'] = async (handle) => {
-    const end = application.beginRequest({ operation: 'read in the clear', handle })
-    const value = await application.revealKey(handle)
-    const view = E.isRight(value) ? await application.getKey(handle) : value
-    const isPublic = E.isRight(view) && view.right.attributes.CKA_CLASS === 'CKO_PUBLIC_KEY'
-    if (!isPublic) end(E.isLeft(value) ? value.left : undefined)
-    return value
-  }
-
   const wrapKey: Application['wrapKey'] = async (wrappingHandle, mechanism, handle, room) => {
     const endUse = application.beginUse('wrap', wrappingHandle)
     const end = application.beginRequest({ operation: 'export', handle, wrappingHandle })
@@ -85,7 +93,7 @@ export const recordingRequests = (application: Application): Application => {
     createKey: recorded(application.createKey, 'import a key'),
     copyKey: recorded(application.copyKey, onKey('copy')),
     wrapKey,
-    revealKey,
+    revealKey: recorded(application.revealKey, onKey('read in the clear')),
     destroyKey: recorded(application.destroyKey, onKey('delete')),
     changeKey: recorded(application.changeKey, keyChangeRequest),
     maskedKey: recorded(application.maskedKey, onKey('replicate')),

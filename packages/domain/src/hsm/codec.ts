@@ -141,7 +141,11 @@ export const HSM_EVENTS = {
   UserReplicated: t.strict({ ...Command, user: UserRecordCodec }),
   /** Quorum tokens exist in memory only. The log records their issue, approval and deletion for the audit. */
   QuorumTokenIssued: t.strict({ ...Person, service: QuorumService }),
-  QuorumTokenApproved: t.strict({ ...Person, service: QuorumService, approvals: t.number }),
+  /** `key` is set for the services of keys. Older logs have neither it nor `approvers`. */
+  QuorumTokenApproved: t.intersection([
+    t.strict({ ...Person, service: QuorumService, approvals: t.number }),
+    t.exact(t.partial({ approvers: t.readonlyArray(UsernameCodec), key: KeyHandleCodec })),
+  ]),
   QuorumTokensDeleted: t.strict(Person),
   QuorumValueSet: t.strict({ ...Person, commandId: CommandIdCodec, service: AdminService, value: t.number }),
   TokenTimeoutsSet: t.strict({ ...Person, commandId: CommandIdCodec, timeouts: TokenTimeouts }),

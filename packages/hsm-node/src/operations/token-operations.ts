@@ -10,7 +10,7 @@ import {
   type UserRecord,
   visibility,
 } from '@hsmlab/domain/hsm'
-import type { Username } from '@hsmlab/domain'
+import type { KeyHandle, Username } from '@hsmlab/domain'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { refuse, type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { ApprovalSignature, RequestOf } from '@hsmlab/protocol'
@@ -141,7 +141,15 @@ const approve = (
 ): Promise<Outcome<'approveToken'>> => {
   const { service } = token
   const approvals = approvers.length
-  const event = { type: 'QuorumTokenApproved', session: session.handle, ...user, service, approvals } as const
+  const event = {
+    type: 'QuorumTokenApproved',
+    session: session.handle,
+    ...user,
+    service,
+    approvals,
+    approvers: approvers.toSorted(),
+    ...(isKeyService(service) && { key: token.key as KeyHandle }),
+  } as const
   const expiresAt = core.clock.monotonicMillis() + quorumPolicyOf(core.log.state).timeouts.approved * MILLIS
   return core.log.commit({ events: [event], reply: done }, () => {
     session.tokens = session.tokens.map((other) =>

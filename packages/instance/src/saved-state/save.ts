@@ -21,7 +21,7 @@ import {
 } from '@hsmlab/adapter-node/local'
 import { servicesElsewhere } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
-import { isState } from '../data-folder/data-contents.ts'
+import { isFlushedState, isState } from '../data-folder/data-contents.ts'
 import { flushRecords } from './flush-records.ts'
 import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'
 import { type Mirror, mirrorOf, passesWhile } from './mirror.ts'
@@ -115,10 +115,10 @@ const mirrorCheckpoint = async (
 }
 
 const mirrorPresent = async (draft: string, dataDirectory: string): Promise<E.Either<Problem, Mirror>> => {
-  await flushRecords(dataDirectory)
+  const hasAllUses = await flushRecords(dataDirectory)
   const written = await writeLogs(dataDirectory)
   if (E.isLeft(written)) return written
-  const mirror = mirrorOf(dataDirectory, draft, isState)
+  const mirror = mirrorOf(dataDirectory, draft, hasAllUses ? isFlushedState : isState)
   // A reset meanwhile returns the logs to memory, and leaves the mirror without them.
   if (!(await settle(mirror, dataDirectory)) || existsSync(instancePaths(dataDirectory).logsInMemory)) {
     return refuse(

@@ -17,6 +17,7 @@ import type { StartFailure } from '../start-failure.ts'
 import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
 import { keyUsesLog, withLogName } from './key-uses-log.ts'
 import { operatorServer, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
+import { openRunMarker } from './run-marker.ts'
 import type { Service } from './service.ts'
 import { openTlsListener } from './tls-listener.ts'
 
@@ -45,6 +46,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   }
   setPortFaults(host.faults)
   const storage = host.logs.storageIn(paths.keyUses)
+  const marker = await openRunMarker(paths, env.logger)
   // Key uses are counted with the system clock, which injected clock faults do not affect.
   const uses = await openKeyUses(
     {
@@ -55,6 +57,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       create: host.isLogToMake(KEY_USES_LOG),
     },
     usesMacKey(env.engine, keys.right),
+    marker,
   )
   const proxy = startClientProxy(
     { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root), isDiscarding: host.isDiscarding },
@@ -130,6 +133,8 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       await proxy.close()
       placed.close()
       await uses.close()
+      // Counts that could not be written belong to the history that a reset discards.
+      if (host.isDiscarding?.() === true) await marker.remove()
     },
   })
 }

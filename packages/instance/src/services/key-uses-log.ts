@@ -4,7 +4,12 @@ import { describeOpenFailure } from '@hsmlab/event-store'
 import { type LogOwner, type ProxyHandle, readStore } from '@hsmlab/operator'
 import type { ProxyMethods, ServiceApi } from '@hsmlab/protocol/local'
 
-/** The log of key uses, for the operator. A cut or a read includes all uses that were counted before it. */
+const UNWRITTEN = E.left({
+  code: 'LogUnavailable',
+  message: 'The newest uses of keys cannot be written, and wait in memory. For the cause, see: hsmlab status',
+})
+
+/** The log of key uses, for the operator. A cut or a read includes all uses that were counted before it, or the read fails. */
 export const keyUsesLog = (uses: KeyUses): LogOwner => {
   const length = (): number => {
     const log = uses.log()
@@ -17,10 +22,11 @@ export const keyUsesLog = (uses: KeyUses): LogOwner => {
       return [{ log: KEY_USES_LOG, length: length() }]
     },
     readLog: async (_, from, to, visit) => {
-      await uses.flush()
+      const isFlushed = await uses.flush()
       const log = uses.log()
-      if (E.isRight(log)) return readStore(log.right.store, from, to, visit)
-      return E.left({ code: log.left._tag, message: describeOpenFailure(log.left, KEY_USES_LOG) })
+      if (E.isLeft(log)) return E.left({ code: log.left._tag, message: describeOpenFailure(log.left, KEY_USES_LOG) })
+      const read = await readStore(log.right.store, from, to, visit)
+      return isFlushed || E.isLeft(read) ? read : UNWRITTEN
     },
     // This log has no derived state.
     liveState: async () => E.right({ length: length(), state: 'null' }),

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Application, AVAILABILITY_HOLDERS, type ClusterKey } from '@hsmlab/client'
 import { setAttributeCommand, whyUnchangeable } from '@hsmlab/domain/hsm'
 import { CKA, CKA_HSMLAB_AVAILABLE, type CkrName, nameOf, refuse, type Rejection } from '@hsmlab/pkcs11'
+import type { KeyView } from '@hsmlab/protocol'
 import { type CallResult, DONE, type Reply } from '../call-result.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from '../attribute.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
@@ -57,11 +58,8 @@ const needsLogin = ({ application, settings }: Token, { shape }: KnownObject): b
   shape !== undefined && application.loggedIn() === undefined && settings.strictness.refuses('public-key-without-login')
 
 /** Reads the plaintext value of a key, if its attributes allow that. Returns `undefined` if the user may not read it. */
-const clearValue = async (
-  application: Application,
-  { handle }: KnownObject,
-): Promise<CallResult<Uint8Array | undefined>> => {
-  const answer = await application.revealKey(handle)
+const clearValue = async (application: Application, view: KeyView): Promise<CallResult<Uint8Array | undefined>> => {
+  const answer = await application.revealKey(view.handle, view)
   return E.isLeft(answer) && answer.left._tag === 'CKR_ATTRIBUTE_SENSITIVE' ? E.right(undefined) : answer
 }
 
@@ -84,11 +82,10 @@ const getAttributeValue = async (
   if (E.isLeft(view)) return objectRefusal(session, known, view.left)
   const seen = objects.remember(view.right, known.session)
   const end = application.beginRequest({ operation: 'read in the clear', handle: known.handle })
-  const value = asksForClearValue(seen, rooms) ? await clearValue(application, seen) : E.right(undefined)
+  const value = asksForClearValue(seen, rooms) ? await clearValue(application, view.right) : E.right(undefined)
   if (E.isLeft(value)) return value
   const readings = readAttributes(seen, rooms, value.right)
-  if (value.right !== undefined && seen.attributes.CKA_CLASS !== 'CKO_PUBLIC_KEY') end()
-  else if (readings.code === 'CKR_ATTRIBUTE_SENSITIVE') end(readings.refusal)
+  if (readings.code === 'CKR_ATTRIBUTE_SENSITIVE') end(readings.refusal)
   return E.right(readings)
 }
 

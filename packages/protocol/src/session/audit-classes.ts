@@ -3,17 +3,14 @@ import type { OperationName } from './operations.ts'
 /** What a request means to an auditor. A `disclosure` lets key material leave the HSMs. `none` is of no interest. */
 export type AuditClass = 'change' | 'use' | 'disclosure' | 'login' | 'none'
 
-/** The HSM's audit log records the success of this operation, so the log of key uses records only its refusals. */
-const LOGGED = undefined
-
-const row = <Class extends AuditClass, const Operations extends Readonly<Record<string, string | undefined>>>(
+const row = <Class extends AuditClass, const Operations extends ReadonlyArray<string>>(
   auditClass: Class,
   reason: string,
   operations: Operations,
 ) => ({ auditClass, reason, operations })
 
 /** A request whose results the log of key uses does not record as requests. */
-const plain = <Class extends AuditClass>(auditClass: Class, reason: string) => row(auditClass, reason, {})
+const plain = <Class extends AuditClass>(auditClass: Class, reason: string) => row(auditClass, reason, [])
 
 const COUNTED = 'computes with a key; the log of key uses counts results and refusals'
 const READS = 'reads settings or attributes, and no key material'
@@ -22,7 +19,7 @@ const MASKED = 'moves a masked object, which only the HSMs of this cluster and o
 
 /**
  * The class of every request that an HSM serves. `operations` are the ways in which a program can make the request. Each name is what a
- * refusal shows, and its value is what a success shows. The names are stored in the log of key uses, so they must never change.
+ * refusal shows. The names are stored in the log of key uses, so they must never change.
  */
 export const HSM_REQUEST_CLASSES = {
   sign: plain('use', COUNTED),
@@ -31,31 +28,25 @@ export const HSM_REQUEST_CLASSES = {
   decrypt: plain('use', COUNTED),
   random: plain('none', 'uses no key'),
 
-  generateKey: row('change', 'creates a key', { 'generate a key': LOGGED }),
-  generateKeyPair: row('change', 'creates two keys', { 'generate a key pair': LOGGED }),
-  createKey: row('change', 'creates a key; an unwrap or a derivation is also a use of the other key', {
-    'import a key': LOGGED,
-    copy: LOGGED,
-  }),
-  wrapKey: row('disclosure', 'returns a key, encrypted under another one', { export: LOGGED }),
-  revealKey: row('disclosure', 'returns the value of a secret key; that of a public key is of no interest', {
-    'read in the clear': 'read in the clear',
-  }),
+  generateKey: row('change', 'creates a key', ['generate a key']),
+  generateKeyPair: row('change', 'creates two keys', ['generate a key pair']),
+  createKey: row('change', 'creates a key; an unwrap or a derivation is also a use of the other key', [
+    'import a key',
+    'copy',
+  ]),
+  wrapKey: row('disclosure', 'returns a key, encrypted under another one', ['export']),
+  revealKey: row('disclosure', 'returns the value of a secret key; that of a public key is of no interest', [
+    'read in the clear',
+  ]),
   findKeys: plain('none', 'reads attributes; a search for a hidden key is counted as a miss'),
   getKey: plain('none', 'reads attributes; a request for a hidden key is counted as a miss'),
   keyDigest: plain('none', 'compares the keys of two HSMs'),
-  extractKey: row('change', MASKED, { replicate: LOGGED }),
+  extractKey: row('change', MASKED, ['replicate']),
   insertKey: plain('none', 'replicates a key within its cluster; the record belongs to the creation of the key'),
-  adoptKey: row('change', MASKED, { replicate: LOGGED }),
-  changeKey: row('change', "changes a key's attributes or users", { change: LOGGED, share: LOGGED, unshare: LOGGED }),
-  destroyKey: row('change', 'deletes a key or a certificate', {
-    delete: LOGGED,
-    'delete a certificate': 'deleted a certificate',
-  }),
-  storeCertificate: row('change', 'changes the certificate storage', {
-    'store a certificate': 'stored a certificate',
-    'change a certificate': 'changed a certificate',
-  }),
+  adoptKey: row('change', MASKED, ['replicate']),
+  changeKey: row('change', "changes a key's attributes or users", ['change', 'share', 'unshare']),
+  destroyKey: row('change', 'deletes a key or a certificate', ['delete', 'delete a certificate']),
+  storeCertificate: row('change', 'changes the certificate storage', ['store a certificate', 'change a certificate']),
 
   hsmInfo: plain('none', READS),
   membership: plain('none', READS),
@@ -67,37 +58,26 @@ export const HSM_REQUEST_CLASSES = {
 
   listUsers: plain('none', READS),
   userChange: plain('none', 'reads the time of the last change of a user'),
-  createUser: row('change', 'creates a user', { 'create a user': LOGGED }),
-  changePassword: row('change', "changes a user's credentials", {
-    'change a password': LOGGED,
-    'activate the cluster': LOGGED,
-  }),
-  deleteUser: row('change', 'deletes a user', { 'delete a user': LOGGED }),
-  extractUser: row('change', MASKED, { 'replicate a user': LOGGED }),
-  adoptUser: row('change', MASKED, { 'replicate a user': LOGGED }),
+  createUser: row('change', 'creates a user', ['create a user']),
+  changePassword: row('change', "changes a user's credentials", ['change a password', 'activate the cluster']),
+  deleteUser: row('change', 'deletes a user', ['delete a user']),
+  extractUser: row('change', MASKED, ['replicate a user']),
+  adoptUser: row('change', MASKED, ['replicate a user']),
 
   quorumPolicy: plain('none', READS),
-  setQuorumValue: row('change', 'changes the number of approvals', { 'set a quorum value': LOGGED }),
-  setTokenTimeouts: row('change', 'changes how long an approval is valid', {
-    'set the token timeouts': 'set the token timeouts',
-  }),
+  setQuorumValue: row('change', 'changes the number of approvals', ['set a quorum value']),
+  setTokenTimeouts: row('change', 'changes how long an approval is valid', ['set the token timeouts']),
   challenge: plain('none', 'returns random bytes, which the next login or change of a password signs'),
-  registerQuorumKey: row('change', 'lets a user approve requests', {
-    'register a quorum key': 'registered a quorum key',
-  }),
-  issueToken: row('change', 'creates a quorum token', { 'request a quorum token': LOGGED }),
-  approveToken: row('change', 'approves the next operation of a login', { 'present quorum approvals': LOGGED }),
+  registerQuorumKey: row('change', 'lets a user approve requests', ['register a quorum key']),
+  issueToken: row('change', 'creates a quorum token', ['request a quorum token']),
+  approveToken: row('change', 'approves the next operation of a login', ['present quorum approvals']),
   listTokens: plain('none', READS),
-  deleteTokens: row('change', 'deletes quorum tokens', { 'delete quorum tokens': LOGGED }),
+  deleteTokens: row('change', 'deletes quorum tokens', ['delete quorum tokens']),
 
   mtlsPolicy: plain('none', READS),
-  registerTrustAnchor: row('change', 'admits more clients', { 'register a trust anchor': 'registered a trust anchor' }),
-  deregisterTrustAnchor: row('change', 'admits fewer clients', {
-    'deregister a trust anchor': 'deregistered a trust anchor',
-  }),
-  setMtlsLevel: row('change', 'changes whether clients need a certificate', {
-    'set the mTLS enforcement': 'set the mTLS enforcement',
-  }),
+  registerTrustAnchor: row('change', 'admits more clients', ['register a trust anchor']),
+  deregisterTrustAnchor: row('change', 'admits fewer clients', ['deregister a trust anchor']),
+  setMtlsLevel: row('change', 'changes whether clients need a certificate', ['set the mTLS enforcement']),
 
   certifyDoor: plain('none', "certifies hsmlab's own listener; no user can ask for it"),
 } satisfies Record<OperationName, unknown>
@@ -105,16 +85,4 @@ export const HSM_REQUEST_CLASSES = {
 type Rows = typeof HSM_REQUEST_CLASSES
 
 /** A way to change something or to disclose a key. */
-export type AuditedOperation = { [Name in OperationName]: keyof Rows[Name]['operations'] }[OperationName]
-
-/** `success` is the text for an operation that succeeded. It is missing if the HSM's audit log records the success. */
-export type OperationClass = Readonly<{ auditClass: AuditClass; success: string | undefined }>
-
-/** The class of each `AuditedOperation`. */
-export const AUDITED_OPERATIONS: ReadonlyMap<string, OperationClass> = new Map(
-  Object.values(HSM_REQUEST_CLASSES).flatMap(({ auditClass, operations }) =>
-    Object.entries(operations as Record<string, string | undefined>).map(
-      ([name, success]) => [name, { auditClass, success }] as const,
-    ),
-  ),
-)
+export type AuditedOperation = Rows[OperationName]['operations'][number]

@@ -79,7 +79,11 @@ export const userHistoryText = (history: UserHistory, isWhole: boolean): string 
     users.map((by) => `${isHsmUser(by) ? 'HSM user' : 'AWS principal'} ${visible(by)}`).join('\n'),
     limitedPeriod(history),
     notes.map(visible).join('\n'),
-    ...actionTexts(history, userView(lines, emptyText(history, inHsms && usesCountedSinceMicros === null)), isWhole),
+    ...actionTexts(
+      history,
+      userView(lines, emptyText(history, inHsms && usesCountedSinceMicros === null), users),
+      isWhole,
+    ),
   ])
 }
 

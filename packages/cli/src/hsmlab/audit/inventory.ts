@@ -4,6 +4,7 @@ import { packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local
 import {
   brokenText,
   clockNotes,
+  gapNotes,
   inventory,
   type Inventory,
   inventoryCycloneDx,
@@ -38,12 +39,20 @@ const rowOf = ({ name, type, algorithm, ageDays, owner, lastUse, hasAllUses, id,
   state === 'Enabled' ? id : `${id} (${state})`,
 ]
 
-const inventoryText = ({ keys, broken, usesCountedSinceMicros: since, aheadMicros, resets }: Inventory): string => {
+const inventoryText = ({
+  keys,
+  broken,
+  usesCountedSinceMicros: since,
+  aheadMicros,
+  resets,
+  gaps,
+}: Inventory): string => {
   const vulnerable = keys.filter(({ algorithm }) => algorithm.isQuantumVulnerable).length
   const counted = since === undefined ? 'were not counted in this history' : `are counted since ${secondText(since)}`
   return [
     ...(keys.length === 0 ? [] : [textTable([COLUMNS, ...keys.map(rowOf)]), '']),
     ...broken.map(brokenText),
+    ...gapNotes({ gaps }),
     ...clockNotes({ aheadMicros }),
     ...resetNotes({ resets }),
     ...(keys.some(({ hasAllUses }) => !hasAllUses) ? [`Uses by PKCS#11 ${counted}.`] : []),

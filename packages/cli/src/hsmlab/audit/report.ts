@@ -64,7 +64,11 @@ const keyReport = async (
   ].join('\n')
   const exit = exitOfHistory(history)
   return E.right(
-    commandResult({ page, csv, records, refusals, sound: exit === EXIT.done, resets: history.resets }, text, exit),
+    commandResult(
+      { page, csv, records, refusals, sound: exit === EXIT.done, resets: history.resets, gaps: history.gaps },
+      text,
+      exit,
+    ),
   )
 }
 
@@ -117,6 +121,7 @@ export const auditReport = async (
     actions: actions.length,
     sound: exit === EXIT.done,
     resets: activity.resets,
+    gaps: activity.gaps,
   }
   return E.right(commandResult(json, text, exit))
 }
