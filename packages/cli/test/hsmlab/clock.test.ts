@@ -34,7 +34,10 @@ test('clock forward lists the tasks that became due, with their dates', async (t
   const long = await hsmlab(data, 'clock forward 2w')
   t.is(long.code, 1)
   t.regex(long.output, /Run it again to continue\.\n$/)
-  t.deepEqual(shown.asked, [{ millis: 5_400_000 }, { millis: 43_200_000 }, { millis: 1_209_600_000 }])
+  t.deepEqual(
+    shown.asked,
+    [5_400_000, 43_200_000, 1_209_600_000].map((millis) => ({ millis, keepSessions: false })),
+  )
 })
 
 for (const time of ['8', '0d', '-8d', 'tomorrow', '3651d', '1.5']) {

@@ -82,7 +82,14 @@ test('with --json, results and errors are printed as JSON', async (t) => {
   t.deepEqual((await hsmlab(data, 'status --json')).json, status)
   const HSMLAB_PKCS11_MODULE = moduleForPrograms()
   const module = HSMLAB_PKCS11_MODULE === undefined ? {} : { HSMLAB_PKCS11_MODULE }
-  t.deepEqual((await hsmlab(data, 'env --json')).json, { A: 'plain', B: "it's $here", ...module })
+  t.deepEqual((await hsmlab(data, 'env --json')).json, {
+    A: 'plain',
+    B: "it's $here",
+    AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: 'false',
+    AWS_USE_DUALSTACK_ENDPOINT: 'false',
+    AWS_USE_FIPS_ENDPOINT: 'false',
+    ...module,
+  })
   t.deepEqual((await hsmlab(data, 'chaos list --json')).json, { active: [KILLED] })
   t.deepEqual((await hsmlab(data, 'chaos kill-az us-east-1f --json')).json, {
     error: { code: 'ZoneUnknown', message: 'There is no such zone.' },
