@@ -24,13 +24,26 @@ test('a finding that still holds is listed once, but a namesake and a key with t
   t.deepEqual(names([kept, about('old', '0x2')]), ['extractable-key/0x2/discarded/old'])
 })
 
+const flood = (count: number) => Array.from({ length: count }, (_, index) => about(`temporary-${index}`))
+const notAccepted = (discarded: ReadonlyArray<DiscardedFinding>, current: ReadonlyArray<Finding> = []) =>
+  withAccepted(findingsOfDiscarded(discarded, current), [
+    { line: 1, pattern: 'extractable-key/temporary-*', reason: '' },
+  ]).findings.map(({ id }) => id)
+
+test('findings past the first hundred are accepted by name, and those with other names still count', (t) => {
+  const [kept, other] = [about('kept', '0x1'), about('other', '0x2')]
+  const last = [kept, other, about('payroll', '0x3'), about('kept', '0x4')]
+  const discarded = afterTests([...flood(150).map((each) => [each]), flood(5000), last, last])
+  const expected = ['extractable-key/0x4/discarded/kept', 'extractable-key/0x3/discarded/payroll']
+  t.deepEqual(notAccepted(discarded, [kept, other]), expected)
+  t.deepEqual(notAccepted(mergeDiscarded([...afterTests([flood(200)]), ...discarded]), [kept, other]), expected)
+})
+
 test('a flood of findings is bounded, leaves room for other rules, and cannot be accepted by its names', (t) => {
-  const flood = Array.from({ length: 300 }, (_, index) => [about(`temporary-${index}`)])
-  const all = findingsOfDiscarded(afterTests([...flood, [about('payroll'), about('x', 'x', 'exported-key')]]), [])
-  t.is(all.length, 102)
-  const { findings } = withAccepted(all, [{ line: 1, pattern: 'extractable-key/temporary-*', reason: '' }])
-  t.deepEqual(
-    findings.map(({ rule, subject }) => `${rule} ${subject.name}`),
-    ['extractable-key too many to list', 'exported-key x'],
-  )
+  const discarded = afterTests([flood(25_000), [about('payroll'), about('x', 'x', 'exported-key')], []])
+  t.true(JSON.stringify(discarded).length < 810_000)
+  t.deepEqual(notAccepted(discarded), [
+    'extractable-key/others/discarded/too many to list',
+    'exported-key/x/discarded/x',
+  ])
 })

@@ -28,8 +28,12 @@ const DiscardedFinding = struct(
     fix: t.string,
     tests: t.readonlyArray(t.string),
   },
-  /** Set if the finding also held for another subject with this name. */
-  { hasNamesakes: t.literal(true) },
+  {
+    /** Set if the finding also held for another subject with this name. */
+    hasNamesakes: t.literal(true),
+    /** Set if the entry stands for findings whose details were not kept. Each is a name, followed by the ids of its first two subjects. */
+    subjects: t.readonlyArray(t.readonlyArray(t.string)),
+  },
 )
 export type DiscardedFinding = t.TypeOf<typeof DiscardedFinding>
 
