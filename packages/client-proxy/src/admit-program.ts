@@ -9,7 +9,7 @@ import {
   PROGRAMS_MAX,
 } from '@hsmlab/domain'
 import type { TrustAnchor } from '@hsmlab/domain/hsm'
-import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import { type Rejection, rejection, rejectionFor } from '@hsmlab/pkcs11'
 import type { ClientTool, HasCertificateVerifier, HasClock, Strictness } from '@hsmlab/ports'
 import type { ClusterClients } from './cluster-clients.ts'
 import type { SelectedCluster } from './cluster-selector.ts'
@@ -72,9 +72,16 @@ const rejectionOf = (refusal: AdmissionRefusal, { client, addresses, tool, whyNo
       return failed(CERTIFICATE_PROBLEMS[refusal.certificate] + detail, certificateFix(tool))
     }
     case 'NoHsmReachable':
-      return failed('No HSM of the cluster can be reached.', 'To see the HSMs and the active faults: hsmlab status')
+      return rejectionFor(
+        'no-hsm-reachable',
+        'CKR_GENERAL_ERROR',
+        'No HSM of the cluster can be reached.',
+        'To see the HSMs and the active faults: hsmlab status',
+      )
     case 'AddressesStale':
-      return failed(
+      return rejectionFor(
+        'stale-address',
+        'CKR_GENERAL_ERROR',
         `No reachable HSM of ${clusterId} has a configured address (${addresses.join(', ')}).`,
         `Write the current addresses before each start: configure-${tool} --cluster-id ${clusterId}`,
       )

@@ -11,10 +11,11 @@ import { damagedSettings, notReached } from './why-no-cluster.ts'
 
 type Needs = Readonly<{ selector: ClusterSelector; admit: AdmitProgram; failsStart: () => boolean }>
 
-const refused = ({ message, cure }: Rejection): LocalError => ({
+const refused = ({ message, cure, reasonCode }: Rejection): LocalError => ({
   code: 'ClientRefused',
   message,
   ...(cure && { cure }),
+  ...(reasonCode && { reasonCode }),
 })
 
 const admission =
@@ -63,7 +64,7 @@ export const cliClusters =
       own: own === undefined ? undefined : utf8Bytes(own),
     })
     if (E.isLeft(selected))
-      return E.left({ code: 'ConfigurationMalformed', message: damagedSettings(selected.left, own !== undefined) })
+      return E.left({ code: 'ConfigurationMalformed', ...damagedSettings(selected.left, own !== undefined) })
     const results = await Promise.all(selected.right.map((cluster) => servedCluster(needs, cluster)))
     // A cluster whose id is unknown cannot be addressed, and must not block the other clusters.
     const clusters = results.flatMap((cluster) => (E.isRight(cluster) ? [cluster.right] : []))

@@ -154,7 +154,7 @@ const certifyFor = async (
     JSON.stringify({ clusters: [{ cluster: { cluster_id: clusterId, hsm_addresses: addresses } }] }),
   )
   const selected = await selector.select('pkcs11', { wanted: clusterId, own })
-  if (E.isLeft(selected)) return E.left(damagedSettings(selected.left))
+  if (E.isLeft(selected)) return E.left(damagedSettings(selected.left).message)
   const [cluster] = selected.right
   return cluster === undefined ? E.left(await selector.whyNoCluster()) : clients.listenerIdentity(cluster.client)
 }
@@ -192,19 +192,25 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
     if (!isResumed && failsStart()) return { slots: [], refusal: MASS_START }
     const selected = await selector.select('pkcs11', { note: (text) => log('warn', text), own, remote })
     if (E.isLeft(selected)) {
-      env.logger.log('error', selected.left)
-      log('error', selected.left)
+      const text = typeof selected.left === 'string' ? selected.left : selected.left.message
+      env.logger.log('error', text)
+      log('error', text)
       return { slots: [], whyNone: damagedSettings(selected.left, own !== undefined) }
     }
-    if (selected.right.length === 0) return { slots: [], whyNone: await selector.whyNoCluster() }
+    if (selected.right.length === 0) return { slots: [], whyNone: { message: await selector.whyNoCluster() } }
     return programSlots({ clock: env.clock, clients, admit }, selected.right, { strictness, isResumed })
   }
 
   const cryptoki: ClientProxy['cryptoki'] = async (program) => {
     const { slots, ...outcome } = await findSlots(program)
     if (outcome.whyNone !== undefined) {
-      program.log('warn', `the program finds no slot. ${outcome.whyNone}`)
-      callTracker.latest.add({ client: 'PKCS#11', call: 'C_GetSlotList', code: 'no slot', cause: outcome.whyNone })
+      program.log('warn', `the program finds no slot. ${outcome.whyNone.message}`)
+      callTracker.latest.add({
+        client: 'PKCS#11',
+        call: 'C_GetSlotList',
+        code: 'no slot',
+        cause: outcome.whyNone.message,
+      })
     }
     const ofClusters = slots.map(({ library }) => library)
     return pkcs11.openConnection({ ...outcome, clients: slots.map(({ client }) => client), settings, ofClusters })

@@ -8,6 +8,7 @@ import {
   readClientConfiguration,
   serversOf,
 } from '@hsmlab/client'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { ClientCredentials, ClientTool, HasClientFiles } from '@hsmlab/ports'
 import { problemText } from '@hsmlab/user-files'
 import { clusterAt, hsmAddressesOf, isHsmAddress } from './configured-addresses.ts'
@@ -26,7 +27,7 @@ export type ConfiguredClient = Readonly<{
 }>
 
 /** A configuration error, worded for the user. */
-export type ConfigurationProblem = string
+export type ConfigurationProblem = string | Pick<Rejection, 'message' | 'reasonCode'>
 
 /** The controller's public key, and the clusters that it has signed, in order of creation. */
 export type Authority = Readonly<{

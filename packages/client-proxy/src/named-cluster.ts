@@ -63,7 +63,10 @@ export const namedCluster = async (
   const isSimulated = await Promise.all(addresses.map((address) => isHsmAddress(authority, address)))
   // After this refusal, the jar dials the addresses as a listener on another host (ConfiguredPlace.java).
   if (addresses.length > 0 && !isSimulated.includes(true))
-    return E.left(`No HSM of this hsmlab has the address ${addresses.join(', ')}`)
+    return E.left({
+      reasonCode: 'foreign-address',
+      message: `No HSM of this hsmlab has the address ${addresses.join(', ')}`,
+    })
   if (all.length === 0) return E.right(undefined)
 
   const atAddresses = await clustersAt(authority, addresses)

@@ -8,7 +8,7 @@ import type { SelectedCluster } from './cluster-selector.ts'
 /** The clusters that a PKCS#11 program can use. Without any, `refusal` fails its start, or `whyNone` explains the empty list of slots. */
 export type Slots = Readonly<{
   slots: ReadonlyArray<SelectedCluster>
-  whyNone?: string
+  whyNone?: Pick<Rejection, 'message' | 'reasonCode'>
   refusal?: Rejection
   release?: () => void
 }>
@@ -52,5 +52,5 @@ export const programSlots = async (
   }
   const refusal = problems.find((problem) => typeof problem !== 'string')
   if (refusal !== undefined) return { slots: [], refusal }
-  return { slots: [], whyNone: problems.filter((problem) => typeof problem === 'string').join(' ') }
+  return { slots: [], whyNone: { message: problems.filter((problem) => typeof problem === 'string').join(' ') } }
 }

@@ -1,4 +1,6 @@
+import type { Rejection } from '@hsmlab/pkcs11'
 import { awsCommand } from '@hsmlab/user-files'
+import type { ConfigurationProblem } from './configured-clusters.ts'
 
 /** Messages that explain why a program finds no cluster and how to fix it. PKCS#11 return values cannot express this. */
 
@@ -6,8 +8,14 @@ const named = (clusterId: string | undefined): string =>
   clusterId === undefined ? 'the configured addresses' : `cluster ${clusterId}`
 
 /** `isOwn` means that the program sent its own settings file. */
-export const damagedSettings = (problem: string, isOwn = false): string =>
-  `The settings of the client cannot be used: ${problem}.${isOwn ? '' : ' They lie in the folder etc of the data folder.'}`
+export const damagedSettings = (
+  problem: ConfigurationProblem,
+  isOwn = false,
+): Pick<Rejection, 'message' | 'reasonCode'> => {
+  const cause = typeof problem === 'string' ? { message: problem } : problem
+  const where = isOwn ? '' : ' They lie in the folder etc of the data folder.'
+  return { ...cause, message: `The settings of the client cannot be used: ${cause.message}.${where}` }
+}
 
 /** The cluster is configured, but none of its HSMs responds. */
 export const notReached = (clusterId: string | undefined, why: string): string =>

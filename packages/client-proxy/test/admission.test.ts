@@ -25,7 +25,9 @@ const oneCluster = (addresses = ['10.0.1.10']) => {
   }
   const outcome = async (program?: Program): Promise<string> => {
     const { refusal, whyNone } = await start(program)
-    return refusal === undefined ? (whyNone ?? 'admitted') : `${refusal._tag}: ${refusal.message} ${refusal.cure}`
+    return refusal === undefined
+      ? (whyNone?.message ?? 'admitted')
+      : `${refusal._tag}: ${refusal.message} ${refusal.cure}`
   }
   return { ...region, hsm, start, outcome }
 }

@@ -19,7 +19,11 @@ type Selection = Awaited<ReturnType<ClusterSelector['select']>>
 
 /** The letters of the selected clusters, or the problem. `?` is a cluster that only its HSMs can name. */
 const outline = (selection: Selection): string =>
-  E.isLeft(selection) ? selection.left : selection.right.map(({ client }) => client.clusterId()?.at(-1) ?? '?').join('')
+  E.isLeft(selection)
+    ? typeof selection.left === 'string'
+      ? selection.left
+      : selection.left.message
+    : selection.right.map(({ client }) => client.clusterId()?.at(-1) ?? '?').join('')
 
 const named = (letter: string) => ({ cluster_id: idOf(letter) })
 const trusting = (...letters: ReadonlyArray<string>) => ({ hsm_ca_fingerprints: letters.map(fingerprintOf) })

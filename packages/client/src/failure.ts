@@ -1,6 +1,6 @@
 import { handleText } from '@hsmlab/domain'
 import { NO_OBJECT } from '@hsmlab/domain/hsm'
-import { CKR, type CkrName, type Rejection, rejection } from '@hsmlab/pkcs11'
+import { CKR, type CkrName, outcomeOf, type Rejection, rejection, rejectionFor } from '@hsmlab/pkcs11'
 import { bodyReason } from '@hsmlab/protocol'
 import { isRefused } from './cluster/reach.ts'
 import { AVAILABILITY_HOLDERS, THROTTLED } from './limits.ts'
@@ -20,6 +20,7 @@ export const refusal = (ckr: number, hsmReturn: number, body: Uint8Array): Rejec
 const THROTTLED_FAILURE: Rejection = {
   _tag: 'CKR_FUNCTION_FAILED',
   hsmReturn: THROTTLED,
+  reasonCode: 'throttled',
   message:
     'This operation is already in progress. Internal error code: 0x000000BB. The HSM throttled the call: Received error response code from Server. Response Code: 187',
   cure: 'Repeat the call after a pause, make fewer calls, or add HSMs.',
@@ -40,15 +41,20 @@ export const withFullDisks = ({ links, fullDisks }: Cluster, failure: Rejection)
   return { ...failure, message, cure: 'Make room on the disk. The HSMs then start again by themselves.' }
 }
 
-const UNREACHABLE = rejection('CKR_DEVICE_ERROR', 'No HSM of the cluster can be reached.', SEE_STATUS)
-const DISCONNECTED = rejection(
+const UNREACHABLE = rejectionFor(
+  'no-hsm-reachable',
+  'CKR_DEVICE_ERROR',
+  'No HSM of the cluster can be reached.',
+  SEE_STATUS,
+)
+const DISCONNECTED = rejectionFor(
+  'no-hsm-reachable',
   'CKR_DEVICE_ERROR',
   `${UNREACHABLE.message} The HSMs enforce mTLS, and the program has no valid certificate from a registered trust anchor.`,
   'Give the configure tool of the client a valid certificate with --client-cert-hsm-tls-file and --client-key-hsm-tls-file, and restart the program.',
 )
 export const unreachableFailure = (cluster: Cluster): Rejection =>
   isRefused(cluster) ? DISCONNECTED : withFullDisks(cluster, UNREACHABLE)
-export const isUnreachable = ({ message }: Rejection): boolean => message.startsWith(UNREACHABLE.message)
 
 export const holdersUnreachableFailure = rejection(
   'CKR_DEVICE_ERROR',
@@ -65,12 +71,14 @@ export const tooLongFailure = rejection('CKR_DATA_LEN_RANGE', 'The request is to
 const NO_KEY = 'The key does not exist, or this user is not allowed to see it.'
 export const noSuchKeyFailure = rejection('CKR_KEY_HANDLE_INVALID', NO_KEY, NO_OBJECT.cure)
 export const noSuchObjectFailure = rejection('CKR_OBJECT_HANDLE_INVALID', NO_KEY, NO_OBJECT.cure)
-export const sessionKeyLostFailure = rejection(
+export const sessionKeyLostFailure = rejectionFor(
+  'session-key-lost',
   'CKR_KEY_HANDLE_INVALID',
   'The session key ended with its HSM session.',
   SESSION_KEY_HINT,
 )
-export const sessionKeyUnreachableFailure = rejection(
+export const sessionKeyUnreachableFailure = rejectionFor(
+  'session-key-lost',
   'CKR_DEVICE_ERROR',
   'The HSM that holds the session key cannot be reached.',
   SESSION_KEY_HINT,
@@ -81,10 +89,9 @@ export const connectionLostFailure = rejection(
   'Communication with the device was lost during the execution of the function.',
   `The HSM was lost during the call. Repeat the call. ${SEE_STATUS}`,
 )
-const OUTCOME_UNKNOWN = 'the outcome is unknown; it may still take effect.'
 /** `cause` explains why the reply is missing. A lost connection keeps its error code. */
 export const outcomeUnknownFailure = (cluster: Cluster | undefined, what: string, cause?: Rejection): Rejection => {
-  const message = `${what}: ${OUTCOME_UNKNOWN}`
+  const message = `${what}: the outcome is unknown; it may still take effect.`
   const failure =
     cause === connectionLostFailure
       ? rejection(cause._tag, `${cause.message} ${message}`)
@@ -93,16 +100,14 @@ export const outcomeUnknownFailure = (cluster: Cluster | undefined, what: string
           message,
           `Check whether the call took effect before you repeat it. ${SEE_STATUS}`,
         )
-  return cluster === undefined ? failure : withFullDisks(cluster, failure)
+  return { ...(cluster === undefined ? failure : withFullDisks(cluster, failure)), outcome: 'unknown' }
 }
 
-const NOT_ASKED: ReadonlySet<CkrName> = new Set(['CKR_DEVICE_ERROR', 'CKR_HOST_MEMORY', 'CKR_SESSION_CLOSED'])
-/** The messages of a change that took effect on some HSMs. */
-const PARTIAL = / on \d+ of \d+ HSMs only|failed on (\d+) of (?!\1 )/
+const NOT_ASKED: ReadonlySet<CkrName> = new Set(['CKR_HOST_MEMORY', 'CKR_SESSION_CLOSED'])
 
 /** True if a change was denied. False if the HSMs were unreachable or busy, or if the change may have taken effect. */
-export const isRefusal = ({ _tag, hsmReturn, message }: Rejection): boolean =>
-  !NOT_ASKED.has(_tag) && hsmReturn !== THROTTLED && !message.includes(OUTCOME_UNKNOWN) && !PARTIAL.test(message)
+export const isRefusal = (failure: Rejection): boolean =>
+  outcomeOf(failure) === 'refused' && !NOT_ASKED.has(failure._tag) && failure.hsmReturn !== THROTTLED
 
 /** The line that AWS's client library logs, word for word ("Understanding AWS CloudHSM key synchronization"). */
 export const availabilityMessage = (handle: number): string =>
@@ -110,7 +115,7 @@ export const availabilityMessage = (handle: number): string =>
   `The key must be available on at least ${AVAILABILITY_HOLDERS} HSMs before being used.`
 
 export const availabilityFailure = (handle: number): Rejection =>
-  rejection('CKR_FUNCTION_FAILED', availabilityMessage(handle), AVAILABILITY_HINT)
+  rejectionFor('key-unavailable', 'CKR_FUNCTION_FAILED', availabilityMessage(handle), AVAILABILITY_HINT)
 
 /** The error of AWS's CloudHSM CLI 5.18 in a cluster with one HSM left, word for word. */
 export const TOO_FEW_HSMS = `Cannot perform the requested key operation as the key must be available on at least ${AVAILABILITY_HOLDERS} HSMs`

@@ -1,5 +1,5 @@
 import { handleText } from '@hsmlab/domain'
-import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import { type Rejection, rejectionFor } from '@hsmlab/pkcs11'
 import type { Clock } from '@hsmlab/ports'
 import { PLACEMENTS_MAX } from './limits.ts'
 import type { ApplicationState, Link } from './state.ts'
@@ -54,7 +54,8 @@ export const keySyncDelay = (clock: Clock): KeySyncDelay => {
       const key = lateKey(application, handle)
       if (key === undefined || (key.users.has(application) && key.hsmId !== link.member.hsmId)) return undefined
       key.users.add(application)
-      return rejection(
+      return rejectionFor(
+        'key-not-synchronized',
         'CKR_FUNCTION_FAILED',
         `The new key ${handleText(handle)} has not reached ${key.hsmId}, which got the call. The fault key-sync-delay delays new keys by ${delayMillis} ms.`,
         'Retry the first uses of a new key, with backoff. To end the fault: hsmlab chaos heal',

@@ -133,6 +133,18 @@ test('every refused change is recorded, but not a failure of the HSMs', async (t
   t.is(await counted(application.destroyKey(key)), '')
 })
 
+test('the outcome of a change decides whether it is recorded as refused, whatever its message says', async (t) => {
+  const { application, counted, key, hsms } = await counting()
+  for (const label of [
+    'a on 2 of 3 HSMs only',
+    'failed on 1 of 3 ',
+    'the outcome is unknown; it may still take effect.',
+  ]) {
+    script(hsms, 'destroyKey', () => refuse('CKR_ACTION_PROHIBITED', 0, `The key ${label} stays.`))
+    t.is(await counted(application.destroyKey(key)), 'user1 may not delete 7')
+  }
+})
+
 test('reading a value is recorded unless the key is known to be public', async (t) => {
   const { application, counted, key, hsms } = await counting()
   script(hsms, 'revealKey', () => ({ reply: INPUT }))

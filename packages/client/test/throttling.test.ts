@@ -39,6 +39,7 @@ test('a signature that is throttled four times fails as on CloudHSM', async (t) 
       hsmReturn: 187,
       message:
         'This operation is already in progress. Internal error code: 0x000000BB. The HSM throttled the call: Received error response code from Server. Response Code: 187',
+      reasonCode: 'throttled',
       cure: 'Repeat the call after a pause, make fewer calls, or add HSMs.',
     },
   })

@@ -52,7 +52,7 @@ export const incidentOfModel = async (program: Program, options: IncidentOptions
   const [store, api] = [new ModelStore({ key: 'old' }), apiOf(name)]
   const calls: SeenCall[] = []
   let [time, isDown, losesCall] = [1, false, false]
-  const record = (result: string, reason = '') => {
+  const record = (result: string, reason = '', reasonCode = '') => {
     const own =
       api === 'aws' ? { usesHsm: true, result: result === 'OK' ? result : 'KMSInvalidStateException' } : { result }
     calls.push({
@@ -64,6 +64,7 @@ export const incidentOfModel = async (program: Program, options: IncidentOptions
       millis,
       micros: 1000 * millis,
       reason,
+      reasonCode,
       ...own,
     })
     time += millis
@@ -73,7 +74,9 @@ export const incidentOfModel = async (program: Program, options: IncidentOptions
     objects: store.objects,
     now: () => time,
     lookUp: () =>
-      isDown ? record('CKR_FUNCTION_FAILED', 'The key must be available on at least 2 HSMs') : record('OK'),
+      isDown
+        ? record('CKR_FUNCTION_FAILED', 'The key must be available on at least 2 HSMs', 'key-unavailable')
+        : record('OK'),
     sign: () => {
       const result = losesCall ? 'CKR_DEVICE_ERROR' : 'OK'
       losesCall = false

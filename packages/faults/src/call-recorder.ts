@@ -79,6 +79,7 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
           result: error?.code ?? 'OK',
           micros: Math.max(0, clock.wallMicros() - begun.atMicros),
           ...(reason !== '' && { reason }),
+          ...(error?.reasonCode !== undefined && { reasonCode: error.reasonCode }),
         }
       }
       const setStruck = (): void => {

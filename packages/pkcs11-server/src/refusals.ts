@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { refuse, type Rejection } from '@hsmlab/pkcs11'
+import { refuse, type Rejection, rejectionFor } from '@hsmlab/pkcs11'
 import type { CallResult } from './call-result.ts'
 
 /** Refusals that several calls share. */
@@ -38,10 +38,13 @@ export const BEGUN_IN_PARTS = refuse(
 
 /** `what` is `object`, `key` or `wrapping key`. */
 export const unknownHandle = (code: Parameters<typeof refuse>[0], what: string): CallResult<never> =>
-  refuse(
-    code,
-    `The program has no ${what} with this handle. Handles end with a logout, and those of session keys with their session.`,
-    'Find it again with C_FindObjects.',
+  E.left(
+    rejectionFor(
+      'unknown-handle',
+      code,
+      `The program has no ${what} with this handle. Handles end with a logout, and those of session keys with their session.`,
+      'Find it again with C_FindObjects.',
+    ),
   )
 export const NO_OBJECT = unknownHandle('CKR_OBJECT_HANDLE_INVALID', 'object')
 

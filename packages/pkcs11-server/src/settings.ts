@@ -39,7 +39,7 @@ export type CryptokiConfiguration = Readonly<{
   /** Per-cluster settings, in the order of `clients`. */
   ofClusters?: ReadonlyArray<Partial<LibrarySettings>>
   /** Explains to the user why `clients` is empty. */
-  whyNone?: string | undefined
+  whyNone?: Pick<Rejection, 'message' | 'reasonCode'> | undefined
   /** Set if the program may not start. C_Initialize returns it. */
   refusal?: Rejection | undefined
   /** Called when the program finalizes the library or disconnects, possibly more than once. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type CkrName, refuse } from '@hsmlab/pkcs11'
+import { type CkrName, rejectionFor } from '@hsmlab/pkcs11'
 import {
   type CallDetails,
   type CallError,
@@ -54,7 +54,9 @@ const endOperation = async (
 }
 
 const errorOf = (answer: CallResult<unknown>): CallError | undefined =>
-  E.isLeft(answer) ? { code: answer.left._tag, message: answer.left.message } : undefined
+  E.isLeft(answer)
+    ? { code: answer.left._tag, message: answer.left.message, reasonCode: answer.left.reasonCode }
+    : undefined
 
 const faultedCall = async (
   connection: CryptokiConnection,
@@ -68,7 +70,7 @@ const faultedCall = async (
     for (const loss of strike.losses) await connection.lose(loss)
     if (strike.error === undefined) return undefined
     await endOperation(connection, name, values, hasSucceeded)
-    return refuse(strike.error.code as CkrName, strike.error.message)
+    return E.left(rejectionFor('injected', strike.error.code as CkrName, strike.error.message))
   }
   // The caller wipes a PIN as soon as this function returns.
   const pin = name === 'C_Login' ? Uint8Array.from(values[2] as Uint8Array) : undefined

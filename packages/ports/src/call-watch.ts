@@ -5,6 +5,8 @@ export type ProgramLoss = 'sessions' | 'login' | 'handles'
 export type CallError = Readonly<{
   code: string
   message: string
+  /** That of a `Rejection`. */
+  reasonCode?: string | undefined
   status?: number | undefined
   reason?: Readonly<{ cause: string }> | undefined
 }>

@@ -1,5 +1,12 @@
 import type { KeyHandle } from '@hsmlab/domain'
-import { type HsmFact, type KeyOrigin, type KeyRecord, type KeySource, latestStamp } from '@hsmlab/domain/hsm'
+import {
+  type HsmFact,
+  type KeyOrigin,
+  type KeyRecord,
+  type KeySource,
+  latestStamp,
+  readSuperseded,
+} from '@hsmlab/domain/hsm'
 import type { Tagged } from '@hsmlab/event-sourcing'
 
 /** The attributes and shares that one change set, and its stamp. */
@@ -76,13 +83,13 @@ export const keyEventOf = ({ event }: HsmFact, handle: KeyHandle): KeyEvent | un
     case 'KeyInserted': {
       const { record, source, superseded } = event
       return record.handle === handle
-        ? { _tag: 'Inserted', source, generation: record.generation, superseded }
+        ? { _tag: 'Inserted', source, generation: record.generation, superseded: superseded.map(readSuperseded) }
         : undefined
     }
     case 'KeyChanged': {
       if (event.record.handle !== handle) return undefined
       const _tag = event.what === 'share' ? 'SharesChanged' : 'AttributesChanged'
-      return { _tag, change: latestChange(event.record), superseded: event.superseded }
+      return { _tag, change: latestChange(event.record), superseded: event.superseded.map(readSuperseded) }
     }
     case 'KeyDeleted': {
       const { tombstone, source } = event

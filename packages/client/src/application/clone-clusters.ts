@@ -31,12 +31,19 @@ export const maskedKey = async (application: ApplicationState, handle: KeyHandle
   return E.isLeft(found) ? found : E.right(found.right.answer.record)
 }
 
-const failedText = (
+const replicateFailure = (
   what: 'Key' | 'User',
-  { hsmSessions }: ApplicationState,
+  { hsmSessions: { length: total } }: ApplicationState,
   answers: ReadonlyArray<AskResult<unknown>>,
-): string =>
-  `${what} replicate failed on ${hsmSessions.length - answers.filter(E.isRight).length} of ${hsmSessions.length} connections`
+  fix?: string,
+): Rejection => {
+  const done = answers.filter(E.isRight).length
+  const isUnknown = answers.some((answer) => E.isLeft(answer) && answer.left.fate === 'unknown')
+  return {
+    ...rejection('CKR_FUNCTION_FAILED', `${what} replicate failed on ${total - done} of ${total} connections`, fix),
+    outcome: done > 0 ? 'partial' : isUnknown ? 'unknown' : 'refused',
+  }
+}
 
 /** Combines the HSMs' results. A partial replication fails with CloudHSM's message ("Replicate a key with CloudHSM CLI"). */
 const combineResults = (
@@ -48,7 +55,7 @@ const combineResults = (
   if (done === application.hsmSessions.length) return E.right(undefined)
   const [first] = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left] : []))
   if (done === 0 && first?.fate === 'refused') return E.left(first.failure)
-  return E.left(rejection('CKR_FUNCTION_FAILED', failedText(what, application, answers)))
+  return E.left(replicateFailure(what, application, answers))
 }
 
 /** "Client SDK 5 key replicate failures". HSMs synchronize their keys, so all of them have the other version. */
@@ -99,7 +106,7 @@ export const maskedUser = async (
 }
 
 /** An HSM returns the same refusal if its user has another role. */
-const OTHER_USER = E.left<AskFailure>({ fate: 'refused', failure: rejection('CKR_FUNCTION_FAILED', USER_EXISTS) })
+const OTHER_USER = E.left<AskFailure>({ fate: 'refused', failure: USER_EXISTS })
 const OTHER_USER_HINT =
   'The destination has this user with another role, lock, quorum or MFA status. Delete the unwanted user, and replicate again.'
 
@@ -138,7 +145,7 @@ export const adoptUser = async (
     )
   })
   const results = await Promise.all(answers)
-  const hasOtherUser = results.some((result) => E.isLeft(result) && isRefusedWith(USER_EXISTS, result.left))
+  const hasOtherUser = results.some((result) => E.isLeft(result) && isRefusedWith('user-exists', result.left))
   if (!hasOtherUser) return combineResults('User', application, results)
-  return E.left(rejection('CKR_FUNCTION_FAILED', failedText('User', application, results), OTHER_USER_HINT))
+  return E.left(replicateFailure('User', application, results, OTHER_USER_HINT))
 }

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { USER_UNKNOWN } from '@hsmlab/domain/hsm'
-import type { Rejection } from '@hsmlab/pkcs11'
+import type { ReasonCode, Rejection } from '@hsmlab/pkcs11'
 import { outcomeUnknownFailure } from '../failure.ts'
 import type { AskResult, AskFailure } from '../link/ask.ts'
 import type { ApplicationState } from '../state.ts'
@@ -10,15 +9,15 @@ type Change = Readonly<{
   subject?: 'the user' | 'the cluster'
   /** The application to warn when unreachable HSMs miss the change. */
   application?: ApplicationState
-  /** The refusal message of an HSM that already has the change. That refusal counts as success, so a retry completes a partial change. */
-  alreadyApplied?: string
+  /** The refusal of an HSM that already has the change. That refusal counts as success, so a retry completes a partial change. */
+  alreadyApplied?: ReasonCode
 }>
 
-export const isRefusedWith = (message: string, { failure: why, fate }: AskFailure): boolean =>
-  fate === 'refused' && why.message === message
+export const isRefusedWith = (reasonCode: ReasonCode, { failure: why, fate }: AskFailure): boolean =>
+  fate === 'refused' && why.reasonCode === reasonCode
 
 const repairHint = (subject: string, why: AskFailure | undefined): string =>
-  why !== undefined && isRefusedWith(USER_UNKNOWN, why)
+  why !== undefined && isRefusedWith('user-unknown', why)
     ? 'the user is inconsistent until it is created again'
     : `${subject} is inconsistent until this is repeated`
 
@@ -55,5 +54,5 @@ export const combineResults = (
     application?.warn(message)
     return E.right(undefined)
   }
-  return E.left({ ...first.failure, _tag: 'CKR_FUNCTION_FAILED', message })
+  return E.left({ ...first.failure, _tag: 'CKR_FUNCTION_FAILED', message, outcome: 'partial' })
 }

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { placeOf } from '@hsmlab/domain/hsm'
-import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import { type Rejection, rejectionFor } from '@hsmlab/pkcs11'
 import type { KeyFilter, KeyView } from '@hsmlab/protocol'
 import type { ClientResult, ClusterKey, FoundKeys, KeyWindow } from '../api.ts'
 import { TOO_FEW_HSMS } from '../failure.ts'
@@ -111,8 +111,10 @@ const checkFound = async (
   const found = keys.find(({ key }) => isTokenKey(key) && key.attributes.CKA_CLASS !== 'CKO_CERTIFICATE')
   const checked = found && (await checkKey(application, found.key.handle))
   if (checked === undefined || E.isRight(checked)) return undefined
-  const { _tag, message, cure } = checked.left
-  return _tag === 'CKR_FUNCTION_FAILED' ? rejection(_tag, TOO_FEW_HSMS, `${message} ${cure}`) : undefined
+  const { _tag, message, cure, reasonCode } = checked.left
+  return reasonCode === 'key-unavailable'
+    ? rejectionFor(reasonCode, _tag, TOO_FEW_HSMS, `${message} ${cure}`)
+    : undefined
 }
 
 /**

@@ -7,7 +7,6 @@ import { waitUntil } from '../cluster/waiters.ts'
 import {
   availabilityMessage,
   closedFailure,
-  isUnreachable,
   noSuchKeyFailure,
   outcomeUnknownFailure,
   unreachableFailure,
@@ -103,7 +102,7 @@ const make = async <Reply>(
       forgetHolder(application, through, hsmSession.link)
       continue
     }
-    const canChooseAgain = isUnreachable(failure) && cluster.now < deadline && !application.closed
+    const canChooseAgain = failure.reasonCode === 'no-hsm-reachable' && cluster.now < deadline && !application.closed
     if (!canChooseAgain) return E.left(failure)
   }
 }

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { USER_EXISTS, USER_UNKNOWN } from '@hsmlab/domain/hsm'
+import { USER_EXISTS } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { HsmInfo, Role, SecondFactor } from '@hsmlab/protocol'
@@ -113,7 +113,7 @@ export const createUser = async (
   const have: HsmSession[] = []
   const answers = await askAll(application, isReady, async (hsmSession, within) => {
     const answer = await create(hsmSession, within)
-    if (E.isLeft(answer) && isRefusedWith(USER_EXISTS, answer.left)) have.push(hsmSession)
+    if (E.isLeft(answer) && isRefusedWith('user-exists', answer.left)) have.push(hsmSession)
     return answer
   })
   if (E.isLeft(answers)) return answers
@@ -125,15 +125,15 @@ export const createUser = async (
       )
     : []
   const others = answers.right.filter(
-    (answer) => !isRepair || E.isRight(answer) || !isRefusedWith(USER_EXISTS, answer.left),
+    (answer) => !isRepair || E.isRight(answer) || !isRefusedWith('user-exists', answer.left),
   )
   // On that HSM, the name belongs to a user with another role.
   const named = repaired.map((answer) =>
-    E.isLeft(answer) && isRefusedWith(USER_UNKNOWN, answer.left)
-      ? E.left({ ...answer.left, failure: { ...answer.left.failure, message: USER_EXISTS } })
+    E.isLeft(answer) && isRefusedWith('user-unknown', answer.left)
+      ? E.left({ ...answer.left, failure: USER_EXISTS })
       : answer,
   )
-  return combineResults('The user was created', [...others, ...named], { application, alreadyApplied: USER_EXISTS })
+  return combineResults('The user was created', [...others, ...named], { application, alreadyApplied: 'user-exists' })
 }
 
 /** Implements "user delete". */
@@ -148,7 +148,7 @@ export const deleteUser = async (application: ApplicationState, username: Userna
     return ask(cluster, hsmSession.link, 'deleteUser', { commandId: id, username, role, changedAt }, options)
   })
   if (E.isLeft(answers)) return answers
-  return combineResults('The user was deleted', answers.right, { application, alreadyApplied: USER_UNKNOWN })
+  return combineResults('The user was deleted', answers.right, { application, alreadyApplied: 'user-unknown' })
 }
 
 /** Implements "user change-password". If the logged-in user changes their own password, reconnecting HSMs get the new password at login. */

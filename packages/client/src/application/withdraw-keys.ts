@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { handleText, type KeyHandle } from '@hsmlab/domain'
-import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import { type Rejection, rejection, rejectionFor } from '@hsmlab/pkcs11'
 import { waitUntil } from '../cluster/waiters.ts'
 import { AVAILABILITY_HINT, SEE_STATUS, TOO_FEW_HSMS, withFullDisks } from '../failure.ts'
 import { ABSENT_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
@@ -22,7 +22,10 @@ export const tooFewForKeys = async (
   const message =
     `${TOO_FEW_HSMS}, and ${count()} of ${hsmSessions.length} can be used now. Nothing was created. ` +
     'configure-cli and configure-pkcs11 waive this with --disable-key-availability-check.'
-  return withFullDisks(cluster, rejection('CKR_FUNCTION_FAILED', message, `${AVAILABILITY_HINT} ${SEE_STATUS}`))
+  return withFullDisks(
+    cluster,
+    rejectionFor('too-few-hsms', 'CKR_FUNCTION_FAILED', message, `${AVAILABILITY_HINT} ${SEE_STATUS}`),
+  )
 }
 
 /** Deletes new keys that could not be replicated. The returned failure confirms the deletion, or lists the keys that may remain. */
@@ -43,5 +46,6 @@ export const withdrawKeys = async (
   const names = left.flat().map(handleText).join(', ')
   const what = 'The key could not be replicated to another HSM'
   const message = names === '' ? `${what}, and was deleted again.` : `${what}; it may appear later as ${names}.`
-  return withFullDisks(application.cluster, rejection('CKR_FUNCTION_FAILED', message, SEE_STATUS))
+  const failure = withFullDisks(application.cluster, rejection('CKR_FUNCTION_FAILED', message, SEE_STATUS))
+  return { ...failure, outcome: names === '' ? 'refused' : 'unknown' }
 }

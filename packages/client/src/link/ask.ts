@@ -23,7 +23,7 @@ export type AskOptions = Readonly<{
   excess?: ExcessCall | undefined
 }>
 
-const LOST = rejection('CKR_FUNCTION_FAILED', 'The HSM gave no answer.')
+const LOST: Rejection = { ...rejection('CKR_FUNCTION_FAILED', 'The HSM gave no answer.'), outcome: 'unknown' }
 
 export const unsent = (why: Rejection): AskResult<never> => E.left({ failure: why, fate: 'unsent' })
 

@@ -32,7 +32,7 @@ export type ClientSocket = Readonly<{
   ) => Promise<E.Either<LocalError, ReadonlyArray<ServedCluster>>>
 }>
 
-const toLocalError = ({ _tag, hsmReturn, ...reason }: Rejection): LocalError =>
+const toLocalError = ({ _tag, hsmReturn, outcome: _outcome, ...reason }: Rejection): LocalError =>
   hsmReturn === 0 ? { code: _tag, ...reason } : { code: _tag, ...reason, hsmReturn }
 
 const refusal = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })

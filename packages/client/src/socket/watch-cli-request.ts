@@ -15,9 +15,10 @@ const suffer = async (strike: Strike | undefined): Promise<HandlerResult | undef
 }
 
 /** A refused start has no CKR code on the socket. It is recorded with the code of a refused C_Initialize. */
-const errorOf = ({ code, message }: LocalError): CallError => ({
+const errorOf = ({ code, message, reasonCode }: LocalError): CallError => ({
   code: code in CKR ? code : 'CKR_GENERAL_ERROR',
   message,
+  reasonCode,
 })
 
 const runWatched = async (

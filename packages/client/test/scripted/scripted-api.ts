@@ -1,6 +1,6 @@
 import type { Primitives } from '@hsmlab/crypto'
 import type { KeyRecord, MtlsPolicy, Tombstone } from '@hsmlab/domain/hsm'
-import { CKR, type CkrName } from '@hsmlab/pkcs11'
+import { CKR, type CkrName, type ReasonCode } from '@hsmlab/pkcs11'
 import type { Bus, Clock, Random } from '@hsmlab/ports'
 import {
   type KeyView,
@@ -15,10 +15,10 @@ import {
 /** `undefined` means that the HSM does not reply. */
 export type ScriptedReply = Omit<SessionReply, 'requestId'> | undefined
 
-export const refuse = (tag: CkrName, hsmReturn = 0, message = ''): ScriptedReply => ({
+export const refuse = (tag: CkrName, hsmReturn = 0, message = '', reasonCode?: ReasonCode): ScriptedReply => ({
   ckr: CKR[tag],
   hsmReturn,
-  body: reasonBody({ message }),
+  body: reasonBody({ message, ...(reasonCode && { reasonCode }) }),
 })
 export const accept = (body: Uint8Array = new Uint8Array(0)): ScriptedReply => ({ ckr: 0, hsmReturn: 0, body })
 

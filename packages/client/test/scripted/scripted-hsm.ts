@@ -344,7 +344,8 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
       case 'createUser': {
         const request = decodePasswordRequest(body)
         if (request === undefined) return refuse('CKR_ARGUMENTS_BAD')
-        if (hsm.users.has(request.username)) return refuse('CKR_FUNCTION_FAILED', 0, 'User already exists.')
+        if (hsm.users.has(request.username))
+          return refuse('CKR_FUNCTION_FAILED', 0, 'User already exists.', 'user-exists')
         hsm.users.set(request.username, {
           role: request.role,
           password: utf8Text(request.password) ?? '',
@@ -356,7 +357,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
       case 'deleteUser': {
         const { username, changedAt } = json('deleteUser', body)
         deletedUsers.set(username, changedAt)
-        if (!hsm.users.delete(username)) return refuse('CKR_FUNCTION_FAILED', 0, 'User does not exist.')
+        if (!hsm.users.delete(username)) return refuse('CKR_FUNCTION_FAILED', 0, 'User does not exist.', 'user-unknown')
         return accept(utf8Bytes('{}'))
       }
       case 'generateKey': {

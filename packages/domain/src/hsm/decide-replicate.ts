@@ -5,6 +5,7 @@ import type { CommandId, Username } from '../identifiers.ts'
 import type { KeyRecord } from '../key/key-record.ts'
 import { sharedWith } from '../sync/entry.ts'
 import { joinRecords } from '../sync/merge-record.ts'
+import { USER_EXISTS, USER_UNKNOWN } from './decide-users.ts'
 import type { Caller, HsmDecision, UserRecord } from './messages.ts'
 import { repetition } from './repetition.ts'
 import type { HsmState } from './state.ts'
@@ -50,7 +51,7 @@ export const replicableUser = (
 ): E.Either<Rejection, UserRecord> => {
   if (caller?.role !== 'admin') return E.left(rejection('CKR_USER_NOT_LOGGED_IN', 'Only an admin may replicate users.'))
   const user = users.get(username)
-  return user?.role === role ? E.right(user) : E.left(rejection('CKR_FUNCTION_FAILED', 'User does not exist.'))
+  return user?.role === role ? E.right(user) : E.left(USER_UNKNOWN)
 }
 
 /** A replicated account replaces an account with the same name and role, so that the replication is idempotent. */
@@ -69,7 +70,7 @@ export const decideReplicateUser = (
   if (caller?.role !== 'admin') return refused('CKR_USER_NOT_LOGGED_IN', 'Only an admin may replicate users.')
   const standing = state.users.get(user.username)
   if (standing !== undefined && standing.role !== user.role) {
-    return refused('CKR_FUNCTION_FAILED', 'User already exists.')
+    return { events: [], reply: E.left(USER_EXISTS) }
   }
   const { usersMax } = typeRules(state)
   if (standing === undefined && state.users.size >= usersMax) {

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Rejection } from '@hsmlab/pkcs11'
+import { type Rejection, rejectionFor } from '@hsmlab/pkcs11'
 import type { CommandId, Username } from '../identifiers.ts'
-import { done, refusedAs } from './decision.ts'
+import { done, refused, refusedAs } from './decision.ts'
 import { HSM_RETURN } from './hsm-return.ts'
 import type { Caller, HsmDecision, HsmRole, SealedVerifier, UserRecord } from './messages.ts'
 import { adminClearance, type Clearance } from './quorum-approval.ts'
@@ -82,8 +82,8 @@ export const decideLogin = (
 const isAdmin = ({ user }: Caller): boolean => user?.role === 'admin'
 
 /** The refusals for an account that already exists or does not exist. Clients use them to recognize HSMs that already have a change. */
-export const USER_EXISTS = 'User already exists.'
-export const USER_UNKNOWN = 'User does not exist.'
+export const USER_EXISTS = rejectionFor('user-exists', 'CKR_FUNCTION_FAILED', 'User already exists.')
+export const USER_UNKNOWN = rejectionFor('user-unknown', 'CKR_FUNCTION_FAILED', 'User does not exist.')
 
 /** `changedAt`: the client's time, the same on all HSMs. */
 type UserCommand = Readonly<{
@@ -108,7 +108,7 @@ export const decideCreateUser = (
   if (!isAdmin(caller)) return refusedAs('CKR_USER_NOT_LOGGED_IN', 'Only an admin may create users.')
   const cleared = adminClearance(state, caller, 'user')
   if (E.isLeft(cleared)) return { events: [], reply: cleared }
-  if (state.users.has(username)) return refusedAs('CKR_FUNCTION_FAILED', USER_EXISTS)
+  if (state.users.has(username)) return refused(USER_EXISTS)
   const { usersMax } = typeRules(state)
   if (state.users.size >= usersMax) return refusedAs('CKR_FUNCTION_FAILED', `The HSM holds at most ${usersMax} users.`)
   const created = { session: caller.session, commandId, username, role, verifier, ...withChangedAt(command) }
@@ -137,7 +137,7 @@ export const decideDeleteUser = (
   const cleared = adminClearance(state, caller, 'user')
   if (E.isLeft(cleared)) return { events: [], reply: cleared }
   const user = state.users.get(username)
-  if (user === undefined || user.role !== role) return refusedAs('CKR_FUNCTION_FAILED', USER_UNKNOWN)
+  if (user === undefined || user.role !== role) return refused(USER_UNKNOWN)
   if (isLoggedIn) return refusedAs('CKR_FUNCTION_FAILED', 'A user that is logged in cannot be deleted.')
   if (ownsKeys(state, username)) return refusedAs('CKR_FUNCTION_FAILED', 'The user owns keys; delete them first.')
   if (role === 'admin' && isLastAdmin(state, username)) {
@@ -175,7 +175,7 @@ export const decideChangePassword = (
   }
   const cleared = isOwn ? OWN : adminClearance(state, caller, 'user')
   if (E.isLeft(cleared)) return { events: [], reply: cleared }
-  if (user === undefined) return refusedAs('CKR_FUNCTION_FAILED', USER_UNKNOWN)
+  if (user === undefined) return refused(USER_UNKNOWN)
   const signer = signerAfter(user.signer, signerChange)
   if (E.isLeft(signer)) return { events: [], reply: signer }
   const changed = { session: caller.session, commandId, username, role, verifier, ...withChangedAt(command) }

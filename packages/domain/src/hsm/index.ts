@@ -90,7 +90,7 @@ export {
 export { placeOf } from '../sync/key-index.ts'
 export { keyTable, type KeyTable, type MutableKeyTable } from '../sync/key-table.ts'
 export { type Lineage, lineage, peerHmac } from '../sync/lineage.ts'
-export { supersededText } from '../sync/merge-record.ts'
+export { readSuperseded, supersededText } from '../sync/merge-record.ts'
 export { mergeEntry, type MergeRefusal } from '../sync/merge.ts'
 export { nextStamp, STAMP_SKEW_MICROS_MAX, writeStamp } from '../sync/stamp.ts'
 export { APPROVAL_NONCE_SIZE, approvalRecord, approvalRecords, keyOfRecord } from '../quorum/approval-record.ts'
@@ -137,7 +137,6 @@ export {
   isLocked,
   type PasswordVerdict,
   USER_EXISTS,
-  USER_UNKNOWN,
 } from './decide-users.ts'
 export { adoptionRefusal, compareReplicas, decideReplicateUser, replicableUser } from './decide-replicate.ts'
 export { entriesIn } from './entries-in.ts'

@@ -1,4 +1,4 @@
-import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import { type Rejection, rejection, rejectionFor } from '@hsmlab/pkcs11'
 import type { ObjectAttributes } from '../certificate/certificate-attributes.ts'
 import { handleText } from '../identifiers.ts'
 import type { KeyClass } from './attributes.ts'
@@ -63,5 +63,5 @@ export const usageRefusal = (key: HintedKey, flag: string): Rejection => {
   }
   const [half, other] = attributes.CKA_CLASS === 'CKO_PUBLIC_KEY' ? ['public', 'private'] : ['private', 'public']
   const message = `The ${keyName(attributes)} is a ${half} key, which cannot ${cliName(flag)}.`
-  return rejection(code, message, `Use the other half of the pair, the ${other} key.`)
+  return rejectionFor('wrong-half', code, message, `Use the other half of the pair, the ${other} key.`)
 }

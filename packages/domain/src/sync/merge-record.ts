@@ -33,6 +33,9 @@ export type SupersededChange = Readonly<{ what: string; value: string; stamp: St
 export const supersededText = ({ what, value, stamp, by }: SupersededChange): string =>
   `${what} ${value} of ${stamp} by ${by}`
 
+/** Reads a stored line of `supersededText`. Release 0.5.0 wrote `shareRegister` for `share`. */
+export const readSuperseded = (stored: string): string => stored.replace(/^shareRegister /, 'share ')
+
 /** The stamp of a key's initial values. It sorts before every other stamp. */
 const INITIAL_STAMP = '' as Stamp
 
@@ -87,11 +90,7 @@ export const joinRecords = (
   // Assignment would not work, because `__proto__` is a valid username.
   const shares = Object.fromEntries(
     Object.keys({ ...mine.shares, ...theirs.shares }).flatMap((username) => {
-      const joined = joinRegister(
-        `shareRegister ${username}`,
-        shareRegister(mine, username),
-        shareRegister(theirs, username),
-      )
+      const joined = joinRegister(`share ${username}`, shareRegister(mine, username), shareRegister(theirs, username))
       return joined === undefined ? [] : [[username, { shared: joined.value, stamp: joined.stamp }]]
     }),
   )

@@ -4,6 +4,7 @@ import {
   type KeyRecord,
   mergeEntry,
   newKeyRecord,
+  readSuperseded,
   sharedWith,
   signed,
   supersededText,
@@ -48,6 +49,14 @@ test('of two concurrent changes, the one with the lower stamp is superseded on e
   t.deepEqual(supersededIn(merge(lower, higher)), expected)
   t.deepEqual(supersededIn(merge(higher, lower)), expected)
   t.is(recordOf(merge(lower, higher)).mutable.CKA_LABEL, label('higher').CKA_LABEL)
+})
+
+test('a superseded share is stored as "share USER", and the form of 0.5.0 is read as that', (t) => {
+  const shared = changeShare(hmac, made, 'user2' as Username, true, at(1, first))
+  const unshared = changeShare(hmac, made, 'user2' as Username, false, at(2, second))
+  const rest = `user2 true of ${at(1, first)} by ${at(2, second)}`
+  t.deepEqual(supersededIn(merge(shared, unshared)), [`share ${rest}`])
+  for (const form of ['share', 'shareRegister']) t.is(readSuperseded(`${form} ${rest}`), `share ${rest}`)
 })
 
 test('a superseded change is reported only once', (t) => {

@@ -4,16 +4,20 @@ import { apiOf } from '../plan/failure-modes.ts'
 import type { ClusterCause } from './advice.ts'
 import type { Cause, FailedTrial } from './findings.ts'
 
-type FailedCall = Pick<ProgramCall, 'name' | 'result' | 'reason' | 'usesHsm'>
+type FailedCall = Pick<ProgramCall, 'name' | 'result' | 'reasonCode' | 'usesHsm'>
 
-/** One code stands for many causes, as on AWS, so the patterns match the code and hsmlab's reason. The first match counts. */
-const CAUSES: ReadonlyArray<readonly [RegExp, Cause | ClusterCause]> = [
-  [/configured address/, 'address'],
-  [/session key/i, 'session-key'],
-  [/at least 2 HSMs.*Nothing was created/, 'key-creation'],
-  [/at least 2 HSMs/, 'look-up'],
-  [/throttl|0x000000BB/i, 'throttling'],
-  [/key-sync-delay/, 'new-key'],
+/** One return value stands for many causes, as on AWS, so hsmlab's reason code comes first. */
+const BY_REASON: Readonly<Partial<Record<string, Cause | ClusterCause>>> = {
+  'stale-address': 'address',
+  'session-key-lost': 'session-key',
+  'unknown-handle': 'session-key',
+  'too-few-hsms': 'key-creation',
+  'key-unavailable': 'look-up',
+  throttled: 'throttling',
+  'key-not-synchronized': 'new-key',
+}
+
+const BY_RESULT: ReadonlyArray<readonly [RegExp, Cause | ClusterCause]> = [
   [/^CKR_GENERAL_ERROR/, 'start'],
   [/^CKR_(?:SESSION_|USER_NOT_LOGGED_IN)/, 'login'],
   [/^CKR_\w+_HANDLE_INVALID/, 'handles'],
@@ -21,18 +25,19 @@ const CAUSES: ReadonlyArray<readonly [RegExp, Cause | ClusterCause]> = [
 
 /** Why a call has failed in an incident or an outage. `needsMoreHsms`: a single lost HSM has left too few for a new program. */
 export const causeOfCall = (
-  { name, result = '', reason = '', usesHsm }: FailedCall,
+  { name, result = '', reasonCode = '', usesHsm }: FailedCall,
   needsMoreHsms: boolean,
 ): Cause | ClusterCause => {
   const api = apiOf(name)
   const ofKms = result.startsWith('CloudHsmClusterInvalidConfiguration') ? 'key-creation' : undefined
-  const cause = api === 'aws' ? ofKms : CAUSES.find(([pattern]) => pattern.test(`${result} ${reason}`))?.[1]
+  const cause =
+    api === 'aws' ? ofKms : (BY_REASON[reasonCode] ?? BY_RESULT.find(([pattern]) => pattern.test(result))?.[1])
   if (needsMoreHsms && (cause === 'look-up' || cause === 'key-creation')) return 'too-few-hsms'
-  if (needsMoreHsms && reason.includes('No HSM of the cluster can be reached')) return 'too-few-hsms'
+  if (needsMoreHsms && reasonCode === 'no-hsm-reachable') return 'too-few-hsms'
   if (cause !== undefined) return cause
   if (result.includes('Throttling')) return 'throttling'
   if (api === 'aws' && usesHsm === true && result.includes('KMSInvalidState')) return 'key-store'
-  return api === 'pkcs11' && reason.includes('taking a backup') ? 'backup' : `${api}-retry`
+  return api === 'pkcs11' && reasonCode === 'backup-running' ? 'backup' : `${api}-retry`
 }
 
 /** The cause that chooses the advice for a trial. An outage injects no error, so the cluster's own error tells more than the fault. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { refuse, type Rejection } from '@hsmlab/pkcs11'
+import { refuse, type Rejection, rejectionFor } from '@hsmlab/pkcs11'
 import {
   type Asker,
   type Bodies,
@@ -21,10 +21,13 @@ const UNKNOWN = refuse('CKR_FUNCTION_NOT_SUPPORTED', 'The HSM does not know this
 const FOR_CRYPTO_USERS = refuse('CKR_USER_NOT_LOGGED_IN', 'Only a crypto user may do this.', 'Log in as a crypto user.')
 const FOR_ADMINS = refuse('CKR_USER_NOT_LOGGED_IN', 'Only an admin may do this.', 'Log in with the role admin.')
 /** "Known issues for hsm2m.medium" gives no code. The client neither repeats a call with this one, nor moves it to another HSM. */
-const BACKUP_RUNS = refuse(
-  'CKR_FUNCTION_FAILED',
-  'The cluster is taking a backup, during which some calls fail.',
-  'Retry the call. To end the fault: hsmlab chaos heal backup',
+const BACKUP_RUNS = E.left(
+  rejectionFor(
+    'backup-running',
+    'CKR_FUNCTION_FAILED',
+    'The cluster is taking a backup, during which some calls fail.',
+    'Retry the call. To end the fault: hsmlab chaos heal backup',
+  ),
 )
 
 /** The operations that can fail during a backup. Each is one call of a program, on one HSM. */

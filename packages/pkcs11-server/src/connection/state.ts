@@ -1,3 +1,4 @@
+import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterClient } from '@hsmlab/client'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { CallResult, Reply } from '../call-result.ts'
@@ -18,7 +19,7 @@ export type Connection = {
   readonly shared: SharedState
   readonly clients: ReadonlyArray<ClusterClient>
   /** The reason for a missing slot, for C_GetSlotInfo. */
-  readonly whyNone: string | undefined
+  readonly whyNone: Pick<Rejection, 'message' | 'reasonCode'> | undefined
   readonly refusal: Rejection | undefined
   readonly release: (() => void) | undefined
   /** The settings of the whole library. Each slot also has its own. */
@@ -75,7 +76,7 @@ export const onSlot = <A>(
   if (client !== undefined) return run(client)
   return connection.whyNone === undefined
     ? refuse('CKR_SLOT_ID_INVALID', `There is no slot ${slotId}.`, 'Take one from C_GetSlotList. The first one is 1.')
-    : refuse('CKR_SLOT_ID_INVALID', connection.whyNone)
+    : E.left({ _tag: 'CKR_SLOT_ID_INVALID', hsmReturn: 0, ...connection.whyNone })
 }
 
 /** Runs the session's queued calls, until one of them is asynchronous. */

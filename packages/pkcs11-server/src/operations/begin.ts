@@ -188,7 +188,8 @@ export const beginKeyOperation = (
     const fix = isWrongKey
       ? `Use the other half of the pair, the ${isPublic(shape.kind) ? 'private' : 'public'} key.`
       : 'Ed25519 keys, and only these, work with CKM_CLOUDHSM_EDDSA.'
-    return wrongKind(codeOf('CKR_KEY_TYPE_INCONSISTENT'), facts, key, wanted, fix)
+    const refused = wrongKind(codeOf('CKR_KEY_TYPE_INCONSISTENT'), facts, key, wanted, fix)
+    return isWrongKey && E.isLeft(refused) ? E.left({ ...refused.left, reasonCode: 'wrong-half' }) : refused
   }
   if (token.application.loggedIn() === undefined) return E.left(NO_CRYPTO_USER)
   if (key.attributes[usage] !== true) return E.left(usageRefusal(key, usage))

@@ -47,7 +47,7 @@ const AMBIGUOUS_CODES: ReadonlySet<CkrName> = new Set<CkrName>([
 
 /**
  * Encodes an error response. Our module also receives a text for stderr, a line for the program's log, and the reason. The first two may be
- * empty.
+ * empty. The reason code follows, if there is one.
  */
 export const errorFrame = (
   writer: WireWriter,
@@ -64,6 +64,7 @@ export const errorFrame = (
     // Modules of earlier releases would log an empty string as a line. They ignore the third text.
     writer.string(logLine === undefined ? undefined : utf8Bytes(logLine))
     writer.string(utf8Bytes(reason))
+    if (refusal.reasonCode !== undefined) writer.string(utf8Bytes(refusal.reasonCode))
   }
   return finish(writer)
 }

@@ -11,9 +11,12 @@ export type LocalRequest = t.TypeOf<typeof LocalRequest>
 
 /**
  * Why a request failed. `code` is for programs (a `CKR_` name at the client socket). `message` is for users, and contains no secret.
- * `hsmReturn` is the HSM's own code, if any. `cure` is a suggested fix.
+ * `hsmReturn` is the HSM's own code, if any. `cure` is a suggested fix. `reasonCode` is that of a `Rejection`.
  */
-export const LocalError = struct({ code: t.string, message: t.string }, { hsmReturn: t.number, cure: t.string })
+export const LocalError = struct(
+  { code: t.string, message: t.string },
+  { hsmReturn: t.number, cure: t.string, reasonCode: t.string },
+)
 export type LocalError = t.TypeOf<typeof LocalError>
 
 /** Why a command failed: a stable code for programs, and a message for people. */

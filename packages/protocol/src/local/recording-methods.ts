@@ -28,6 +28,8 @@ export const ProgramCall = struct(
     micros: t.number,
     /** Why the call failed, if hsmlab has more detail than the code. */
     reason: t.string,
+    /** A stable name of that reason, such as `throttled`, where the result does not identify it. */
+    reasonCode: t.string,
     /** True if a `call` or `aws` fault affected the call. */
     struck: t.boolean,
     /** True while the call waits in a `hang`. With `after`, the call has already taken effect. */

@@ -1,6 +1,6 @@
 import { roomFor } from '@hsmlab/crypto'
 import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
-import type { Rejection } from '@hsmlab/pkcs11'
+import { isReasonCode, type Rejection } from '@hsmlab/pkcs11'
 
 /**
  * One request in a frame. All requests of one tick share a frame. `requestId` counts from 1 within a channel. 0 is a
@@ -109,16 +109,21 @@ export const encodeReplies = (replies: ReadonlyArray<SessionReply>, allocate = r
 export const decodeReplies = (plaintext: Uint8Array): ReadonlyArray<SessionReply> | undefined =>
   decodeRows(plaintext, REPLY_HEADER_SIZE, readReply)
 
-type Reason = Pick<Rejection, 'message' | 'cure'>
+type Reason = Pick<Rejection, 'message' | 'cure' | 'reasonCode'>
 
 /** The maximum number of bytes read from a refusal's body. */
 const REASON_SIZE_MAX = 4096
 
-/** The body of a refusal: its message, and the suggested fix on a second line. */
-export const reasonBody = ({ message, cure }: Reason): Uint8Array =>
-  utf8Bytes(cure === undefined ? message : `${message}\n${cure}`)
+/** The body of a refusal has up to three lines: its reason code, which may be empty, its message, and the suggested fix. */
+export const reasonBody = ({ reasonCode, message, cure }: Reason): Uint8Array =>
+  utf8Bytes(
+    [reasonCode ?? '', message, cure ?? []]
+      .flat()
+      .map((line) => line.replaceAll('\n', ' '))
+      .join('\n'),
+  )
 
 export const bodyReason = (body: Uint8Array): Reason => {
-  const [message = '', cure] = (utf8Text(body.subarray(0, REASON_SIZE_MAX)) ?? '').split('\n')
-  return cure === undefined ? { message } : { message, cure }
+  const [reasonCode, message = '', cure] = (utf8Text(body.subarray(0, REASON_SIZE_MAX)) ?? '').split('\n')
+  return { message, ...(cure !== undefined && { cure }), ...(isReasonCode(reasonCode) && { reasonCode }) }
 }

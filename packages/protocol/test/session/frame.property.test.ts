@@ -41,7 +41,10 @@ testProp('decoding random bytes never throws', [fc.uint8Array({ maxLength: 100 }
 })
 
 test('a refusal message round-trips, and invalid UTF-8 yields no message', (t) => {
-  for (const reason of [{ message: 'Schlüssel fehlt' }, { message: 'It is off.', cure: 'Switch it on.' }]) {
+  for (const reason of [
+    { message: 'Schlüssel fehlt' },
+    { message: 'It is off.', cure: 'Switch it on.', reasonCode: 'throttled' as const },
+  ]) {
     t.deepEqual(bodyReason(reasonBody(reason)), reason)
   }
   t.deepEqual(bodyReason(Uint8Array.of(0xff)), { message: '' })

@@ -20,7 +20,7 @@ public final class Answer {
     try {
       if (answer.u32() != 0) return answer;
       long code = answer.u64();
-      throw new HsmException(code, answer.textIfAny(), answer.textIfAny(), answer.textIfAny());
+      throw new HsmException(code, answer.textIfAny(), answer.textIfAny(), answer.textIfAny(), answer.textIfAny());
     } catch (BufferUnderflowException cause) {
       throw new HsmException(Code.DEVICE_ERROR, "the answer of hsmlab is incomplete");
     }

@@ -9,8 +9,6 @@ import java.util.List;
  * address that an HSM could have goes to the hsmlab instance that a provider without a configuration would use.
  */
 public final class ConfiguredPlace implements Place {
-  /** The start of hsmlab's refusal of addresses that belong to none of its networks. */
-  private static final String NO_HSM_ADDRESS = "No HSM of this hsmlab has the address";
   private static final String NOT_DIALLED =
       " The provider's servers may be simulated HSMs, so they are not dialled. If hsmlab listens there, unset HSMLAB_DATA, and run:"
           + " configure-jce -a ADDRESS --listener";
@@ -75,7 +73,7 @@ public final class ConfiguredPlace implements Place {
   /** The addresses are dialled only if hsmlab says that they are not its own. */
   @Override
   public Place insteadAfter(IOException failure) {
-    return String.valueOf(failure.getMessage()).contains(NO_HSM_ADDRESS) ? listener : null;
+    return failure.getCause() instanceof HsmException refused && refused.hasReasonCode("foreign-address") ? listener : null;
   }
 
   @Override

@@ -97,7 +97,7 @@ final class Connection {
       if (request.call != Call.REPORT) log.error(refused.logLine);
       // hsmlab has lost the sessions or the login. The next call reconnects, as after any lost connection.
       if (refused.code == Code.SESSION_HANDLE_INVALID || (refused.code == Code.USER_NOT_LOGGED_IN && hasLogin)) close();
-      throw refused.isUnknownHandle() ? unknownKey(refused) : refused;
+      throw refused.hasReasonCode("unknown-handle") ? unknownKey(refused) : refused;
     } catch (CompletionException cause) {
       boolean isLate = cause.getCause() instanceof TimeoutException;
       String why = isLate ? "hsmlab gave no answer within " + ANSWER_SECONDS_MAX + " s" : "hsmlab has stopped, or cannot be reached";

@@ -86,7 +86,7 @@ public final class Hsm {
       }
       isStrict = saysStrict(next);
       long[] slots = next.exchange(new Request(Call.GET_SLOT_LIST).u8(1).u32(SLOTS_MAX)).list();
-      if (slots.length == 0) throw new IOException(whyNoSlot(next));
+      if (slots.length == 0) throw noSlot(next);
       Session session = open(next, slots[0]);
       hasOldHandles = connection != null;
       if (pin != null) logInAgain(session);
@@ -102,13 +102,13 @@ public final class Hsm {
   }
 
   /** Queries slot 0, which never exists, because the error explains why there are no slots. */
-  private static String whyNoSlot(Connection next) {
+  private static IOException noSlot(Connection next) {
     String none = "hsmlab has no active cluster for these settings.";
     try {
       next.exchange(new Request(Call.GET_SLOT_INFO).u64(0));
-      return none;
+      return new IOException(none);
     } catch (HsmException refused) {
-      return none + " " + refused.reason;
+      return new IOException(none + " " + refused.reason, refused);
     }
   }
 

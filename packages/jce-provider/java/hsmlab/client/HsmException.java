@@ -10,24 +10,27 @@ public final class HsmException extends RuntimeException {
   /** The cause and a hint, without the name of the call. May be empty. */
   public final String reason;
 
+  /** A name of `REASON_CODES` (reason-codes.ts), or empty. */
+  private final String reasonCode;
+
   /** The line for the program's log. Empty if nothing should be logged. */
   final String logLine;
 
   /** @param errorText the text that the other libraries write to standard error, often CloudHSM's own message */
-  HsmException(long code, String errorText, String logLine, String reason) {
+  HsmException(long code, String errorText, String logLine, String reason, String reasonCode) {
     super(messageOf(code, errorText.isEmpty() ? logLine : errorText, reason));
     this.code = code;
     this.reason = reason.isEmpty() ? errorText : reason;
     this.logLine = logLine;
+    this.reasonCode = reasonCode;
   }
 
   public HsmException(long code, String reason) {
-    this(code, "", "", reason);
+    this(code, "", "", reason, "");
   }
 
-  /** Whether the server does not know the handle of a key. Each call has its own code for that. */
-  boolean isUnknownHandle() {
-    return reason.contains("C_FindObjects.");
+  public boolean hasReasonCode(String name) {
+    return reasonCode.equals(name);
   }
 
   private static String messageOf(long code, String first, String reason) {

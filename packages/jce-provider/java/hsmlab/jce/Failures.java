@@ -18,16 +18,9 @@ final class Failures {
   private static final String HOW_TO_LOG_IN = "Set HSM_USER and HSM_PASSWORD, or call login.";
   private static final String WRONG_USAGE =
       "An attempt has been made to use a key for a cryptographic purpose that the key's attributes are not set to allow it to do.";
-  /** Each message of the key availability check contains this text. */
-  private static final String TOO_FEW_HSMS = "must be available on at least 2 HSMs";
-  /** The hint when a private key is to encrypt or wrap, or a public key to decrypt or unwrap. */
-  private static final String OTHER_HALF = "the other half of the pair";
 
   /** "HSM throttling" gives one text for Java, and another for PKCS#11. */
   private static final String BUSY = "Unexpected error with the Provider: The HSM could not queue the request for processing.";
-  private static final String BUSY_IN_PKCS11 = "This operation is already in progress.";
-  /** An injected CKR_FUNCTION_FAILED stands for throttling, which is the transient cause of that code that AWS documents. */
-  private static final String INJECTED = "hsmlab chaos call asked for this error";
 
   private Failures() {}
 
@@ -50,12 +43,13 @@ final class Failures {
     if (cause.code == Code.USER_NOT_LOGGED_IN) return unauthenticated(withReason(HOW_TO_LOG_IN, cause));
     if (cause.code == Code.PIN_INCORRECT) return unauthenticated(withReason("The user name or the password is wrong.", cause));
     if (cause.code == Code.PIN_LOCKED) return unauthenticated(withReason("The user is locked.", cause));
-    boolean isWrongHalf = message.contains(OTHER_HALF);
+    boolean isWrongHalf = cause.hasReasonCode("wrong-half");
     if (cause.code == Code.KEY_FUNCTION_NOT_PERMITTED || isWrongHalf) return new KeyUsageException(WRONG_USAGE + " " + message);
-    if (cause.code == Code.FUNCTION_FAILED && message.contains(TOO_FEW_HSMS)) return new KeyUsageException(message);
+    if (cause.hasReasonCode("key-unavailable") || cause.hasReasonCode("too-few-hsms")) return new KeyUsageException(message);
     if (cause.code == Code.TEMPLATE_INCOMPLETE) return new AttributeException("Attributes being specified are incomplete: " + message);
-    if (message.contains(BUSY_IN_PKCS11)) return new InternalException(BUSY);
-    if (cause.code == Code.FUNCTION_FAILED && message.contains(INJECTED)) return new InternalException(BUSY);
+    if (cause.hasReasonCode("throttled")) return new InternalException(BUSY);
+    // An injected CKR_FUNCTION_FAILED stands for throttling, which is the transient cause of that code that AWS documents.
+    if (cause.code == Code.FUNCTION_FAILED && cause.hasReasonCode("injected")) return new InternalException(BUSY);
     boolean isLost = cause.code == Code.DEVICE_ERROR || cause.code == Code.SESSION_HANDLE_INVALID;
     return isLost ? new ProviderException(message) : new InternalException(message);
   }
