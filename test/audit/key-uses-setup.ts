@@ -74,10 +74,11 @@ const showsOneGap = async (t: ExecutionContext, home: Home): Promise<void> => {
   for (const view of [['key', 'idle'], ['user', 'user1'], ['inventory'], ['verify']]) {
     const { status, text } = await home.hsmlab('audit', ...view)
     t.deepEqual([status, text.match(/INCOMPLETE: key-uses .* did not stop cleanly/g)?.length], [0, 1], text)
+    if (view[0] === 'verify') t.is(text.match(/INCOMPLETE: cloudtrail .* did not stop cleanly/g)?.length, 1, text)
   }
   const { findings, notes } = await home.asked<FindingsReport>('audit', 'findings')
   t.regex(notes.join(), /did not stop cleanly/)
-  t.false(findings.some(({ rule, message }) => rule === 'unused-key' && message.includes('idle')))
+  t.false(findings.some(({ rule }) => rule === 'unused-key'))
 }
 
 /** `args`: options of `hsmlab up`. */
@@ -97,6 +98,9 @@ export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray
   const reads = async () => (await historyOf(instance, 'open')).lines.filter(({ kind }) => kind === 'export').length
   const readsBefore = await reads()
   t.like(await read(), { status: 0 })
+  // Services in processes of their own stop cleanly when the operator is killed.
+  for (const service of args.length === 0 ? [] : ['proxy', 'region'])
+    await instance.hsmlab('chaos', 'kill-service', service)
   await instance.kill()
   // A client proxy in a separate process keeps the log locked until it detects the exit.
   t.is(

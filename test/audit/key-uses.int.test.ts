@@ -198,6 +198,7 @@ test.serial(
     )()
     const before = await usesIn(home)
     t.regex((await home.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
+    t.deepEqual((await historyOf(home, 'alias/hsmlab')).gaps, [])
     t.like(await home.hsmlab('replay', '--verify'), { status: 0 })
     await restored.stop()
 

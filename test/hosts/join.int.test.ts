@@ -122,6 +122,7 @@ step('the history can be replayed after a proxy is forgotten', async (t, { insta
   await succeeds(t, proxy, 'down')
   await succeeds(t, instance, 'forget', 'proxy-2')
   t.regex((await instance.hsmlab('status')).text, /client-proxy-2 was forgotten/)
+  t.regex((await instance.hsmlab('audit', 'findings')).text, /INCOMPLETE: key-uses-2 .* was given up/)
   await succeeds(t, instance, 'replay', '--verify')
 })
 

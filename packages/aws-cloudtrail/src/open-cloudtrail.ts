@@ -10,13 +10,14 @@ import {
 } from '@hsmlab/aws-kit'
 import type { Cause } from '@hsmlab/event-sourcing'
 import type { LogStorage } from '@hsmlab/event-store'
-import { LENIENT } from '@hsmlab/ports'
+import { LENIENT, type RunMarker } from '@hsmlab/ports'
 import { change, type CloudTrail, decided } from './cloudtrail.ts'
 import { EVENTS_LOG } from './definition.ts'
 import { deliveries, FAST, REAL } from './delivery/deliveries.ts'
 import type { HasCompression } from './events/compression.ts'
 import { eventReader } from './events/event-reader.ts'
 import { type DroppedCalls, eventWriter } from './events/event-writer.ts'
+import { markRun } from './events/mark-run.ts'
 import { newestCalls } from './events/newest-calls.ts'
 import { noteLoss, openEvents } from './events/open-events.ts'
 import { type AskCauses, recovery } from './events/recover-calls.ts'
@@ -32,6 +33,7 @@ export type CloudTrailEnv = ServiceEnv &
   Readonly<{
     storageOf: (log: string) => LogStorage
     uniqueId: UniqueId
+    runMarker?: RunMarker
     /** The causes in the logs of the Region's other services. */
     causes: ReadonlyArray<Cause>
     controllerCauses: AskCauses
@@ -80,6 +82,8 @@ export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<
     sealingKey: derivedKey(engine, rootKey, 'hsmlab cloudtrail sealing'),
     wake: delivering.wake,
   }
+  const recordGap = await markRun(cloudtrail, env.runMarker, events.lastAt())
+  const isAllWritten = async (): Promise<boolean> => (await recordGap()) && !writer.isFailing()
   const openCalls: OpenCalls = new Map()
   const recovering = recovery(cloudtrail, { log: events, writer }, openCalls)
   await recovering.from(async () => causes)
@@ -88,7 +92,10 @@ export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<
   return E.right({
     services: [withLookupRate(service, strictRateLimit(clock, strictness, 'lookup-rate'))],
     otherLogs: { [EVENTS_LOG]: events },
-    flush: async () => writer.add({ lines: [], atMicros: 0 }, true),
+    flush: async () => {
+      await writer.add({ lines: [], atMicros: 0 }, true)
+      return isAllWritten()
+    },
     ...recorder(cloudtrail, { random, identityOf: userIdentities(uniqueId) }, writer, openCalls),
     calls: (before) => newestCalls(cloudtrail.events, before),
     start: () => {
@@ -100,6 +107,7 @@ export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<
       recovering.close()
       await delivering.close()
       await writer.close()
+      if (await isAllWritten()) await env.runMarker?.remove()
       const length = cloudtrail.events.end()
       // Shutdown continues if this write fails. The previous length remains a valid lower bound.
       void (await change(cloudtrail, ({ historyLength }) =>

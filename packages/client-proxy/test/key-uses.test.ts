@@ -48,7 +48,7 @@ const machine = () => {
   const space = { isLow: () => faults.isLow, keepReserve: () => undefined, releaseReserve: () => undefined }
   const env = { clock, logger: memoryLogger(), primitives, disk, replacement, space }
   let marked: number | undefined
-  const set = async (sinceMicros: number): Promise<boolean> => (marked ??= sinceMicros) > 0
+  const set = async (sinceMicros: number): Promise<void> => void (marked ??= sinceMicros)
   const remove = async (): Promise<void> => void (marked = undefined)
   const open = (create = false): Promise<KeyUses> =>
     openKeyUses({ ...env, create }, new Uint8Array(32), { leftSinceMicros: marked, set, remove })

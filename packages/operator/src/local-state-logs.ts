@@ -9,8 +9,8 @@ export type StateLogSource = Readonly<{
   store: Pick<EventStore, 'durableHead' | 'read'>
   /** `undefined`: the newest records could not be written. */
   live: () => Promise<LiveState | undefined>
-  /** Tries to write the records that the service has buffered. */
-  flush: (() => Promise<void>) | undefined
+  /** Tries to write the records that the service has buffered. Resolves to false if that fails. */
+  flush: (() => Promise<boolean>) | undefined
   /** Why the log cannot be read, if it is damaged. */
   damage: () => string | undefined
 }>
@@ -33,7 +33,12 @@ export const localStateLogs = (logs: ReadonlyMap<LogName, StateLogSource>): LogO
       if (cut) for (const { flush } of logs.values()) await flush?.()
       return [...logs].map(([log, { store }]) => ({ log, length: store.durableHead().revision }))
     },
-    readLog: (log, from, to, visit) => withLog(log, ({ store }) => readStore(store, from, to, visit)),
+    readLog: (log, from, to, visit) =>
+      withLog(log, async ({ store, flush }) => {
+        const isFlushed = (await flush?.()) ?? true
+        const read = await readStore(store, from, to, visit)
+        return isFlushed || E.isLeft(read) ? read : E.left(notWritable(log))
+      }),
     liveState: (log) => withLog(log, async ({ live }) => E.fromNullable(notWritable(log))(await live())),
   }
 }

@@ -101,3 +101,4 @@ export { type MayTrace, requestIdOf, type Step, type TraceContext, type Tracer }
 export type { HasRandom, Random } from './random.ts'
 export type { RequestSigner } from './request-signer.ts'
 export type { DiskSpace } from './disk-space.ts'
+export type { RunMarker } from './run-marker.ts'

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path'
 
-export const KEY_USES_MARKER = 'key-uses.open'
+export const runMarkerName = (log: string): string => `${log}.open`
 
 /** The paths in an instance's data folder. Removing the folder is a factory reset. */
 export const instancePaths = (dataDirectory: string) => {
@@ -16,8 +16,8 @@ export const instancePaths = (dataDirectory: string) => {
     audit: join(root, 'audit'),
     regionLog: (log: string) => join(root, log),
     keyUses: join(root, 'key-uses'),
-    /** While this file exists, the client proxy may have counts that are not in its log. It holds the time of the proxy's start. */
-    keyUsesMarker: join(root, KEY_USES_MARKER),
+    /** While this file exists, a service may have records for this log in its memory. It holds the time of the service's start. */
+    runMarker: (log: string) => join(root, runMarkerName(log)),
     hardware: join(root, 'hardware'),
     pid: join(root, 'pid'),
     /** While this file exists, the running instance may have logs that are only in its memory. */

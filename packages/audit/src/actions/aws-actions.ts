@@ -1,23 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { CLOUDTRAIL, EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import type { KmsKeyHistory } from '../keys/kms-keys.ts'
 import { scanTrail } from '../keys/scan-trail.ts'
 import type { Logs } from '../logs/log-source.ts'
-import { foldLog } from '../replay/fold.ts'
-import type { Action, Coverage, LogGap } from './action.ts'
+import type { Action, Coverage } from './action.ts'
 import { callActions } from './call-action.ts'
 import { type ChangeCall, kmsKeyActions } from './kms-key-actions.ts'
-
-/** The periods in which CloudTrail lost events. They are recorded in the log of trails. */
-const trailGaps = async ({ sources }: Logs): AsyncResult<ReadonlyArray<LogGap>> => {
-  const source = sources.find(({ log }) => log === CLOUDTRAIL.name)
-  if (source === undefined) return E.right([])
-  const folded = await foldLog(CLOUDTRAIL, source)
-  if (E.isLeft(folded)) return folded
-  const { losses } = folded.right.state
-  return E.right(losses.map(({ why, fromMicros, toMicros }) => ({ log: CLOUDTRAIL.name, why, fromMicros, toMicros })))
-}
+import { trailGaps } from './trail-gaps.ts'
 
 /** Visits the changes of `kmsKeys`, and the other AWS calls. With `substring`, only CloudTrail events that contain it are read. */
 export const awsActions = async (
@@ -42,8 +31,7 @@ export const awsActions = async (
     for (const action of kmsKeyActions(history, changes.get(history.key.arn) ?? [])) visit(action)
   }
   const broken = E.isLeft(scanned) ? [{ log: EVENTS_LOG, ...scanned.left }] : []
-  const gaps = await trailGaps(logs)
-  if (E.isRight(gaps)) return { gaps: gaps.right, broken }
+  const trails = await trailGaps(logs)
   // Without the log of trails, lost events would go unnoticed. One failure is enough to mark the calls as incomplete.
-  return { gaps: [], broken: broken.length > 0 ? broken : [{ log: CLOUDTRAIL.name, ...gaps.left }] }
+  return { gaps: trails.gaps, broken: broken.length > 0 ? broken : trails.broken }
 }

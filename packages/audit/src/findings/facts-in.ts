@@ -1,8 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { CLOUDWATCH, alarmDefectsOf } from '@hsmlab/aws-cloudwatch'
 import { controllerFold } from '@hsmlab/controller'
 import { allClusters, type Cluster, hsmsOf } from '@hsmlab/domain/cluster'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { trailGaps } from '../actions/trail-gaps.ts'
 import { keyIndexIn } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
@@ -60,6 +62,10 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
   const index = await keyIndexIn(logs, end, users.watch)
   const uses = await hsmUsesIn(logs, index, end)
   const kms = await kmsFactsIn(logs, index, end)
+  const trail = kms.kmsKeys.length === 0 ? { gaps: [], broken: [] } : await trailGaps(logs)
+  const callGaps = trail.gaps.filter(({ fromMicros }) => fromMicros <= (end?.regionMicros ?? Infinity))
+  const gaps = [...uses.gaps, ...callGaps]
+  const areCallsRead = trail.broken.length === 0 && !kms.broken.some(({ log }) => log === EVENTS_LOG)
   const keyFactsOf = hsmKeyFactsIn(index, uses)
 
   const clusterFacts = (cluster: Cluster): ClusterFacts => {
@@ -91,13 +97,22 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
     ...clockOf(index.moves),
     ...resetsOf(logs, index.moves),
     usesCountedSinceMicros: uses.countedSinceMicros,
-    ...(uses.gaps.length > 0 && { gaps: uses.gaps }),
+    ...(gaps.length > 0 && { gaps }),
     clusters: active.map(clusterFacts),
-    kmsKeys: kms.kmsKeys,
+    kmsKeys: kms.kmsKeys.map((key) =>
+      areCallsRead && callGaps.every(({ toMicros }) => toMicros <= key.made.atMicros)
+        ? key
+        : { ...key, mayLackUses: true },
+    ),
     deletedKmsKeys: kms.deletedKmsKeys,
     stores: kms.stores,
     alarms: cloudwatch.alarms,
-    broken: [...index.broken, ...uses.broken, ...kms.broken, ...cloudwatch.broken],
+    broken: [
+      ...index.broken,
+      ...uses.broken,
+      ...(kms.broken.length > 0 ? kms.broken : trail.broken),
+      ...cloudwatch.broken,
+    ],
   }
   return E.right(withDiscardedUses(facts, logs.resetRecord, end?.regionMicros))
 }

@@ -97,6 +97,8 @@ export type KmsKeyFacts = Readonly<{
   /** Calls that tried to use it after its deletion was scheduled: the first few, and their number. */
   attempts: ReadonlyArray<UseRef>
   attemptCount: number
+  /** Set if CloudTrail may lack calls since the key's creation. */
+  mayLackUses?: boolean
   /** The record that disabled it, and the record with which it lost key material. */
   disablingRecord?: RecordRef | undefined
   lossRecord?: RecordRef | undefined
@@ -119,7 +121,7 @@ export type Facts = Readonly<{
   aheadMicros?: number
   resets?: Resets | undefined
   usesCountedSinceMicros: number | undefined
-  /** The periods in which uses of HSM keys may have been lost. Missing if there are none. */
+  /** The periods in which uses of keys may have been lost. Missing if there are none. */
   gaps?: ReadonlyArray<LogGap> | undefined
   clusters: ReadonlyArray<ClusterFacts>
   kmsKeys: ReadonlyArray<KmsKeyFacts>

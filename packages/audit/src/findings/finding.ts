@@ -59,7 +59,7 @@ export type FindingsReport = Readonly<{
   aheadMicros?: number
   /** Missing if PKCS#11 uses had not been counted up to that moment. */
   usesCountedSinceMicros?: number | undefined
-  /** The periods in which uses of HSM keys may have been lost. Missing if there are none. */
+  /** The periods in which uses of keys may have been lost. Missing if there are none. */
   gaps?: ReadonlyArray<LogGap> | undefined
   /** The history that resets have discarded. Missing if there was no reset. */
   resets?: Resets | undefined

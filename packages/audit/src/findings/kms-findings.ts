@@ -241,7 +241,7 @@ export const kmsFindings = (all: Facts, skipsUnused: boolean): ReadonlyArray<Fin
         ...pendingDeletion(key, all),
         ...unusable(key),
         ...rotationOff(key),
-        ...(skipsUnused ? [] : unused(key)),
+        ...(skipsUnused || key.mayLackUses === true ? [] : unused(key)),
       ]),
     ...all.deletedKmsKeys.map(deletedKey),
     ...all.stores.flatMap((store) => disconnected(store, all)),

@@ -101,7 +101,7 @@ const ofKms = (facts: KmsKeyFacts): KeyEntry => {
     createdAtMicros: createdAt,
     createdBy: facts.made.by,
     lastUse: facts.lastUse,
-    hasAllUses: true,
+    hasAllUses: facts.mayLackUses !== true,
   }
 }
 

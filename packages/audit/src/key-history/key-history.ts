@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { hsmKeyActions } from '../actions/hsm-key-actions.ts'
+import { keyApprovals } from '../actions/key-approvals.ts'
 import { listActions } from '../actions/list-actions.ts'
 import { dependantsOf } from '../keys/dependants.ts'
 import { keyOfDependant } from '../keys/find-dependant.ts'
@@ -27,13 +28,16 @@ const askedKey = async (logs: Logs, index: KeyIndex, name: string): AsyncResult<
 
 /** Like `keyHistory`, on logs that are already open. */
 export const keyHistoryIn = async (logs: Logs, name: string, period: Period): AsyncResult<KeyHistory> => {
-  const index = await keyIndexIn(logs)
+  const approvals = keyApprovals()
+  const index = await keyIndexIn(logs, undefined, approvals.watch)
   const span = spanOf(period, index.moves)
   if (E.isLeft(span)) return span
   const asked = await askedKey(logs, index, name)
   if (E.isLeft(asked)) return E.left(withResetNote(asked.left, resetsOf(logs, index.moves)))
   const { askedDependant, ...key } = asked.right
-  const list = await listActions(logs, index, { span: span.right, ofHsms: hsmKeyActions(index, key.hsm), key })
+  const ofHsms = [...hsmKeyActions(index, key.hsm), ...approvals.actions()]
+  const found = await listActions(logs, index, { span: span.right, ofHsms, key })
+  const list = { ...found, blindSpots: [...(found.blindSpots ?? []), ...approvals.blindSpots(key.hsm)] }
   const arn = key.kms?.key.arn
   const { dependants, broken } =
     arn === undefined ? { dependants: [], broken: [] } : await dependantsOf(logs, index.kms, (keyArn) => keyArn === arn)

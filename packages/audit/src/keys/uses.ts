@@ -16,6 +16,7 @@ import type { Logs, LogSource } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'
 import { isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
+import { hostGaps } from './host-gaps.ts'
 
 /**
  * How often a program used a key in the minute that begins at `minuteMicros` on the machine's clock. Several counts for the same minute add
@@ -135,13 +136,13 @@ export const readUsesOf = async (
  * the logs that could not be read.
  */
 export const readAllUses = async (
-  { sources }: Logs,
+  logs: Logs,
   visit: VisitUse,
   others?: OtherVisitors,
 ): Promise<UsesRead & Readonly<{ broken: ReadonlyArray<BrokenLog> }>> => {
   const reads: UsesRead[] = []
   const broken: BrokenLog[] = []
-  for (const source of sources.filter(({ log }) => isUsesLog(log))) {
+  for (const source of logs.sources.filter(({ log }) => isUsesLog(log))) {
     const read = await readUsesOf(source, visit, others)
     if (E.isRight(read)) reads.push(read.right)
     else broken.push({ log: source.log, ...read.left })
@@ -153,7 +154,10 @@ export const readAllUses = async (
   return {
     countedSinceMicros: since('countedSinceMicros'),
     requestsSinceMicros: since('requestsSinceMicros'),
-    losses: reads.flatMap(({ losses }) => losses),
+    losses: [
+      ...reads.flatMap(({ losses }) => losses),
+      ...hostGaps(logs, KEY_USES_LOG).map((gap) => ({ ...gap, atMicros: gap.toMicros, records: 0, keptIn: '' })),
+    ],
     broken,
   }
 }

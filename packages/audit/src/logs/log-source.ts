@@ -1,4 +1,5 @@
-import type { AsyncResult, LogName, Problem, ResetRecord } from '@hsmlab/protocol/local'
+import type { Either } from 'fp-ts/lib/Either.js'
+import type { AsyncResult, HostLoss, LogName, Problem, ResetRecord } from '@hsmlab/protocol/local'
 
 /** Receives the payload of each record in order. Return false to stop reading. Only the logs of a running instance give `mac`. */
 export type VisitPayload = (position: number, payload: Uint8Array, mac?: () => string) => boolean
@@ -23,7 +24,7 @@ export type LogSource = Readonly<{
   bookmarks?: Readonly<{ byScan: Map<unknown, ReadonlyArray<Bookmark>>; lengths: ReadonlyArray<number> }>
   /** Set if the log's service is unreachable. `read` then fails with this problem. */
   absent?: Problem
-  /** For a log of key uses that is read from its folder: the start of a run of its client proxy that has not stopped cleanly. */
+  /** For a buffered log that is read from its folder: the start of a run of its service that has not stopped cleanly. */
   openSinceMicros?: number | undefined
   /** `undefined` if the instance or the HSM is not running. */
   live: (() => AsyncResult<LiveState>) | undefined
@@ -34,6 +35,7 @@ export type Logs = Readonly<{
   isRunning: boolean
   sources: ReadonlyArray<LogSource>
   readFromFolder?: ReadonlyArray<string>
+  hostLosses?: Either<Problem, ReadonlyArray<HostLoss>>
   /** Missing if no reset has discarded history. */
   resetRecord?: ResetRecord | undefined
 }>

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { headCopyPath, levelFolders, levelStorage } from '@hsmlab/adapter-leveldb'
-import { instancePaths, readServiceKeys, readUsesMarker, upCommand } from '@hsmlab/adapter-node/local'
+import { instancePaths, readRunMarker, readServiceKeys, upCommand } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { describeOpenFailure, type HasSha256, inspectLog, payloadOf } from '@hsmlab/event-store'
@@ -80,17 +80,18 @@ export const logsInFolder = async (
   env: HasSha256,
 ): Promise<ReadonlyMap<string, ReadonlyArray<LogSource>>> => {
   const paths = instancePaths(dataDirectory)
-  const source = (log: LogName, folder: string): LogSource =>
-    storedLog(env, log, levelFolders.storageIn(folder).disk, () => serviceMacKey(dataDirectory, log))
+  const source = async (log: LogName, folder: string): Promise<LogSource> => ({
+    ...storedLog(env, log, levelFolders.storageIn(folder).disk, () => serviceMacKey(dataDirectory, log)),
+    openSinceMicros: await readRunMarker(paths, log),
+  })
   // Data folders of earlier versions lack some logs. A log that was created but is now missing counts as unreadable.
   const created = [...(await listedLogs(dataDirectory, 'region')), ...(await listedLogs(dataDirectory, 'client-proxy'))]
   const ofRegion = REGION_LOGS.filter((log) => created.includes(log) || existsSync(paths.regionLog(log)))
   const hasUses = created.includes(KEY_USES_LOG) || existsSync(paths.keyUses)
-  const openSinceMicros = await readUsesMarker(paths)
   const logs = new Map<string, ReadonlyArray<LogSource>>([
-    ['controller', [source('controller', paths.controller)]],
-    ['region', ofRegion.map((log) => source(log, paths.regionLog(log)))],
-    ['client-proxy', hasUses ? [{ ...source(KEY_USES_LOG, paths.keyUses), openSinceMicros }] : []],
+    ['controller', [await source('controller', paths.controller)]],
+    ['region', await Promise.all(ofRegion.map((log) => source(log, paths.regionLog(log))))],
+    ['client-proxy', hasUses ? [await source(KEY_USES_LOG, paths.keyUses)] : []],
   ])
   for (const zone of (await zonesIn(paths.hsms)).toSorted()) {
     logs.set(serviceOf(zone), await hsmLogs(paths.hsmsIn(zone), env))

@@ -1,5 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, isRemote, type InstanceAddress, readResetRecord } from '@hsmlab/adapter-node/local'
+import {
+  type ControlClient,
+  isRemote,
+  type InstanceAddress,
+  readHostLosses,
+  readResetRecord,
+} from '@hsmlab/adapter-node/local'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
 import { foldsToState } from '../logs/folds-to-state.ts'
@@ -47,7 +53,9 @@ const useRunning = async <A>(
   const all = isRemote(instance) ? logs.right : await completedFrom(instance, logs.right)
   const record = await askResetRecord({ call })
   if (E.isLeft(record)) return record
-  const used = await use({ ...all, resetRecord: record.right }, { ...control, call })
+  const listed = await call('hostLosses', {})
+  const hostLosses = E.isLeft(listed) ? listed : E.right(listed.right.losses)
+  const used = await use({ ...all, hostLosses, resetRecord: record.right }, { ...control, call })
   return lost === undefined ? used : E.left(lost)
 }
 
@@ -63,7 +71,8 @@ export const withAllLogs = <A>(instance: InstanceAddress, use: LogsCallback<A>):
       const stored = await storedLogs(dataDirectory, HASHES)
       if (E.isLeft(stored)) return stored
       const record = await readResetRecord(dataDirectory)
-      return E.isLeft(record) ? record : use({ ...stored.right, resetRecord: record.right })
+      const hostLosses = await readHostLosses(dataDirectory)
+      return E.isLeft(record) ? record : use({ ...stored.right, hostLosses, resetRecord: record.right })
     },
   )
 

@@ -16,12 +16,17 @@ export const hostLossesOf = (instance: InstanceAddress): AsyncResult<ReadonlyArr
     readHostLosses,
   )
 
-/** Whether all lost data was recovered. The HSMs resend all records to a new audit sink, unless an HSM had already left its cluster. */
+/**
+ * Whether the remaining logs have all their data. A forgotten client proxy's log is not among them. The HSMs resend all records to a new
+ * audit sink, unless an HSM had already left its cluster.
+ */
 export const areRecovered = async (logs: Logs, losses: ReadonlyArray<HostLoss>): Promise<boolean> => {
   if (losses.length === 0) return true
   const departures = [...(await departuresIn(logs)).values()]
   return losses.every(
     ({ service, kind, atMicros }) =>
-      service === 'audit-sink' && kind === 'forgotten' && departures.every((left) => left.atMicros > atMicros),
+      kind === 'forgotten' &&
+      (service.startsWith('client-proxy') ||
+        (service === 'audit-sink' && departures.every((left) => left.atMicros > atMicros))),
   )
 }

@@ -71,6 +71,8 @@ export const hostLossText = ({ atMicros, service, kind, missing, lastSeenMicros,
     case 'restored':
       return `The data folder of ${service} was restored from an older copy at ${at}.\n  ${lost}${service === 'operator' ? OPERATOR_FIX : ''}`
     case 'forgotten':
+      if (service.startsWith('client-proxy'))
+        return `${service} was forgotten at ${at}: its counts of key uses are lost, with its reads in the clear.`
       return service === 'audit-sink'
         ? `The host of ${service} was given up at ${at}.\n  Its log is rebuilt from the HSMs. Records of HSMs that no longer exist are lost.`
         : `The host of ${service} was given up at ${at}, and the service has started without its data.\n  ${lost}`

@@ -11,6 +11,7 @@ import { type KEY_USES_LOG, usesLossText } from '@hsmlab/client-proxy/key-uses'
 import type { CallLoss, LogRepair, Problem } from '@hsmlab/protocol/local'
 import { type ListedService, REGION_LOGS } from '@hsmlab/region/services'
 import type { LogGap } from '../actions/action.ts'
+import { trailGaps } from '../actions/trail-gaps.ts'
 import { gapsOf, readUsesOf } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
@@ -28,7 +29,7 @@ export type LogVerdict = Readonly<{
   needsRepair?: true
   unread?: string
   losses?: ReadonlyArray<CallLoss>
-  /** The periods whose counts an unclean stop may have lost before they were written. The log is still intact. */
+  /** The periods whose records an unclean stop may have lost before they were written. The log is still intact. */
   gaps?: ReadonlyArray<LogGap>
 }>
 
@@ -112,7 +113,9 @@ export const verifyRegion = async (
   if (ofController !== undefined && (ofController.damage ?? ofController.unread) !== undefined)
     verdicts.push(['controller', ofController])
   for (const source of sources.filter(({ log }) => REGION_LOGS.includes(log))) {
-    verdicts.push([source.log, await (source.log === EVENTS_LOG ? verifyEvents(source, state) : verifyLog(source))])
+    const verdict = await (source.log === EVENTS_LOG ? verifyEvents(source, state) : verifyLog(source))
+    const gaps = source.log === EVENTS_LOG ? (await trailGaps(logs)).stops : []
+    verdicts.push([source.log, { ...verdict, ...(gaps.length > 0 && { gaps }) }])
   }
   for (const source of sources.filter(({ log }) => isUsesLog(log)))
     verdicts.push([source.log, await verifyUses(source, clock)])

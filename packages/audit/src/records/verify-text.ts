@@ -25,7 +25,7 @@ const logText = (
   const findings = [...(damage === undefined ? [] : [damage]), ...losses.map(callLossText)]
   const details = [...findings, ...gapNotes({ gaps })].join('\n').replaceAll(/^/gm, '  ')
   if (findings.length > 0) return `${log}  NOT INTACT\n${details}`
-  if (gaps !== undefined)
+  if (gaps !== undefined && unread === undefined)
     return `${log}  ${records} records: unaltered, with ${countText(gaps.length, 'gap')}\n${details}`
   const mayLackRecords = repairs.some(
     (each) => each.log === log && (each.lost + each.dropped > 0 || each.isLossUnknown),

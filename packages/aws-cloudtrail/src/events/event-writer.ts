@@ -28,6 +28,8 @@ export interface EventWriter {
   readonly add: (call: Call, isUrgent: boolean, written?: () => void) => Promise<void> | void
   /** Writes lines as a separate batch, with the time `atMicros` unless the log has a later batch. Returns whether the write succeeded. */
   readonly write: (lines: ReadonlyArray<string>, atMicros?: number) => Promise<boolean>
+  /** Whether lines wait in memory because their write has failed. */
+  readonly isFailing: () => boolean
   /** Flushes the queued lines. */
   readonly close: () => Promise<void>
 }
@@ -120,6 +122,7 @@ export const eventWriter = (
 
   return {
     write,
+    isFailing: () => dropped !== undefined,
     add: (call, isUrgent, written) => {
       if (isUrgent) {
         return new Promise((done) => {

@@ -66,6 +66,8 @@ const EVENTS = {
   LogRepaired: Repair,
   /** The number of batches in the event log when it was closed. It reveals an older copy, which has fewer. */
   HistoryClosed: t.strict({ length: t.number }),
+  /** The previous run ended without writing the calls in its memory. They were made in this period. Only the audit reads this event. */
+  StoppedUncleanly: t.strict({ fromMicros: t.number, toMicros: t.number }),
   TrailCreated: t.strict({
     arn: t.string,
     account: t.string,

@@ -34,8 +34,8 @@ export type RunningService = Readonly<{
   due?: DueTasks
   /** Additional logs that the service opened itself, keyed by the names in its definition's `otherLogs`. */
   otherLogs?: Readonly<Record<string, Pick<StateLog<unknown, unknown>, 'store' | 'trouble'>>>
-  /** Writes the buffered records of these logs, if the disk accepts writes. */
-  flush?: () => Promise<void>
+  /** Writes the buffered records of these logs, if the disk accepts writes. Resolves to false if that fails. */
+  flush?: () => Promise<boolean>
   /** Removes the files that the state does not refer to. The frame calls it once, and never for a damaged log. */
   removeUnnamed?: () => Promise<void>
   /** Resumes work that a shutdown interrupted. The other services are available by then. Never called for a damaged log. */

@@ -121,9 +121,9 @@ const statusText = (
     ...(clusters.length === 0 && !isControllerStopped(status) ? [none] : clusters),
     ...servicesText(status, colour),
     ...(status.outdatedVolumes ?? []).map((message) => colour.bad(message)),
-    ...(status.forgottenProxies ?? []).map((title) =>
-      colour.bad(`${title} was forgotten: its counts of key uses are lost.`),
-    ),
+    ...(status.forgottenProxies ?? [])
+      .filter((title) => !status.hostLosses?.some(({ service, kind }) => service === title && kind === 'forgotten'))
+      .map((title) => colour.bad(`${title} was forgotten: its counts of key uses are lost.`)),
     ...alone,
     ...uncheckedText(status, colour),
     ...lost,

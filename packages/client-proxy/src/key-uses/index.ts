@@ -1,6 +1,6 @@
 export { SESSION_KEYS } from '@hsmlab/client'
 export { type Count, KEY_USES_LOG, type Loss, type Miss, type RequestCount, useFacts } from './events.ts'
-export { type KeyUses, openKeyUses, type RunMarker } from './key-uses.ts'
+export { type KeyUses, openKeyUses } from './key-uses.ts'
 export { usesLossText } from './loss-text.ts'
 export { usesMacKey } from './mac-key.ts'
 export { type NoticedLoss, openUseLog } from './open-use-log.ts'

@@ -3,8 +3,7 @@
  * the audit true:
  *
  * 1. A read in the clear is stored before its answer leaves. If that fails, the read fails.
- * 2. A marker exists while counts may be in memory. A start that finds the marker records a gap. The marker is not a record of the log,
- *    because each copy of a running log, as in a saved state or a checkpoint, would then look like a crash.
+ * 2. A marker exists while counts may be in memory. A start that finds the marker records a gap.
  */
 
 import * as E from 'fp-ts/lib/Either.js'
@@ -18,21 +17,12 @@ import {
   type RecordUnreadable,
 } from '@hsmlab/event-store'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
-import { inTime } from '@hsmlab/ports'
+import { inTime, type RunMarker } from '@hsmlab/ports'
 import type { LogProblem } from '@hsmlab/protocol/local'
 import { KEY_USES_LOG, RECORDING_BEGAN, type UseEvent } from './events.ts'
 import { usesLossText } from './loss-text.ts'
 import { type DroppedUses, openCounts } from './open-counts.ts'
 import { openUseLog, type UseLog, type UseLogEnv } from './open-use-log.ts'
-
-/** Exists from a start until a stop that has written all counts. */
-export interface RunMarker {
-  /** The start of an earlier run that has left its marker behind. */
-  readonly leftSinceMicros: number | undefined
-  /** Creates the marker unless it exists. Resolves to false if that fails. */
-  readonly set: (sinceMicros: number) => Promise<boolean>
-  readonly remove: () => Promise<void>
-}
 
 /** Counts key uses and writes them to disk. While the log fails, counts wait in memory, and only reads in the clear are affected. */
 export interface KeyUses {
@@ -89,7 +79,6 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array, marker?: R
   let unconfirmed: Batch | undefined
   let cancelRetry: (() => void) | undefined
   let isClosed = false
-  let isMarked = false
   let unrecordedStop = marker?.leftSinceMicros
   const disclosures = new Set<Disclosure>()
 
@@ -136,11 +125,11 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array, marker?: R
   /** Returns false if counts may still be unwritten. */
   const attempt = async (): Promise<boolean> => {
     cancelRetry?.()
-    isMarked ||= (await marker?.set(startedAt)) ?? true
     if (await needsOpening()) {
       if (E.isRight(opened)) await opened.right.close()
       opened = await openUseLog(env, macKey)
     }
+    await marker?.set(startedAt)
     if (E.isRight(opened) && (await writeAll(opened.right))) return true
     if (E.isRight(opened) || mayPass(opened.left)) cancelRetry = clock.after(RETRY_MILLIS, () => void flush())
     return false

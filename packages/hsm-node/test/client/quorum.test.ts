@@ -67,8 +67,11 @@ test('an approval is valid for one operation on each HSM, and only for the login
   right(await settled(admin.logout()))
   right(await settled(admin.login('admin', 'admin', utf8Bytes(PASSWORD))))
   t.is(messageOf(await create('frank')), REQUIRED)
-  const types = (await loggedEvents(cluster, 1)).map(({ type }) => type)
-  t.is(types.filter((type) => type === 'QuorumTokenApproved').length, 2)
+  const approved = (await loggedEvents(cluster, 1)).filter((event) => event.type === 'QuorumTokenApproved')
+  t.deepEqual(
+    approved.map(({ approvers }) => approvers?.join()),
+    ['adam,eve', 'adam,eve'],
+  )
   await cluster.close()
 })
 

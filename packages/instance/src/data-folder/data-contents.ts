@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { readdir, rm, rmdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { GIT_IGNORE, isOfContainers, KEY_USES_MARKER } from '@hsmlab/adapter-node/local'
+import { GIT_IGNORE, isOfContainers, runMarkerName } from '@hsmlab/adapter-node/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 
 /** `--from` unpacks a saved state here, and then moves it up. */
@@ -42,7 +42,7 @@ export const PID_FILE = 'pid'
 
 /** The files that hsmlab creates in a data folder, including their temporary versions. */
 const FILES =
-  /^(customerCA\.(crt|key)|consoleCA\.crt|ready-made|resets\.json|\.gitignore|instance\.json|key-uses\.open|logs-in-memory|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
+  /^(customerCA\.(crt|key)|consoleCA\.crt|ready-made|resets\.json|\.gitignore|instance\.json|(key-uses|cloudtrail-events)\.open|logs-in-memory|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
 
 /** Folders that an instance can start without. NATS's feeds are rebuilt from the logs. */
 const NOT_STATE: ReadonlySet<string> = new Set([
@@ -56,17 +56,18 @@ const NOT_STATE: ReadonlySet<string> = new Set([
   'services',
 ])
 
+/** The logs whose newest records wait in memory. */
+export const BUFFERED_LOGS = ['key-uses', 'cloudtrail-events']
+const RUN_MARKERS: ReadonlySet<string> = new Set(BUFFERED_LOGS.map(runMarkerName))
+
 /** Whether this name in a data folder belongs to a saved state. */
 export const isState = (name: string): boolean =>
   (FOLDERS.has(name) && !NOT_STATE.has(name)) ||
-  name === KEY_USES_MARKER ||
+  RUN_MARKERS.has(name) ||
   /^(etc|customerCA\.(crt|key)|ready-made|resets\.json)$/.test(name)
 
-/** Like `isState`, for a running instance that has just written its counts of key uses. Its copy must not look like a crash. */
-export const isFlushedState = (name: string): boolean => isState(name) && name !== KEY_USES_MARKER
-
-/** Whether a reset replaces this name. The record of resets outlasts them. */
-export const isResetState = (name: string): boolean => isFlushedState(name) && name !== 'resets.json'
+/** Whether a reset replaces this name. The record of resets outlasts them, and a checkpoint must not look like a crash. */
+export const isResetState = (name: string): boolean => isState(name) && !RUN_MARKERS.has(name) && name !== 'resets.json'
 
 /** The files of hsmlab in `keys`, which is also a likely name for a folder of the user's program. */
 const KEY_FILES = /^(audit-(sink|log)|client-proxy|console-(ca|token)|controller|host-losses|rack-.+|region)(\.|$)/

@@ -26,12 +26,11 @@ const resultText = ({ service, title }: Member): string => {
     : `${title} runs here again, without its data. Lost: ${lost}.`
 }
 
-/** Prepares a start on this host. The loss is recorded first, so that no crash can hide it. */
+/** Prepares a start on this host, except for a client proxy. The loss is recorded first, so that no crash can hide it. */
 const prepare = async (
   { instance: { paths }, links, ledger }: HostsDeps,
   { service, title }: Member,
 ): CallResult<void> => {
-  if (service.isClient === true) return E.right(undefined)
   if (service.zone !== undefined) return emptyHomes(paths, links(), service.zone)
   const seen = ledger.lastSeen(title)
   const missing = Object.entries(seen?.records ?? {}).flatMap(([log, records]) =>
@@ -44,6 +43,7 @@ const prepare = async (
       missing,
       ...(seen && { lastSeenMicros: seen.atMicros }),
     })
+    if (service.isClient === true) return E.right(undefined)
     await removeFiles(paths.root, service)
     // The next `hsmlab up` then creates a ready-made cluster again.
     if (title === 'controller') await rm(join(paths.root, 'ready-made'), { force: true })

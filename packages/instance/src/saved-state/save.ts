@@ -12,6 +12,7 @@ import {
   lostLogsProblem,
   NOT_RUNNING,
   packageVersion,
+  runMarkerName,
   system,
   systemErrorMessage,
   systemReason,
@@ -21,7 +22,7 @@ import {
 } from '@hsmlab/adapter-node/local'
 import { servicesElsewhere } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
-import { isFlushedState, isState } from '../data-folder/data-contents.ts'
+import { isState } from '../data-folder/data-contents.ts'
 import { flushRecords } from './flush-records.ts'
 import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'
 import { type Mirror, mirrorOf, passesWhile } from './mirror.ts'
@@ -115,10 +116,11 @@ const mirrorCheckpoint = async (
 }
 
 const mirrorPresent = async (draft: string, dataDirectory: string): Promise<E.Either<Problem, Mirror>> => {
-  const hasAllUses = await flushRecords(dataDirectory)
+  // With the marker of a flushed log, a start from the saved state would report a gap.
+  const markers = new Set((await flushRecords(dataDirectory)).map(runMarkerName))
   const written = await writeLogs(dataDirectory)
   if (E.isLeft(written)) return written
-  const mirror = mirrorOf(dataDirectory, draft, hasAllUses ? isFlushedState : isState)
+  const mirror = mirrorOf(dataDirectory, draft, (name) => isState(name) && !markers.has(name))
   // A reset meanwhile returns the logs to memory, and leaves the mirror without them.
   if (!(await settle(mirror, dataDirectory)) || existsSync(instancePaths(dataDirectory).logsInMemory)) {
     return refuse(

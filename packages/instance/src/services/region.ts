@@ -9,6 +9,7 @@ import {
   opensslDiskCipher,
   serveHttp,
 } from '@hsmlab/adapter-node'
+import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { postgresEngine } from '@hsmlab/adapter-postgres'
 import { openSessions, shortSessions } from '@hsmlab/aws-front'
 import { callHold, throttleFault } from '@hsmlab/client'
@@ -30,6 +31,7 @@ import { openIam } from './open-iam.ts'
 import { operatorServer, type ServiceHost, type ServiceOptions, readOwnKeys, type OpenService } from './open-service.ts'
 import { protectUnnamedFiles } from './protect-unnamed-files.ts'
 import { remoteNeighbours } from './service-calls.ts'
+import { openRunMarker } from './run-marker.ts'
 import type { Service } from './service.ts'
 import { volumeDisks } from './volume-disks.ts'
 
@@ -90,8 +92,10 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const dataPoints = join(paths.regionLog('cloudwatch'), 'data-points')
   const hold = callHold(env.clock)
   const keyStores = keyStorePorts(host, faulty, controller, fromBase64(controllerSigningKey), { hold, throttle })
+  const runMarker = await openRunMarker(paths, EVENTS_LOG, env.logger)
   const opened = await openRegion({
     ...env,
+    runMarker,
     ...keyStores.ports,
     clock: faulty.ports.clock,
     rootKey: fromBase64(rootKey),
@@ -185,6 +189,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       profiler.refusals.keep(opened.right.refusals.causes())
       neighbours.close?.()
       await opened.right.close()
+      if (isDiscarding?.() === true) await runMarker.remove()
       await keyStores.close()
       if (server !== undefined) await inTime(env.clock, IDLE_MILLIS_MAX, server.idle())
       await checksums.close()
