@@ -6,6 +6,7 @@ import { activityIn } from '../src/actions/activity.ts'
 import { namedAction } from '../src/actions/hsm-activity.ts'
 import { namesOfPerson } from '../src/actions/person.ts'
 import { userHistoryIn } from '../src/actions/user-history.ts'
+import { custodyIn } from '../src/key-history/custody-in.ts'
 import { keyHistoryIn } from '../src/key-history/key-history.ts'
 import { keyOfDependant } from '../src/keys/find-dependant.ts'
 import { bundledHistory } from '../src/provable/bundled-history.ts'
@@ -103,6 +104,7 @@ test('a label stays text in the report and in its CSV file', async (t) => {
       toMicros: 2 * MINUTE,
       madeAtMicros: 0,
       activity,
+      custodyOf: await custodyIn(story(label), activity.index, activity.keys),
       records: [],
       verified: { sound: true, hsms: [], repairs: [], auditLost: [] },
       findings,

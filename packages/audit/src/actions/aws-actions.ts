@@ -19,8 +19,16 @@ export const awsActions = async (
   const texts = new Map<string, string>()
   const shared = (text: string): string => texts.get(text) ?? (texts.set(text, text), text)
   const changes = new Map(kmsKeys.map(({ key }): [string, ChangeCall[]] => [key.arn, []]))
+  // The event of RetireGrant does not name the key, but KMS's log names the event.
+  const retired = new Map(
+    kmsKeys.flatMap(({ key, steps }) =>
+      steps.flatMap(({ event, call }) =>
+        event.type === 'GrantRetired' && call ? [[call.eventID, key.arn] as const] : [],
+      ),
+    ),
+  )
   const scanned = await scanTrail(logs, options, (event) => {
-    for (const action of callActions(event)) {
+    for (const action of callActions(event, retired.get(event.record.eventID))) {
       const { kind, key, by, through, what } = action
       const ofKey = kind === 'change' ? changes.get(key) : undefined
       if (ofKey !== undefined) ofKey.push({ action, eventId: event.record.eventID })

@@ -5,6 +5,7 @@ import { OWN_USER_AGENT } from '@hsmlab/protocol/local'
 import { auditClassOf } from '@hsmlab/region/audit-classes'
 import type { TrailEventAt } from '../keys/scan-trail.ts'
 import type { Action } from './action.ts'
+import { destinationOf } from './call-detail.ts'
 
 const KINDS: Readonly<Record<AuditClass, Action['kind']>> = {
   change: 'change',
@@ -78,14 +79,15 @@ const otherCall = ({ record, reference, atMicros }: TrailEventAt): Action => {
   const { eventName: what, eventSource: through, errorCode = '' } = record
   const intended = kindOf(record)
   const kind = hasFailed(record) && (intended !== 'read' || DENIED.test(errorCode)) ? 'refusal' : intended
-  const detail = [errorText(record), resourceText(record)].filter((part) => part !== '').join(' ')
+  const subject = destinationOf(record).join(' ').trim() || resourceText(record)
+  const detail = [errorText(record), subject].filter((part) => part !== '').join(' ')
   return { atMicros, reference, kind, key: '', ...actorOf(record), through, what, detail, count: 1 }
 }
 
 /** The actions of an AWS call: one for each KMS key that it refers to, or else one without a key. */
-export const callActions = (event: TrailEventAt): ReadonlyArray<Action> => {
+export const callActions = (event: TrailEventAt, knownArn?: string): ReadonlyArray<Action> => {
   const { record, reference, atMicros } = event
-  const arns = keyArnsOf(record)
+  const arns = knownArn === undefined ? keyArnsOf(record) : [knownArn]
   if (arns.length === 0) return [otherCall(event)]
   const { by, through } = callerOf(record)
   const [kind, what, detail] = [

@@ -3,11 +3,12 @@ import type { DiscardedFinding } from '@hsmlab/protocol/local'
 import { gapNotes } from '../gap-notes.ts'
 import { withAccepted } from './accepted.ts'
 import { alarmFindings } from './alarm-findings.ts'
+import { sharedBackupFinding } from './backup-findings.ts'
 import { clusterFindings, waivedCheckFinding } from './cluster-findings.ts'
 import { findingsOfDiscarded } from './discarded-findings.ts'
 import type { Facts, WaivedCheck } from './facts.ts'
 import type { Acceptance, Finding, FindingsReport } from './finding.ts'
-import { hsmKeyFindings, seemsUnused } from './hsm-key-findings.ts'
+import { hsmKeyFindings, seemsUnused, unsafeWrapsIn } from './hsm-key-findings.ts'
 import { kmsFindings } from './kms-findings.ts'
 import { RULE_NAMES, SEVERITIES } from './rules.ts'
 import { listText, secondText } from './texts.ts'
@@ -56,11 +57,13 @@ export const evaluateFacts = (
   facts: Facts,
   { keyManagers = [], accepted = [], waivedChecks = [], discarded = [], lacksUses = false }: EvaluationOptions = {},
 ): FindingsReport => {
+  const unsafeWrapsOf = unsafeWrapsIn(facts, keyManagers)
   const current = [
     ...facts.clusters.flatMap((cluster) => [
-      ...hsmKeyFindings({ cluster, keyManagers }, lacksUses),
+      ...hsmKeyFindings({ cluster, keyManagers }, unsafeWrapsOf, lacksUses),
       ...clusterFindings(cluster),
     ]),
+    ...facts.sharedBackups.map(sharedBackupFinding),
     ...kmsFindings(facts, lacksUses),
     ...facts.alarms.flatMap(({ alarm, defects }) => alarmFindings(alarm, defects)),
     ...waivedChecks.map(waivedCheckFinding),

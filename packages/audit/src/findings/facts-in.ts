@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { CLOUDWATCH, alarmDefectsOf } from '@hsmlab/aws-cloudwatch'
-import { controllerFold } from '@hsmlab/controller'
-import { allClusters, type Cluster, hsmsOf } from '@hsmlab/domain/cluster'
+import { type Cluster, hsmsOf } from '@hsmlab/domain/cluster'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { trailGaps } from '../actions/trail-gaps.ts'
+import { backupsIn } from '../keys/backups.ts'
 import { keyIndexIn } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
@@ -12,6 +12,7 @@ import { resetsOf } from '../open/resets.ts'
 import { foldLog } from '../replay/fold.ts'
 import { momentOf, type HistoryPoint } from '../replay/history-point.ts'
 import { clockOf, type Moment, momentAtMachineTime } from '../replay/moment.ts'
+import { sharedBackupsIn } from './backup-facts.ts'
 import { withDiscardedUses } from './discarded-uses.ts'
 import type { ClusterFacts, Facts } from './facts.ts'
 import { hsmKeyFactsIn, hsmUsesIn } from './hsm-key-facts.ts'
@@ -20,13 +21,6 @@ import { kmsFactsIn } from './kms-facts.ts'
 
 /** `at` is the point in history to evaluate. The default is now. */
 export type FactsOptions = Readonly<{ at?: HistoryPoint | undefined; progress?: Progress | undefined }>
-
-const livingClusters = async ({ sources }: Logs, end: Moment | undefined): AsyncResult<ReadonlyArray<Cluster>> => {
-  const source = sources.find(({ log }) => log === 'controller')
-  if (source === undefined) return E.right([])
-  const plane = await foldLog(controllerFold, source, end === undefined ? {} : { atMicros: end.regionMicros })
-  return E.isLeft(plane) ? plane : E.right(allClusters(plane.right.state).filter(({ phase }) => phase !== 'DELETED'))
-}
 
 const alarmsIn = async (
   { sources }: Logs,
@@ -54,12 +48,14 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
   const moment = at === undefined ? E.right(undefined) : await momentOf(logs, at)
   if (E.isLeft(moment)) return moment
   const end = moment.right
-  const living = await livingClusters(logs, end)
-  if (E.isLeft(living)) return living
-  const active = living.right.filter(({ phase }) => phase === 'ACTIVE')
-  const cloudwatch = await alarmsIn(logs, living.right, end)
   const users = hsmUsers()
   const index = await keyIndexIn(logs, end, users.watch)
+  const backups = await backupsIn(logs, index, end)
+  if (E.isLeft(backups)) return backups
+  const { clusters } = backups.right
+  const active = clusters.filter(({ phase }) => phase === 'ACTIVE')
+  const living = clusters.filter(({ phase }) => phase !== 'DELETED')
+  const cloudwatch = await alarmsIn(logs, living, end)
   const uses = await hsmUsesIn(logs, index, end)
   const kms = await kmsFactsIn(logs, index, end)
   const trail = kms.kmsKeys.length === 0 ? { gaps: [], broken: [] } : await trailGaps(logs)
@@ -104,6 +100,8 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
         ? key
         : { ...key, mayLackUses: true },
     ),
+    formerClusters: clusters.filter(({ phase }) => phase !== 'ACTIVE').map(clusterFacts),
+    sharedBackups: await sharedBackupsIn(logs, backups.right, end),
     deletedKmsKeys: kms.deletedKmsKeys,
     stores: kms.stores,
     alarms: cloudwatch.alarms,

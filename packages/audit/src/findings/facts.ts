@@ -3,9 +3,11 @@ import type { Dependant } from '@hsmlab/aws-kit'
 import type { KmsKey, KeyState, KeyStore } from '@hsmlab/aws-kms'
 import type { FixedAttributes, KeyOrigin, MutableAttributes, QuorumPolicy, Shares } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
+import type { ClusterBackup } from '@hsmlab/domain/cluster'
 import type { ClientTool } from '@hsmlab/ports'
 import type { Resets } from '@hsmlab/protocol/local'
 import type { LogGap } from '../actions/action.ts'
+import type { BackupAccess } from '../keys/backups.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 
 /** A record of a log, and who caused it. `atMicros`: microseconds since 1970, in the Region's time. */
@@ -13,7 +15,11 @@ export type RecordRef = Readonly<{ atMicros: number; reference?: string | undefi
 
 export type UseRef = RecordRef & Readonly<{ operation: string }>
 
+/** A record about one of the keys that have the same value. */
+export type MaterialRef = RecordRef & Readonly<{ clusterId: string; handle: number }>
+
 export type HsmKeyFacts = Readonly<{
+  clusterId: string
   handle: number
   label: string
   owner: Username
@@ -26,8 +32,13 @@ export type HsmKeyFacts = Readonly<{
   origin?: KeyOrigin['by'] | undefined
   /** The attributes that it had on any HSM, oldest first. */
   versions: ReadonlyArray<RecordRef & Readonly<{ mutable: MutableAttributes }>>
-  /** Every export of the key from the HSMs. `under` is the handle of the wrapping key, and is missing for a read in the clear. */
-  exports: ReadonlyArray<RecordRef & Readonly<{ under?: number }>>
+  /** The first record of each set of attributes that any key with this value had. Empty if there is only this key. */
+  materialVersions: ReadonlyArray<MaterialRef & Readonly<{ mutable: MutableAttributes }>>
+  /**
+   * The exports of this value, from any copy in any cluster. `under` is the handle of the wrapping key in
+   * that cluster, and is missing for a read in the clear.
+   */
+  exports: ReadonlyArray<MaterialRef & Readonly<{ under?: number }>>
   /** The last time that this key unwrapped a key unsafely: as an extractable key, or as a session key that was then exported again. */
   unsafeUnwrap?: RecordRef | undefined
   otherHalf?: number | undefined
@@ -62,7 +73,6 @@ export type HsmFacts = Readonly<{
   quorumRecord: RecordRef | undefined
 }>
 
-/** A cluster that was activated and is not deleted. */
 export type ClusterFacts = Readonly<{
   clusterId: string
   account: string
@@ -109,6 +119,16 @@ export type KmsKeyFacts = Readonly<{
 /** A deleted KMS key that data or settings still name. */
 export type DeletedKeyFacts = Pick<KmsKeyFacts, 'key' | 'aliases' | 'dependants'> & Readonly<{ deleted: RecordRef }>
 
+/** A backup that another account may restore. */
+export type SharedBackupFacts = BackupAccess &
+  Readonly<{
+    backup: ClusterBackup
+    /** Its secret and private keys. `undefined` if its content is unknown. */
+    keyNames: ReadonlyArray<string> | undefined
+    /** The call that gave the access, by the ARN of the backup or of the share. */
+    calls: ReadonlyMap<string, RecordRef>
+  }>
+
 /** A key store that is not connected. */
 export type StoreFacts = Readonly<{ store: KeyStore; cause: RecordRef }>
 
@@ -124,6 +144,9 @@ export type Facts = Readonly<{
   /** The periods in which uses of keys may have been lost. Missing if there are none. */
   gaps?: ReadonlyArray<LogGap> | undefined
   clusters: ReadonlyArray<ClusterFacts>
+  /** The clusters that are not active. They have no findings, but keys may have been exported from them. */
+  formerClusters: ReadonlyArray<ClusterFacts>
+  sharedBackups: ReadonlyArray<SharedBackupFacts>
   kmsKeys: ReadonlyArray<KmsKeyFacts>
   deletedKmsKeys: ReadonlyArray<DeletedKeyFacts>
   stores: ReadonlyArray<StoreFacts>

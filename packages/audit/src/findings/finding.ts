@@ -22,7 +22,7 @@ export type Remediation = Readonly<{
 }>
 
 export type Subject = Readonly<{
-  kind: 'hsm-key' | 'kms-key' | 'user' | 'cluster' | 'key-store' | 'client' | 'alarm'
+  kind: 'hsm-key' | 'kms-key' | 'user' | 'cluster' | 'backup' | 'key-store' | 'client' | 'alarm'
   /** Unique in a data folder, and never changes. */
   id: string
   /** The display name: a label, an alias or a user name. This is user input. */

@@ -1,13 +1,15 @@
 import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
 import type { LogGap } from '../actions/action.ts'
+import { groupBy } from '../group-by.ts'
 import { type HsmKey, type HsmKeyStep, labelOf } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
+import type { Material } from '../keys/material.ts'
 import { referenceTo } from '../keys/reference.ts'
 import { gapsOf, readAllUses, type VisitUse } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
-import type { ClusterFacts, HsmKeyFacts, RecordRef, UseRef } from './facts.ts'
+import type { ClusterFacts, HsmKeyFacts, MaterialRef, RecordRef, UseRef } from './facts.ts'
 import { EVIDENCE_MAX } from './finding.ts'
 import { isExposed, isReadable } from './key-exposure.ts'
 
@@ -22,10 +24,10 @@ export type HsmUses = Readonly<{
   gaps: ReadonlyArray<LogGap>
   /** All reads in the clear after this moment are on record. */
   readsSinceMicros: number
-  /** The first reads in the clear of each key, by key identity. */
-  reads: ReadonlyMap<string, ReadonlyArray<RecordRef>>
-  /** The last use of each key, by key identity. Copies in other clusters have the same identity. */
-  last: ReadonlyMap<string, UseRef>
+  /** The first reads in the clear of each value. */
+  reads: ReadonlyMap<Material, ReadonlyArray<MaterialRef>>
+  /** The last use of each value. */
+  last: ReadonlyMap<Material, UseRef>
   applications: ReadonlyMap<string, ClusterFacts['applications']>
   broken: ReadonlyArray<BrokenLog>
 }>
@@ -45,14 +47,15 @@ const auditedUses = (index: KeyIndex, note: (key: HsmKey | undefined, use: UseRe
 }
 
 export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undefined): Promise<HsmUses> => {
-  const last = new Map<string, UseRef>()
+  const last = new Map<Material, UseRef>()
   const applications = new Map<string, Map<string, RecordRef & Readonly<{ program: string }>>>()
   const note = (key: HsmKey | undefined, use: UseRef): void => {
-    if (key !== undefined && use.atMicros >= (last.get(key.identity)?.atMicros ?? 0)) last.set(key.identity, use)
+    const material = key && index.materialOf(key)
+    if (material !== undefined && use.atMicros >= (last.get(material)?.atMicros ?? 0)) last.set(material, use)
   }
   const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
   const endMicros = end?.machineMicros ?? Infinity
-  const reads = new Map<string, ReadonlyArray<RecordRef>>()
+  const reads = new Map<Material, ReadonlyArray<MaterialRef>>()
   const request: VisitUse<RequestCount> = (
     { clusterId, handle = 0, operation, refusal, ...read },
     number,
@@ -64,7 +67,8 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
     const key = isRead ? index.hsmKey(clusterId, handle) : undefined
     if (key === undefined) return
     const ref = { atMicros: inRegion(read.firstMicros), reference: referenceTo(log, number), by: read.user }
-    reads.set(key.identity, [...(reads.get(key.identity) ?? []), ref].slice(0, EVIDENCE_MAX))
+    const material = index.materialOf(key)
+    reads.set(material, [...(reads.get(material) ?? []), { ...ref, clusterId, handle }].slice(0, EVIDENCE_MAX))
   }
   auditedUses(index, note)
   const read = await readAllUses(
@@ -125,11 +129,11 @@ const lifeOf = (key: HsmKey, relatives: ReadonlyArray<HsmKey>): ReadonlyArray<Hs
 }
 
 /**
- * Indexed by the identity of the wrapping key, which is the public key of a pair. The attributes of session keys are not logged, so an
+ * Indexed by the material of the wrapping key, which is the public key of a pair. The attributes of session keys are not logged, so an
  * unsafe session key is detected only when it is wrapped.
  */
-const unsafeUnwraps = (index: KeyIndex): ReadonlyMap<string, RecordRef> => {
-  const last = new Map<string, RecordRef>()
+const unsafeUnwraps = (index: KeyIndex): ReadonlyMap<Material, RecordRef> => {
+  const last = new Map<Material, RecordRef>()
   for (const { clusterId, made, steps } of index.hsmKeys) {
     if (made?.event.how !== 'unwrap') continue
     const { record, through = 0 } = made.event
@@ -139,12 +143,32 @@ const unsafeUnwraps = (index: KeyIndex): ReadonlyMap<string, RecordRef> => {
       record === undefined
         ? steps.some(({ event }) => event._tag === 'Wrapped' && event.under !== wrapping)
         : isExposed(record)
-    const identity = index.hsmKey(clusterId, wrapping)?.identity
-    if (isUnsafe && identity !== undefined && made.atMicros > (last.get(identity)?.atMicros ?? 0)) {
-      last.set(identity, recordRefOf(made))
+    const wrappingKey = index.hsmKey(clusterId, wrapping)
+    const material = wrappingKey && index.materialOf(wrappingKey)
+    if (isUnsafe && material !== undefined && made.atMicros > (last.get(material)?.atMicros ?? 0)) {
+      last.set(material, recordRefOf(made))
     }
   }
   return last
+}
+
+type MaterialFacts = Pick<HsmKeyFacts, 'exports' | 'materialVersions'>
+
+const materialFacts = (material: Material, { reads }: HsmUses): MaterialFacts => {
+  const steps = material
+    .flatMap(({ clusterId, handle, steps: own }) =>
+      own.map((step) => ({ event: step.event, ref: { ...recordRefOf(step), clusterId, handle } })),
+    )
+    .sort((a, b) => a.ref.atMicros - b.ref.atMicros)
+  const wraps = steps.flatMap(({ event, ref }) => (event._tag === 'Wrapped' ? { ...ref, under: event.under } : []))
+  const versions = (material.length === 1 ? [] : steps).flatMap(({ event, ref }) =>
+    'record' in event && event.record !== undefined ? { ...ref, mutable: event.record.mutable } : [],
+  )
+  const byFlags = groupBy(versions, ({ mutable }) => JSON.stringify({ ...mutable, CKA_LABEL: '', CKA_ID: '' }))
+  return {
+    exports: [...(reads.get(material) ?? []), ...wraps],
+    materialVersions: [...byFlags.values()].flatMap((same) => same.slice(0, 1)),
+  }
 }
 
 /** Builds the facts of token keys. `hasHsms` is false if the cluster's keys exist only in a backup. */
@@ -152,14 +176,15 @@ export const hsmKeyFactsIn = (
   index: KeyIndex,
   uses: HsmUses,
 ): ((key: HsmKey, hasHsms: boolean) => HsmKeyFacts | undefined) => {
-  const relatives = new Map<string, ReadonlyArray<HsmKey>>()
-  for (const key of index.hsmKeys) {
-    if (key.record !== undefined) relatives.set(key.identity, [...(relatives.get(key.identity) ?? []), key])
-  }
+  const relatives = groupBy(index.hsmKeys, ({ identity }) => identity)
+  const byMaterial = new Map<Material, MaterialFacts>()
   const unwraps = unsafeUnwraps(index)
   return (key, hasHsms) => {
-    const { record, handle, otherHalf, identity } = key
+    const { record, clusterId, handle, otherHalf, identity } = key
     if (record === undefined) return undefined
+    const material = index.materialOf(key)
+    const common = byMaterial.get(material) ?? materialFacts(material, uses)
+    byMaterial.set(material, common)
     const life = lifeOf(key, relatives.get(identity) ?? [])
     const first = key.made ?? life[0]
     const made = first === undefined ? { atMicros: 0 } : recordRefOf(first)
@@ -172,6 +197,7 @@ export const hsmKeyFactsIn = (
       made.atMicros < uses.readsSinceMicros && versions.some(({ mutable }) => isReadable(record, mutable))
     const how = key.made?.event.how
     return {
+      clusterId,
       handle,
       otherHalf,
       label: labelOf(key),
@@ -183,14 +209,9 @@ export const hsmKeyFactsIn = (
       made,
       origin: how === 'generate' ? undefined : how,
       versions: versions.length > 0 ? versions : [{ ...made, mutable: record.mutable }],
-      exports: [
-        ...(uses.reads.get(identity) ?? []),
-        ...life.flatMap((step) =>
-          step.event._tag === 'Wrapped' ? [{ ...recordRefOf(step), under: step.event.under }] : [],
-        ),
-      ],
-      unsafeUnwrap: unwraps.get(identity),
-      lastUse: uses.last.get(identity),
+      ...common,
+      unsafeUnwrap: unwraps.get(material),
+      lastUse: uses.last.get(material),
       hasAllUses: key.made !== undefined && made.atMicros >= uses.wholeSinceMicros && !mayHaveUnrecordedReads,
       kmsArn: index.kmsKeyOf(key)?.deletedAtMicros === undefined ? index.kmsKeyOf(key)?.key.arn : undefined,
     }

@@ -1,6 +1,6 @@
 import { handleText } from '@hsmlab/domain'
 import { sharedWith, wrapRefusal } from '@hsmlab/domain/hsm'
-import type { ClusterFacts, HsmKeyFacts, RecordRef } from './facts.ts'
+import type { ClusterFacts, Facts, HsmKeyFacts, MaterialRef } from './facts.ts'
 import { EVIDENCE_MAX, type Finding, finding } from './finding.ts'
 import {
   filterOf,
@@ -11,6 +11,7 @@ import {
   originText,
   ownerFix,
   ownerText,
+  placeText,
   sealingFix,
   setAttribute,
 } from './key-exposure.ts'
@@ -66,9 +67,10 @@ const wasExposedUnseen = ({ fixed, origin, versions: [first] }: HsmKeyFacts): bo
 
 const onceExtractable = (cluster: ClusterFacts, key: HsmKeyFacts): ReadonlyArray<Finding> => {
   const since = key.versions.findLastIndex(({ mutable }) => isExposed(key, mutable))
-  if (since < 0 && !wasExposedUnseen(key)) return []
+  const exposure = exposureEvidence(key)
+  if (exposure.length === 0 && !wasExposedUnseen(key)) return []
   const closed = since < 0 ? undefined : key.versions[since + 1]
-  const wasReadable = key.versions.some(({ mutable }) => isReadable(key, mutable))
+  const wasReadable = [...key.versions, ...key.materialVersions].some(({ mutable }) => isReadable(key, mutable))
   const trace = wasReadable ? 'No read of its value is on record' : 'No log has a wrap of it under an unsafe key'
   return [
     finding('once-extractable-key', hsmKeySubject(cluster, key), {
@@ -76,9 +78,9 @@ const onceExtractable = (cluster: ClusterFacts, key: HsmKeyFacts): ReadonlyArray
       message: `The key ${hsmKeyName(key)} was extractable earlier. ${trace}, and backups and copies of that time hold it unprotected.`,
       who: `${key.owner}, who owns it, at that time or in a cluster created from such a backup`,
       evidence:
-        since < 0
+        exposure.length === 0
           ? [evidenceOf(key.made, `${originText(key)} with never-extractable false`)]
-          : [...exposureEvidence(key), ...(closed === undefined ? [] : [evidenceOf(closed, 'protected')])],
+          : [...exposure, ...(closed === undefined ? [] : [evidenceOf(closed, 'protected')])],
       mend: newKeyFix('The key was extractable at first, so copies may exist.'),
     }),
   ]
@@ -88,30 +90,54 @@ const readInTheClear = (cluster: ClusterFacts, key: HsmKeyFacts, reads: HsmKeyFa
   finding('exported-key', hsmKeySubject(cluster, key), {
     message: `The value of the key ${hsmKeyName(key)} was read in the clear.`,
     who: `${listText([...new Set(reads.map(({ by }) => by ?? key.owner))])}, and whoever has a copy of the value`,
-    evidence: reads.map((read) => evidenceOf(read, 'read in the clear')),
+    evidence: reads.map((read) => evidenceOf(read, `read in the clear${placeText(key, read)}`)),
     mend: newKeyFix('Its value is known outside the HSMs.'),
   })
 
-const exported = (
-  cluster: ClusterFacts,
-  key: HsmKeyFacts,
-  unsafe: ReadonlyArray<RecordRef & Readonly<{ under: number }>>,
-): Finding => {
-  const nameOf = (handle: number): string => {
-    const under = cluster.keys.get(handle)
-    return under === undefined ? `the session key ${handleText(handle)}` : hsmKeyName(under)
+/** `wrappingKey` is missing for a session key. */
+type UnsafeWrap = MaterialRef & Readonly<{ name: string; wrappingKey: HsmKeyFacts | undefined }>
+type UnsafeWraps = (key: HsmKeyFacts) => ReadonlyArray<UnsafeWrap>
+
+/** Evaluates each wrap in the cluster where it took place, which may be deleted by now. */
+export const unsafeWrapsIn = (facts: Facts, keyManagers: RuleContext['keyManagers']): UnsafeWraps => {
+  const clusters = new Map([...facts.clusters, ...facts.formerClusters].map((each) => [each.clusterId, each]))
+  const safe = new Set(
+    [...clusters.values()].flatMap((cluster) =>
+      [...cluster.keys.values()].filter(
+        (key) =>
+          key.versions.some(({ mutable }) => mutable.CKA_TRUSTED) &&
+          weaknessesOf({ cluster, keyManagers }, key).length === 0,
+      ),
+    ),
+  )
+  const ifUnsafe = ({ under, ...ref }: HsmKeyFacts['exports'][number]): ReadonlyArray<UnsafeWrap> => {
+    if (under === undefined) return []
+    const wrappingKey = clusters.get(ref.clusterId)?.keys.get(under)
+    if (wrappingKey === undefined) return [{ ...ref, wrappingKey, name: `the session key ${handleText(under)}` }]
+    const isSafe = safe.has(wrappingKey) && ref.atMicros >= (wrappingKey.unsafeUnwrap?.atMicros ?? 0)
+    return isSafe ? [] : [{ ...ref, wrappingKey, name: hsmKeyName(wrappingKey) }]
   }
-  const handles = [...new Set(unsafe.map(({ under }) => under))]
-  const names = listText(handles.map(nameOf))
-  const unwraps = handles.flatMap((handle) => {
-    const ref = cluster.keys.get(handle)?.unsafeUnwrap
-    return ref === undefined ? [] : [evidenceOf(ref, `${nameOf(handle)} unwrapped a key without protection`)]
-  })
+  // Keys with the same value share their list of exports.
+  const known = new Map<HsmKeyFacts['exports'], ReadonlyArray<UnsafeWrap>>()
+  return ({ exports }) => {
+    const unsafe = known.get(exports) ?? exports.flatMap(ifUnsafe)
+    known.set(exports, unsafe)
+    return unsafe
+  }
+}
+
+const exported = (cluster: ClusterFacts, key: HsmKeyFacts, unsafe: ReadonlyArray<UnsafeWrap>): Finding => {
+  const names = listText([...new Set(unsafe.map(({ name }) => name))])
+  const unwraps = [...new Map(unsafe.map(({ wrappingKey, name }) => [wrappingKey?.unsafeUnwrap, name]))].flatMap(
+    ([ref, name]) => (ref === undefined ? [] : [evidenceOf(ref, `${name} unwrapped a key without protection`)]),
+  )
   return finding('exported-key', hsmKeySubject(cluster, key), {
     message: `The key ${hsmKeyName(key)} was wrapped under ${names}. Such a key is not trusted, breaks a rule for trusted keys, or has unwrapped a key without protection.`,
     who: `whoever has the wrapped key, and the value or the use of ${names}`,
     evidence: [
-      ...unsafe.slice(0, EVIDENCE_MAX).map((wrap) => evidenceOf(wrap, `wrapped under ${nameOf(wrap.under)}`)),
+      ...unsafe
+        .slice(0, EVIDENCE_MAX)
+        .map((wrap) => evidenceOf(wrap, `wrapped under ${wrap.name}${placeText(key, wrap)}`)),
       ...unwraps,
     ],
     mend: newKeyFix('Its value may be known outside the HSMs.'),
@@ -185,12 +211,14 @@ const unused = (cluster: ClusterFacts, key: HsmKeyFacts): Finding => {
 }
 
 /** The findings about the keys that a cluster holds. */
-export const hsmKeyFindings = (context: RuleContext, skipsUnused: boolean): ReadonlyArray<Finding> => {
+export const hsmKeyFindings = (
+  context: RuleContext,
+  unsafeWrapsOf: UnsafeWraps,
+  skipsUnused: boolean,
+): ReadonlyArray<Finding> => {
   const { cluster } = context
   const all = [...cluster.keys.values()]
-  const everTrusted = all.filter(({ versions }) => versions.some(({ mutable }) => mutable.CKA_TRUSTED))
-  const safe = new Set(everTrusted.filter((key) => weaknessesOf(context, key).length === 0).map(({ handle }) => handle))
-  const trusted = everTrusted.filter(({ isDeleted, mutable }) => !isDeleted && mutable.CKA_TRUSTED)
+  const trusted = all.filter(({ isDeleted, mutable }) => !isDeleted && mutable.CKA_TRUSTED)
   const paths = extractionPaths(context, trusted)
 
   const exposure = (key: HsmKeyFacts): ReadonlyArray<Finding> => {
@@ -205,10 +233,7 @@ export const hsmKeyFindings = (context: RuleContext, skipsUnused: boolean): Read
   const past = (key: HsmKeyFacts): ReadonlyArray<Finding> => {
     const reads = key.exports.filter(({ under }) => under === undefined)
     if (reads.length > 0) return [readInTheClear(cluster, key, reads)]
-    const wraps = key.exports.flatMap(({ under, ...ref }) => (under === undefined ? [] : [{ ...ref, under }]))
-    const unsafe = wraps.filter(
-      ({ under, atMicros }) => !safe.has(under) || atMicros < (cluster.keys.get(under)?.unsafeUnwrap?.atMicros ?? 0),
-    )
+    const unsafe = unsafeWrapsOf(key)
     if (unsafe.length > 0) return [exported(cluster, key, unsafe)]
     return isExposed(key) ? [] : onceExtractable(cluster, key)
   }

@@ -1,6 +1,6 @@
 import { handleText } from '@hsmlab/domain'
 import { type MutableAttributes, rulesOfType } from '@hsmlab/domain/hsm'
-import type { ClusterFacts, HsmKeyFacts } from './facts.ts'
+import type { ClusterFacts, HsmKeyFacts, MaterialRef } from './facts.ts'
 import type { Evidence, Remediation } from './finding.ts'
 import { approvedFix, loginOf, newKeyFix } from './fixes.ts'
 import { evidenceOf } from './texts.ts'
@@ -22,7 +22,11 @@ const ORIGINS = { import: 'imported', unwrap: 'unwrapped', derive: 'derived', co
 export const originText = ({ origin, fixed }: HsmKeyFacts): string =>
   origin === undefined ? (fixed.CKA_LOCAL ? 'generated' : 'imported') : ORIGINS[origin]
 
-/** The first record after which the key's attributes matched. `state` describes the matching attributes. */
+/** Names the copy that a record is about. Empty if it is about `key` itself. */
+export const placeText = (key: HsmKeyFacts, { clusterId, handle }: MaterialRef): string =>
+  `${handle === key.handle ? '' : ` as ${handleText(handle)}`}${clusterId === key.clusterId ? '' : ` in ${clusterId}`}`
+
+/** The first record after which the attributes of the key, or else of a copy, matched. `state` describes the matching attributes. */
 export const firstWith = (
   key: HsmKeyFacts,
   isSo: (mutable: MutableAttributes) => boolean,
@@ -30,7 +34,10 @@ export const firstWith = (
 ): ReadonlyArray<Evidence> => {
   const index = key.versions.findIndex(({ mutable }) => isSo(mutable))
   const version = key.versions[index]
-  if (version === undefined) return []
+  if (version === undefined) {
+    const other = key.materialVersions.find(({ mutable }) => isSo(mutable))
+    return other === undefined ? [] : [evidenceOf(other, `had ${state}${placeText(key, other)}`)]
+  }
   return [evidenceOf(version, `${index === 0 ? `${originText(key)} with` : 'changed to'} ${state}`)]
 }
 

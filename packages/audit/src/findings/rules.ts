@@ -61,6 +61,7 @@ export const RULES = {
     title: 'A trusted key was not generated in the HSMs',
     source: published(5),
   },
+  'shared-backup': { severity: 'high', title: 'Another account may restore a backup', source: OWN },
   'open-key-policy': { severity: 'high', title: 'A key policy allows everybody', source: KMS },
   'deleting-key-with-data': { severity: 'high', title: 'Data depends on a key that is pending deletion', source: KMS },
   'deleting-key-in-use': { severity: 'high', title: 'Callers still use a key that is pending deletion', source: KMS },

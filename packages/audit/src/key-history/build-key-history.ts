@@ -9,6 +9,7 @@ import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { clockOf } from '../replay/moment.ts'
 import type { Span } from '../replay/when.ts'
+import { custodyIn } from './custody-in.ts'
 import { describedKeys } from './described.ts'
 import type { KeyHistory, HistoryDependant } from './history.ts'
 
@@ -25,14 +26,16 @@ const wrappedKeys = (index: KeyIndex, { hsm }: FoundKey): ReadonlyArray<HistoryD
 }
 
 /** Assembles a key history. The actions must already be limited to the key and the span. */
-export const buildKeyHistory = (
+export const buildKeyHistory = async (
+  logs: Logs,
   index: KeyIndex,
   key: FoundKey,
   span: Span,
   { actions, ...coverage }: ActionList,
   dependants: ReadonlyArray<HistoryDependant>,
-): KeyHistory => ({
+): Promise<KeyHistory> => ({
   keys: describedKeys(index, key),
+  custody: (await custodyIn(logs, index, [key]))(key),
   ...span,
   lines: actions,
   totals: totalsOf(actions),
@@ -45,7 +48,8 @@ export const buildKeyHistory = (
 export const hsmKeyHistoryIn = async (logs: Logs, name: string): AsyncResult<KeyHistory> => {
   const index = await keyIndexIn(logs)
   const coverage = { usesCountedSinceMicros: null, gaps: [], broken: index.broken, ...clockOf(index.moves) }
-  return E.map((key: FoundKey) =>
-    buildKeyHistory(index, key, {}, { actions: hsmKeyActions(index, key.hsm).toSorted(byTime), ...coverage }, []),
-  )(findKey(index, name))
+  const key = findKey(index, name)
+  if (E.isLeft(key)) return key
+  const actions = hsmKeyActions(index, key.right.hsm).toSorted(byTime)
+  return E.right(await buildKeyHistory(logs, index, key.right, {}, { actions, ...coverage }, []))
 }

@@ -1,6 +1,7 @@
 import type { Dependant } from '@hsmlab/aws-kit'
 import type { Reference } from '../keys/reference.ts'
 import type { Action, ActionTotal, Coverage } from '../actions/action.ts'
+import type { Custody } from './custody.ts'
 
 /** All times are microseconds since 1970, on the Region's clock. */
 
@@ -50,6 +51,8 @@ export type HistoryDependant = Readonly<{
 export type KeyHistory = Coverage &
   Readonly<{
     keys: ReadonlyArray<HistoryKmsKey | HistoryHsmKey>
+    /** Who could have the key now, whatever the period. Missing in the bundles of earlier releases. */
+    custody?: Custody
     /** The period of `lines` and `totals`, with an exclusive end. Keys and dependants show the current state. */
     fromMicros?: number
     toMicros?: number

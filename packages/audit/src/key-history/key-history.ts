@@ -42,7 +42,14 @@ export const keyHistoryIn = async (logs: Logs, name: string, period: Period): As
   const { dependants, broken } =
     arn === undefined ? { dependants: [], broken: [] } : await dependantsOf(logs, index.kms, (keyArn) => keyArn === arn)
   const listed = dependants.map(({ kind, name: own }) => ({ kind, name: own }))
-  const history = buildKeyHistory(index, key, span.right, { ...list, broken: [...list.broken, ...broken] }, listed)
+  const history = await buildKeyHistory(
+    logs,
+    index,
+    key,
+    span.right,
+    { ...list, broken: [...list.broken, ...broken] },
+    listed,
+  )
   return E.right({ ...history, ...(askedDependant !== undefined && { askedDependant }) })
 }
 

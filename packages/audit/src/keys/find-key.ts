@@ -20,7 +20,7 @@ const NONE = 3
 
 const LISTED_MAX = 10
 
-const isPublic = ({ record }: HsmKey): boolean => record?.fixed.CKA_CLASS === 'CKO_PUBLIC_KEY'
+export const isPublic = ({ record }: Pick<HsmKey, 'record'>): boolean => record?.fixed.CKA_CLASS === 'CKO_PUBLIC_KEY'
 
 /** Groups the keys of the index. A private key comes before its public key. */
 export const wholeKeys = ({ hsmKeys, kmsKeys, kmsKeyOf }: KeyIndex): ReadonlyArray<WholeKey> => {

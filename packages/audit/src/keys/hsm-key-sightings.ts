@@ -25,6 +25,8 @@ export type Sightings = Readonly<{
   reference: Reference | undefined
   by: string | undefined
   credentials: string | undefined
+  /** Set if the fact took or restored a backup. */
+  backup?: Readonly<{ backupId: string; keys: KeysByHandle }>
 }>
 
 /** Processes the facts of one HSM from the start of its log. */
@@ -66,7 +68,7 @@ const pair = (one: Sighting, other: Sighting): ReadonlyArray<Sighting> => [
   { ...other, otherHalf: one.handle },
 ]
 
-type KeysByHandle = ReadonlyMap<number, KeyRecord>
+export type KeysByHandle = ReadonlyMap<number, KeyRecord>
 
 const changed = (held: KeysByHandle, { what, record }: Extract<HsmEvent, { type: 'KeyChanged' }>): HsmKeyEvent => {
   const before = held.get(record.handle)
@@ -133,6 +135,8 @@ export const hsmFollower = (hsmId: string, start: Partial<FollowerState> = {}): 
   const users = new Map(start.users)
   const ownSessions = new Set(start.ownSessions)
   let { cursor = firstAuditCursor, clusterId = '', restore = { backupId: '', reference: undefined } } = start
+  /** Backups share one copy of `held` until a key changes. */
+  let content: KeysByHandle | undefined
 
   const follow: HsmFollower['follow'] = (fact) => {
     const { event } = fact
@@ -146,6 +150,7 @@ export const hsmFollower = (hsmId: string, start: Partial<FollowerState> = {}): 
     const [by, credentials] = isOwn ? [undefined, user ?? ''] : [user, undefined]
     const sightings = sightingsOf(event, held, restore.backupId)
     for (const each of sightings) {
+      if (each.record !== undefined || held.has(each.handle)) content = undefined
       if (each.record !== undefined) held.set(each.handle, each.record)
       if (each.isDeleted === true) held.delete(each.handle)
     }
@@ -158,7 +163,10 @@ export const hsmFollower = (hsmId: string, start: Partial<FollowerState> = {}): 
     else if (event.type === 'HsmBooted') users.clear()
     else if (event.type === 'HsmZeroized') held.clear()
     const isRestored = event.type === 'KeyInserted' && event.source === 'backup'
-    return { sightings, by, credentials, reference: isRestored ? restore.reference : own }
+    const effect = { sightings, by, credentials, reference: isRestored ? restore.reference : own }
+    if (event.type !== 'BackupTaken' && event.type !== 'BackupRestoreFinished') return effect
+    content ??= new Map(held)
+    return { ...effect, backup: { backupId: event.backupId, keys: content } }
   }
 
   const copy = (): HsmFollower => hsmFollower(hsmId, { held, users, ownSessions, cursor, clusterId, restore })

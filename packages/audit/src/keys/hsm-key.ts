@@ -61,6 +61,10 @@ export type HsmKey = Readonly<{
   steps: ReadonlyArray<HsmKeyStep>
 }>
 
+/** The sealed bytes are no part of the identity: they change when a deleted key is replicated back. */
+export const identityOfRecord = ({ maskingKeyId, handle, fixed }: KeyRecord): string =>
+  `${maskingKeyId} ${handle} ${(fixed.CKA_MODULUS ?? fixed.CKA_EC_POINT ?? fixed.CKA_CHECK_VALUE ?? '').slice(0, 64)}`
+
 export const hexOf = (bytes: Base64): string => bytesToHex(fromBase64(bytes))
 
 /** A label as text, or in hexadecimal where it is not UTF-8. */

@@ -7,8 +7,8 @@ import { scanLog } from '../logs/scan-log.ts'
 import { type BrokenLog, departuresIn, isCurrent } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { type Moment, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
-import type { HsmKey, HsmKeyStep, KeyCreation } from './hsm-key.ts'
-import { hsmFollower, type Sighting, type Sightings } from './hsm-key-sightings.ts'
+import { type HsmKey, type HsmKeyStep, identityOfRecord, type KeyCreation } from './hsm-key.ts'
+import { hsmFollower, type KeysByHandle, type Sighting, type Sightings } from './hsm-key-sightings.ts'
 
 /** A period in which one HSM held a key. */
 type Stay = { readonly hsmId: string; readonly fromMicros: number; toMicros: number }
@@ -53,12 +53,8 @@ const isHeldElsewhere = (stays: ReadonlyArray<Stay>, { atMicros, hsmId }: HsmKey
       stay.fromMicros <= atMicros && (stay.toMicros > atMicros || (stay.toMicros === atMicros && stay.hsmId > hsmId)),
   )
 
-/** Clones of a cluster assign the same handles, so the identity also depends on the key's value. */
-const identityOf = ({ clusterId, handle, record }: KeyDraft): string => {
-  if (record === undefined) return `${clusterId} ${handle}`
-  const { CKA_MODULUS, CKA_EC_POINT, CKA_CHECK_VALUE } = record.fixed
-  return `${record.maskingKeyId} ${handle} ${(CKA_MODULUS ?? CKA_EC_POINT ?? CKA_CHECK_VALUE ?? record.sealed).slice(0, 64)}`
-}
+const identityOf = ({ clusterId, handle, record }: KeyDraft): string =>
+  record === undefined ? `${clusterId} ${handle}` : identityOfRecord(record)
 
 const isMade = (step: HsmKeyStep): step is HsmKeyStep<KeyCreation> => step.event._tag === 'Made'
 
@@ -97,6 +93,8 @@ const finished = (gathered: ReadonlyArray<KeyDraft>, hasAllHsms: boolean): Reado
 export type HsmKeys = Readonly<{
   keys: ReadonlyArray<HsmKey>
   clusterOf: ReadonlyMap<string, string>
+  /** The keys in each backup, by its id. */
+  backedUp: ReadonlyMap<string, KeysByHandle>
   broken: ReadonlyArray<BrokenLog>
 }>
 
@@ -156,12 +154,14 @@ export const hsmKeysIn = async (
   const departures = await departuresIn(logs)
   const broken: BrokenLog[] = []
   const clusterOf = new Map<string, string>()
+  const backedUp = new Map<string, KeysByHandle>()
   for (const source of logs.sources) {
     const hsmId = source.log
     if (!HsmIdCodec.is(hsmId)) continue
     const departure = departures.get(hsmId)
     const { hsm, problem } = await followHsm(source, end, ({ fact, clusterId, effect }) => {
-      const { sightings, reference, by, credentials } = effect
+      const { sightings, reference, by, credentials, backup } = effect
+      if (backup !== undefined) backedUp.set(backup.backupId, backup.keys)
       const { at, event: happened } = fact
       const atMicros = momentAtMachineTime(moves, at).regionMicros
       watch?.(hsmId, fact, { atMicros, reference, by, credentials })
@@ -188,5 +188,5 @@ export const hsmKeysIn = async (
   // A backup also contains tombstones of keys that this cluster never held.
   const known = keys.filter(({ record, steps }) => record !== undefined || steps.length > 0)
   const hasAllHsms = !broken.some(isCurrent) && logs.sources.every(({ log }) => !AvailabilityZoneCodec.is(log))
-  return { keys: finished(known, hasAllHsms), clusterOf, broken }
+  return { keys: finished(known, hasAllHsms), clusterOf, backedUp, broken }
 }

@@ -4,8 +4,9 @@ import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, type TimeMove, timeMovesIn } from '../replay/moment.ts'
 import { hexOf, type HsmKey } from './hsm-key.ts'
-import { hsmKeysIn, type WatchHsms } from './hsm-keys.ts'
+import { type HsmKeys, hsmKeysIn, type WatchHsms } from './hsm-keys.ts'
 import { type KmsKeyHistory, kmsKeysIn } from './kms-keys.ts'
+import { type Material, materialsOf } from './material.ts'
 
 /** Every key that ever existed, with its steps. All times are in the Region's time. */
 export type KeyIndex = Readonly<{
@@ -14,6 +15,8 @@ export type KeyIndex = Readonly<{
   /** The final state of KMS, with its grants and key stores. */
   kms: KmsState
   hsmKey: (clusterId: string, handle: number) => HsmKey | undefined
+  materialOf: (key: HsmKey) => Material
+  backedUp: HsmKeys['backedUp']
   /** The KMS key that uses this HSM key as its key material. */
   kmsKeyOf: (key: HsmKey) => KmsKeyHistory | undefined
   /** The id of each HSM's cluster. */
@@ -50,6 +53,8 @@ export const keyIndexIn = async (logs: Logs, end?: Moment, watch?: WatchHsms): P
     kmsKeys: kms.keys,
     kms: kms.state,
     hsmKey,
+    materialOf: materialsOf(hsms.keys, hsmKey),
+    backedUp: hsms.backedUp,
     kmsKeyOf,
     clusterOf: hsms.clusterOf,
     moves,

@@ -29,6 +29,25 @@ const KmsKey = t.type({
   grants: t.UnknownArray,
 })
 
+const KeyName = texts('key', 'label')
+const HeldKey = { ...KeyName, owner: t.string, sharedWith: Texts }
+const Event = { ...texts('reference', 'by'), atMicros: Time }
+const Custody = t.type({
+  kmsKeys: listOf({ ...texts('arn', 'account'), principals: Texts, grantees: Texts }),
+  clusters: listOf({ ...HeldKey, clusterId: t.string, hsms: Texts }, texts('account', 'region', 'fromBackup')),
+  sources: listOf({ ...Event, how: t.string }, { through: t.type(KeyName) }),
+  exports: listOf({ ...Event, ...KeyName, clusterId: t.string, count: t.number }, { wrappingKey: t.type(KeyName) }),
+  backups: listOf(
+    {
+      ...texts('backupId', 'account', 'region', 'state'),
+      sharedWithAccounts: Texts,
+      keys: t.union([listOf(HeldKey), t.null]),
+    },
+    { untilMicros: Time, keptAs: t.string },
+  ),
+  unknown: Texts,
+})
+
 /** The members that the text of a history needs. Anybody can sign a bundle with a key of their own, so they are checked. */
 const Printable = t.intersection([
   t.type({
@@ -41,7 +60,14 @@ const Printable = t.intersection([
     gaps: listOf({ ...texts('log', 'why'), fromMicros: Time, toMicros: Time }),
     broken: listOf(texts('log', 'message')),
   }),
-  t.partial({ fromMicros: Time, toMicros: Time, aheadMicros: Time, resets: Resets, blindSpots: Texts }),
+  t.partial({
+    fromMicros: Time,
+    toMicros: Time,
+    aheadMicros: Time,
+    resets: Resets,
+    blindSpots: Texts,
+    custody: Custody,
+  }),
 ])
 
 const isCount = ({ reference }: Readonly<{ reference: string }>): boolean => isUsesLog(reference.split('/')[0] ?? '')

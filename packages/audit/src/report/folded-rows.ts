@@ -7,10 +7,12 @@ import { totalsOf } from '../actions/totals.ts'
 import { knownTimeText } from '../format.ts'
 import { describedKeys } from '../key-history/described.ts'
 import type { KeyHistory } from '../key-history/history.ts'
-import { actionTable, clusterColumns, isChange, totalTable, type View } from './action-tables.ts'
+import { actionTable, clusterColumns, isChange, type Table, totalTable, type View } from './action-tables.ts'
 import { countOf } from './counts.ts'
+import { custodyTable } from './custody-table.ts'
 import { isGone, keySummary, whatOf } from './key-history-tables.ts'
 import { htmlTable, notes, person, unbroken } from './markup.ts'
+import type { AuditPeriod } from './period.ts'
 import { userView } from './user-view.ts'
 
 /** The limits keep the page usable in a browser. The CSV file has every action. */
@@ -23,6 +25,7 @@ type Row = Readonly<{
   name: string
   kind: string
   facts: ReadonlyArray<string>
+  custody?: Table | undefined
   actions: ReadonlyArray<NamedAction>
   view: View<Omit<NamedAction, 'atMicros'>>
 }>
@@ -35,9 +38,10 @@ const nameCells = (name: string, kind: string): Markup => {
     <div>${kindMarkup}</div>`
 }
 
-const foldedRow = ({ name, kind, facts, actions, view: own }: Row): Markup => {
+const foldedRow = ({ name, kind, facts, custody, actions, view: own }: Row): Markup => {
   const [view, totals] = [{ ...own, allReferences: true }, totalsOf(actions)]
   const tables = [
+    ...(custody === undefined ? [] : [custody]),
     actionTable('Changes', actions.filter(isChange), view),
     ...(['use', 'refusal', 'login'] as const).map((each) => totalTable(each, totals, view)),
   ].filter(({ rows }) => rows.length > 0)
@@ -100,7 +104,7 @@ const kindText = (keys: KeyHistory['keys']): string => {
 }
 
 /** One row for each key with an action in the period, in the order of their first actions. */
-export const keyRows = (activity: Activity): Readonly<{ count: number; markup: Markup }> => {
+export const keyRows = ({ activity, custodyOf }: AuditPeriod): Readonly<{ count: number; markup: Markup }> => {
   const wholes = new Map(activity.keys.map((key) => [key.id, key]))
   const rows = [
     ...groupedBy(activity, [...activity.actions, ...activity.secondLines].sort(byTime), ({ keyNames }) => keyNames?.id),
@@ -109,7 +113,8 @@ export const keyRows = (activity: Activity): Readonly<{ count: number; markup: M
     const keys = whole === undefined ? [] : describedKeys(activity.index, whole)
     const facts = keys.map((key) => keySummary(key).join(': '))
     const view = { empty: '', what: whatOf(keys), columns: clusterColumns(actions) }
-    return { name: whole?.name ?? id, kind: kindText(keys), facts, actions, view }
+    const custody = whole && custodyTable({ keys, custody: custodyOf(whole) })
+    return { name: whole?.name ?? id, kind: kindText(keys), facts, custody, actions, view }
   })
   return {
     count: rows.length,

@@ -3,6 +3,7 @@ import { timeText } from '../format.ts'
 import { periodText } from '../gap-notes.ts'
 import type { KeyHistory } from '../key-history/history.ts'
 import { actionTable, isChange, totalTable } from './action-tables.ts'
+import { custodyTable } from './custody-table.ts'
 import { dependantTable, keySummary, keyView, notesOf } from './key-history-tables.ts'
 import { notes, pageOf, person, htmlTable } from './markup.ts'
 
@@ -21,6 +22,7 @@ export const keyPage = (history: KeyHistory, name: string, csvName: string): str
     </p>
     <section class="card">${keys}${notes(notesOf(history))}</section>
     ${[
+      custodyTable(history),
       actionTable('Changes', history.lines.filter(isChange), view),
       totalTable('use', history.totals, view),
       totalTable('refusal', history.totals, view),

@@ -25,7 +25,7 @@ export const auditPage = (period: AuditPeriod, csv: CsvNames): string => {
   const { activity, fromMicros, toMicros, madeAtMicros } = period
   const { actions } = activity
   const [from, to] = [timeText(fromMicros), timeText(toMicros - 1)]
-  const [keys, people] = [keyRows(activity), personRows(activity)]
+  const [keys, people] = [keyRows(period), personRows(activity)]
   const figures = [
     figure(keys.count, 'key'),
     figure(people.count, 'person'),

@@ -4,6 +4,9 @@ import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { type Activity, activityIn } from '../actions/activity.ts'
 import type { FindingsReport } from '../findings/finding.ts'
 import { findings } from '../findings/findings.ts'
+import type { Custody } from '../key-history/custody.ts'
+import { custodyIn } from '../key-history/custody-in.ts'
+import type { WholeKey } from '../keys/find-key.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { type Checkpoints, checkpointLogs } from '../provable/signer.ts'
@@ -21,6 +24,7 @@ export type AuditPeriod = Checkpoints &
     toMicros: number
     madeAtMicros: number
     activity: Activity
+    custodyOf: (key: WholeKey) => Custody
     /** The audit records of the HSMs. */
     records: ReadonlyArray<AttributedRecord & Readonly<{ atMicros: number }>>
     /** The result of `hsmlab audit verify` for the whole logs. */
@@ -38,11 +42,13 @@ export const auditPeriod = async (
   const cutMicros = Date.now() * 1000
   const kept = await keptAudit(instance)
   if (E.isLeft(kept)) return kept
-  const read = await withAllLogs(instance, (logs) =>
-    activityIn(withProgress(logs, progress), period, ({ kind }) => kind !== 'read'),
-  )
+  const read = await withAllLogs(instance, async (logs) => {
+    const listed = await activityIn(withProgress(logs, progress), period, ({ kind }) => kind !== 'read')
+    if (E.isLeft(listed)) return listed
+    return E.right({ activity: listed.right, custodyOf: await custodyIn(logs, listed.right.index, listed.right.keys) })
+  })
   if (E.isLeft(read)) return read
-  const activity = read.right
+  const { activity, custodyOf } = read.right
   const { span, actions, index } = activity
   const { records: chained, heads } = kept.right
   const hsmIds = new Set([...chained.map(({ record }) => record.hsmId), ...heads.map(({ head }) => head.hsmId)])
@@ -69,6 +75,7 @@ export const auditPeriod = async (
     toMicros,
     madeAtMicros,
     activity,
+    custodyOf,
     records,
     findings: found,
     verified: verified.right,

@@ -4,6 +4,7 @@ import type { HsmKeyFacts } from '../../src/findings/facts.ts'
 import { evaluateFacts } from '../../src/findings/evaluate-facts.ts'
 import { findingsSarif } from '../../src/findings/sarif.ts'
 import { factsWith, keyFacts } from '../support/facts.ts'
+import { CLUSTER } from '../support/memory-logs.ts'
 
 const NO_USES = { CKA_ENCRYPT: false, CKA_DECRYPT: false, CKA_SIGN: false, CKA_VERIFY: false, CKA_EXTRACTABLE: false }
 const TRUSTED = { ...NO_USES, CKA_WRAP: true, CKA_TRUSTED: true }
@@ -55,7 +56,7 @@ test('when key managers are specified, no other user counts as a key manager', (
 })
 
 test('a wrap stays a finding when its unsafe trusted key is deleted', (t) => {
-  const wrapped = { ...GUARDED, exports: [{ atMicros: 20, under: 1 }] }
+  const wrapped = { ...GUARDED, exports: [{ atMicros: 20, clusterId: CLUSTER, handle: 2, under: 1 }] }
   const vault = (CKA_DECRYPT: boolean) =>
     keyFacts(1, 'vault', { isDeleted: true, mutable: { ...TRUSTED, CKA_DECRYPT } })
   t.deepEqual(namesOf([wrapped, vault(false)]), [])

@@ -18,6 +18,7 @@ export const keyFacts = (
   const made = { atMicros: handle, reference: `hsm-aaaaaaaaaaa/${handle}` }
   const attributes = { ...PLAIN.mutable, ...mutable }
   return {
+    clusterId: CLUSTER,
     handle,
     label,
     owner: PLAIN.owner,
@@ -27,6 +28,7 @@ export const keyFacts = (
     isDeleted: false,
     made,
     versions: [{ ...made, mutable: attributes }],
+    materialVersions: [],
     exports: [],
     lastUse: { ...made, operation: 'sign' },
     hasAllUses: true,
@@ -54,6 +56,8 @@ export const factsWith = (keys: ReadonlyArray<HsmKeyFacts>, cluster: Partial<Clu
       ...cluster,
     },
   ],
+  formerClusters: [],
+  sharedBackups: [],
   kmsKeys: [],
   deletedKmsKeys: [],
   stores: [],

@@ -1,6 +1,14 @@
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
-import { type KeyHistory, type Action, type ActionTotal, countOf, isOfKind, personText } from '@hsmlab/audit/replay'
+import {
+  type KeyHistory,
+  type Action,
+  type ActionTotal,
+  countOf,
+  custodyTable,
+  isOfKind,
+  personText,
+} from '@hsmlab/audit/replay'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import { Choice } from '../components/choice.tsx'
 import { WithKeyLinks } from '../components/key-link.tsx'
@@ -58,6 +66,26 @@ const isInSeveral = (keys: KeyHistory['keys']): boolean =>
   new Set(keys.flatMap((key) => (key.kind === 'hsm' ? key.clusterId : []))).size > 1
 
 type Props = Readonly<{ history: KeyHistory; omitted: number }>
+
+export const Custody = ({ history }: Pick<Props, 'history'>): JSX.Element => {
+  const { title, columns, rows } = custodyTable(history)
+  return (
+    <section>
+      <h2>{title}</h2>
+      <Table label={title} heads={columns}>
+        {rows.map(([where, who, detail = ''], i) => (
+          <tr key={i}>
+            <td class="m">{where}</td>
+            <td class="who">{who}</td>
+            <td class="what">
+              <WithKeyLinks text={detail} />
+            </td>
+          </tr>
+        ))}
+      </Table>
+    </section>
+  )
+}
 
 export const Uses = ({
   history: { keys, totals, usesCountedSinceMicros, broken, gaps, resets },

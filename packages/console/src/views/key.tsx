@@ -15,7 +15,7 @@ import { isLive } from '../time.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { Losses } from '../components/action-parts.tsx'
 import { KeyCard } from './key-card.tsx'
-import { Lines, Uses } from './key-history.tsx'
+import { Custody, Lines, Uses } from './key-history.tsx'
 import { KeyTimeline } from './key-timeline.tsx'
 
 type HistoryQuery = ParamsOf<HistoryMethods['keyStory']>
@@ -109,6 +109,7 @@ export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; as
         {({ story, omitted }) => (
           <>
             <Remarks story={story} omitted={omitted} />
+            <Custody history={story} />
             <Uses history={story} omitted={omitted.totals} />
             <KeyTimeline lines={story.lines} />
             <div class="split">

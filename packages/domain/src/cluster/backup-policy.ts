@@ -52,7 +52,7 @@ export const isSharedByPolicy = (backup: ClusterBackup, account: string): boolea
 }
 
 /** The accounts, users and roles to which a backup's policy allows an action. */
-export const policyPrincipals = ({ policy = '' }: ClusterBackup): ReadonlyArray<string> => {
+export const policyPrincipals = ({ policy = '' }: Pick<ClusterBackup, 'policy'>): ReadonlyArray<string> => {
   const read = readDocument(ResourcePolicyCodec, policy)
   const allowing = E.isLeft(read) ? [] : read.right.filter(({ effect }) => effect === 'Allow')
   return [...new Set(allowing.flatMap(({ principals }) => principals.names.map(({ id }) => id)))]

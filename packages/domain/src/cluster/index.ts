@@ -6,6 +6,7 @@ export {
   backupsOf,
   findBackup,
   foreignBackups,
+  lineageOf,
   neededBackups,
   newestBackup,
   restorableFrom,

@@ -1,11 +1,12 @@
 import type { AllActions, FindingsReport, KeyHistory, Action } from '@hsmlab/audit'
 import type { HistoryMethods, ResultOf } from '@hsmlab/protocol/local'
 
-/** The maximum length of one list. A key history has at most five lists, and must fit into one line of the control socket. */
+/** The maximum length of one list. A key history has five such lists, and must fit into one line of the control socket. */
 const ITEMS_MAX = 250
 const LIST_BYTES_MAX = 140_000
 const FINDINGS_MAX = 1000
 const FINDINGS_BYTES_MAX = 800_000
+const CUSTODY_BYTES_MAX = 16_000
 const NAMES_MAX = 20
 const GRANTS_MAX = 50
 
@@ -36,6 +37,29 @@ export const boundedActions = (whole: AllActions): ResultOf<HistoryMethods['acti
 const grantsIn = (keys: KeyHistory['keys']): number =>
   keys.reduce((sum, key) => sum + (key.kind === 'kms' ? key.grants.length : 0), 0)
 
+type Custody = NonNullable<KeyHistory['custody']>
+
+/** Keeps the newest entries of each list, and shared backups before the others. */
+const boundedCustody = (whole: Custody): Custody => {
+  let omitted = 0
+  const last = <A>(items: ReadonlyArray<A>, scale = 1): ReadonlyArray<A> => {
+    const kept = fitting(items.toReversed(), ITEMS_MAX, scale * CUSTODY_BYTES_MAX).toReversed()
+    omitted += items.length - kept.length
+    return kept
+  }
+  const backups = whole.backups.toSorted((a, b) => a.sharedWithAccounts.length - b.sharedWithAccounts.length)
+  const lists = {
+    kmsKeys: last(whole.kmsKeys),
+    clusters: last(whole.clusters),
+    sources: last(whole.sources),
+    exports: last(whole.exports, 3),
+    backups: last(backups, 5),
+    unknown: last(whole.unknown),
+  }
+  const note = `Entries that did not fit: ${omitted}. To see all: hsmlab audit key NAME --all`
+  return omitted === 0 ? whole : { ...lists, unknown: [...lists.unknown, note] }
+}
+
 /** Truncates a key history to less than a megabyte. */
 export const boundedHistory = (whole: KeyHistory): ResultOf<HistoryMethods['keyStory']> => {
   const newestTotals = new Set(fitting(whole.totals.toSorted((a, b) => b.lastMicros - a.lastMicros)))
@@ -44,6 +68,7 @@ export const boundedHistory = (whole: KeyHistory): ResultOf<HistoryMethods['keyS
     keys: fitting(
       whole.keys.map((key) => (key.kind === 'kms' ? { ...key, grants: key.grants.slice(0, GRANTS_MAX) } : key)),
     ),
+    ...(whole.custody && { custody: boundedCustody(whole.custody) }),
     lines: newestLines(whole.lines),
     totals: whole.totals.filter((total) => newestTotals.has(total)),
     dependants: fitting(whole.dependants),

@@ -3,6 +3,7 @@ import {
   type ActionTotal,
   actionTable,
   countedText,
+  custodyTable,
   dependantTable,
   emptyText,
   isChange,
@@ -63,6 +64,7 @@ export const keyHistoryText = (history: KeyHistory, isWhole: boolean): string =>
   const listed = isWhole ? dependants : dependants.slice(0, ROWS_MAX)
   return joined([
     keys.map((key) => keySummary(key).map(visible).join('\n  ')).join('\n'),
+    tableText(custodyTable(history, isWhole)),
     limitedPeriod(history),
     notesOf(history).map(visible).join('\n'),
     ...actionTexts(history, keyView(history), isWhole),

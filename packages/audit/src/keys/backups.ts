@@ -1,0 +1,106 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { controllerFold } from '@hsmlab/controller'
+import {
+  allClusters,
+  backupArn,
+  type Cluster,
+  type ClusterBackup,
+  type ControlPlane,
+  emptyControlPlane,
+  expiryOf,
+  hsmsOf,
+  isSharedByPolicy,
+  isSharedWith,
+  newestBackup,
+  noNetworks,
+  policyPrincipals,
+  RECOVERY_DAYS,
+} from '@hsmlab/domain/cluster'
+import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { parseArn } from '@hsmlab/policy'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { Logs } from '../logs/log-source.ts'
+import { foldLog } from '../replay/fold.ts'
+import type { Moment } from '../replay/moment.ts'
+import type { KeysByHandle } from './hsm-key-sightings.ts'
+import type { KeyIndex } from './key-index.ts'
+
+/** Another account that may create a cluster from a backup, by its resource policy or by shares of AWS RAM. */
+export type BackupAccess = Readonly<{ account: string; isByPolicy: boolean; shareArns: ReadonlyArray<string> }>
+
+export const EVERY_ACCOUNT = '*'
+
+export const accountText = (account: string): string =>
+  account === EVERY_ACCOUNT ? 'every account' : `account ${account}`
+
+/** The clusters, including deleted ones, and the keys in their backups. */
+export type Backups = Readonly<{
+  plane: ControlPlane
+  clusters: ReadonlyArray<Cluster>
+  /** `undefined` if no readable HSM log has the creation or a restore of the backup. */
+  contentOf: (backup: Pick<ClusterBackup, 'digest'>) => KeysByHandle | undefined
+}>
+
+/** Asks the rules of CreateCluster about each account that the policy or a share names. */
+export const accessTo = (
+  { networks = noNetworks }: ControlPlane,
+  backup: ClusterBackup,
+): ReadonlyArray<BackupAccess> => {
+  if (backup.state !== 'READY') return []
+  const shares = Object.values(networks.shares)
+  const named = [
+    ...(backup.policy === undefined ? [] : policyPrincipals(backup)),
+    ...shares.flatMap(({ principals }) => principals),
+  ]
+  return [...new Set(named.map((principal) => parseArn(principal)?.account ?? principal))]
+    .filter((account) => account !== backup.account)
+    .sort()
+    .map((account) => ({
+      account,
+      isByPolicy:
+        isSharedByPolicy(backup, account) && (account === EVERY_ACCOUNT || !isSharedByPolicy(backup, EVERY_ACCOUNT)),
+      shareArns: shares
+        .filter(
+          (share) =>
+            /^\d{12}$/.test(account) && isSharedWith({ ...networks, shares: { share } }, backupArn(backup), account),
+        )
+        .map(({ shareArn }) => shareArn),
+    }))
+    .filter(({ isByPolicy, shareArns }) => isByPolicy || shareArns.length > 0)
+}
+
+/** `untilMicros` is the time of the permanent deletion. A backup without that time has the reason in `keptAs`. */
+export type BackupEnd = Readonly<{
+  untilMicros?: number
+  keptAs?: 'copy' | 'never-expires' | 'last-backup' | 'before-migration'
+}>
+
+/** The end of a backup under today's settings. An expired backup can still be recovered for seven days. */
+export const endOf = (cluster: Cluster, backup: ClusterBackup, nowMicros: number): BackupEnd => {
+  if (backup.deletesAt !== undefined) return { untilMicros: backup.deletesAt }
+  // The newest backup does not expire, but a cluster with HSMs gets a newer one within a day.
+  const isNewest = newestBackup(cluster) === backup
+  const next = isNewest && hsmsOf(cluster).length > 0 ? [{ ...backup, hsmType: cluster.hsmType }] : []
+  const expiry = expiryOf({ ...cluster, backups: [...cluster.backups, ...next] }, backup, DAY_MICROS)
+  if (expiry !== undefined) return { untilMicros: Math.max(expiry, nowMicros) + RECOVERY_DAYS * DAY_MICROS }
+  if (backup.copy !== undefined) return { keptAs: 'copy' }
+  if (backup.neverExpires) return { keptAs: 'never-expires' }
+  return { keptAs: isNewest && next.length === 0 ? 'last-backup' : 'before-migration' }
+}
+
+/** Reads the controller's log up to `end`. Fails if it is unreadable. */
+export const backupsIn = async ({ sources }: Logs, { backedUp }: KeyIndex, end?: Moment): AsyncResult<Backups> => {
+  // A copy has the digest of its source, which the controller's state forgets after its deletion.
+  const contents = new Map<string, KeysByHandle | undefined>()
+  const evolve: typeof controllerFold.evolve = (plane, fact) => {
+    if (fact.event.type === 'BackupTaken') contents.set(fact.event.digest, backedUp.get(fact.event.backupId))
+    return controllerFold.evolve(plane, fact)
+  }
+  const source = sources.find(({ log }) => log === 'controller')
+  const folded =
+    source &&
+    (await foldLog({ ...controllerFold, evolve }, source, end === undefined ? {} : { atMicros: end.regionMicros }))
+  if (folded !== undefined && E.isLeft(folded)) return folded
+  const plane = folded?.right.state ?? emptyControlPlane
+  return E.right({ plane, clusters: allClusters(plane), contentOf: ({ digest }) => contents.get(digest) })
+}
