@@ -76,16 +76,17 @@ const storedIn = ({ plane, clusters, contentOf }: Backups, nowMicros: number): (
       .filter(({ keys, takenAtMicros }) => (keys === null ? takenAtMicros >= firstMicros : keys.length > 0))
     const unread = backups.filter(({ keys }) => keys === null).length
     const unknown = unread === 0 ? [] : [`The content of ${countText(unread, 'backup')} is in no readable log.`]
+    const held = onHsms(clusters, material)
     const waiting = empty.filter(isRelated).flatMap((cluster) => {
       const { clusterId, account, region } = cluster
       const backup = restorableFrom(cluster)
-      if (backup === undefined) return []
+      if (backup === undefined || held.some((each) => each.clusterId === clusterId)) return []
       const content = contentOf(backup)
       if (content === undefined) unknown.push(`The next HSM of ${clusterId} may get the key from ${backup.backupId}.`)
       const place = { clusterId, account, region, hsms: [], fromBackup: backup.backupId }
       return keysIn(content ?? new Map(), material).map((key) => ({ ...key, ...place }))
     })
-    return { clusters: [...onHsms(clusters, material), ...waiting], backups, unknown }
+    return { clusters: [...held, ...waiting], backups, unknown }
   }
 }
 

@@ -23,6 +23,8 @@ type KeyDraft = {
   record?: KeyRecord
   /** The first deletion of each generation. An HSM that was offline records the same deletion later. */
   deleted?: Readonly<{ atMicros: number; generation: number }>
+  /** An HSM that is still in the cluster has the deletion, and will pass it on. Otherwise an older backup can undo it. */
+  hasTombstone?: true
 }
 
 const isNewer = (record: KeyRecord, than: KeyRecord | undefined): boolean =>
@@ -69,7 +71,8 @@ const finished = (gathered: ReadonlyArray<KeyDraft>, hasAllHsms: boolean): Reado
     const { clusterId, handle, record, holders, deleted, steps } = key
     const identity = identityOf(key)
     const original = originals.get(identity)
-    const isDeleted = deleted !== undefined && deleted.generation >= (record?.generation ?? 0)
+    const hasReturned = hasAllHsms && holders.length > 0 && key.hasTombstone !== true
+    const isDeleted = !hasReturned && deleted !== undefined && deleted.generation >= (record?.generation ?? 0)
     const isErasure = (step: HsmKeyStep): boolean =>
       hasAllHsms &&
       !(isDeleted && deleted.atMicros <= step.atMicros) &&
@@ -159,6 +162,7 @@ export const hsmKeysIn = async (
     const hsmId = source.log
     if (!HsmIdCodec.is(hsmId)) continue
     const departure = departures.get(hsmId)
+    const hasLeft = departure !== undefined && departure.atMicros <= (end?.regionMicros ?? Infinity)
     const { hsm, problem } = await followHsm(source, end, ({ fact, clusterId, effect }) => {
       const { sightings, reference, by, credentials, backup } = effect
       if (backup !== undefined) backedUp.set(backup.backupId, backup.keys)
@@ -170,6 +174,7 @@ export const hsmKeysIn = async (
         const key = keyAt(clusterId, sighting.handle)
         note(key, sighting, atMicros, generation)
         const { event, record, isDeleted = false } = sighting
+        if (isDeleted && !hasLeft) key.hasTombstone = true
         if (record !== undefined || isDeleted || event?._tag === 'Zeroized')
           noteStay(key, hsmId, record !== undefined, atMicros)
         if (event !== undefined && reference !== undefined)
@@ -178,7 +183,6 @@ export const hsmKeysIn = async (
     })
     clusterOf.set(hsmId, hsm.clusterId())
     if (problem !== false) broken.push({ log: hsmId, ...problem, ...(departure && { departure }) })
-    const hasLeft = departure !== undefined && departure.atMicros <= (end?.regionMicros ?? Infinity)
     for (const handle of hsm.held()) {
       const key = keyAt(hsm.clusterId(), handle)
       if (hasLeft) noteStay(key, hsmId, false, departure.atMicros)

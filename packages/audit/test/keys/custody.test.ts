@@ -75,16 +75,24 @@ test('a cluster without HSMs holds the keys of its last backup, which does not e
   t.regex(await sectionOf([...PAY, ...backUp(), ...emptied]), /comes from backup-a.*last backup does not expire/s)
 })
 
+test('a deleted key exists again if only HSMs without its deletion remain', async (t) => {
+  const script = [
+    READABLE,
+    wrap(1, 9),
+    ...backUp(),
+    destroy(1),
+    hsm('KeyInserted', { record: record(1, 'pay'), source: 'backup' }, SECOND),
+  ]
+  t.deepEqual(await namesWith('exported-key', script), [])
+  t.deepEqual(await namesWith('exported-key', [...script, control('HsmDeleted', { hsmId: FIRST })]), ['pay'])
+})
+
 test('many similar backups take one row', async (t) => {
   const history = await historyOf([
     ...PAY,
     ...['a', 'b', 'c', 'd'].flatMap((each) => backUp(FIRST, `backup-${each.repeat(11)}`)),
   ])
-  t.deepEqual(
-    [custodyTable(history).rows.length, custodyTable(history, true).rows.length],
-    [3, 6],
-    custodyTable(history).rows.join('\n'),
-  )
+  t.deepEqual([custodyTable(history).rows.length, custodyTable(history, true).rows.length], [3, 6])
 })
 
 test('what could not be read is never shown as nobody', async (t) => {
