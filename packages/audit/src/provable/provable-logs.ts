@@ -16,6 +16,7 @@ import { trailLines } from '../keys/scan-trail.ts'
 import { readUsesOf, type VisitUse } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
+import { departuresIn } from '../replay/departures.ts'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 
 /** The records that can be proved, as the entries of a transparency log: the reference `NAME/N` is entry N. */
@@ -102,12 +103,9 @@ export const otherLogs = (logs: Logs): ReadonlyArray<ProvableLog> =>
   logs.sources.flatMap((source) => otherLog(logs, source))
 
 /** For each HSM, the changes for which CloudHSM has no audit record. An HSM without such changes has no log, unless `names` asks for it. */
-export const changeLogs = async (
-  { sources }: Logs,
-  names?: ReadonlyArray<string>,
-): Promise<ReadonlyArray<ProvableLog>> => {
+export const changeLogs = async (all: Logs, names?: ReadonlyArray<string>): Promise<ReadonlyArray<ProvableLog>> => {
   const logs: ProvableLog[] = []
-  for (const source of sources) {
+  for (const source of all.sources) {
     const name = changesLogOf(source.log)
     if (!HsmIdCodec.is(source.log) || names?.includes(name) === false) continue
     const entries: Uint8Array[] = []
@@ -120,7 +118,9 @@ export const changeLogs = async (
       for (const [index, entry] of entries.entries()) visit(entry, index)
       return result
     }
-    if (entries.length > 0 || names !== undefined) logs.push({ name, findings: [], read })
+    // Nobody can repair the log of an HSM that has left its cluster, so it must not fail every later checkpoint.
+    const isLost = E.isLeft(result) && (await departuresIn(all)).has(source.log)
+    if (names !== undefined || (entries.length > 0 && !isLost)) logs.push({ name, findings: [], read })
   }
   return logs
 }
