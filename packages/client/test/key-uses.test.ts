@@ -22,7 +22,10 @@ const counting = async (diskFailure?: Rejection) => {
       (_, { handle }) =>
         add(user, 'misses', handle),
     record: ({ user }, { operation, handle, subject }) => add(user, 'may not', operation, handle, subject),
-    disclose: async ({ user }, handle) => diskFailure ?? void add(user, 'did read in the clear', handle),
+    disclose: async ({ user }, handle) => {
+      add(user, 'did read in the clear', handle)
+      return diskFailure
+    },
   }
   const cluster = scriptedCluster({ hsms: 2, uses })
   /** Waits for a call, and returns everything that was counted since the last one. */
