@@ -93,17 +93,30 @@ const clusterItem = (cluster: Cluster, hsms: ReadonlyArray<HsmState>): Item => (
   },
 })
 
+const servingIds = (cluster: Cluster): ReadonlyArray<string> =>
+  hsmsOf(cluster).flatMap(({ hsmId, state }) => (state === 'ACTIVE' || state === 'DEGRADED' ? [hsmId] : []))
+
 /** Excludes HSMs that are still being created or have lost their keys. */
 const membersOf = (cluster: Cluster, states: ReadonlyMap<string, HsmState>): ReadonlyArray<HsmState> =>
-  hsmsOf(cluster)
-    .flatMap(({ hsmId, state }) => (state === 'ACTIVE' || state === 'DEGRADED' ? (states.get(hsmId) ?? []) : []))
+  servingIds(cluster)
+    .flatMap((hsmId) => states.get(hsmId) ?? [])
     .filter(({ phase }) => phase !== 'BLANK' && phase !== 'ZEROIZED')
 
-/** Clusters with their HSMs, users and keys. `states` maps HSM ids to their states. */
-export const clusterItems = (plane: ControlPlane, states: ReadonlyMap<string, HsmState>): ReadonlyArray<Item> =>
+/** The clusters whose contents are unknown, because only HSMs that are missing from `states` could have them. */
+export const unknownClusters = (plane: ControlPlane, states: ReadonlyMap<string, HsmState>): ReadonlyArray<string> =>
+  allClusters(plane)
+    .filter((cluster) => membersOf(cluster, states).length === 0 && servingIds(cluster).some((id) => !states.has(id)))
+    .map(({ clusterId }) => clusterId)
+
+/** Clusters with their HSMs, users and keys. `states` maps HSM ids to their states. The contents of `skipped` clusters are left out. */
+export const clusterItems = (
+  plane: ControlPlane,
+  states: ReadonlyMap<string, HsmState>,
+  skipped: ReadonlyArray<string> = [],
+): ReadonlyArray<Item> =>
   allClusters(plane).flatMap((cluster) => {
     const { clusterId: within } = cluster
-    const members = membersOf(cluster, states)
+    const members = skipped.includes(within) ? [] : membersOf(cluster, states)
     const hsms = hsmsOf(cluster).map(({ hsmId, state, place }): Item => ({
       kind: 'hsm',
       id: hsmId,

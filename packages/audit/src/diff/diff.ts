@@ -18,7 +18,7 @@ import { endAt } from '../replay/history.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { regionNow } from '../replay/when.ts'
 import { type Change, changesBetween } from './changes.ts'
-import { clusterItems } from './cluster-items.ts'
+import { clusterItems, unknownClusters } from './cluster-items.ts'
 import type { Item } from './item.ts'
 import { bucketItems, kmsItems } from './region-items.ts'
 
@@ -28,6 +28,8 @@ export type Diff = Readonly<{
   toMicros: number
   changes: ReadonlyArray<Change>
   broken: ReadonlyArray<BrokenLog>
+  /** The clusters whose users, keys and policies were not compared, because no log of their HSMs at one of the moments can be read. */
+  uncompared?: ReadonlyArray<string>
 }>
 
 /** A point in history at which a replay stops. `micros` is the Region's time at that point. */
@@ -58,7 +60,7 @@ const foldTwice = async <State, Event>(
   return E.right([before.right.state, after.right.state])
 }
 
-const compare = async (logs: Logs, from: Stop, to: Stop): Promise<Pick<Diff, 'changes' | 'broken'>> => {
+const compare = async (logs: Logs, from: Stop, to: Stop): Promise<Pick<Diff, 'changes' | 'broken' | 'uncompared'>> => {
   const broken: BrokenLog[] = []
   const statesOf = async <State, Event>(name: string, fold: StateFold<State, Event>): Promise<ReadonlyArray<State>> => {
     const source = logs.sources.find(({ log }) => log === name)
@@ -73,18 +75,30 @@ const compare = async (logs: Logs, from: Stop, to: Stop): Promise<Pick<Diff, 'ch
   }
   const kms = (await statesOf(KMS.name, foldOf(KMS))).map(kmsItems)
   const buckets = (await statesOf(S3.name, foldOf(S3))).map(bucketItems)
+  const uncompared = [
+    ...new Set(hsms.flatMap((states, side) => (planes[side] ? unknownClusters(planes[side], states) : []))),
+  ]
   const itemsAt = (side: 0 | 1): ReadonlyArray<Item> => {
     const plane = planes[side]
     return [
-      ...(plane === undefined ? [] : clusterItems(plane, hsms[side])),
+      ...(plane === undefined ? [] : clusterItems(plane, hsms[side], uncompared)),
       ...(kms[side] ?? []),
       ...(buckets[side] ?? []),
     ]
   }
-  return { changes: changesBetween(itemsAt(0), itemsAt(1)), broken: await withDepartures(logs, broken) }
+  return {
+    changes: changesBetween(itemsAt(0), itemsAt(1)),
+    broken: await withDepartures(logs, broken),
+    ...(uncompared.length > 0 && { uncompared }),
+  }
 }
 
-const diffIn = async (logs: Logs, from: HistoryPoint | undefined, to: HistoryPoint | undefined): AsyncResult<Diff> => {
+/** Like `replayDiff`, on logs that are already open. */
+export const diffIn = async (
+  logs: Logs,
+  from: HistoryPoint | undefined,
+  to: HistoryPoint | undefined,
+): AsyncResult<Diff> => {
   const first = await stopAt(logs, from)
   if (E.isLeft(first)) return first
   const second = await stopAt(logs, to)

@@ -64,7 +64,7 @@ const versionOf = ({ maskingKeyId }: HsmState, user: UserRecord): string =>
 
 export const hsmUsers = (): HsmUsers => {
   const hsms = new Map<string, HsmUserState>()
-  /** The record that caused each version. An HSM that got an account from a backup has no such record of its own. */
+  /** The first record of each version. An HSM that got an account from a backup has no such record of its own. */
   const origins = new Map<string, RecordRef>()
   const userRecordsOf = ({ state, userRecords }: HsmUserState): HsmFacts['userRecords'] => {
     const inherited = [...state.users.values()].flatMap((user) => {
@@ -84,7 +84,9 @@ export const hsmUsers = (): HsmUsers => {
       const username = changedUser(event, wasLocked, hsm.state)
       if (username !== undefined) hsm.userRecords.set(username, ref)
       const user = hsm.state.users.get(username as UserRecord['username'])
-      if (user !== undefined) origins.set(versionOf(hsm.state, user), ref)
+      const version = user && versionOf(hsm.state, user)
+      if (version !== undefined && ref.atMicros < (origins.get(version)?.atMicros ?? Infinity))
+        origins.set(version, ref)
       if (event.type === 'QuorumValueSet' && event.service === 'user') hsm.quorumRecord = ref
       if (hsm.state.phase === 'ACTIVE') hsm.began ??= ref
     },

@@ -58,7 +58,7 @@ const titleOf = ({ kind, within }: Change): string =>
   within === undefined ? TITLES[kind] : `${TITLES[kind]} of ${within}`
 
 /** Formats the changes grouped by kind and cluster, followed by their count. */
-export const diffText = ({ fromMicros, toMicros, changes, broken }: Diff): string => {
+export const diffText = ({ fromMicros, toMicros, changes, broken, uncompared = [] }: Diff): string => {
   const lines = changes.flatMap((each, index) => {
     const before = changes[index - 1]
     const isFirst = before === undefined || titleOf(before) !== titleOf(each)
@@ -71,6 +71,10 @@ export const diffText = ({ fromMicros, toMicros, changes, broken }: Diff): strin
     ...lines.map(visible),
     '',
     changes.length === 0 ? nothing : `${counts.join(', ')}.`,
+    ...uncompared.map(
+      (clusterId) =>
+        `${clusterId}  NOT COMPARED: Its users and keys at one of the moments are only in logs that cannot be read. Choose another moment.`,
+    ),
     ...broken.map(brokenText),
   ].join('\n')
 }

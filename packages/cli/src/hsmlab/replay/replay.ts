@@ -56,7 +56,7 @@ const showDiff = async (instance: InstanceAddress, places: ReadonlyArray<string>
     lazyResult(
       () => diff.right,
       () => diffText(diff.right),
-      exitOf(diff.right.broken),
+      diff.right.uncompared === undefined ? exitOf(diff.right.broken) : EXIT.failed,
     ),
   )
 }
