@@ -7,8 +7,11 @@ import { quickDecoder } from './quick-decoder.ts'
 import { utf8Bytes } from './utf8.ts'
 import type { DecodeError, EventCodec } from './versioned.ts'
 
-/** An event with its time, in microseconds of Unix time. `cause` is the API call that caused it. */
-export type Fact<Event> = Readonly<{ at: number; event: Event; cause?: Cause }>
+/**
+ * An event with its time, in microseconds of Unix time. `cause` is the API call that caused it. `clockAt` is the time on the writer's own
+ * clock, if a fault made that clock wrong.
+ */
+export type Fact<Event> = Readonly<{ at: number; event: Event; cause?: Cause; clockAt?: number }>
 
 export type FactCodec<Event> = Readonly<{
   /** The record of a log: canonical JSON, UTF-8. */
@@ -18,21 +21,29 @@ export type FactCodec<Event> = Readonly<{
 }>
 
 const decodeStored = quickDecoder(
-  t.strict({ at: t.number, cause: t.union([t.undefined, Cause]), type: t.string, version: t.number, data: t.unknown }),
+  t.strict({
+    at: t.number,
+    cause: t.union([t.undefined, Cause]),
+    clockAt: t.union([t.undefined, t.number]),
+    type: t.string,
+    version: t.number,
+    data: t.unknown,
+  }),
 )
 
 /** The codec of the facts in a log. `name` appears in the errors for malformed records. */
 export const factCodec = <Event>(name: string, events: EventCodec<Event>): FactCodec<Event> => ({
-  encode: ({ at, event, cause }) => {
+  encode: ({ at, event, cause, clockAt }) => {
     const { type, version, data } = events.encode(event)
-    return utf8Bytes(canonicalJson({ at, cause, data, type, version }))
+    return utf8Bytes(canonicalJson({ at, cause, clockAt, data, type, version }))
   },
   decode: (record) => {
     const stored = decodeStored(parseJsonBytes(record))
     if (E.isLeft(stored)) return E.left({ _tag: 'Malformed', type: name, paths: [] })
-    const { at, cause, type, version, data } = stored.right
+    const { at, cause, clockAt, type, version, data } = stored.right
     const event = events.decode({ type, version, data: data as Json })
     if (E.isLeft(event)) return event
-    return E.right(cause === undefined ? { at, event: event.right } : { at, event: event.right, cause })
+    const fact = cause === undefined ? { at, event: event.right } : { at, event: event.right, cause }
+    return E.right(clockAt === undefined ? fact : { ...fact, clockAt })
   },
 })

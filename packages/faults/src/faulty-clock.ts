@@ -21,6 +21,10 @@ export const faultyClock = (clock: Clock, fault: () => ClockFault, { isClosed, h
     const { skewMicros, frozenAtMicros } = fault()
     return (frozenAtMicros ?? clock.wallMicros()) + skewMicros
   },
+  correctMicros: () => {
+    const { skewMicros, frozenAtMicros } = fault()
+    return skewMicros === 0 && frozenAtMicros === undefined ? undefined : clock.wallMicros()
+  },
   monotonicMillis: clock.monotonicMillis,
   after: (delayMillis, run) => {
     let cancelHeld: (() => void) | undefined

@@ -2,6 +2,8 @@
 export interface Clock {
   /** Microseconds since 1970-01-01T00:00:00Z; may jump either way. */
   readonly wallMicros: () => number
+  /** The correct wall time while a fault makes `wallMicros` wrong, otherwise `undefined`. Only the audit's records may use it. */
+  readonly correctMicros?: () => number | undefined
   /** Milliseconds since an arbitrary start, fractional; never goes back. */
   readonly monotonicMillis: () => number
   /** Calls `run` once after `delayMillis`; the result cancels it. */

@@ -204,7 +204,7 @@ export const auditOf = (
   if (hsmId === undefined) return { records: [], cursor: next }
   const records: AuditRecord[] = []
   for (const entry of entriesOf(fact)) {
-    records.push(recordOf(next, hsmId, fact.at, entry))
+    records.push(recordOf(next, hsmId, fact.clockAt ?? fact.at, entry))
     next = { ...next, sequence: next.sequence + 1 }
   }
   return { records, cursor: next }

@@ -49,6 +49,15 @@ test('the golden log produces the recorded audit log', (t) => {
   t.is(texts.join('\n\n'), golden('v1.audit.txt').trim())
 })
 
+test('a fact keeps the correct time, and its audit record has that of a wrong clock', (t) => {
+  const line = '{"at":2,"clockAt":1,"data":{"session":1},"type":"ChannelOpened","version":1}'
+  const fact = { at: 2, clockAt: 1, event: { type: 'ChannelOpened', session: 1 } } as const
+  t.deepEqual(decodeHsmFact(utf8Bytes(line)), E.right(fact))
+  t.is(utf8Text(encodeHsmFact(fact)), line)
+  const cursor = facts.reduce((before, each) => auditOf(before, each).cursor, firstAuditCursor)
+  t.like(auditOf(cursor, fact).records, [{ timeMicros: 1 }])
+})
+
 test('an event of a later version is refused', (t) => {
   const later = JSON.stringify({ at: 1, data: { bootCounter: 2 }, type: 'HsmBooted', version: 2 })
   const failure = E.left({ _tag: 'UnknownVersion' as const, type: 'HsmBooted', version: 2 })

@@ -24,7 +24,7 @@ import {
 import type { Hsm } from './hsm.ts'
 import type { DeviceHome } from '@hsmlab/ports'
 import type { HsmEnv } from './hsm-env.ts'
-import { hsmFold, type HsmLog, hsmLog } from '../log/hsm-log.ts'
+import { hsmFold, type HsmLog, hsmLog, timedFacts } from '../log/hsm-log.ts'
 import { hashPassword } from '../operations/passwords.ts'
 import type { FactUnreadable } from '../log/recent-facts.ts'
 import { runHsm, type RunningHsmOptions } from './running-hsm.ts'
@@ -163,11 +163,7 @@ export const createHsm = async (
   const begin: ReadonlyArray<HsmEvent> = request.first
     ? [provisioned(env, sealer, request), await initialized(env, sealer)]
     : [provisioned(env, sealer, request)]
-  const at = env.clock.wallMicros()
-  const appended = store.right.append(
-    0,
-    begin.map((event) => encodeHsmFact({ at, event })),
-  )
+  const appended = store.right.append(0, timedFacts(env.clock, begin).map(encodeHsmFact))
   const durable = E.isRight(appended) ? await appended.right.durable() : undefined
   const closed = await store.right.close()()
   if (durable === undefined) return E.left({ _tag: 'HsmUnprovisioned' })

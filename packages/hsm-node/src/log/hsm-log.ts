@@ -155,6 +155,12 @@ const updateKeys = (keys: MutableKeyTable, event: HsmEvent): void => {
   for (const entry of entriesIn(event)) keys.put(entry)
 }
 
+/** The audit joins the logs of all HSMs by time, so facts have the correct time. Audit records show the HSM's own clock, as on AWS. */
+export const timedFacts = (clock: Clock, events: ReadonlyArray<HsmEvent>): ReadonlyArray<HsmFact> => {
+  const [clockAt, at] = [clock.wallMicros(), clock.correctMicros?.()]
+  return events.map((event) => (at === undefined ? { at: clockAt, event } : { at, event, clockAt }))
+}
+
 /** Creates the log of an HSM from its open store. `fold` has received the store's records while the store was opened. */
 export const hsmLog =
   (store: EventStore, fold: HsmFold, clock: Clock): TaskEither<FactUnreadable, HsmLog> =>
@@ -188,8 +194,7 @@ export const hsmLog =
     const recent = recentFacts(store)
     const append = (events: ReadonlyArray<HsmEvent>): AppendOutcome => {
       if (hasStopped) return { _tag: 'Stopped' }
-      const at = clock.wallMicros()
-      const facts = events.map((event) => ({ at, event }))
+      const facts = timedFacts(clock, events)
       const appended = store.append(store.speculativeHead().revision, facts.map(encodeHsmFact))
       if (E.isLeft(appended)) return { _tag: refusalOf(appended.left) }
       recent.add(facts)
