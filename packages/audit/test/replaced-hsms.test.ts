@@ -4,10 +4,22 @@ import { HSM_RETURN } from '@hsmlab/domain/hsm'
 import { diffIn } from '../src/diff/diff.ts'
 import { evaluateFacts } from '../src/findings/evaluate-facts.ts'
 import { factsIn } from '../src/findings/facts-in.ts'
+import { keyHistoryIn } from '../src/key-history/key-history.ts'
 import type { Logs } from '../src/logs/log-source.ts'
 import { CLUSTER, FIRST, logs, memoryLog, provisioned, SECOND } from './support/memory-logs.ts'
 import { DAMAGE, right } from './support/results.ts'
-import { control, hsm, logsOf, onBoth, pointAt, type Script, timeOf, user } from './support/script.ts'
+import {
+  control,
+  generate,
+  hsm,
+  logsOf,
+  onBoth,
+  pointAt,
+  replicate,
+  type Script,
+  timeOf,
+  user,
+} from './support/script.ts'
 
 const NEW = 'hsm-ccccccccccc' as HsmId
 const admin = (changedAt: number) => ({ ...user('admin', 'admin'), changedAt })
@@ -97,4 +109,18 @@ test('a finding cites the login that locked a restored user', async (t) => {
 
 test('a finding says that the time of a password is unknown if its record is lost', async (t) => {
   t.regex((await evidenceIn(withoutOldLogs(REPLACED)))?.text ?? '', /got a password, at an unknown time before hsm-c+ /)
+})
+
+test('a key is not said to come from another cluster if the log of its creation is lost', async (t) => {
+  const { lines } = right(await keyHistoryIn(logsOf([replicate(7, 'pay')], FIRST), 'pay', {}))
+  t.like(lines, [{ by: 'user1', what: 'stored', detail: 'the record of its creation cannot be read' }])
+})
+
+test('a key is not called unused if an HSM with a lost log could have exported it', async (t) => {
+  const script = [generate(7, 'before'), control('HsmDeleted', { hsmId: SECOND }), generate(8, 'after')]
+  const { findings } = evaluateFacts(right(await factsIn(logsOf(script, SECOND))))
+  t.deepEqual(
+    findings.flatMap(({ rule, subject }) => (rule === 'unused-key' ? [subject.name] : [])),
+    ['after'],
+  )
 })

@@ -89,12 +89,13 @@ export const openEventStore =
 
 /**
  * Verifies a closed log as `openEventStore` does, but leaves the boot counter and damaged snapshots unchanged. It is for tools that replay
- * the history while the owner is not running.
+ * the history while the owner is not running. With `replaysRolledBack`, a log that has lost its end still fails, but `replay` first receives
+ * the remaining records.
  */
 export const inspectLog =
   (
     env: HasDisk & HasSha256,
-    options: LogOwner & Readonly<{ replay?: Replay }>,
+    options: LogOwner & Readonly<{ replay?: Replay; replaysRolledBack?: boolean }>,
   ): TaskEither<OpenFailure, InspectedLog> =>
   async () => {
     const context = contextOf(env, options)

@@ -153,7 +153,11 @@ type IntactLog = Readonly<{
 export const verifyLog = async (
   context: LogContext,
   store: KeyValueStore,
-  { create, replay }: Readonly<{ create: boolean; replay?: Replay | undefined }>,
+  {
+    create,
+    replay,
+    replaysRolledBack,
+  }: Readonly<{ create: boolean; replay?: Replay | undefined; replaysRolledBack?: boolean }>,
 ): Opening<IntactLog> => {
   const { genesis, seal } = context
   const cell = await readCell(context)
@@ -163,7 +167,12 @@ export const verifyLog = async (
   const head = await readHead(context, store, found.right, cell.right, create)
   if (E.isLeft(head)) return head
   const remembered = compareHeadWithCell(head.right, cell.right)
-  if (E.isLeft(remembered)) return remembered
+  if (E.isLeft(remembered)) {
+    // The caller gets the rollback, even if a record is damaged too.
+    if (replaysRolledBack === true && remembered.left._tag === 'LogRolledBack')
+      void (await verifyToHead(context, store, head.right, [], replay))
+    return remembered
+  }
   const { snapshots, strays } = found.right
   const verified = await verifyToHead(context, store, head.right, snapshots, replay)
   if (E.isLeft(verified)) return verified

@@ -33,7 +33,7 @@ const readRuns = async (
     }
     runs.at(-1)?.push(toBase64(stored))
   }
-  const owner = { macKey, identity: hsmId, replay: { fromSnapshot: () => false, record } }
+  const owner = { macKey, identity: hsmId, replaysRolledBack: true, replay: { fromSnapshot: () => false, record } }
   const read = await inspectLog({ disk: storage.home(hsmId).disk, primitives: engine }, owner)()
   return E.isRight(read)
     ? E.right({})

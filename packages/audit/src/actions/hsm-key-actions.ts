@@ -25,6 +25,9 @@ const MADE = {
   copy: 'copied',
 } as const
 
+/** An HSM records the copy of a new key like a key from a clone. Only the record of the creation tells them apart. */
+const FIRST_COPY: Description = { what: 'stored', detail: 'the record of its creation cannot be read' }
+
 /** The handle of a key with its label. */
 export const keyText = ({ hsmKey }: KeyIndex, clusterId: string, handle: number): string => {
   const key = hsmKey(clusterId, handle)
@@ -87,7 +90,7 @@ const identityOf = ({ event, reference }: HsmKeyStep): string => {
 }
 
 /** The actions on one key. The copies that other HSMs of the cluster receive are references of the action that brought the key. */
-const actionsOn = (index: KeyIndex, { clusterId, handle, steps }: HsmKey): ReadonlyArray<Action> => {
+const actionsOn = (index: KeyIndex, { clusterId, handle, steps, made }: HsmKey): ReadonlyArray<Action> => {
   const records: HsmActionRecord[] = []
   const copies = new Map<Reference, Reference[]>()
   let ownCopies: Reference[] = []
@@ -100,7 +103,9 @@ const actionsOn = (index: KeyIndex, { clusterId, handle, steps }: HsmKey): Reado
     }
     if (isArrival(event)) copies.set(reference, (ownCopies = []))
     isPresent = isArrival(event) || (isPresent && event._tag !== 'Deleted' && event._tag !== 'Zeroized')
-    const description = describe(event, (each) => keyText(index, clusterId, each))
+    const isOriginLost =
+      event._tag === 'Replicated' && step === steps[0] && made === undefined && index.broken.length > 0
+    const description = isOriginLost ? FIRST_COPY : describe(event, (each) => keyText(index, clusterId, each))
     const key = handleText(handle)
     const action = {
       atMicros,

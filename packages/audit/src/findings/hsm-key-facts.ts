@@ -6,6 +6,7 @@ import type { KeyIndex } from '../keys/key-index.ts'
 import type { Material } from '../keys/material.ts'
 import { referenceTo } from '../keys/reference.ts'
 import { gapsOf, readAllUses, type VisitUse } from '../keys/uses.ts'
+import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
@@ -107,9 +108,15 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
   const { countedSinceMicros: since = Infinity, losses, broken } = read
   const isCounted = Number.isFinite(since) && since <= endMicros
   const gaps = losses.filter(({ fromMicros }) => fromMicros <= endMicros)
+  // Only the HSM that wrapped a key has a record of that export.
+  const unreadUntil = index.broken.flatMap(({ log, departure }) =>
+    isOfHsms(log) ? [departure?.atMicros ?? Infinity] : [],
+  )
   return {
     countedSinceMicros: isCounted ? inRegion(since) : undefined,
-    wholeSinceMicros: isCounted ? inRegion(Math.max(since, ...gaps.map(({ toMicros }) => toMicros))) : Infinity,
+    wholeSinceMicros: isCounted
+      ? Math.max(inRegion(Math.max(since, ...gaps.map(({ toMicros }) => toMicros))), ...unreadUntil)
+      : Infinity,
     gaps: gapsOf(gaps, inRegion),
     readsSinceMicros: inRegion(read.requestsSinceMicros ?? Infinity),
     reads,

@@ -34,6 +34,8 @@ const storedLog = (
       {
         macKey: key,
         identity: log,
+        // Other logs are repaired. An HSM is replaced instead, and its log stays the only record of its wraps.
+        replaysRolledBack: HsmIdCodec.is(log),
         replay: {
           fromSnapshot: () => false, // Snapshots are skipped, because the caller needs every record.
           record: (position, record) => {

@@ -296,7 +296,7 @@ test('a damaged log is reported, and makes SARIF and CycloneDX incomplete', asyn
     )
     t.is(
       report.findings.some(({ subject }) => subject.name === 'key'),
-      damaged !== 'key-uses',
+      damaged !== 'key-uses' && damaged !== SECOND,
     )
     t.like(findingsSarif(report, { version: '', uri: '' }), {
       runs: [{ invocations: [{ executionSuccessful: isWhole }] }],
