@@ -1,0 +1,48 @@
+/** Runs the cases of request-cases.ts under every fault. Histories, findings and differences must be those of a calm run. */
+import test from 'ava'
+import { faultNames } from '@hsmlab/protocol/local'
+import { succeeds } from '../support/cluster.ts'
+import { makeHome, startInstance, up } from '../support/instance.ts'
+import { startOverNats } from '../support/nats.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
+import { FAULT_PLANS } from './under-faults/fault-plans.ts'
+import { auditRounds, checkUnder, inject } from './under-faults/rounds.ts'
+
+const startRound = auditRounds(sharedOwner(test))
+
+for (const name of faultNames) {
+  test.serial(`${name} changes no verdict of the audit`, async (t) => {
+    const { needsNats } = FAULT_PLANS[name]
+    const own = needsNats && (await startOverNats(t))
+    if (needsNats && own === undefined) return
+    const round = await startRound(t, own)
+    if (round !== undefined) await checkUnder(t, round, name)
+  })
+}
+
+test.serial('kills of the other services change no verdict of the audit', async (t) => {
+  const instance = await startOverNats(t)
+  const round = instance && (await startRound(t, instance))
+  if (round === undefined) return
+  await round.run()
+  for (const service of ['region', 'controller', 'audit']) {
+    await inject(round.instance, 'restart-service', { values: () => ({ service }) })
+    await round.check({ mayLose: true })
+  }
+})
+
+test.serial(
+  'the audit of a killed instance, and of its saved state, is that of a calm run or states its gap',
+  async (t) => {
+    const instance = await startInstance(t, { permanent: true })
+    const round = await startRound(t, instance)
+    if (round === undefined) return
+    await round.run()
+    await instance.kill()
+    await round.check({ mayLose: true })
+    await succeeds(t, instance, 'save', instance.file('saved'))
+    const home = await makeHome(t)
+    await up(t, home, '--from', instance.file('saved'))
+    await round.check({ mayLose: true, data: home.data })
+  },
+)
