@@ -36,3 +36,8 @@ export const clockNotes = ({
     : [
         `The clock was moved forward by ${spanText(aheadMicros)} (hsmlab clock forward). All times are on the moved clock.`,
       ]
+
+export const EVERY_ACCOUNT = '*'
+
+export const accountText = (account: string): string =>
+  account === EVERY_ACCOUNT ? 'every account' : `account ${account}`

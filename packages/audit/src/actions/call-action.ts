@@ -6,6 +6,7 @@ import { auditClassOf } from '@hsmlab/region/audit-classes'
 import type { TrailEventAt } from '../keys/scan-trail.ts'
 import type { Action } from './action.ts'
 import { destinationOf } from './call-detail.ts'
+import { callerOf, textIn } from './caller.ts'
 
 const KINDS: Readonly<Record<AuditClass, Action['kind']>> = {
   change: 'change',
@@ -18,17 +19,6 @@ const KINDS: Readonly<Record<AuditClass, Action['kind']>> = {
 const DRY_RUN = /^(?:Client\.)?DryRunOperation/
 
 const OWN_CALLS = /^(?:CreateCluster|CreateHsm|InitializeCluster|DescribeClusters)$/
-
-const textIn = (members: TrailRecord['userIdentity'] | null, name: string): string | undefined => {
-  const value = members?.[name]
-  return typeof value === 'string' ? value : undefined
-}
-
-/** The caller, and the service that called KMS on the caller's behalf. */
-export const callerOf = ({ userIdentity }: Pick<TrailRecord, 'userIdentity'>): Pick<Action, 'by' | 'through'> => {
-  const [arn, service] = [textIn(userIdentity, 'arn'), textIn(userIdentity, 'invokedBy')]
-  return { by: arn ?? service ?? '', through: service === undefined || service === 'AWS Internal' ? 'KMS' : service }
-}
 
 /** The kind of the call, if it succeeds. */
 const kindOf = ({ eventSource, eventName, readOnly, errorCode = '' }: TrailRecord): Action['kind'] => {

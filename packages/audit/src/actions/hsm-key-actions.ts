@@ -119,7 +119,8 @@ const actionsOn = (index: KeyIndex, { clusterId, handle, steps, made }: HsmKey):
       ...description,
       count: 1,
     } as const
-    records.push({ action, identity: `${by} ${identityOf(step)}`, isStamped: true })
+    const arrivals = event._tag === 'Deleted' ? copies.size : ''
+    records.push({ action, identity: `${by} ${identityOf(step)} ${arrivals}`, isStamped: true })
   }
   return joinedAcrossHsms(records).map((action) => withMore(action, copies.get(action.reference) ?? []))
 }

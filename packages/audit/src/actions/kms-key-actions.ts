@@ -1,5 +1,5 @@
 import type { KmsKeyHistory, KmsKeyStep } from '../keys/kms-keys.ts'
-import { callerOf } from './call-action.ts'
+import { callerOf } from './caller.ts'
 import type { Action } from './action.ts'
 
 /** `calls` lists the KMS operations that can cause the event. */

@@ -1,6 +1,6 @@
 import { backupArn } from '@hsmlab/domain/cluster'
 import { countText } from '@hsmlab/event-sourcing'
-import { accountText, EVERY_ACCOUNT } from '../keys/backups.ts'
+import { accountText, EVERY_ACCOUNT } from '../format.ts'
 import type { SharedBackupFacts } from './facts.ts'
 import { type Finding, finding } from './finding.ts'
 import { regionCommand } from './fixes.ts'

@@ -10,7 +10,8 @@ import { isSecondCopy, type TrailEventAt, trailEventAt, visitBatch } from '../ke
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { readDecoded, scanLog } from '../logs/scan-log.ts'
 import type { Moment } from '../replay/moment.ts'
-import { callerOf, keyArnsOf } from '../actions/call-action.ts'
+import { keyArnsOf } from '../actions/call-action.ts'
+import { callerOf } from '../actions/caller.ts'
 import type { Facts, KmsKeyFacts, RecordRef, StoreFacts, UseRef } from './facts.ts'
 import { EVIDENCE_MAX } from './finding.ts'
 

@@ -12,7 +12,7 @@ import { type Cluster, hasContent, hsmsOf, lineageOf, restorableFrom } from '@hs
 import { type KeyRecord, sharedWith } from '@hsmlab/domain/hsm'
 import { countText } from '@hsmlab/event-sourcing'
 import { readDocument, ResourcePolicyCodec } from '@hsmlab/policy'
-import { callerOf } from '../actions/call-action.ts'
+import { callerOf } from '../actions/caller.ts'
 import { groupBy } from '../group-by.ts'
 import { accessTo, type Backups, backupsIn, endOf } from '../keys/backups.ts'
 import { isPublic, type WholeKey } from '../keys/find-key.ts'
@@ -21,8 +21,9 @@ import type { KeysByHandle } from '../keys/hsm-key-sightings.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { KmsKeyHistory } from '../keys/kms-keys.ts'
 import { firstMicrosOf, type Material } from '../keys/material.ts'
-import { isOfHsms } from '../logs/log-names.ts'
+import { isOfHsms, logsOf } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
+import { momentAtMachineTime } from '../replay/moment.ts'
 import { regionNow } from '../replay/when.ts'
 import type { ClusterHolder, Custody, HeldKey, KeySource, KmsHolder } from './custody.ts'
 import { exportsIn, keyNameOf } from './key-exports.ts'
@@ -132,6 +133,23 @@ const materialOf = (index: KeyIndex, { hsm }: WholeKey): Material => {
   return [...new Set(secrets.map(index.materialOf))].flat()
 }
 
+/** Logs that ended before the value existed do not matter. */
+const unreadOf = (
+  { hostLosses = E.right([]) }: Logs,
+  { broken, moves }: KeyIndex,
+  material: Material,
+): ReadonlyArray<string> => {
+  const firstMicros = firstMicrosOf(material)
+  const unread = broken
+    .filter(({ log, departure }) => isOfHsms(log) && (departure?.atMicros ?? Infinity) >= firstMicros)
+    .map(({ log }) => `Copies, shares and wraps in ${log}: its log cannot be read.`)
+  if (E.isLeft(hostLosses)) return [...unread, hostLosses.left.message]
+  const lost = hostLosses.right
+    .filter(({ service }) => service === 'controller' || logsOf(service).some(isOfHsms))
+    .filter(({ atMicros }) => momentAtMachineTime(moves, atMicros).regionMicros >= firstMicros)
+  return [...unread, ...lost.map(({ service }) => `The data of ${service} was given up or replaced by another copy.`)]
+}
+
 const unrecordedOf = ({ resetRecord }: Logs, material: Material): ReadonlyArray<string> => {
   const open = material.filter(({ record, deletedAtMicros }) => record === undefined && deletedAtMicros === undefined)
   return [
@@ -162,9 +180,6 @@ export const custodyIn = async (
           unknown: ["Backups and accounts: the controller's log cannot be read."],
         })
   const replicas = groupBy(index.kmsKeys, ({ key }) => key.keyId)
-  const unreadHsms = index.broken
-    .filter(({ log }) => isOfHsms(log))
-    .map(({ log }) => `Copies, shares and wraps in ${log}: its log cannot be read.`)
   const unreadKms = index.broken
     .filter(({ log }) => log === 'kms')
     .map(() => 'KMS keys and grants: the log kms cannot be read.')
@@ -174,7 +189,9 @@ export const custodyIn = async (
     const inKms = replicas.get(kms?.key.keyId ?? '') ?? []
     const [stored, { exports, unknown }] = [storedOf(material), exportsOf(material)]
     const isInHsms = material.length > 0 || kms?.key.backing !== undefined
-    const ofHsms = isInHsms ? [...unreadHsms, ...stored.unknown, ...unknown, ...unrecordedOf(logs, material)] : []
+    const ofHsms = isInHsms
+      ? [...unreadOf(logs, index, material), ...stored.unknown, ...unknown, ...unrecordedOf(logs, material)]
+      : []
     return {
       kmsKeys: inKms
         .filter(({ deletedAtMicros }) => deletedAtMicros === undefined)

@@ -19,6 +19,7 @@ import {
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import { parseArn } from '@hsmlab/policy'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { EVERY_ACCOUNT } from '../format.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { foldLog } from '../replay/fold.ts'
 import type { Moment } from '../replay/moment.ts'
@@ -27,11 +28,6 @@ import type { KeyIndex } from './key-index.ts'
 
 /** Another account that may create a cluster from a backup, by its resource policy or by shares of AWS RAM. */
 export type BackupAccess = Readonly<{ account: string; isByPolicy: boolean; shareArns: ReadonlyArray<string> }>
-
-export const EVERY_ACCOUNT = '*'
-
-export const accountText = (account: string): string =>
-  account === EVERY_ACCOUNT ? 'every account' : `account ${account}`
 
 /** The clusters, including deleted ones, and the keys in their backups. */
 export type Backups = Readonly<{

@@ -1,6 +1,6 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { personText } from '../actions/person.ts'
-import { timeText } from '../format.ts'
+import { accountText, EVERY_ACCOUNT, timeText } from '../format.ts'
 import { groupBy } from '../group-by.ts'
 import type {
   BackupHolder,
@@ -12,13 +12,14 @@ import type {
   KmsHolder,
 } from '../key-history/custody.ts'
 import type { KeyHistory } from '../key-history/history.ts'
-import { accountText, EVERY_ACCOUNT } from '../keys/backups.ts'
 import type { Table } from './action-tables.ts'
 
 type Row = readonly [where: string, who: string, detail: string]
 
 /** A larger group of similar rows is reduced to its last row. */
 const SIMILAR_MAX = 3
+/** The limit of each list, so that many exports do not hide the backups. */
+const ROWS_MAX = 20
 const GRANTEES_MAX = 5
 
 const KEPT_AS = {
@@ -74,15 +75,27 @@ const exportRow = (each: KeyExport, place: string): Row => {
 const backupUsers = ({ keys }: BackupHolder): string =>
   [...new Set(keys?.flatMap(({ owner, sharedWith }) => [owner, ...sharedWith]))].join(', ')
 
-const backupRow = (backup: BackupHolder, isHeld: boolean): Row => {
+const backupRow = (backup: BackupHolder, verb: string): Row => {
   const { backupId, account, sharedWithAccounts, region, state, keys, untilMicros = 0, keptAs } = backup
-  const content =
-    keys === null
-      ? 'may contain the key'
-      : `${isHeld ? 'has the key' : 'the key can return'} for ${backupUsers(backup)}`
+  const content = keys === null ? 'may contain the key' : `${verb} for ${backupUsers(backup)}`
   const end = keptAs === undefined ? `until ${timeText(untilMicros)}` : `without an end: ${KEPT_AS[keptAs]}`
   const accounts = [accountText(account), ...sharedWithAccounts.map((each) => `${accountText(each)} (share)`)]
   return [backupId, accounts.join(', '), `${region}${state === 'READY' ? '' : `, ${state}`}: ${content} ${end}`]
+}
+
+const shortened = <Item>(
+  items: ReadonlyArray<Item>,
+  rowOf: (item: Item) => Row,
+  kindOf: (item: Item) => unknown,
+): ReadonlyArray<Row> => {
+  const rows = [...groupBy(items, (item) => JSON.stringify(kindOf(item))).values()].flatMap((similar): Row[] => {
+    const last = similar.at(-1)
+    if (last === undefined || similar.length <= SIMILAR_MAX) return similar.map(rowOf)
+    const [where, who, detail] = rowOf(last)
+    return [[where, who, `${detail} (and ${similar.length - 1} similar before it)`]]
+  })
+  const more = `and ${countText(rows.length - ROWS_MAX, 'more row')}: hsmlab audit key NAME --all`
+  return rows.length > ROWS_MAX ? [...rows.slice(0, ROWS_MAX), ['', '', more]] : rows
 }
 
 /** The section on who could have a key, for the terminal, the report and the console. `isWhole` keeps all similar rows. */
@@ -91,27 +104,13 @@ export const custodyTable = ({ custody, keys }: Pick<KeyHistory, 'custody' | 'ke
   if (custody === undefined)
     return { ...head, rows: [['unknown', '?', 'The release that wrote this history did not record it.']] }
   const { kmsKeys, clusters, sources, exports, backups, unknown } = custody
-  const rowsOf = <Item>(
-    items: ReadonlyArray<Item>,
-    rowOf: (item: Item) => Row,
-    kindOf: (item: Item) => unknown,
-  ): ReadonlyArray<Row> =>
-    [...groupBy(items, (item) => JSON.stringify(kindOf(item))).values()].flatMap((similar) =>
-      isWhole || similar.length <= SIMILAR_MAX
-        ? similar.map(rowOf)
-        : similar
-            .slice(-1)
-            .map(rowOf)
-            .map(([where, who, detail]): Row => [
-              where,
-              who,
-              `${detail} (and ${similar.length - 1} similar before it)`,
-            ]),
-    )
+  const rowsOf: typeof shortened = isWhole ? (items, rowOf) => items.map(rowOf) : shortened
   const own = keys.filter((key) => key.kind === 'hsm')
   const placeOf = (each: KeyExport): string =>
     (own.some(({ name }) => name === each.key) ? '' : ` as ${nameText(each)}`) +
     (own.every(({ clusterId }) => clusterId === each.clusterId) ? '' : ` in ${each.clusterId}`)
+  // A restore does not bring back a deleted KMS key.
+  const verb = clusters.length > 0 ? 'has the key' : `${keys[0]?.kind === 'kms' ? 'its HSM key' : 'the key'} can return`
   const isInHsms = own.length > 0
   const orNone = (where: string, rows: ReadonlyArray<Row>, isRelevant = isInHsms): ReadonlyArray<Row> => {
     if (rows.length > 0 || !isRelevant) return rows
@@ -140,7 +139,7 @@ export const custodyTable = ({ custody, keys }: Pick<KeyHistory, 'custody' | 'ke
       'in a backup',
       rowsOf(
         backups.toSorted((a, b) => (a.untilMicros ?? Number.MAX_VALUE) - (b.untilMicros ?? Number.MAX_VALUE)),
-        (each) => backupRow(each, clusters.length > 0),
+        (each) => backupRow(each, verb),
         (each) => [each.account, each.region, each.sharedWithAccounts, each.state, each.keptAs, backupUsers(each)],
       ),
     ),
