@@ -28,7 +28,7 @@ const replicate = async (instance: Instance, user: string, call: string): Promis
   return text.includes('Successfully replicated') ? 'done' : 'refused'
 }
 
-export const prepare = async (t: ExecutionContext, instance: Instance, user: string, call: string): Promise<void> => {
+const prepare = async (t: ExecutionContext, instance: Instance, user: string, call: string): Promise<void> => {
   const { status, text } = await cli(instance, user, call)
   t.is(status, 0, text)
 }

@@ -20,6 +20,26 @@ for (const name of faultNames) {
   })
 }
 
+test.serial(
+  'a wrong clock of the proxy or the controller changes no verdict, and one of the region is stated',
+  async (t) => {
+    for (const place of ['proxy', 'controller', 'region']) {
+      const round = await startRound(t)
+      if (round === undefined) return
+      const { hsmlab, fromMicros } = round.instance
+      await succeeds(t, round.instance, 'chaos', 'clock-skew', place, '--millis', '240000')
+      await round.run()
+      await succeeds(t, round.instance, 'chaos', 'heal')
+      if (place !== 'region') await round.check()
+      const from = new Date(fromMicros / 1000).toISOString()
+      for (const view of ['audit key alias/audited', 'audit findings', `replay --diff ${from}`]) {
+        const { text } = await hsmlab(...view.split(' '))
+        t.is(text.includes('cloudtrail has misdated records'), place === 'region', `${place}: ${text}`)
+      }
+    }
+  },
+)
+
 test.serial('kills of the other services change no verdict of the audit', async (t) => {
   const instance = await startOverNats(t)
   const round = instance && (await startRound(t, instance))

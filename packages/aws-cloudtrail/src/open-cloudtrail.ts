@@ -18,6 +18,7 @@ import type { HasCompression } from './events/compression.ts'
 import { eventReader } from './events/event-reader.ts'
 import { type DroppedCalls, eventWriter } from './events/event-writer.ts'
 import { markRun } from './events/mark-run.ts'
+import { markingWrongClock } from './events/mark-wrong-clock.ts'
 import { newestCalls } from './events/newest-calls.ts'
 import { noteLoss, openEvents } from './events/open-events.ts'
 import { type AskCauses, recovery } from './events/recover-calls.ts'
@@ -96,7 +97,12 @@ export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<
       await writer.add({ lines: [], atMicros: 0 }, true)
       return isAllWritten()
     },
-    ...recorder(cloudtrail, { random, identityOf: userIdentities(uniqueId) }, writer, openCalls),
+    ...recorder(
+      cloudtrail,
+      { random, identityOf: userIdentities(uniqueId) },
+      markingWrongClock(cloudtrail, writer),
+      openCalls,
+    ),
     calls: (before) => newestCalls(cloudtrail.events, before),
     start: () => {
       delivering.wake()

@@ -42,8 +42,8 @@ export type Action = Readonly<{
 export type ActionTotal = Omit<Action, 'atMicros' | 'moreReferences'> &
   Readonly<{ firstMicros: number; lastMicros: number }>
 
-/** A period with lost records. `fromMicros` is 0 if the gap starts at the beginning of the log. */
-export type LogGap = Readonly<{ log: string; why: string; fromMicros: number; toMicros: number }>
+/** A period with lost records, or with wrong times if `isMisdated`. `fromMicros` is 0 if the gap starts at the beginning of the log. */
+export type LogGap = Readonly<{ log: string; why: string; fromMicros: number; toMicros: number; isMisdated?: true }>
 
 /** What a reader must know to interpret a list of actions. */
 export type Coverage = Readonly<{

@@ -11,7 +11,10 @@ import type { Coverage, LogGap } from './action.ts'
 const UNCLEAN_STOP =
   'The region service did not stop cleanly, so its last reads and uses of KMS keys may be missing. Changes are not affected.'
 
-/** The periods in which CloudTrail lost events. `stops` are those of `gaps` that unclean stops have caused. */
+const WRONG_CLOCK =
+  'A fault changed the clock of the region service, so the times and the order of AWS calls may be wrong.'
+
+/** The periods in which CloudTrail lost or misdated events. `stops` are those of `gaps` that unclean stops have caused. */
 export const trailGaps = async (
   logs: Logs,
 ): Promise<Pick<Coverage, 'gaps' | 'broken'> & Readonly<{ stops: Coverage['gaps'] }>> => {
@@ -19,6 +22,7 @@ export const trailGaps = async (
   const [trails, events] = [log, EVENTS_LOG].map((name) => logs.sources.find((source) => source.log === name))
   const [losses, stops]: [LogGap[], LogGap[]] = [[], []]
   const broken: Array<Coverage['broken'][number]> = []
+  const wrong = { fromMicros: Infinity, toMicros: 0 }
   const read =
     trails &&
     (await readDecoded(trails, CLOUDTRAIL.facts.decode, (position, fact) => {
@@ -27,6 +31,10 @@ export const trailGaps = async (
         return false
       }
       const { event } = fact.right
+      if (event.type === 'ClockWasWrong') {
+        wrong.fromMicros = Math.max(0, Math.min(wrong.fromMicros, event.fromMicros))
+        wrong.toMicros = Math.max(wrong.toMicros, event.toMicros)
+      }
       if (event.type !== 'HistoryLost' && event.type !== 'StoppedUncleanly') return true
       const { fromMicros, toMicros } = event
       if (event.type === 'HistoryLost') losses.push({ log, why: event.why, fromMicros, toMicros })
@@ -34,6 +42,7 @@ export const trailGaps = async (
       return true
     }))
   if (read !== undefined && E.isLeft(read)) broken.push({ log, ...read.left })
+  if (wrong.toMicros > 0) losses.push({ log, why: WRONG_CLOCK, ...wrong, isMisdated: true })
 
   const [ofHosts, fromMicros] = [hostGaps(logs, log), events?.openSinceMicros]
   const moves = ofHosts.length === 0 && fromMicros === undefined ? [] : await timeMovesIn(logs)

@@ -8,6 +8,8 @@ import type { HsmState } from '@hsmlab/domain/hsm'
 import { isoTime } from '@hsmlab/event-sourcing'
 import { type FoldEnd, startReplay, type StateFold } from '@hsmlab/event-store'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { LogGap } from '../actions/action.ts'
+import { trailGaps } from '../actions/trail-gaps.ts'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { withLogs } from '../open/with-logs.ts'
@@ -30,6 +32,8 @@ export type Diff = Readonly<{
   broken: ReadonlyArray<BrokenLog>
   /** The clusters whose users, keys and policies were not compared, because no log of their HSMs at one of the moments can be read. */
   uncompared?: ReadonlyArray<string>
+  /** Changes with a wrong time may be counted on the wrong side of a moment. */
+  gaps?: ReadonlyArray<LogGap>
 }>
 
 /** A point in history at which a replay stops. `micros` is the Region's time at that point. */
@@ -111,7 +115,15 @@ export const diffIn = async (
       message: `FROM (${one}) is later than TO (${other}). Name the earlier moment first.`,
     })
   }
-  return E.right({ fromMicros, toMicros, ...(await compare(logs, first.right, second.right)) })
+  const gaps = (await trailGaps(logs)).gaps.filter(
+    (gap) => gap.isMisdated === true && gap.fromMicros <= toMicros && gap.toMicros > fromMicros,
+  )
+  return E.right({
+    fromMicros,
+    toMicros,
+    ...(gaps.length > 0 && { gaps }),
+    ...(await compare(logs, first.right, second.right)),
+  })
 }
 
 /**

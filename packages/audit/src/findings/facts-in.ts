@@ -96,7 +96,7 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
     ...(gaps.length > 0 && { gaps }),
     clusters: active.map(clusterFacts),
     kmsKeys: kms.kmsKeys.map((key) =>
-      areCallsRead && callGaps.every(({ toMicros }) => toMicros <= key.made.atMicros)
+      areCallsRead && callGaps.every(({ toMicros, isMisdated }) => isMisdated === true || toMicros <= key.made.atMicros)
         ? key
         : { ...key, mayLackUses: true },
     ),

@@ -68,6 +68,8 @@ const EVENTS = {
   HistoryClosed: t.strict({ length: t.number }),
   /** The previous run ended without writing the calls in its memory. They were made in this period. Only the audit reads this event. */
   StoppedUncleanly: t.strict({ fromMicros: t.number, toMicros: t.number }),
+  /** A fault gave calls a wrong time. The period has both their wrong and their correct times. Only the audit reads this event. */
+  ClockWasWrong: t.strict({ fromMicros: t.number, toMicros: t.number }),
   TrailCreated: t.strict({
     arn: t.string,
     account: t.string,

@@ -54,9 +54,9 @@ export const Losses = ({
     {broken.map(({ log, message }) => (
       <p key={log} class="notice">{`The history may lack records. ${message}`}</p>
     ))}
-    {gaps.map(({ log, why, fromMicros, toMicros }) => (
+    {gaps.map(({ log, why, fromMicros, toMicros, isMisdated }) => (
       <p key={`${log} ${toMicros}`} class="notice">
-        {`${log} has lost records ${fromMicros === 0 ? 'before' : `from ${dateAndClock(fromMicros)} to`} ${dateAndClock(toMicros)}. ${why}`}
+        {`${log} has ${isMisdated ? 'misdated' : 'lost'} records ${fromMicros === 0 ? 'before' : `from ${dateAndClock(fromMicros)} to`} ${dateAndClock(toMicros)}. ${why}`}
       </p>
     ))}
     {blindSpots.length > 0 && <p class="f">{blindSpots.join(' ')}</p>}

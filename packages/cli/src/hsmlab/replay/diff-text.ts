@@ -1,4 +1,12 @@
-import { brokenText, type Change, type Diff, type FieldChange, isoTimeText, type StatementChange } from '@hsmlab/audit'
+import {
+  brokenText,
+  type Change,
+  type Diff,
+  type FieldChange,
+  gapNotes,
+  isoTimeText,
+  type StatementChange,
+} from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
 
 const SIGNS: Readonly<Record<Change['change'], string>> = { added: '+', removed: '-', changed: '~' }
@@ -58,7 +66,7 @@ const titleOf = ({ kind, within }: Change): string =>
   within === undefined ? TITLES[kind] : `${TITLES[kind]} of ${within}`
 
 /** Formats the changes grouped by kind and cluster, followed by their count. */
-export const diffText = ({ fromMicros, toMicros, changes, broken, uncompared = [] }: Diff): string => {
+export const diffText = ({ fromMicros, toMicros, changes, broken, gaps, uncompared = [] }: Diff): string => {
   const lines = changes.flatMap((each, index) => {
     const before = changes[index - 1]
     const isFirst = before === undefined || titleOf(before) !== titleOf(each)
@@ -71,6 +79,7 @@ export const diffText = ({ fromMicros, toMicros, changes, broken, uncompared = [
     ...lines.map(visible),
     '',
     changes.length === 0 ? nothing : `${counts.join(', ')}.`,
+    ...gapNotes({ gaps }),
     ...uncompared.map(
       (clusterId) =>
         `${clusterId}  NOT COMPARED: Its users and keys at one of the moments are only in logs that cannot be read. Choose another moment.`,
