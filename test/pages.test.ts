@@ -155,33 +155,3 @@ test('the index of decisions links to every decision', (t) => {
     [],
   )
 })
-
-test('every row that claims the same behaviour as AWS names its source', (t) => {
-  const rows = FIDELITY.flatMap((page) => read(page).split('\n')).map((line) =>
-    line.split(/(?<!\\)\|/).map((cell) => cell.trim()),
-  )
-  const unsourced = rows.filter(([, , source = '', sign]) => sign === '=' && source.length < 2)
-  t.deepEqual(
-    unsourced.map(([, aws]) => aws),
-    [],
-  )
-})
-
-test('every difference from AWS states the effect of --strict, and cites a test if there is an effect', (t) => {
-  const rows = FIDELITY.flatMap((page) => read(page).split('\n'))
-    .map((line) => line.split(/(?<!\\)\|/).map((cell) => cell.trim()))
-    .filter((cells) => cells[3] === '≠')
-  const files = ['test', 'packages'].flatMap(filesUnder).filter((path) => /\.(test|long)\.ts$/.test(path))
-  const runsStrict = (name: string): boolean =>
-    files.some((file) => file.includes(`${name}.`) && /'--strict'|'in strict mode[',]/.test(read(file)))
-  const unsaid = rows.filter(([, , , , hsmlab = '', tests = '']) =>
-    hsmlab.includes('With `--strict`')
-      ? ![...tests.matchAll(/`([^`]+)`/g)].some(([, name = '']) => runsStrict(name))
-      : !/(Not lenient|`--strict` changes nothing: .+)\.$/.test(hsmlab),
-  )
-  t.true(rows.length > 0)
-  t.deepEqual(
-    unsaid.map(([, aws]) => aws),
-    [],
-  )
-})

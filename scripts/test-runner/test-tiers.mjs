@@ -42,6 +42,7 @@ export const MAIN_END_TO_END = [
   'test/own-program/run.int.test.ts',
   'test/pkcs11/pkcs11-tool.int.test.ts',
   'test/extensions.test.ts',
+  'test/fidelity.test.ts',
   'test/leniencies.test.ts',
   'test/pages.test.ts',
   'test/tidy.test.ts',
