@@ -8,9 +8,13 @@ const sources = (...folders) => ['', ...folders].flatMap((folder) => sourcesIn(`
 /** The other libraries do not export the PKCS#11 functions, and each has its own settings file and log. */
 const asClient = (component, library) => [`-DCOMPONENT="${component}"`, `-DLIBRARY="${library}"`, '-DPKCS11_HIDDEN']
 
+/** The libraries must work on a thread with 32 KiB of stack. Large buffers use native/heap.h. */
+const warnings = ['-Wframe-larger-than=3072', '-Wvla', '-Walloca']
+
 const forOpenssl = (name, component, folder) => ({
   home,
   name,
+  warnings,
   files: { linux: sources('system/posix', 'keys', 'keys/posix', folder) },
   definitions: asClient(component, `lib${name}`),
 })
@@ -19,6 +23,7 @@ await buildLibraries([
   {
     home,
     name: 'hsmlab_pkcs11',
+    warnings,
     files: { linux: sources('system/posix'), darwin: sources('system/posix'), win32: sources('system/windows') },
   },
   forOpenssl('cloudhsm_openssl_engine', 'dyn', 'engine'),
@@ -26,6 +31,7 @@ await buildLibraries([
   {
     home,
     name: 'cloudhsm_ksp',
+    warnings,
     files: { win32: sources('system/windows', 'keys', 'ksp') },
     definitions: asClient('ksp', 'cloudhsm_ksp'),
   },

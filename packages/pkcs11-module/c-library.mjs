@@ -104,7 +104,7 @@ const words = process.argv.slice(2)
 const say = (text) => console.error(`hsmlab: ${text}`)
 const systemOf = (target) => target.split('-')[0]
 
-const planOf = ({ home, name, files, definitions = [], isProgram }, system, folder, changes) => {
+const planOf = ({ home, name, files, definitions = [], warnings = [], isProgram }, system, folder, changes) => {
   const plan = { ...SYSTEMS[system], ...(isProgram && SYSTEMS[system].program), ...changes }
   const file = plan.fileOf(name)
   return {
@@ -113,7 +113,7 @@ const planOf = ({ home, name, files, definitions = [], isProgram }, system, fold
     files: [...files[system], ...ALWAYS],
     home,
     definitions,
-    options: [...plan.options, ...words.filter((word) => word.startsWith('-D'))],
+    options: [...plan.options, ...warnings, ...words.filter((word) => word.startsWith('-D'))],
     linking: [...plan.linking(file), ...(plan.isShipped ? ['-s'] : []), ...plan.libraries],
   }
 }
@@ -189,6 +189,7 @@ const isSpecific = (source) => /component\.h"|BUILT_FROM/.test(readFileSync(join
 
 const objects = new Map()
 let objectFolder
+const temporary = (name) => join((objectFolder ??= mkdtempSync(join(tmpdir(), 'hsmlab-objects-'))), name)
 
 /** Compiles a source once for all libraries. If the compiler prints anything, resolves to the source, so that the caller reports it. */
 const objectOf = (compiler, { options, sharesObjects }, source) => {
@@ -196,7 +197,7 @@ const objectOf = (compiler, { options, sharesObjects }, source) => {
   const command = [...compiler, ...options, '-c', source]
   const key = command.join(' ')
   if (!objects.has(key)) {
-    const path = join((objectFolder ??= mkdtempSync(join(tmpdir(), 'hsmlab-objects-'))), `${objects.size}.o`)
+    const path = temporary(`${objects.size}.o`)
     const inputOf = ({ isDone, output }) => (isDone && output === '' ? path : source)
     objects.set(key, run([...command, '-o', path]).then(inputOf))
   }
@@ -268,15 +269,15 @@ const buildReadyMade = async (libraries) => {
   })
 }
 
-/** This machine's libraries are compiled and linked. For other systems the compiler only reads the sources. */
+/** The libraries are compiled and linked, because only that shows the size of a frame. The sources for macOS are only read. */
 const checksOf = (library) => {
   const read = (plan, ...options) => ({ ...plan, output: [...options, '-fsyntax-only'] })
-  const forWindows = 'win32' in library.files ? [read(readyMade(library, 'win32-x64'))] : []
+  const built = (plan) => ({ ...plan, output: ['-o', temporary(randomUUID()), ...plan.linking] })
+  const forWindows = 'win32' in library.files ? [built(readyMade(library, 'win32-x64'))] : []
   if (!(process.platform in library.files)) return forWindows
   const plan = own(library)
-  const output = ['-o', process.platform === 'win32' ? 'NUL' : '/dev/null', ...plan.linking]
   return [
-    { ...plan, output },
+    built(plan),
     ...('darwin' in library.files && process.platform === 'linux' ? [read(plan, '-DPOSIX_ONLY')] : []),
     ...forWindows,
   ]
@@ -294,8 +295,8 @@ const check = async (plan) => {
 }
 
 /**
- * `libraries`: each has the folder `home` of its package, a `name`, `definitions` for the compiler, and its `files` for each
- * system that it is for, by `process.platform`. `isProgram` builds a program for Windows instead.
+ * `libraries`: each has the folder `home` of its package, a `name`, `definitions` and further `warnings` for the compiler, and its
+ * `files` for each system that it is for, by `process.platform`. `isProgram` builds a program for Windows instead.
  */
 export const buildLibraries = async (libraries) => {
   const ofHere = libraries.filter(hasSystem(process.platform))

@@ -16,14 +16,14 @@
 typedef enum { NOWHERE, SOCKET, NETWORK } place_t;
 
 static bool exists_in(const char *folder, const char *name) {
-  char path[PATH_ROOM];
+  ON_HEAP(char, path, PATH_ROOM, false);
   return join(path, folder, name) && exists(path);
 }
 
 /* Reads the socket's path from `<data>/instance.json`. The socket is outside the data folder if that path would be too long. */
 static place_t place_of_instance(const char *data, char path[PATH_ROOM]) {
-  char text[2 * PATH_ROOM];
-  if (join(path, data, "instance.json") && read_text(path, text, sizeof text) &&
+  ON_HEAP(char, text, 2 * PATH_ROOM, NOWHERE);
+  if (join(path, data, "instance.json") && read_text(path, text, 2 * PATH_ROOM) &&
       json_text(json_member(json_start(text), "pkcs11Socket"), path, PATH_ROOM)) {
     return SOCKET;
   }
@@ -54,20 +54,21 @@ static bool find_instance_of(const char *settings, char data[PATH_ROOM]) {
 
 /* AWS's library is in `lib`, and its settings file is in the sibling folder `etc`. */
 static bool configuration_beside(const char *library, char configuration[PATH_ROOM]) {
-  char folder[PATH_ROOM];
+  ON_HEAP(char, folder, PATH_ROOM, false);
   return copy_path(folder, library) && to_parent(folder) && join(configuration, folder, "../etc/" SETTINGS_NAME);
 }
 
 /* On Windows the settings are in a separate folder. They apply only to a library that has AWS's file name. */
 static bool configuration_of_client(const char *library, char configuration[PATH_ROOM]) {
-  char data[PATH_ROOM];
+  ON_HEAP(char, data, PATH_ROOM, false);
   return strncasecmp(name_in(library), "cloudhsm_", strlen("cloudhsm_")) == 0 && find_client_data(data) &&
          join(configuration, data, "data/" SETTINGS_NAME);
 }
 
 /* Also tries the library's real path, because OpenSSL loads engines and providers through symbolic links. */
 static bool find_installed_configuration(char configuration[PATH_ROOM]) {
-  char library[PATH_ROOM], real[PATH_ROOM];
+  ON_HEAP(char, library, PATH_ROOM, false);
+  ON_HEAP(char, real, PATH_ROOM, false);
   if (!find_this_library(library)) return false;
   if (configuration_beside(library, configuration) && exists(configuration)) return true;
   if (find_real_path(library, real) && configuration_beside(real, configuration) && exists(configuration)) return true;
@@ -76,7 +77,7 @@ static bool find_installed_configuration(char configuration[PATH_ROOM]) {
 
 /* Looks for `.hsmlab` in the working folder and its parents. */
 static bool find_data_here(char data[PATH_ROOM]) {
-  char folder[PATH_ROOM];
+  ON_HEAP(char, folder, PATH_ROOM, false);
   if (!find_working_folder(folder)) return false;
   do {
     if (join(data, folder, ".hsmlab") && exists(data)) return true;
@@ -85,7 +86,7 @@ static bool find_data_here(char data[PATH_ROOM]) {
 }
 
 static const char *path_in(const char *variable, char expanded[PATH_ROOM]) {
-  char path[PATH_ROOM];
+  ON_HEAP(char, path, PATH_ROOM, NULL);
   return read_variable(variable, path) && (with_home(path, expanded) || copy_path(expanded, path)) ? expanded : NULL;
 }
 
@@ -97,27 +98,29 @@ static bool find_bound_data(char data[PATH_ROOM]) {
 static const char *named_data(char data[PATH_ROOM]) { return find_bound_data(data) ? data : path_in("HSMLAB_DATA", data); }
 
 static bool is_data_named(void) {
-  char path[PATH_ROOM];
+  ON_HEAP(char, path, PATH_ROOM, false);
   return named_data(path) != NULL;
 }
 
 static bool find_data(char data[PATH_ROOM]) {
-  char expanded[PATH_ROOM];
+  ON_HEAP(char, expanded, PATH_ROOM, false);
   const char *named = named_data(expanded);
   return named == NULL ? find_data_here(data) : copy_path(data, named);
 }
 
 /* Resolves links and `..` in the folders of a path. The file itself may remain a link, as files mounted by Kubernetes are. */
 static bool settle(char path[PATH_ROOM], const char *file) {
-  char folder[PATH_ROOM], real[PATH_ROOM];
+  ON_HEAP(char, folder, PATH_ROOM, false);
+  ON_HEAP(char, real, PATH_ROOM, false);
   const char *name = name_in(file);
-  snprintf(folder, sizeof folder, "%.*s.", (int)(name - file), file);
+  snprintf(folder, PATH_ROOM, "%.*s.", (int)(name - file), file);
   return find_real_path(folder, real) ? join(path, real, name) : copy_path(path, file);
 }
 
 /* docs/reference/client.md gives the lookup order. A file named by CLOUDHSM_CONFIG_FILENAME is chosen even if it does not exist. */
 static bool find_settings(char path[PATH_ROOM]) {
-  char other[PATH_ROOM], in_data[PATH_ROOM];
+  ON_HEAP(char, other, PATH_ROOM, false);
+  ON_HEAP(char, in_data, PATH_ROOM, false);
   const char *named = path_in("CLOUDHSM_CONFIG_FILENAME", other);
   if (named != NULL) return settle(path, named);
   bool is_in_data = find_data(other) && join(in_data, other, "etc/" SETTINGS_NAME) && check_readable(in_data) == 0;
@@ -127,7 +130,9 @@ static bool find_settings(char path[PATH_ROOM]) {
 }
 
 static place_t find_place(char path[PATH_ROOM]) {
-  char named[PATH_ROOM], data[PATH_ROOM], beside[PATH_ROOM];
+  ON_HEAP(char, named, PATH_ROOM, NOWHERE);
+  ON_HEAP(char, data, PATH_ROOM, NOWHERE);
+  ON_HEAP(char, beside, PATH_ROOM, NOWHERE);
   bool has_settings = find_settings(path);
   if (has_settings && check_readable(path) != 0) return NOWHERE;
   const char *socket = find_bound_data(data) ? NULL : path_in("HSMLAB_PKCS11_SOCKET", named);
@@ -144,15 +149,17 @@ static place_t find_place(char path[PATH_ROOM]) {
 
 /* An instance reads the cloudhsm-pkcs11.cfg in its data folder itself, because p11-kit's library sends no settings. */
 bool find_own_settings(char path[PATH_ROOM]) {
-  char data[PATH_ROOM], real[PATH_ROOM], of_instance[PATH_ROOM];
+  ON_HEAP(char, data, PATH_ROOM, false);
+  ON_HEAP(char, real, PATH_ROOM, false);
+  ON_HEAP(char, of_instance, PATH_ROOM, false);
   if (!find_settings(path) || !find_real_path(path, real)) return false;
   if (strcmp(COMPONENT, "pkcs11") != 0 || !find_instance_of(path, data)) return true;
   return !join(of_instance, data, "etc/" SETTINGS_NAME) || strcmp(of_instance, real) != 0;
 }
 
 static void tell_about(const char *path, const char *why) {
-  char text[PATH_ROOM + EXPLANATION_ROOM + 2];
-  snprintf(text, sizeof text, "%s: %s", path, why);
+  ON_HEAP(char, text, PATH_ROOM + EXPLANATION_ROOM + 2);
+  snprintf(text, PATH_ROOM + EXPLANATION_ROOM + 2, "%s: %s", path, why);
   tell(text, strlen(text));
 }
 
@@ -181,17 +188,17 @@ static atomic_bool is_remote;
 bool is_instance_remote(void) { return atomic_load(&is_remote); }
 
 bool is_instance_here(void) {
-  char path[PATH_ROOM];
+  ON_HEAP(char, path, PATH_ROOM, false);
   return find_place(path) == SOCKET;
 }
 
 size_t count_clusters(void) {
-  char path[PATH_ROOM];
+  ON_HEAP(char, path, PATH_ROOM, 1);
   return find_place(path) == NETWORK ? count_remotes(path) : 1;
 }
 
 bool connect_to_instance(size_t cluster, wire_t *wire) {
-  char path[PATH_ROOM] = "";
+  ON_HEAP(char, path, PATH_ROOM, false);
   place_t place = find_place(path);
   atomic_store(&is_remote, place == NETWORK);
   if (place == NETWORK) return open_network(path, cluster, wire);
@@ -202,18 +209,19 @@ bool connect_to_instance(size_t cluster, wire_t *wire) {
 }
 
 void prepare_to_connect(void) {
-  char path[PATH_ROOM];
+  ON_HEAP(char, path, PATH_ROOM);
   if (find_place(path) == NETWORK) tls_load();
 }
 
 void report_no_instance(void) {
   static const char nobody[] = "no hsmlab answers; is it up, and HSMLAB_DATA set?";
-  char path[PATH_ROOM], text[PATH_ROOM + 200];
+  ON_HEAP(char, path, PATH_ROOM);
+  ON_HEAP(char, text, PATH_ROOM + 200);
   bool has_settings = find_settings(path);
   problem_t problem = has_settings ? check_readable(path) : 0;
   if (problem != 0) return tell_problem(path, problem);
   bool is_local = path_in("HSMLAB_PKCS11_SOCKET", text) != NULL || find_data(text);
   if (is_local || !has_settings || find_instance_of(path, text)) return tell(nobody, sizeof nobody - 1);
-  int length = snprintf(text, sizeof text, "%s %s. Set a server with: " CONFIGURE_TOOL " -a ADDRESS", path, why_no_remote(path));
+  int length = snprintf(text, PATH_ROOM + 200, "%s %s. Set a server with: " CONFIGURE_TOOL " -a ADDRESS", path, why_no_remote(path));
   tell(text, (size_t)length);
 }

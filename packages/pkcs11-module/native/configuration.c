@@ -27,33 +27,38 @@ static void find_base(const char *configuration, char folder[PATH_ROOM]) {
 }
 
 static void resolve(const char *configuration, const char *path, char resolved[PATH_ROOM]) {
-  char folder[PATH_ROOM];
+  ON_HEAP(char, folder, PATH_ROOM);
   find_base(configuration, folder);
   if (!(is_absolute(path) ? copy_path(resolved, path) : join(resolved, folder, path))) *resolved = '\0';
 }
 
 /* Whether the settings file is in the data folder of AWS's Windows client, which is separate from the library. */
 static bool is_in_client_data(const char *configuration) {
-  char folder[PATH_ROOM], data[PATH_ROOM], real[PATH_ROOM];
+  ON_HEAP(char, folder, PATH_ROOM, false);
+  ON_HEAP(char, data, PATH_ROOM, false);
+  ON_HEAP(char, real, PATH_ROOM, false);
   find_base(configuration, folder);
   return find_client_data(data) && find_real_path(data, real) && strcmp(folder, real) == 0;
 }
 
 bool is_unconfigured(const char *path) {
   enum { INSTALLED_MAX = 1024 };
-  char original[PATH_ROOM], library[PATH_ROOM];
-  unsigned char found[INSTALLED_MAX], installed[INSTALLED_MAX];
+  ON_HEAP(char, original, PATH_ROOM, false);
+  ON_HEAP(char, library, PATH_ROOM, false);
+  ON_HEAP(unsigned char, found, INSTALLED_MAX, false);
+  ON_HEAP(unsigned char, installed, INSTALLED_MAX, false);
   resolve(path, "lib/hsmlab/unconfigured.cfg", original);
   if (!exists(original) && is_in_client_data(path) && find_this_library(library)) {
     resolve(library, "lib/hsmlab/unconfigured.cfg", original);
   }
-  size_t length = read_file(original, installed, sizeof installed);
-  return length > 0 && read_file(path, found, sizeof found) == length && memcmp(found, installed, length) == 0;
+  size_t length = read_file(original, installed, INSTALLED_MAX);
+  return length > 0 && read_file(path, found, INSTALLED_MAX) == length && memcmp(found, installed, length) == 0;
 }
 
 static void read_path(const char *configuration, const char *value, const char *otherwise, char resolved[PATH_ROOM]) {
-  char named[PATH_ROOM], path[PATH_ROOM];
-  if (json_text(value, named, sizeof named)) resolve(configuration, with_home(named, path) ? path : named, resolved);
+  ON_HEAP(char, named, PATH_ROOM);
+  ON_HEAP(char, path, PATH_ROOM);
+  if (json_text(value, named, PATH_ROOM)) resolve(configuration, with_home(named, path) ? path : named, resolved);
   else if (otherwise != NULL) resolve(configuration, otherwise, resolved);
   else *resolved = '\0';
 }
@@ -91,7 +96,7 @@ static bool is_in_default_subnet(unsigned subnet, unsigned host) { return subnet
 
 /* Reads `HOST`, `HOST:PORT` or a URL from a variable. An IPv6 address is in brackets. */
 static bool read_host(const char *variable, server_t *server) {
-  char value[PATH_ROOM];
+  ON_HEAP(char, value, PATH_ROOM, false);
   *server->name = *server->port = '\0';
   if (!read_variable(variable, value)) return false;
   const char *slashes = strstr(value, "//"), *host = slashes == NULL ? value : slashes + 2;

@@ -51,11 +51,12 @@ enum { NAME_LENGTH_MAX = 255 };
 enum { SETTINGS_MAX = 256 * 1024 };
 
 /* Writes the seed. If the program has its own settings for the server to apply, their text, the component and the path follow. */
-static void put_seed_and_settings(message_t *request, size_t cluster) {
-  char path[PATH_ROOM], *settings = malloc(SETTINGS_MAX);
+static bool put_seed_and_settings(message_t *request, size_t cluster) {
+  ON_HEAP(char, path, PATH_ROOM, false);
+  ON_HEAP(char, settings, SETTINGS_MAX, false);
   static const char whose[] = "\0" COMPONENT;
   size_t length = 0, origin = 0;
-  if (settings != NULL && find_own_settings(path)) {
+  if (find_own_settings(path)) {
     length = link_count() == 1 ? read_text(path, settings, SETTINGS_MAX)
                                : read_settings_of(path, cluster, settings, SETTINGS_MAX);
     origin = sizeof whose + strlen(path);
@@ -64,13 +65,13 @@ static void put_seed_and_settings(message_t *request, size_t cluster) {
   put_bytes(request, object_seed, sizeof object_seed);
   put_bytes(request, settings, length);
   if (origin > 0) put_bytes(request, whose, sizeof whose), put_bytes(request, path, strlen(path));
-  free(settings);
+  return true;
 }
 
 /* Writes a frame header with the program's file name in its options. The server counts key uses under that name. */
-static void put_header_and_program(message_t *request, bool is_resumed) {
+static bool put_header_and_program(message_t *request, bool is_resumed) {
   const char *option = is_resumed ? "resumed program " : "program ";
-  char path[PATH_ROOM];
+  ON_HEAP(char, path, PATH_ROOM, false);
   const char *name = find_program(path) ? name_in(path) : "";
   size_t name_length = strlen(name) < NAME_LENGTH_MAX ? strlen(name) : NAME_LENGTH_MAX;
   put_u32(request, 0);
@@ -78,6 +79,7 @@ static void put_header_and_program(message_t *request, bool is_resumed) {
   put_u32(request, 0);
   put_bytes(request, option, strlen(option));
   put_bytes(request, name, name_length);
+  return true;
 }
 
 /* `is_resumed`: the program had a connection before, so the server does not treat this one as a start. */
@@ -85,14 +87,14 @@ static bool greet(connection_t *connection, size_t cluster, bool is_resumed) {
   message_t request, answer;
   message_start(&request);
   message_start(&answer);
-  put_header_and_program(&request, is_resumed);
+  bool is_whole = put_header_and_program(&request, is_resumed);
   put_u32(&request, INITIALIZE);
   put_u8(&request, 1);
   put_string(&request, HANDSHAKE, sizeof HANDSHAKE - 1);
   put_u8(&request, 1); /* This module supports the WATCHED flag. */
   put_u8(&request, 1);
-  put_seed_and_settings(&request, cluster);
-  bool answered = connection_exchange(connection, &request, &answer, GREETING_SECONDS_MAX) == ANSWERED;
+  is_whole = is_whole && put_seed_and_settings(&request, cluster) && !request.failed;
+  bool answered = is_whole && connection_exchange(connection, &request, &answer, GREETING_SECONDS_MAX) == ANSWERED;
   reader_t reader = { answer.bytes, answer.bytes + answer.length, false };
   uint32_t number = answered ? get_u32(&reader) : UINT32_MAX;
   bool welcome = number == INITIALIZE && reader.at == reader.end;
@@ -251,7 +253,7 @@ static atomic_bool is_log_open;
 
 static void open_log(void) {
   after_fork(in_child);
-  char settings[PATH_ROOM];
+  ON_HEAP(char, settings, PATH_ROOM);
   mutex_lock(&lock);
   log_open(find_own_settings(settings) ? settings : NULL);
   atomic_store(&is_log_open, true);

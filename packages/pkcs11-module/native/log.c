@@ -39,20 +39,21 @@ static void period_of(time_t time, char period[PERIOD_ROOM]) {
 /* Rotates a log file from an earlier period, by appending that period to its name. */
 static void put_away(time_t now) {
   time_t changed;
-  char written[PERIOD_ROOM], current[PERIOD_ROOM], old[PATH_ROOM + PERIOD_ROOM + 1];
+  ON_HEAP(char, old, PATH_ROOM + PERIOD_ROOM + 1);
+  char written[PERIOD_ROOM], current[PERIOD_ROOM];
   if (strcasecmp(logging.interval, "never") == 0 || !find_time_of_change(logging.file, &changed)) return;
   period_of(changed, written);
   period_of(now, current);
   if (strcmp(written, current) == 0) return;
-  snprintf(old, sizeof old, "%s.%s", logging.file, written);
+  snprintf(old, PATH_ROOM + PERIOD_ROOM + 1, "%s.%s", logging.file, written);
   rename_file(logging.file, old);
 }
 
 static void make_folders(void) {
-  char folder[PATH_ROOM];
+  ON_HEAP(char, folder, PATH_ROOM);
   for (size_t length = length_of_root(logging.file) + 1; length < strlen(logging.file); length++) {
     if (!is_separator(logging.file[length])) continue;
-    snprintf(folder, sizeof folder, "%.*s", (int)length, logging.file);
+    snprintf(folder, PATH_ROOM, "%.*s", (int)length, logging.file);
     make_folder(folder);
   }
 }
@@ -62,8 +63,10 @@ static void append(const char *line, size_t length) {
   if (is_missing(problem)) make_folders(), problem = append_to_file(logging.file, line, length);
   if (problem == 0 || !logging.is_named || has_complained) return;
   has_complained = true;
-  char why[EXPLANATION_ROOM], text[PATH_ROOM + EXPLANATION_ROOM + 100];
-  snprintf(text, sizeof text, LIBRARY ": the log file %s cannot be written: %s\n", logging.file, explain_problem(problem, why));
+  enum { ROOM = PATH_ROOM + EXPLANATION_ROOM + 100 };
+  ON_HEAP(char, text, ROOM);
+  char why[EXPLANATION_ROOM];
+  snprintf(text, ROOM, LIBRARY ": the log file %s cannot be written: %s\n", logging.file, explain_problem(problem, why));
   write_to_standard_error(text, strlen(text));
 }
 
@@ -72,11 +75,12 @@ void log_line(const char *level, const char *text, size_t length) {
   if (!is_open || rank > least) return;
   int64_t now = wall_millis();
   struct tm utc = utc_of(now / 1000);
-  char line[LINE_MAX_BYTES + 1], time[32], word[8] = "";
+  ON_HEAP(char, line, LINE_MAX_BYTES + 1);
+  char time[32], word[8] = "";
   strftime(time, sizeof time, "%Y-%m-%dT%H:%M:%S", &utc);
   for (size_t i = 0; LEVELS[rank][i] != '\0'; i++) word[i] = LEVELS[rank][i] & ~0x20;
   int printed_length = length < LINE_MAX_BYTES - 100 ? (int)length : LINE_MAX_BYTES - 100;
-  int whole = snprintf(line, sizeof line, "%s.%03dZ %s %.*s\n", time, (int)(now % 1000), word, printed_length, text);
+  int whole = snprintf(line, LINE_MAX_BYTES + 1, "%s.%03dZ %s %.*s\n", time, (int)(now % 1000), word, printed_length, text);
   for (int i = 0; i < whole - 1; i++) if ((unsigned char)line[i] < ' ') line[i] = ' ';
   if (logging.to_terminal) return write_to_standard_error(line, (size_t)whole);
   put_away(now / 1000);

@@ -26,7 +26,7 @@ bool to_parent(char *path) {
 }
 
 bool with_home(const char *path, char expanded[PATH_ROOM]) {
-  char home[PATH_ROOM];
+  ON_HEAP(char, home, PATH_ROOM, false);
   if (path[0] != '~' || (!is_separator(path[1]) && path[1] != '\0')) return copy_path(expanded, path);
   return find_home(home) && snprintf(expanded, PATH_ROOM, "%s%s", home, path + 1) < PATH_ROOM;
 }

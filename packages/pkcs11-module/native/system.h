@@ -11,6 +11,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "heap.h"
+
 /* These headers define mutex_t, MUTEX_INITIALIZER, condition_t, stream_t, SEPARATOR and LIKE_PRINTF. */
 #ifdef _WIN32
 #include "system/windows/types.h"

@@ -47,7 +47,7 @@ static int encrypt_block(int length, const unsigned char *input, unsigned char *
 static int decrypt(int length, const unsigned char *input, unsigned char *output, RSA *rsa, int padding) {
   reference_t key;
   char problem[PROBLEM_ROOM];
-  unsigned char block[MODULUS_MAX];
+  ON_HEAP(unsigned char, block, MODULUS_MAX, -1);
   size_t size = (size_t)libcrypto.RSA_size(rsa);
   if (!is_in_hsm(rsa, &key)) {
     return libcrypto.RSA_meth_get_priv_dec(libcrypto.RSA_PKCS1_OpenSSL())(length, input, output, rsa, padding);
@@ -58,7 +58,7 @@ static int decrypt(int length, const unsigned char *input, unsigned char *output
     return -1;
   }
   CK_MECHANISM mechanism = { CKM_RSA_X_509, NULL, 0 };
-  size_t written = hsm_work(HSM_DECRYPT, &key, &mechanism, input, (size_t)length, block, sizeof block, problem);
+  size_t written = hsm_work(HSM_DECRYPT, &key, &mechanism, input, (size_t)length, block, MODULUS_MAX, problem);
   if (written != size) {
     explicit_bzero(block, written);
     fail(CANNOT_DECRYPT, written == 0 ? problem : refused("C_Decrypt", CKR_KEY_SIZE_RANGE,
@@ -70,7 +70,7 @@ static int decrypt(int length, const unsigned char *input, unsigned char *output
   if (padding != RSA_NO_PADDING) result = libcrypto.RSA_padding_check_PKCS1_type_2(output, result, block, result, result);
   else if (has_oaep_padding(block, result) && refuses_oaep("C_Decrypt")) result = -1;
   else memcpy(output, block, size);
-  explicit_bzero(block, sizeof block);
+  explicit_bzero(block, MODULUS_MAX);
   return result;
 }
 

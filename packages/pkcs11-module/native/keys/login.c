@@ -64,10 +64,10 @@ static bool log_in_with(const char *pin, CK_SESSION_HANDLE session, char problem
 }
 
 static bool log_in(CK_SESSION_HANDLE session, char problem[PROBLEM_ROOM]) {
-  char pin[PATH_ROOM] = "";
+  ON_HEAP(char, pin, PATH_ROOM, say(problem, refused("C_Login", CKR_HOST_MEMORY, "There is no memory for the PIN")));
   find_pin(pin);
   bool done = log_in_with(pin, session, problem);
-  wipe(pin, sizeof pin);
+  wipe(pin, PATH_ROOM);
   return done;
 }
 

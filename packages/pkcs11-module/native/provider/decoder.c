@@ -87,10 +87,11 @@ static size_t read_all(const provider_t *provider, OSSL_CORE_BIO *input, unsigne
 }
 
 static int decode_as(const char *name, const provider_t *provider, OSSL_CORE_BIO *input, OSSL_CALLBACK *found, void *argument) {
-  unsigned char der[FILE_MAX];
-  size_t length = read_all(provider, input, der, sizeof der);
+  ON_HEAP(unsigned char, der, FILE_MAX, 0);
+  size_t length = read_all(provider, input, der, FILE_MAX);
   libcrypto.ERR_set_mark();
   pkey_t *key = parse(provider, der, length);
+  wipe(der, length);
   /* Discard the parse errors. OpenSSL reports an unknown key type with its own message. */
   libcrypto.ERR_pop_to_mark();
   int result = NOT_MINE;

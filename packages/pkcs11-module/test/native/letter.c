@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "program.h"
+#include "small-stack.h"
 
 enum { ARGUMENTS_BAD = 0x7, VALUE_INVALID = 0x13, PARAM_INVALID = 0x71, ACTIVE = 0x90, NOT_INITIALIZED = 0x91 };
 enum { BLOCK = 16, ROOM = 512 };
@@ -246,7 +247,7 @@ static void set_up(const char *pin) {
   report("login");
 }
 
-int main(int count, char **arguments) {
+static int run_program(int count, char **arguments) {
   if (count != 3) return 2;
   p11 = load_module(arguments[1]);
   set_up(arguments[2]);
@@ -269,3 +270,5 @@ int main(int count, char **arguments) {
   report("end");
   return 0;
 }
+
+ON_SMALL_STACK(run_program)

@@ -15,12 +15,13 @@
 #endif
 
 #include "program.h"
+#include "small-stack.h"
 
 enum { WORDS_MAX = 8, BYTES_MAX = 1 << 16, LINE_ROOM = 4 * BYTES_MAX };
 
 static CK_FUNCTION_LIST *p11;
 static char *words[WORDS_MAX];
-static CK_BYTE output[BYTES_MAX];
+static CK_BYTE input[BYTES_MAX], output[BYTES_MAX];
 
 static CK_ULONG number(int word) { return words[word] == NULL ? 0 : strtoul(words[word], NULL, 0); }
 
@@ -69,7 +70,7 @@ static kind_t kind_named(const char *name) {
 
 /* begin KIND SESSION MECHANISM KEY [PARAMETER] */
 static CK_RV begin(void) {
-  CK_BYTE parameter[BYTES_MAX];
+  static CK_BYTE parameter[BYTES_MAX];
   CK_MECHANISM mechanism = { number(3), parameter, bytes(5, parameter) };
   if (mechanism.ulParameterLen == 0) mechanism.pParameter = NULL;
   return kind_named(words[1]).begin(number(2), &mechanism, number(4));
@@ -77,7 +78,6 @@ static CK_RV begin(void) {
 
 /* whole KIND SESSION INPUT [ROOM]; without ROOM it queries the output length. */
 static CK_RV whole(void) {
-  CK_BYTE input[BYTES_MAX];
   CK_ULONG room = number(4);
   CK_RV code = kind_named(words[1]).whole(number(2), input, bytes(3, input), words[4] == NULL ? NULL : output, &room);
   if (code == CKR_OK && words[4] != NULL) print_bytes(output, room);
@@ -86,7 +86,6 @@ static CK_RV whole(void) {
 }
 
 static CK_RV part(void) {
-  CK_BYTE input[BYTES_MAX];
   return kind_named(words[1]).part(number(2), input, bytes(3, input));
 }
 
@@ -99,7 +98,6 @@ static CK_RV finish(void) {
 
 /* verify SESSION INPUT SIGNATURE */
 static CK_RV verify(void) {
-  CK_BYTE input[BYTES_MAX];
   CK_ULONG length = bytes(2, input);
   return p11->C_Verify(number(1), input, length, output, bytes(3, output));
 }
@@ -269,7 +267,7 @@ static void obey(char *line) {
   exit(2);
 }
 
-int main(int count, char **arguments) {
+static int run_program(int count, char **arguments) {
   static char line[LINE_ROOM];
   if (count != 2) return 2;
   p11 = load_module(module_path = arguments[1]);
@@ -278,3 +276,5 @@ int main(int count, char **arguments) {
   while (fgets(line, sizeof line, stdin) != NULL) obey(line);
   return 0;
 }
+
+ON_SMALL_STACK(run_program)

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "program.h"
+#include "small-stack.h"
 
 static CK_FUNCTION_LIST *p11;
 static CK_SESSION_HANDLE session;
@@ -212,7 +213,7 @@ static const struct { const char *name; bool (*check)(void); } CHECKS[] = {
   { "CKM_SP800_108_COUNTER_KDF", counter_kdf }, { "CKM_CLOUDHSM_EDDSA", eddsa }, { "CKM_SHA256_RSA_PKCS_PSS", pss },
 };
 
-int main(int count, char **arguments) {
+static int run_program(int count, char **arguments) {
   if (count != 3) return 2;
   p11 = load_module(arguments[1]);
   if (p11->C_Initialize(NULL) != CKR_OK || p11->C_OpenSession(1, 6, NULL, NULL, &session) != CKR_OK) return 3;
@@ -223,3 +224,5 @@ int main(int count, char **arguments) {
   }
   return p11->C_Finalize(NULL) == CKR_OK ? 0 : 5;
 }
+
+ON_SMALL_STACK(run_program)

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "program.h"
+#include "small-stack.h"
 
 enum { ROOM = 1024, LABEL = 0x3, SHA256 = 0x250, HMAC = 0x251 };
 
@@ -113,7 +114,7 @@ static void set_up(void) {
   room = ROOM;
 }
 
-int main(int count, char **arguments) {
+static int run_program(int count, char **arguments) {
   if (count != 3) return 2;
   p11 = load_module(arguments[1]);
   pin = (CK_UTF8CHAR *)arguments[2];
@@ -123,3 +124,5 @@ int main(int count, char **arguments) {
   MUST(p11->C_Finalize(NULL));
   return 0;
 }
+
+ON_SMALL_STACK(run_program)

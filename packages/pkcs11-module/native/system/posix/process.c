@@ -92,7 +92,7 @@ static void (*_Atomic fork_handler_of_module)(void);
 static void watch_forks(void) {
 #ifndef HAS_LINUX_CALLS
   /* Only glibc removes the fork handlers of an unloaded library, so prevent this library from being unloaded. */
-  char library[PATH_ROOM];
+  ON_HEAP(char, library, PATH_ROOM);
   if (find_this_library(library)) dlopen(library, RTLD_LAZY | RTLD_NOLOAD | RTLD_NODELETE);
 #endif
   pthread_atfork(NULL, NULL, fork_handler_of_module);
@@ -122,19 +122,19 @@ bool read_variable(const char *name, char value[PATH_ROOM]) {
 void write_to_standard_error(const char *text, size_t length) { fwrite(text, 1, length, stderr); }
 
 bool find_home(char path[PATH_ROOM]) {
-  char texts[PATH_ROOM];
+  ON_HEAP(char, texts, PATH_ROOM, false);
   struct passwd entry, *user = NULL;
   if (read_variable("HOME", path)) return true;
   /* Servers such as nginx clear the environment of their workers. */
-  return getpwuid_r(geteuid(), &entry, texts, sizeof texts, &user) == 0 && user != NULL && copy_path(path, user->pw_dir);
+  return getpwuid_r(geteuid(), &entry, texts, PATH_ROOM, &user) == 0 && user != NULL && copy_path(path, user->pw_dir);
 }
 
 bool find_working_folder(char path[PATH_ROOM]) { return getcwd(path, PATH_ROOM) != NULL; }
 
 bool find_program(char path[PATH_ROOM]) {
 #ifdef __APPLE__
-  char named[PATH_ROOM];
-  uint32_t room = sizeof named;
+  ON_HEAP(char, named, PATH_ROOM, false);
+  uint32_t room = PATH_ROOM;
   return _NSGetExecutablePath(named, &room) == 0 && (find_real_path(named, path) || copy_path(path, named));
 #else
   static const char replaced[] = " (deleted)";

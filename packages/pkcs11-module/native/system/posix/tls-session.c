@@ -77,7 +77,7 @@ handshake_t tls_session_shake(tls_session_t *session, const uint8_t *arrived, si
     if (verified == X509_V_OK) trust_explain(openssl, "TLS", why, room);
     else snprintf(why, room, "its certificate is refused: %s", openssl->X509_verify_cert_error_string(verified));
   }
-  uint8_t piece[4096];
+  uint8_t piece[512];
   for (int got; (got = openssl->BIO_read(session->outgoing, piece, sizeof piece)) > 0;) put_bytes(to_send, piece, (size_t)got);
   openssl->ERR_pop_to_mark();
   return state;

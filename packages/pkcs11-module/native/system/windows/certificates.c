@@ -99,10 +99,11 @@ static problem_t make_container(identity_t *identity, HCRYPTPROV *provider) {
 }
 
 static bool is_key_of(HCRYPTPROV provider, const CERT_CONTEXT *certificate) {
-  union { CERT_PUBLIC_KEY_INFO info; BYTE bytes[4096]; } own;
-  DWORD length = sizeof own;
-  return CryptExportPublicKeyInfo(provider, AT_KEYEXCHANGE, X509_ASN_ENCODING, &own.info, &length) &&
-         CertComparePublicKeyInfo(X509_ASN_ENCODING, &own.info, &certificate->pCertInfo->SubjectPublicKeyInfo);
+  typedef union { CERT_PUBLIC_KEY_INFO info; BYTE bytes[4096]; } public_key_t;
+  ON_HEAP(public_key_t, own, 1, false);
+  DWORD length = sizeof *own;
+  return CryptExportPublicKeyInfo(provider, AT_KEYEXCHANGE, X509_ASN_ENCODING, &own->info, &length) &&
+         CertComparePublicKeyInfo(X509_ASN_ENCODING, &own->info, &certificate->pCertInfo->SubjectPublicKeyInfo);
 }
 
 static problem_t keep_key(identity_t *identity, const BYTE *blob, DWORD length, bool *belongs) {

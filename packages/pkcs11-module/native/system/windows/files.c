@@ -12,7 +12,8 @@ enum { SHORT_PATH_MAX = MAX_PATH - 13, WIDE_ROOM = PATH_ROOM + LONG_SHARE_LENGTH
 
 /* Converts a path for the Windows API. The result points into `room`. It is empty on failure, so the API call fails too. */
 static const WCHAR *wide_path(const char *path, WCHAR room[WIDE_ROOM]) {
-  WCHAR given[PATH_ROOM], *full = room + LONG_SHARE_LENGTH;
+  ON_HEAP(WCHAR, given, PATH_ROOM, L"");
+  WCHAR *full = room + LONG_SHARE_LENGTH;
   DWORD length = to_wide(path, given, PATH_ROOM) ? GetFullPathNameW(given, PATH_ROOM, full, NULL) : 0;
   if (length == 0 || length >= PATH_ROOM) return L"";
   if (length <= SHORT_PATH_MAX || wcsncmp(full, LONG_PATH, LONG_PATH_LENGTH) == 0) return full;
@@ -22,15 +23,20 @@ static const WCHAR *wide_path(const char *path, WCHAR room[WIDE_ROOM]) {
 
 /* Opens a file or folder. Other processes may still write, rename and remove it. */
 static HANDLE open_path(const char *path, DWORD access, DWORD disposition) {
-  WCHAR room[WIDE_ROOM];
+  WCHAR *room = malloc(WIDE_ROOM * sizeof *room);
   DWORD shared = FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE;
   /* The path may name a pipe, whose server must not impersonate this program's user. */
   DWORD flags = (access == 0 ? FILE_FLAG_BACKUP_SEMANTICS : 0) | SECURITY_SQOS_PRESENT | SECURITY_IDENTIFICATION;
-  return CreateFileW(wide_path(path, room), access, shared, NULL, disposition, flags, NULL);
+  HANDLE file = CreateFileW(room == NULL ? L"" : wide_path(path, room), access, shared, NULL, disposition, flags, NULL);
+  DWORD error = room == NULL ? ERROR_NOT_ENOUGH_MEMORY : GetLastError();
+  free(room);
+  SetLastError(error);
+  return file;
 }
 
 bool find_real_path(const char *path, char real[PATH_ROOM]) {
-  WCHAR wide[WIDE_ROOM], *name = wide;
+  ON_HEAP(WCHAR, wide, WIDE_ROOM, false);
+  WCHAR *name = wide;
   HANDLE file = open_path(path, 0, OPEN_EXISTING);
   if (file == INVALID_HANDLE_VALUE) return false;
   DWORD length = GetFinalPathNameByHandleW(file, wide, PATH_ROOM, FILE_NAME_NORMALIZED | VOLUME_NAME_DOS);
@@ -51,7 +57,7 @@ size_t length_of_root(const char *path) {
 }
 
 bool exists(const char *path) {
-  WCHAR room[WIDE_ROOM];
+  ON_HEAP(WCHAR, room, WIDE_ROOM, false);
   return GetFileAttributesW(wide_path(path, room)) != INVALID_FILE_ATTRIBUTES;
 }
 
@@ -81,7 +87,7 @@ problem_t append_to_file(const char *path, const char *text, size_t length) {
 }
 
 bool find_time_of_change(const char *path, time_t *time) {
-  WCHAR room[WIDE_ROOM];
+  ON_HEAP(WCHAR, room, WIDE_ROOM, false);
   WIN32_FILE_ATTRIBUTE_DATA found;
   if (!GetFileAttributesExW(wide_path(path, room), GetFileExInfoStandard, &found)) return false;
   *time = millis_of(found.ftLastWriteTime) / 1000;
@@ -89,11 +95,12 @@ bool find_time_of_change(const char *path, time_t *time) {
 }
 
 void rename_file(const char *path, const char *new_path) {
-  WCHAR room[WIDE_ROOM], new_room[WIDE_ROOM];
+  ON_HEAP(WCHAR, room, WIDE_ROOM);
+  ON_HEAP(WCHAR, new_room, WIDE_ROOM);
   MoveFileW(wide_path(path, room), wide_path(new_path, new_room));
 }
 
 void make_folder(const char *path) {
-  WCHAR room[WIDE_ROOM];
+  ON_HEAP(WCHAR, room, WIDE_ROOM);
   CreateDirectoryW(wide_path(path, room), NULL);
 }

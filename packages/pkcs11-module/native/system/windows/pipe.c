@@ -49,7 +49,7 @@ static bool is_owner_trusted(HANDLE pipe) {
 
 /* Returns the reason if the pipe cannot be opened, otherwise NULL. */
 static const char *open_stream(const char *path, stream_t *stream, char text[EXPLANATION_ROOM]) {
-  WCHAR name[PATH_ROOM];
+  ON_HEAP(WCHAR, name, PATH_ROOM, "there is no memory");
   /* Reject other paths, which would name a regular file or a pipe on another host. */
   bool is_pipe = _strnicmp(path, "\\\\.\\pipe\\", 9) == 0 || _strnicmp(path, "\\\\?\\pipe\\", 9) == 0;
   if (!is_pipe || !to_wide(path, name, PATH_ROOM)) return "this is no named pipe. hsmlab env prints the name of hsmlab's";

@@ -91,7 +91,8 @@ problem_t draw_random(void *bytes, size_t length) {
 
 /* Avoids getenv, which reads this C runtime's copy of the environment and misses changes made by the program's runtime. */
 bool read_variable(const char *name, char value[PATH_ROOM]) {
-  WCHAR wide_name[64], wide[PATH_ROOM];
+  ON_HEAP(WCHAR, wide, PATH_ROOM, false);
+  WCHAR wide_name[64];
   return to_wide(name, wide_name, ARRAYSIZE(wide_name)) &&
          path_from(wide, GetEnvironmentVariableW(wide_name, wide, PATH_ROOM), value);
 }
@@ -99,7 +100,7 @@ bool read_variable(const char *name, char value[PATH_ROOM]) {
 /* A console would decode bytes by its code page. Files and pipes get UTF-8. */
 void write_to_standard_error(const char *text, size_t length) {
   HANDLE errors = GetStdHandle(STD_ERROR_HANDLE);
-  WCHAR wide[PATH_ROOM];
+  ON_HEAP(WCHAR, wide, PATH_ROOM);
   DWORD mode, written;
   if (errors == NULL || errors == INVALID_HANDLE_VALUE) return;
   int count = GetConsoleMode(errors, &mode) ? MultiByteToWideChar(CP_UTF8, 0, text, (int)length, wide, PATH_ROOM) : 0;
@@ -110,12 +111,12 @@ void write_to_standard_error(const char *text, size_t length) {
 bool find_home(char path[PATH_ROOM]) { return read_variable("USERPROFILE", path); }
 
 bool find_working_folder(char path[PATH_ROOM]) {
-  WCHAR wide[PATH_ROOM];
+  ON_HEAP(WCHAR, wide, PATH_ROOM, false);
   return path_from(wide, GetCurrentDirectoryW(PATH_ROOM, wide), path);
 }
 
 static bool find_file_of(HINSTANCE loaded, char path[PATH_ROOM]) {
-  WCHAR wide[PATH_ROOM];
+  ON_HEAP(WCHAR, wide, PATH_ROOM, false);
   return path_from(wide, GetModuleFileNameW(loaded, wide, PATH_ROOM), path);
 }
 
@@ -123,6 +124,6 @@ bool find_program(char path[PATH_ROOM]) { return find_file_of(NULL, path); }
 bool find_this_library(char path[PATH_ROOM]) { return find_file_of(this_library, path); }
 
 bool find_client_data(char path[PATH_ROOM]) {
-  char shared[PATH_ROOM];
+  ON_HEAP(char, shared, PATH_ROOM, false);
   return join(path, read_variable("ProgramData", shared) ? shared : "C:\\ProgramData", "Amazon/CloudHSM");
 }
