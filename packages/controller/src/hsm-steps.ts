@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CommandId, HsmId } from '@hsmlab/domain'
-import { type Cluster, type ClusterCommand, type Hsm, typeOfHsm } from '@hsmlab/domain/cluster'
+import { type Cluster, type ClusterCommand, type Hsm, hsmsOf, typeOfHsm } from '@hsmlab/domain/cluster'
 import { toBase64 } from '@hsmlab/event-sourcing'
 import type { ControlRefusal } from '@hsmlab/protocol'
 import { forgetUnneeded } from './backup-steps.ts'
@@ -89,10 +89,27 @@ export const installCertificate = async (
     : submit(tools, reportOf(tools, 'CompleteInitialization', step))
 }
 
+/**
+ * The next backup in the log counts as the one for each new HSM, and as the last one of an HSM that has handed over. A backup that began
+ * before either of them may lack the newest users, whom no HSM ever replicates.
+ */
+const isOutdated = (before: Cluster | undefined, now: Cluster | undefined, sourceId: HsmId): boolean => {
+  const source = now?.hsms[sourceId]
+  if (before === undefined || now === undefined || source === undefined) return false
+  const hasNewHsm = hsmsOf(now).some(({ hsmId }) => before.hsms[hsmId] === undefined)
+  return hasNewHsm || source.handedOver !== before.hsms[sourceId]?.handedOver
+}
+
 export const backUp = async (tools: StepTools, step: StepOf<'takeBackup'>): Promise<StepOutcome> => {
+  const current = (): Cluster | undefined => tools.log.speculative().clusters[step.clusterId]
+  const before = current()
   const taken = await takeBackup({ ...tools.env, ...tools }, step, drawBackupId(tools.env.random))
   tools.sightings.backup(step.hsmId, E.isRight(taken))
   if (E.isLeft(taken)) return refusedBy(tools, step, taken.left)
+  if (isOutdated(before, current(), step.hsmId)) {
+    await forgetUnneeded(tools, taken.right.backupId)
+    return 'soon'
+  }
   const recorded = await submit(tools, { ...reportOf(tools, 'RecordBackup', step), ...taken.right })
   // Once a cluster has a backup of its own, it no longer needs the one that it was created from.
   const { source } = tools.log.durable().plane.clusters[step.clusterId] ?? {}

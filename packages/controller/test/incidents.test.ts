@@ -57,6 +57,29 @@ test('the only HSM of a cluster is replaced without a moment with no ACTIVE HSM,
   await lab.close()
 })
 
+for (const deletesFirst of [false, true]) {
+  const call = deletesFirst ? 'DeleteHsm' : 'CreateHsm'
+  test(`a new HSM has a user who was created before ${call}, while an earlier backup was running`, async (t) => {
+    const lab = await virtualLab()
+    const node = lab.hsmNode(zoneA)
+    const release = node.holdBackups()
+    const { clusterId, which } = await activated(lab)
+    await lab.until(() => node.commands.includes('takeBackup'))
+    for (const hsm of node.hsms.values()) hsm.content = 'with user1'
+    if (deletesFirst) {
+      right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which })())
+      await lab.until(() => lab.cluster(clusterId).hsms[which.value]?.handedOver === true)
+      release()
+      await lab.until(() => statesIn(lab, clusterId) === '')
+    }
+    const hsmId = await startHsm(lab, clusterId)
+    release()
+    await lab.until(() => lab.cluster(clusterId).hsms[hsmId]?.state === 'ACTIVE')
+    t.is(lab.hsmNode(zoneB).hsms.get(hsmId)?.content, 'restored: with user1')
+    await lab.close()
+  })
+}
+
 test('slow-join restores every new HSM, and neither enrols nor fails it until the fault ends', async (t) => {
   const lab = await virtualLab()
   const { clusterId, first } = await activeCluster(lab)

@@ -35,6 +35,8 @@ export type ScriptedHsmNode = Readonly<{
   commands: ControlOperationName[]
   /** Refuses the next `times` commands of this name. */
   refuse: (name: ControlOperationName, refusal: ControlRefusal, times: number) => void
+  /** Delays the transfer of backups until the returned function is called. */
+  holdBackups: () => () => void
   /** Activates the cluster on this HSM, as `cluster activate` does. */
   activate: (hsmId: HsmId) => void
   notify: ControlServer['notify']
@@ -64,6 +66,7 @@ export const scriptedHsmNode = (
   const refusals = new Map<ControlOperationName, { refusal: ControlRefusal; times: number }>()
   let backup = new Uint8Array(0)
   let written = new Uint8Array(0)
+  let held: Promise<void> | undefined
   let control: ControlServer | undefined
 
   const digestOf = (bytes: Uint8Array) => toBase64(engine.sha256(bytes))
@@ -133,8 +136,10 @@ export const scriptedHsmNode = (
         backup = utf8Bytes(hsm.content).slice()
         return E.right({ backupId, size: backup.length, digest: digestOf(backup), position: 1 })
       }),
-    readBackup: async ({ offset }) =>
-      E.right({ bytes: toBase64(backup.subarray(offset, offset + BACKUP_CHUNK_SIZE_MAX)) }),
+    readBackup: async ({ offset }) => {
+      await held
+      return E.right({ bytes: toBase64(backup.subarray(offset, offset + BACKUP_CHUNK_SIZE_MAX)) })
+    },
     writeBackup: ({ hsmId, offset, bytes }) =>
       onHsm('writeBackup', hsmId, () => {
         written = concatBytes(written.subarray(0, offset), fromBase64(bytes))
@@ -188,6 +193,11 @@ export const scriptedHsmNode = (
     hsms,
     commands,
     refuse: (name, refusal, times) => void refusals.set(name, { refusal, times }),
+    holdBackups: () => {
+      let release: (() => void) | undefined
+      held = new Promise((resolve) => void (release = resolve))
+      return () => release?.()
+    },
     activate: (hsmId) => {
       const hsm = hsms.get(hsmId)
       if (hsm === undefined) return
