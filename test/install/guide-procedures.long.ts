@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import test from 'ava'
 import type { Profile } from '@hsmlab/profile'
+import { newerOpenssl } from '../openssl/newer-openssl.ts'
 import { privateHome } from '../own-program/private-home.ts'
 import { registerProvider } from '../support/java-security.ts'
 import { ownAddress } from '../support/network.ts'
@@ -31,12 +32,13 @@ const PROCEDURES = [
 
 for (const procedure of PROCEDURES) {
   test.serial(`the guide's procedure ${procedure} works with the installed client`, async (t) => {
-    if (!hasTools(t, ...OPENSSL, ...JAVA)) return
+    if (!hasTools(t, ...OPENSSL, ...JAVA, 'trixie')) return
     const home = await instance()
     const client = home.file('opt/cloudhsm')
     t.like(await home.hsmlab('install-client', '--prefix', client), { status: 0 })
     const env = {
       PATH: process.env['PATH'],
+      NEWER_OPENSSL: await newerOpenssl(toolOf(t, 'trixie'), home.file('newer')),
       CLIENT: client,
       ADDRESS: address,
       ENDPOINT: home.ready.endpoint,

@@ -67,9 +67,16 @@ known_issues() {
 }
 
 openssl_provider() {
+  local system
+  system=$(command -v openssl)
+  PATH=$(dirname "$NEWER_OPENSSL"):$PATH
   openssl list -providers -provider cloudhsm | tr -d '\n' | has 'AWS CloudHSM OpenSSL Provider.*active.*OpenSSL Default Provider.*active'
   server_key provider_rsa -provider cloudhsm -provider default -sha256
   server_key provider_ec -provider cloudhsm -provider default -sha256
+  if [[ $("$system" version) = 'OpenSSL 3.0.'* ]]; then
+    "$system" list -providers -provider cloudhsm | has 'status: inactive'
+    { ! "$system" dgst -provider cloudhsm -sign provider_ec.key "$CA" 2>&1; } | has 'needs OpenSSL 3.2'
+  fi
 }
 
 # keytool asks for the passwords and the name, because the guide's commands give none.

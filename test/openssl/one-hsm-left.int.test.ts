@@ -16,7 +16,7 @@ test.serial(
     await makeReference(t, instance, 'ec', 'ec')
     await symlink(toolOf(t, 'libcloudhsm_openssl_provider.so'), instance.file('cloudhsm.so'))
     const outage = `${PROGRAMS_ON_PATH}; hsmlab chaos kill-az us-east-1a >&2 && hsmlab chaos kill-az us-east-1b >&2`
-    const args = [join(root, 'test/openssl/kept_key.py'), instance.file('ec.key'), outage]
+    const args = ['-B', join(root, 'test/openssl/kept_key.py'), instance.file('ec.key'), outage]
     const env = { ...instance.env, HSMLAB_DATA: instance.data, OPENSSL_MODULES: instance.folder, CLOUDHSM_PIN: PIN }
     const { stdout, stderr } = await run(toolOf(t, 'python3'), args, { env })
     t.is(stdout.toString(), 'before signs\nchild fails\nreloaded fails\nkept signs\n', stderr)

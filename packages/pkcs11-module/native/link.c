@@ -35,8 +35,6 @@ static uint8_t object_seed[16];
 
 /* All threads that use a cluster wait while one connects. */
 enum { GREETING_SECONDS_MAX = 10 };
-/* The timeout for reporting a locally refused call to the server. */
-enum { REPORT_SECONDS_MAX = 1 };
 
 /* After a failed connection attempt, back off for this multiple of the time that the attempt took. */
 enum { PAUSE_FACTOR = 5 };
@@ -297,8 +295,8 @@ static link_t *share_connected(line_t *line) {
   return link;
 }
 
-/* Ignores the response, because older servers reject this call as unknown. */
-static void send_report(connection_t *connection, const char *function, CK_RV code, const char *reason) {
+/* Older servers reject this call as unknown. */
+static CK_RV send_report(connection_t *connection, const char *function, CK_RV code, const char *reason, int seconds) {
   message_t request, answer;
   message_start(&request);
   message_start(&answer);
@@ -307,25 +305,36 @@ static void send_report(connection_t *connection, const char *function, CK_RV co
   put_string(&request, function, strlen(function));
   put_u64(&request, code);
   put_string(&request, reason, strlen(reason));
-  if (!request.failed) connection_exchange(connection, &request, &answer, REPORT_SECONDS_MAX);
+  bool answered = !request.failed && connection_exchange(connection, &request, &answer, seconds) == ANSWERED;
+  reader_t reader = { answer.bytes, answer.bytes + answer.length, false };
+  if (answered && get_u32(&reader) == 0) code = (CK_RV)get_u64(&reader);
   message_end(&request);
   message_end(&answer);
+  return code;
 }
 
-void link_report(const char *function, CK_RV code, const char *reason) {
+CK_RV link_report(const char *function, CK_RV code, const char *reason, int seconds) {
   link_t *link = NULL;
   for (size_t cluster = 0; cluster < link_count() && link == NULL; cluster++) link = share_connected(&lines[cluster]);
   if (link != NULL) {
-    send_report(link->connection, function, code, reason);
+    code = send_report(link->connection, function, code, reason, seconds);
     link_return(link);
-    return;
+    return code;
   }
   /* Connect only to a local instance: a network connection could block the program for seconds. */
   wire_t wire;
   connection_t *connection = is_instance_here() && connect_to_instance(0, &wire) ? connection_open(wire) : NULL;
-  if (connection == NULL) return;
-  send_report(connection, function, code, reason);
+  if (connection == NULL) return code;
+  code = send_report(connection, function, code, reason, seconds);
   connection_free(connection);
+  return code;
+}
+
+bool link_was_refused(void) {
+  mutex_lock(&lines[0].lock);
+  bool is_refused = lines[0].is_refused;
+  mutex_unlock(&lines[0].lock);
+  return is_refused;
 }
 
 CK_RV link_finalize(void (*end_there)(size_t cluster)) {

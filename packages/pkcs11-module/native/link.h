@@ -41,8 +41,13 @@ void link_return(link_t *link);
 
 /* Opens the log if C_Initialize has not done so. A call may be refused before C_Initialize. */
 void link_open_log(void);
-/* Reports a locally refused call to the server, if there is a connection or the instance is on this host. */
-void link_report(const char *function, CK_RV code, const char *reason);
+/*
+ * Reports a locally refused call to the server, if there is a connection or the instance is on this host. Returns the code of the
+ * response, or `code` if there is none within `seconds`.
+ */
+CK_RV link_report(const char *function, CK_RV code, const char *reason, int seconds);
+/* Whether the server answered the latest connection attempt, but did not admit the program. */
+bool link_was_refused(void);
 
 CK_RV link_initialize(void);
 /* Closes all links. Calls `end_there` for each connected cluster first, to notify its server. */

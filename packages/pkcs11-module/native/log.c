@@ -82,7 +82,10 @@ void log_line(const char *level, const char *text, size_t length) {
   int printed_length = length < LINE_MAX_BYTES - 100 ? (int)length : LINE_MAX_BYTES - 100;
   int whole = snprintf(line, LINE_MAX_BYTES + 1, "%s.%03dZ %s %.*s\n", time, (int)(now % 1000), word, printed_length, text);
   for (int i = 0; i < whole - 1; i++) if ((unsigned char)line[i] < ' ') line[i] = ' ';
-  if (logging.to_terminal) return write_to_standard_error(line, (size_t)whole);
+  /* AWS's OpenSSL libraries log to standard error unless their settings name a file. */
+  bool is_of_openssl = strcmp(COMPONENT, "dyn") == 0 || strcmp(COMPONENT, "openssl-provider") == 0;
+  if (logging.to_terminal || (is_of_openssl && !logging.is_named)) write_to_standard_error(line, (size_t)whole);
+  if (logging.to_terminal) return;
   put_away(now / 1000);
   append(line, (size_t)whole);
 }

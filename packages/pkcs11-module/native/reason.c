@@ -45,6 +45,8 @@ static void print(const char *text, size_t length) {
   write_to_standard_error(whole, (size_t)snprintf(whole, sizeof whole, LIBRARY ": %s\n", line));
 }
 
+void print_reason(void) { print(last_reason(), strlen(last_reason())); }
+
 void tell(const char *text, size_t length) {
   if (is_reporting()) return;
   keep_reason(text, length);

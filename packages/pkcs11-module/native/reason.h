@@ -8,5 +8,7 @@
 void tell(const char *text, size_t length);
 /* Reads the texts that follow an error's return value: one for standard error, one for the log, and one for `last_reason()`. */
 void tell_reason(reader_t *answer);
+/* Prints the reason of the last refusal, where the program would not show it. */
+void print_reason(void);
 
 #endif

@@ -7,6 +7,9 @@
 #include "link.h"
 #include "log.h"
 
+/* A report is optional, but the answer about strict mode decides a call. */
+enum { REPORT_SECONDS_MAX = 1, QUESTION_SECONDS_MAX = 10 };
+
 typedef struct {
   char reason[REASON_ROOM];
   /* The code of a refusal that has not been reported yet, otherwise CKR_OK. */
@@ -63,7 +66,18 @@ CK_RV reported(const char *function, CK_RV code) {
   /* These two codes mean that the server is unreachable. */
   if (code == CKR_DEVICE_ERROR || code == CKR_GENERAL_ERROR) return code;
   failure->is_reporting = true;
-  link_report(function, code, failure->reason);
+  link_report(function, code, failure->reason, REPORT_SECONDS_MAX);
   failure->is_reporting = false;
   return code;
+}
+
+bool instance_refuses(const char *leniency) {
+  /* CKR_MECHANISM_INVALID, and CKR_ACTION_PROHIBITED */
+  enum { GRANTED = 0x70, REFUSED = 0x1b };
+  failure_t *failure = own_failure();
+  if (failure == NULL) return false;
+  failure->is_reporting = true;
+  CK_RV answer = link_report("Leniency", GRANTED, leniency, QUESTION_SECONDS_MAX);
+  failure->is_reporting = false;
+  return answer == REFUSED;
 }

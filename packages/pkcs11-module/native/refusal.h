@@ -32,4 +32,10 @@ const char *last_reason(void);
 /* Whether this thread is reporting a refusal to the server. Errors during a report are not shown to the program. */
 bool is_reporting(void);
 
+/*
+ * True in strict mode. Otherwise a running profile counts the use of the leniency, unless its name is preceded by `?`. An instance on
+ * another host is asked only while the program is connected to it.
+ */
+bool instance_refuses(const char *leniency);
+
 #endif

@@ -30,8 +30,8 @@ export interface CryptokiConnection {
   readonly state: CallingProcess['state']
   /** The last known state of a key that the program has a handle for. */
   readonly keyOf: (session: number, object: number) => KeyObject | undefined
-  /** Counts a leniency that the JCE provider or the OpenSSL engine has granted itself. Unknown names are ignored. */
-  readonly noteLeniency: (name: string) => void
+  /** `Strictness.refuses` for a client library, or `enforces` if the name is preceded by `?`. False for an unknown name. */
+  readonly refusesLeniency: (name: string) => boolean
   /** A program that passes the `objectSeed` of its earlier connection keeps its object handles. Without a seed, it gets new handles. */
   readonly C_Initialize: (objectSeed?: Uint8Array) => Reply<void>
   readonly C_Finalize: () => Reply<void>

@@ -68,9 +68,9 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
         keyOf: (session, object) => connection.sessions.get(session)?.token.objects.key(object),
         isInitialized: () => connection.initialized,
         isLaterPart: (handle) => connection.sessions.get(handle)?.isLaterPart === true,
-        noteLeniency: (name) => {
-          const leniency = LENIENCIES.find((each) => each === name)
-          if (leniency !== undefined) settings.strictness.refuses(leniency)
+        refusesLeniency: (name) => {
+          const leniency = LENIENCIES.find((each) => each === name.replace(/^\?/, ''))
+          return leniency !== undefined && settings.strictness[leniency === name ? 'refuses' : 'enforces'](leniency)
         },
         markLaterPart: (handle) => {
           const session = connection.sessions.get(handle)

@@ -19,6 +19,7 @@ export const LENIENCIES = [
   'token-attribute',
   'weak-ecdsa-hash',
   'engine-oaep',
+  'provider-openssl',
   'bare-rsa-digest',
   'replicate-changed-key',
   'share-limit',

@@ -1,3 +1,6 @@
+#include <strings.h>
+
+#include "../reason.h"
 #include "failure.h"
 #include "methods.h"
 
@@ -8,6 +11,7 @@ enum { ORDER_MAX = 66 };
 
 static EC_KEY_METHOD *method;
 static ecdsa_sign_sig_t *sign_in_software;
+static ec_keygen_t *generate_in_software;
 static ecdh_t *agree_in_software;
 
 static ECDSA_SIG *signature_of(const unsigned char *bytes, size_t length) {
@@ -44,6 +48,23 @@ static int agree(unsigned char **secret, size_t *length, const EC_POINT *peer, c
   return 0;
 }
 
+/* Whether this is an `openssl` command that asks for an EC key. Every TLS handshake may also generate one, which needs no warning. */
+static bool is_key_requested(void) {
+  ON_HEAP(char, words, PATH_ROOM, false);
+  const char *end = words + read_file("/proc/self/cmdline", (unsigned char *)words, PATH_ROOM - 1);
+  for (const char *word = words, *before = ""; word < end; before = word, word += strlen(word) + 1) {
+    bool is_type = strcmp(before, "-algorithm") == 0 || strcmp(before, "-newkey") == 0;
+    if (strcmp(word, "-genkey") == 0 || strcmp(word, "-paramfile") == 0 || (is_type && strncasecmp(word, "ec", 2) == 0)) return true;
+  }
+  return false;
+}
+
+static int generate(EC_KEY *ec) {
+  static const char warning[] = "This EC key was generated in software, and is not in the HSMs. Use CloudHSM CLI to generate one there";
+  if (is_key_requested()) tell(warning, sizeof warning - 1);
+  return generate_in_software(ec);
+}
+
 const EC_KEY_METHOD *ec_method(void) {
   const EC_KEY_METHOD *software = libcrypto.EC_KEY_OpenSSL();
   ecdsa_sign_t *sign_to_der;
@@ -54,6 +75,8 @@ const EC_KEY_METHOD *ec_method(void) {
   libcrypto.EC_KEY_METHOD_set_sign(method, sign_to_der, setup, sign);
   libcrypto.EC_KEY_METHOD_get_compute_key(software, &agree_in_software);
   libcrypto.EC_KEY_METHOD_set_compute_key(method, agree);
+  libcrypto.EC_KEY_METHOD_get_keygen(software, &generate_in_software);
+  libcrypto.EC_KEY_METHOD_set_keygen(method, generate);
   return method;
 }
 

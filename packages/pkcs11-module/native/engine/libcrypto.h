@@ -27,6 +27,7 @@ typedef int ecdsa_sign_t(int type, const unsigned char *digest, int length, unsi
                          const BIGNUM *kinv, const BIGNUM *r, EC_KEY *key);
 typedef int ecdsa_setup_t(EC_KEY *key, void *context, BIGNUM **kinv, BIGNUM **r);
 typedef ECDSA_SIG *ecdsa_sign_sig_t(const unsigned char *digest, int length, const BIGNUM *kinv, const BIGNUM *r, EC_KEY *key);
+typedef int ec_keygen_t(EC_KEY *key);
 typedef int ecdh_t(unsigned char **secret, size_t *length, const EC_POINT *peer, const EC_KEY *key);
 
 #define LIBCRYPTO_FUNCTIONS(F)                                                                       \
@@ -65,6 +66,8 @@ typedef int ecdh_t(unsigned char **secret, size_t *length, const EC_POINT *peer,
   F(void, EC_KEY_METHOD_set_sign, (EC_KEY_METHOD *, ecdsa_sign_t *, ecdsa_setup_t *, ecdsa_sign_sig_t *)) \
   F(void, EC_KEY_METHOD_get_compute_key, (const EC_KEY_METHOD *, ecdh_t **))                         \
   F(void, EC_KEY_METHOD_set_compute_key, (EC_KEY_METHOD *, ecdh_t *))                                \
+  F(void, EC_KEY_METHOD_get_keygen, (const EC_KEY_METHOD *, ec_keygen_t **))                         \
+  F(void, EC_KEY_METHOD_set_keygen, (EC_KEY_METHOD *, ec_keygen_t *))                                \
   F(const BIGNUM *, EC_KEY_get0_private_key, (const EC_KEY *))                                       \
   F(const EC_GROUP *, EC_KEY_get0_group, (const EC_KEY *))                                           \
   F(int, EC_GROUP_order_bits, (const EC_GROUP *))                                                    \

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "../keys/login.h"
-#include "../link.h"
 #include "failure.h"
 #include "libcrypto.h"
 
@@ -26,18 +25,8 @@ bool has_oaep_padding(const unsigned char *block, int length) {
   return found;
 }
 
-/* In strict mode, the library's description ends with that word. Otherwise a running profile counts the use. */
-static bool refuses(const char *leniency) {
-  static const char MARK[] = "strict";
-  CK_INFO info;
-  if (!login_connect() || C_GetInfo(&info) != CKR_OK) return false;
-  if (memcmp(info.libraryDescription + sizeof info.libraryDescription - strlen(MARK), MARK, strlen(MARK)) == 0) return true;
-  link_report("Leniency", refusal(CKR_MECHANISM_INVALID, "%s", leniency), leniency);
-  return false;
-}
-
 bool refuses_oaep(const char *function) {
-  if (!refuses("engine-oaep")) return false;
+  if (!login_connect() || !instance_refuses("engine-oaep")) return false;
   reported(function, refusal(CKR_MECHANISM_INVALID, "div by zero: AWS's engine fails on RSA-OAEP with a key of the HSMs, and "
                                                     "--strict follows it. Use the PKCS#11 library or the JCE provider"));
   fail(NOT_SUPPORTED, last_reason());

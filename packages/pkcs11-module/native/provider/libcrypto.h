@@ -29,6 +29,7 @@ enum { EVP_MAX_MD_SIZE = 64 };
   F(void, EVP_KEYMGMT_free, (EVP_KEYMGMT *))                                                                     \
   F(EVP_SIGNATURE *, EVP_SIGNATURE_fetch, (OSSL_LIB_CTX *, const char *, const char *))                          \
   F(void, EVP_SIGNATURE_free, (EVP_SIGNATURE *))                                                                 \
+  F(unsigned long, OpenSSL_version_num, (void))                                                                  \
   F(int, ERR_set_mark, (void))                                                                                   \
   F(int, ERR_pop_to_mark, (void))                                                                                \
   F(EVP_PKEY *, d2i_PUBKEY_ex, (EVP_PKEY **, const unsigned char **, long, OSSL_LIB_CTX *, const char *))        \

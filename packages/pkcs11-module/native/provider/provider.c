@@ -63,13 +63,12 @@ static void answer(OSSL_PARAM *asked, const char *key, const char *text) {
 }
 
 static int get_params(void *provider, OSSL_PARAM params[]) {
-  (void)provider;
   for (OSSL_PARAM *asked = params; asked->key != NULL; asked++) {
     answer(asked, "name", NAME);
     answer(asked, "version", VERSION);
     answer(asked, "buildinfo", BUILD);
     if (strcmp(asked->key, "status") != 0 || asked->size != sizeof(int)) continue;
-    *(int *)asked->data = 1;
+    *(int *)asked->data = is_active(provider);
     asked->return_size = sizeof(int);
   }
   return 1;
@@ -125,8 +124,9 @@ EXPORTED int OSSL_provider_init(const OSSL_CORE_HANDLE *core, const OSSL_DISPATC
   provider_t *provider = calloc(1, sizeof *provider);
   if (provider == NULL) return 0;
   provider->core = core;
-  provider->software = libcrypto.OSSL_LIB_CTX_new_from_dispatch(core, in);
+  provider->software = may_load(provider) ? libcrypto.OSSL_LIB_CTX_new_from_dispatch(core, in) : NULL;
   if (provider->software == NULL) {
+    hsm_close();
     free(provider);
     return 0;
   }

@@ -29,6 +29,11 @@ void key_free(pkey_t *key);
 int fail(const provider_t *provider, const char *why);
 int fail_unsupported(const provider_t *provider, const char *why);
 
+/* The checks of strict mode. `accepts_version` needs a connection, or an instance on this host. */
+bool accepts_version(const provider_t *provider);
+bool may_load(const provider_t *provider);
+bool is_active(const provider_t *provider);
+
 /* Rejects key generation. */
 void *no_generation(void *provider);
 

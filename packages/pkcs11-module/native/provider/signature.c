@@ -126,7 +126,7 @@ static int sign(void *context, unsigned char *output, size_t *written, size_t ro
     return fail(signature->provider, refused("C_Sign", CKR_MECHANISM_PARAM_INVALID, "CloudHSM signs without a context string"));
   }
   *written = sign_in_hsm(signature->key, signature->parameters, input, length, output, room, problem);
-  return *written != 0 || fail(signature->provider, problem);
+  return *written != 0 ? accepts_version(signature->provider) : fail(signature->provider, problem);
 }
 
 static int digest_verify_init(void *context, const char *digest, void *key, const OSSL_PARAM params[]) {

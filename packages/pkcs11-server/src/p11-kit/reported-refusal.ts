@@ -9,8 +9,10 @@ import type { WireReader } from './wire-reader.ts'
 /** The call number with which our module or the JCE provider reports a call that it refused locally. */
 export const REPORT = 2_000
 
-/** A report with this name is no refusal. Its reason names a leniency that the JCE provider or the OpenSSL engine has granted. */
+/** A report with this name is no refusal. Its reason names a leniency that a client library needs. */
 export const LENIENCY_REPORT = 'Leniency'
+/** The response to that report in strict mode. Otherwise the response repeats the report's code. */
+export const LENIENCY_REFUSED = rejection('CKR_ACTION_PROHIBITED', 'Strict mode is on.')
 
 const REASON_BYTES_MAX = 1_024
 /** The PKCS#11 functions that have no call in p11-kit's protocol. */

@@ -33,7 +33,7 @@ import { readFrameOptions } from './frame-options.ts'
 import { BODY_SIZE_MAX, createFrameReader, type FrameSink } from './frames.ts'
 import { programNotes } from './note-calls.ts'
 import { type ProgramLibrary, programLibrary } from './program-library.ts'
-import { LENIENCY_REPORT } from './reported-refusal.ts'
+import { LENIENCY_REFUSED, LENIENCY_REPORT } from './reported-refusal.ts'
 import { errorFrame, heldFrame, resetFrame, responseFrame } from './response-frame.ts'
 import { beginningOf, decodeInSomeDialect, type RefusedRequest, type Request, withoutSettings } from './served-calls.ts'
 import { createWireReader } from './wire-reader.ts'
@@ -114,8 +114,8 @@ const createResponder = (
   /** Refuses a call that never reached a handler. */
   const refuseBeforeHandler = (code: number, { name, refusal }: RefusedRequest): void => {
     if (name === LENIENCY_REPORT) {
-      library.current().noteLeniency(refusal.message)
-      if (state.isOpen) peer.send(errorFrame(writer, code, state.dialect, refusal, undefined))
+      const answer = library.current().refusesLeniency(refusal.message) ? LENIENCY_REFUSED : refusal
+      if (state.isOpen) peer.send(errorFrame(writer, code, state.dialect, answer, undefined))
       return
     }
     const logLine = report(name, E.left(refusal))

@@ -78,6 +78,10 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'The OpenSSL engine encrypted or decrypted with RSA-OAEP and a key of the HSMs.',
     "AWS's engine fails with a division by zero. Use the PKCS#11 library or the JCE provider.",
   ],
+  'provider-openssl': [
+    'The provider cloudhsm ran in an OpenSSL older than 3.2.',
+    "AWS's provider needs OpenSSL 3.2 or newer. Upgrade OpenSSL, or use the engine.",
+  ],
   'bare-rsa-digest': [
     'A cloudhsm-cli command for rsa-pkcs got a bare hash as its digest.',
     'CloudHSM CLI needs a DER DigestInfo (RFC 8017, section 9.2). Put its prefix before the hash.',

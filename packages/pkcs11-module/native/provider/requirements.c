@@ -1,0 +1,33 @@
+/* What AWS's provider needs, and this one only with --strict: OpenSSL 3.2, and a cluster that answers while OpenSSL loads it. */
+#include <stdatomic.h>
+
+#include "../address.h"
+#include "../keys/login.h"
+#include "../link.h"
+#include "../reason.h"
+#include "provider.h"
+
+static atomic_bool is_version_accepted;
+
+bool accepts_version(const provider_t *provider) {
+  if (is_version_accepted || libcrypto.OpenSSL_version_num() >= 0x30200000UL) return true;
+  if (!instance_refuses("provider-openssl")) return is_version_accepted = true;
+  return fail_unsupported(provider, refused("C_Initialize", CKR_FUNCTION_NOT_SUPPORTED,
+                                            "AWS's provider needs OpenSSL 3.2 or newer, and --strict follows it. With this older "
+                                            "OpenSSL, use the engine cloudhsm"));
+}
+
+/* A connection to another host would need OpenSSL, which may still be initializing itself. `is_active` and signatures check that case. */
+bool may_load(const provider_t *provider) {
+  if (!is_instance_here()) return true;
+  if (!accepts_version(provider)) return false;
+  return !instance_refuses("?start-without-hsm") || login_connect() || fail(provider, last_reason());
+}
+
+/* Without an instance the mode is unknown, and `login_connect` prints why. */
+bool is_active(const provider_t *provider) {
+  if (!login_connect()) return !link_was_refused();
+  if (accepts_version(provider)) return true;
+  print_reason();
+  return false;
+}
