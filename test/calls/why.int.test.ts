@@ -56,7 +56,7 @@ test.serial("pkcs11-tool's refusals appear with cause and fix in its log and in 
       /C_SignInit: CKR_KEY_FUNCTION_NOT_PERMITTED: The key "agree" has CKA_SIGN false.* --name sign/,
     ],
     ['--set-id 05 --id 02 --type privkey', /C_SetAttributeValue: CKR_FUNCTION_NOT_SUPPORTED: .* key set-attribute/],
-    ['--read-object --type secrkey --id 03', /C_GetAttributeValue: CKR_ATTRIBUTE_SENSITIVE: .* CKA_SENSITIVE false/],
+    ['--read-object --type secrkey --id 03', /C_GetAttributeValue: CKR_ATTRIBUTE_SENSITIVE: .* wrap it/],
   ] as const
   for (const [args] of cases) await tool('--login', '--pin', PIN, ...args.split(' '), '-o', 'out')
   const log = await readFile(instance.file('log'), 'utf8')

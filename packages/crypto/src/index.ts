@@ -30,7 +30,7 @@ export type {
 } from './engine.ts'
 export { HASH_NAMES, HASHES, hashOfMechanism, hashOfMgf, type HashName } from './hashes.ts'
 export { decodeKeyMaterial, encodeKeyMaterial } from './key-codec.ts'
-export { curveFault, keyFault, rsaSizeFault } from './key-fault.ts'
+export { curveFault, keyFault, RSA_PRIVATE_BITS_MIN, rsaSizeFault } from './key-fault.ts'
 export { type KeyForm, materialOf, publicForm, wrappedForm } from './key-forms.ts'
 export { openMaskedObject, sealMaskedObject } from './masked-object.ts'
 export {

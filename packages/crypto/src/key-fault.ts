@@ -64,12 +64,15 @@ const secretFault = (keyType: KeyForm['keyType'], length: number): string => {
   return `A generic secret has 1 to 800 bytes, and this value has ${length}.`
 }
 
+/** Outside FIPS mode, a private key of this size can be imported, unwrapped and used (measured on hsm2m.medium with Client SDK 5.18). */
+export const RSA_PRIVATE_BITS_MIN = 1024
+
 /** Why an HSM refuses an RSA key of this size, or `undefined` if the size is valid. */
-export const rsaSizeFault = (modulus: Uint8Array): string | undefined => {
+export const rsaSizeFault = (modulus: Uint8Array, bitsMin = 2048): string | undefined => {
   const bits = bitLength(bytesToNumber(modulus))
-  return bits >= 2048 && bits <= 4096 && bits % 256 === 0
+  return bits >= bitsMin && bits <= 4096 && bits % 256 === 0
     ? undefined
-    : `The RSA key has a modulus of ${bits} bits; an HSM takes 2048 to 4096 bits, in steps of 256.`
+    : `The RSA key has a modulus of ${bits} bits; an HSM takes ${bitsMin} to 4096 bits, in steps of 256.`
 }
 
 const rsaProblemText = (parts: Readonly<{ modulus: Uint8Array; publicExponent: Uint8Array }> | undefined): string => {

@@ -6,6 +6,7 @@
 #include "log.h"
 #include "reason.h"
 #include "resume.h"
+#include "slots.h"
 
 /* The response timeout. It is long enough for a loaded HSM to generate a large RSA key. */
 #ifndef ANSWER_SECONDS_MAX
@@ -52,17 +53,16 @@ void begin(call_t *call, uint32_t number) {
   call->function = number;
 }
 
-/* Client SDK 5 numbers its first slot 0x2000000000000001. */
-#define SDK_5_SLOT_BASE ((uint64_t)1 << 61)
-
 /* With several clusters, slot N is the Nth cluster. The server of each connection numbers its own slots from 1. */
 CK_SLOT_ID begin_on_slot(call_t *call, uint32_t number, CK_SLOT_ID slot) {
-  uint64_t offset = (uint64_t)slot - SDK_5_SLOT_BASE;
-  if (offset >= 1 && offset <= CLUSTERS_MAX) slot = (CK_SLOT_ID)offset;
+  bool is_listed = listed_slot(slot) == slot;
+  slot = own_slot(slot);
   size_t cluster = link_count() > 1 && slot >= 1 && slot <= link_count() ? slot - 1 : 0;
   start(call);
   call->function = number;
   call->code = link_take(cluster, &call->link);
+  refuse_unless(call, is_listed, CKR_SLOT_ID_INVALID,
+                "There is no slot %lu. CloudHSM's first slot is 0x2000000000000001. Take it from C_GetSlotList, and keep all 64 bits", slot);
   put_u32(&call->request, number);
   put_u64(&call->request, slot - cluster);
   return slot - cluster;

@@ -5,6 +5,7 @@
 #include "buffer.h"
 #include "info.h"
 #include "resume.h"
+#include "slots.h"
 
 static CK_RV check_arguments(const CK_C_INITIALIZE_ARGS *given) {
   int functions = (given->CreateMutex != NULL) + (given->DestroyMutex != NULL) + (given->LockMutex != NULL) +
@@ -64,7 +65,9 @@ CK_RV C_OpenSession(CK_SLOT_ID slot, CK_FLAGS flags, void *application, CK_NOTIF
     refuse_unless(&call, *session != 0, CKR_SESSION_COUNT,
                   "A program can have %d sessions, in at most %d slots. Close some with C_CloseSession", SESSIONS_MAX, SLOTS_MAX);
   }
-  return end(&call);
+  CK_RV code = end(&call);
+  if (code == CKR_OK) report_unlisted_slot(slot);
+  return code;
 }
 
 CK_RV C_CloseSession(CK_SESSION_HANDLE session) {
@@ -89,7 +92,7 @@ CK_RV C_GetSessionInfo(CK_SESSION_HANDLE session, CK_SESSION_INFO *info) {
   begin_in_session(&call, GET_SESSION_INFO, session);
   refuse_null(&call, info, "the CK_SESSION_INFO");
   if (perform(&call)) {
-    info->slotID = get_ulong(&call.answer) + call.link->cluster;
+    info->slotID = listed_slot(own_slot(get_ulong(&call.answer)) + call.link->cluster);
     info->state = get_ulong(&call.answer);
     info->flags = get_ulong(&call.answer);
     info->ulDeviceError = get_ulong(&call.answer);

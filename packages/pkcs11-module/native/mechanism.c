@@ -4,6 +4,10 @@
 
 #define NULL_MECHANISM 0xffffffffU
 
+/* These mark structures that CloudHSM's library refuses. Older servers read an empty label, and ignore ulIvBits. */
+#define POINTER_TO_EMPTY_LABEL 0xffffffffU
+#define NO_IV_BITS 0x48534d4cU
+
 /* The wire format of a mechanism parameter. The order must match the server's list. */
 typedef enum { NONE, IV, PSS, OAEP, CTR, GCM, RSA_AES_WRAP, ECDH, EDDSA, COUNTER_KDF } form_t;
 /* The input fields of the SP 800-108 pseudo-random function. The order must match the server's list. */
@@ -51,7 +55,12 @@ static void put_oaep(writer_t *writer, const CK_RSA_PKCS_OAEP_PARAMS *parameter)
   put_number(writer, parameter->hashAlg);
   put_number(writer, parameter->mgf);
   put_number(writer, parameter->source);
-  put_data(writer, "pSourceData", parameter->pSourceData, parameter->ulSourceDataLen);
+  if (parameter->pSourceData != NULL && parameter->ulSourceDataLen == 0) {
+    put_u32(&writer->call->request, POINTER_TO_EMPTY_LABEL);
+    writer->fingerprint = mix(writer->fingerprint, POINTER_TO_EMPTY_LABEL);
+  } else {
+    put_data(writer, "pSourceData", parameter->pSourceData, parameter->ulSourceDataLen);
+  }
 }
 
 static void put_ctr(writer_t *writer, const CK_AES_CTR_PARAMS *parameter) {
@@ -70,7 +79,7 @@ static CK_GCM_PARAMS gcm_of(const CK_MECHANISM *mechanism) {
     memcpy(&parameter, mechanism->pParameter, sizeof parameter);
   } else {
     const CK_GCM_PARAMS_OF_TEXT *given = mechanism->pParameter;
-    parameter = (CK_GCM_PARAMS){ given->pIv, given->ulIvLen, 0, given->pAAD, given->ulAADLen, given->ulTagBits };
+    parameter = (CK_GCM_PARAMS){ given->pIv, given->ulIvLen, NO_IV_BITS, given->pAAD, given->ulAADLen, given->ulTagBits };
   }
   return parameter;
 }

@@ -79,6 +79,7 @@ typedef struct { CK_ULONG dkmLengthMethod; CK_BBOOL bLittleEndian; CK_ULONG ulWi
 
 #define CKR_OK 0x0UL
 #define CKR_HOST_MEMORY 0x2UL
+#define CKR_SLOT_ID_INVALID 0x3UL
 #define CKR_GENERAL_ERROR 0x5UL
 #define CKR_ARGUMENTS_BAD 0x7UL
 #define CKR_CANT_LOCK 0xaUL

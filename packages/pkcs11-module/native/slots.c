@@ -1,10 +1,38 @@
 /* Slots, their tokens and their mechanisms. */
+#include "slots.h"
+
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "call.h"
 #include "info.h"
+
+/* Client SDK 5 numbers its first slot 0x2000000000000001. */
+#define SDK_5_SLOT_BASE ((uint64_t)1 << 61)
+/* Every slot has a token, so this argument is free to tell the server that SDK 5's numbers fit. */
+#define TOKEN_PRESENT (sizeof(CK_SLOT_ID) == 8 ? 0x48 : 1)
+
+static _Atomic bool has_listed, has_wide_slots;
+
+static bool is_own_number(uint64_t slot) { return slot >= 1 && slot <= SLOTS_MAX; }
+
+CK_SLOT_ID own_slot(CK_SLOT_ID slot) { return is_own_number(slot - SDK_5_SLOT_BASE) ? (CK_SLOT_ID)(slot - SDK_5_SLOT_BASE) : slot; }
+
+CK_SLOT_ID listed_slot(CK_SLOT_ID slot) {
+  return is_own_number(slot) && atomic_load(&has_wide_slots) ? (CK_SLOT_ID)(slot + SDK_5_SLOT_BASE) : slot;
+}
+
+static void note_listed(CK_SLOT_ID slot) {
+  atomic_store(&has_wide_slots, own_slot(slot) != slot);
+  atomic_store(&has_listed, true);
+}
+
+void report_unlisted_slot(CK_SLOT_ID slot) {
+  static _Atomic bool is_reported;
+  if (!is_own_number(slot) || atomic_load(&has_listed) || atomic_exchange(&is_reported, true)) return;
+  (void)instance_refuses("slot-number");
+}
 
 /* Returns the list if it fits the buffer, otherwise only its length. */
 static CK_RV get_list(call_t *call, CK_ULONG *list, CK_ULONG *count) {
@@ -30,12 +58,13 @@ static void ask_why_none(size_t cluster) {
 }
 
 /* Lists the slots when there is only one connection. */
-static CK_RV get_slots(CK_BBOOL token_present, CK_SLOT_ID *list, CK_ULONG *count) {
+static CK_RV get_slots(CK_SLOT_ID *list, CK_ULONG *count) {
   call_t call;
   begin(&call, GET_SLOT_LIST);
-  put_u8(&call.request, token_present);
+  put_u8(&call.request, TOKEN_PRESENT);
   CK_RV code = get_list(&call, list, count);
   if (code == CKR_OK && *count == 0) ask_why_none(0);
+  if (code == CKR_OK && *count > 0 && list != NULL) note_listed(list[0]);
   return code;
 }
 
@@ -43,11 +72,12 @@ static CK_RV get_slots(CK_BBOOL token_present, CK_SLOT_ID *list, CK_ULONG *count
 static CK_RV find_slot(size_t cluster, bool *found) {
   call_t call;
   begin_in_cluster(&call, GET_SLOT_LIST, cluster);
-  put_u8(&call.request, 1);
-  put_u32(&call.request, 0);
+  put_u8(&call.request, TOKEN_PRESENT);
+  put_u32(&call.request, 1);
   if (perform(&call)) {
-    get_u8(&call.answer);
-    atomic_store(&call.link->has_slot, get_u32(&call.answer) > 0);
+    bool present = get_u8(&call.answer) != 0, has_slot = get_u32(&call.answer) > 0;
+    atomic_store(&call.link->has_slot, has_slot);
+    if (present && has_slot) note_listed(get_ulong(&call.answer));
   }
   *found = call.link != NULL && atomic_load(&call.link->has_slot);
   CK_RV code = end(&call);
@@ -56,8 +86,9 @@ static CK_RV find_slot(size_t cluster, bool *found) {
 }
 
 CK_RV C_GetSlotList(CK_BBOOL token_present, CK_SLOT_ID *list, CK_ULONG *count) {
+  (void)token_present;
   size_t clusters = link_count();
-  if (clusters == 1 || count == NULL) return get_slots(token_present, list, count);
+  if (clusters == 1 || count == NULL) return get_slots(list, count);
   CK_ULONG room = *count, all = 0;
   /* The call succeeds if at least one cluster responds. */
   bool answered = false;
@@ -66,7 +97,7 @@ CK_RV C_GetSlotList(CK_BBOOL token_present, CK_SLOT_ID *list, CK_ULONG *count) {
     CK_RV own = find_slot(cluster, &found);
     if (own == CKR_CRYPTOKI_NOT_INITIALIZED) return reported(__func__, own);
     if (own == CKR_OK) answered = true;
-    if (found && list != NULL && all < room) list[all] = cluster + 1;
+    if (found && list != NULL && all < room) list[all] = listed_slot(cluster + 1);
     if (found) all++;
   }
   if (!answered) return reported(__func__, refusal(CKR_DEVICE_ERROR, "No cluster answers. The last one: %s", last_reason()));

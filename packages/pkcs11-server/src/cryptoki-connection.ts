@@ -3,7 +3,7 @@ import type { CallingProcess, ProgramLoss } from '@hsmlab/ports'
 import type { Reply } from './call-result.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from './attribute.ts'
 import type { CallMechanism } from './call-mechanism.ts'
-import type { LibraryInfo, SessionInfo, SlotInfo, TokenInfo } from './infos.ts'
+import type { LibraryInfo, ListedSlot, SessionInfo, SlotInfo, TokenInfo } from './infos.ts'
 import type { Output, Room, EncryptOutput } from './output.ts'
 import type { KeyObject } from './session/object-table.ts'
 
@@ -36,7 +36,8 @@ export interface CryptokiConnection {
   readonly C_Initialize: (objectSeed?: Uint8Array) => Reply<void>
   readonly C_Finalize: () => Reply<void>
   readonly C_GetInfo: () => Reply<LibraryInfo>
-  readonly C_GetSlotList: (tokenPresent: boolean) => Reply<ReadonlyArray<number>>
+  /** Every slot has a token. `takesWideSlots` means that the client library can pass on slot numbers of 64 bits. */
+  readonly C_GetSlotList: (takesWideSlots: boolean) => Reply<ReadonlyArray<ListedSlot>>
   readonly C_GetSlotInfo: (slotId: number) => Reply<SlotInfo>
   readonly C_GetTokenInfo: (slotId: number) => Reply<TokenInfo>
   readonly C_GetMechanismList: (slotId: number) => Reply<ReadonlyArray<number>>

@@ -43,6 +43,7 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
         program: undefined,
         initialized: false,
         hasReadTokenInfo: false,
+        hasWideSlots: false,
         isClosed: false,
         objectSeed: EMPTY,
         tokens: new Map(),
@@ -70,6 +71,9 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
         isLaterPart: (handle) => connection.sessions.get(handle)?.isLaterPart === true,
         refusesLeniency: (name) => {
           const leniency = LENIENCIES.find((each) => each === name.replace(/^\?/, ''))
+          // The module keeps such a session in strict mode too. It refuses slot 1 only after it has listed another number.
+          if (name === 'slot-number' && settings.strictness.enforces(name))
+            settings.strictness.noteExtension('unlisted-slot')
           return leniency !== undefined && settings.strictness[leniency === name ? 'refuses' : 'enforces'](leniency)
         },
         markLaterPart: (handle) => {

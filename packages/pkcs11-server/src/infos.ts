@@ -38,4 +38,10 @@ export type TokenInfo = Readonly<{
   utcTime: string
 }>
 
-export type SessionInfo = Readonly<{ slotId: number; state: number; flags: number; deviceError: number }>
+/** Client SDK 5 numbers its first slot 0x2000000000000001. */
+export const SDK_5_SLOT_BASE = 0x2000_0000_0000_0000n
+
+/** A slot in a response: its own number, or SDK 5's number for it. */
+export type ListedSlot = number | bigint
+
+export type SessionInfo = Readonly<{ slotId: ListedSlot; state: number; flags: number; deviceError: number }>

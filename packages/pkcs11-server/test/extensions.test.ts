@@ -1,5 +1,4 @@
 import test, { type ExecutionContext } from 'ava'
-import { CKM } from '@hsmlab/pkcs11'
 import { type Extension, LENIENT } from '@hsmlab/ports'
 import type { CryptokiSettings } from '../src/index.ts'
 import { attribute, code, done, generateAes, program, text } from './support/program.ts'
@@ -19,19 +18,4 @@ test('a successful copy or change of a key is an extension, except for the JCE p
     await done(t, p11.C_SetAttributeValue(session, key, [attribute('CKA_ID', text('alias'))]))
     t.deepEqual(noted, isJce ? [] : ['copy-object', 'change-key'])
   }
-})
-
-test("encrypting with the program's own GCM IV is an extension, but decrypting with it is not", async (t) => {
-  const { p11, session, key, noted } = await noting(t, {})
-  const gcm = (fill: number) =>
-    ({
-      type: CKM.CKM_AES_GCM,
-      parameter: { _tag: 'gcm', iv: new Uint8Array(12).fill(fill), aad: text(''), tagBits: 128 },
-    }) as const
-  await done(t, p11.C_DecryptInit(session, gcm(1), key))
-  await done(t, p11.C_EncryptInit(session, { ...gcm(0), returnsParameter: true }, key))
-  await done(t, p11.C_EncryptInit(session, undefined, 0))
-  t.deepEqual(noted, [])
-  await done(t, p11.C_EncryptInit(session, gcm(1), key))
-  t.deepEqual(noted, ['own-gcm-iv'])
 })

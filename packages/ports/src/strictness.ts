@@ -10,6 +10,15 @@ export const LENIENCIES = [
   'session-callback',
   'long-pin',
   'non-private-key',
+  'non-sensitive-key',
+  'public-key-derive',
+  'repeated-attribute',
+  'read-only-session',
+  'slot-number',
+  'own-gcm-iv',
+  'short-gcm-parameter',
+  'oaep-label-pointer',
+  'standard-kdf',
   'public-key-without-login',
   'pkcs1-decryption',
   'long-hmac-key',
@@ -48,7 +57,7 @@ export const LENIENCIES = [
 export type Leniency = (typeof LENIENCIES)[number]
 
 /** Every case in which a call succeeds in hsmlab, even with `--strict`, although it fails on AWS. Most need an option. */
-export const EXTENSIONS = ['copy-object', 'change-key', 'own-gcm-iv', 'hsm1-cluster', 'hsm-quota'] as const
+export const EXTENSIONS = ['copy-object', 'change-key', 'unlisted-slot', 'hsm1-cluster', 'hsm-quota'] as const
 export type Extension = (typeof EXTENSIONS)[number]
 
 /** The only access of services to strict mode. Each decision names its leniency, so that a profile can report it. */

@@ -15,7 +15,7 @@ export const temporaryFolder = async (t: ExecutionContext): Promise<string> => {
 
 /** Simulates hsmlab as a dependency of the project: `npm ci` links its executable. */
 const LINKS = `mkdir -p node_modules/.bin && ln -s '${bin('hsmlab')}' node_modules/.bin/hsmlab`
-const SIGNS = `pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" --login --pin ${PIN} --keygen --key-type AES:32 --label ci`
+const SIGNS = `pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" --login --pin ${PIN} --keygen --key-type AES:32 --private --sensitive --label ci`
 
 /** Simulates a CI runner: all ports are free, hsmlab is not configured, and the project is checked out. */
 export const makeMachine = async (

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId } from '@hsmlab/domain'
-import type { KeyTemplate } from '@hsmlab/domain/hsm'
+import { ALWAYS_SENSITIVE, asksForNonSensitive, type KeyTemplate } from '@hsmlab/domain/hsm'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
-import { rejection } from '@hsmlab/pkcs11'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { type ClientMethods, KEYS_PER_EVENT_MAX, type LocalHandlers } from '@hsmlab/protocol/local'
 import type { Application, ClientResult, ClusterKey } from '../api.ts'
@@ -28,11 +28,18 @@ const SESSION_TAG = 1
 const SHARES_MAX = 7
 const TOO_MANY_SHARES = rejection('CKR_FUNCTION_FAILED', `A key can be shared with at most ${SHARES_MAX} crypto users.`)
 
-const refuseShares =
-  (request: AuditedRequest) =>
+/** "Modifying PKCS #11 library attributes". AWS publishes no message for this. */
+const PUBLIC_KEY_DERIVES = rejection(
+  'CKR_ATTRIBUTE_VALUE_INVALID',
+  'The attribute derive cannot be set to true on a public key.',
+  'Set it on the private key.',
+)
+
+const refuseRequest =
+  (request: AuditedRequest, refusal: Rejection) =>
   async ({ beginRequest }: Application): ClientResult<never> => {
-    beginRequest(request)(TOO_MANY_SHARES)
-    return E.left(TOO_MANY_SHARES)
+    beginRequest(request)(refusal)
+    return E.left(refusal)
   }
 
 const tagOf = ({ CKA_TOKEN }: KeyTemplate): number => (CKA_TOKEN === true ? 0 : SESSION_TAG)
@@ -61,13 +68,20 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
     clusterId: ClusterId | undefined,
     sharedWith: ReadonlyArray<string>,
     create: (application: Application) => ClientResult<A>,
-  ) => ask(clusterId, refusesShares(sharedWith) ? refuseShares({ operation: 'generate a key' }) : create)
+  ) =>
+    ask(clusterId, refusesShares(sharedWith) ? refuseRequest({ operation: 'generate a key' }, TOO_MANY_SHARES) : create)
+  const sensitiveKey = (template: KeyTemplate, request: AuditedRequest, make: Parameters<typeof oneKey>[0]) =>
+    asksForNonSensitive(template) && applications.strictness().refuses('non-sensitive-key')
+      ? refuseRequest(request, ALWAYS_SENSITIVE)
+      : oneKey(make)
   return {
     generateKey: ({ clusterId, template, mechanism, sharedWith, quorum }) =>
       askSharing(
         clusterId,
         sharedWith,
-        oneKey(({ generateKey }) => generateKey(template, { mechanism, tag: tagOf(template), sharedWith, quorum })),
+        sensitiveKey(template, { operation: 'generate a key' }, ({ generateKey }) =>
+          generateKey(template, { mechanism, tag: tagOf(template), sharedWith, quorum }),
+        ),
       ),
     generateKeyPair: ({ clusterId, publicTemplate, privateTemplate, mechanism, sharedWith, quorum }) =>
       askSharing(clusterId, sharedWith, async (application) => {
@@ -97,7 +111,16 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
         const key = await ask(clusterId, ({ getKey }) => getKey(handle))
         if (E.isLeft(key)) return key
         if (refusesShares([...key.right.sharedWith, change.share.username]))
-          return ask(clusterId, refuseShares(keyChangeRequest(handle, change)))
+          return ask(clusterId, refuseRequest(keyChangeRequest(handle, change), TOO_MANY_SHARES))
+      }
+      if ('attributes' in change && change.attributes.CKA_DERIVE === true && applications.strictness().isChecked()) {
+        const key = await ask(clusterId, ({ getKey }) => getKey(handle))
+        if (E.isLeft(key)) return key
+        if (
+          key.right.attributes.CKA_CLASS === 'CKO_PUBLIC_KEY' &&
+          applications.strictness().refuses('public-key-derive')
+        )
+          return ask(clusterId, refuseRequest(keyChangeRequest(handle, change), PUBLIC_KEY_DERIVES))
       }
       return nothing(await ask(clusterId, ({ changeKey }) => changeKey(handle, change)))
     },
@@ -109,14 +132,16 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
       askSharing(
         clusterId,
         sharedWith,
-        oneKey(({ unwrapKey }) =>
+        sensitiveKey(template, { operation: 'import a key' }, ({ unwrapKey }) =>
           unwrapKey(handle, mechanism, fromBase64(wrapped), template, { tag: tagOf(template), sharedWith, quorum }),
         ),
       ),
     importKey: ({ clusterId, template, value }) =>
       ask(
         clusterId,
-        oneKey(({ createKey }) => createKey(template, fromBase64(value), { tag: tagOf(template) })),
+        sensitiveKey(template, { operation: 'import a key' }, ({ createKey }) =>
+          createKey(template, fromBase64(value), { tag: tagOf(template) }),
+        ),
       ),
     revealKey: async ({ clusterId, handle }) => {
       const value = await ask(clusterId, ({ revealKey }) => revealKey(handle))

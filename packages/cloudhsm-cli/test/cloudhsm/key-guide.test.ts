@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync } from 'node:fs'
 import test from 'ava'
-import { STRICT } from '@hsmlab/ports'
+import { LENIENT, STRICT } from '@hsmlab/ports'
 import { workbench } from '../support/workbench.ts'
 
 /** Forms of the `key` commands that the notes of the User Guide allow or forbid. */
@@ -50,4 +50,24 @@ test('in strict mode, a key is shared neither with eight users nor with an admin
     code: 1,
     data: 'Keys can be shared only with crypto users',
   })
+})
+
+test('only in strict mode, a secret key must be sensitive, and a public key cannot be changed to derive', async (t) => {
+  for (const strictness of [STRICT, LENIENT]) {
+    const { cli, done, file } = await workbench(t, 'FIPS', strictness)
+    const aes = 'key generate-symmetric aes --key-length-bytes 16 --label'
+    await done(pair('ec --curve secp256r1'))
+    await done(`${aes} kek --attributes wrap=true unwrap=true`)
+    await done(`${aes} payload`)
+    await done(
+      `key wrap aes-no-pad --payload-filter attr.label=payload --wrapping-filter attr.label=kek --path ${file('wrapped')}`,
+    )
+    await done('key set-attribute --filter attr.label=prv --name derive --value true')
+    for (const command of [
+      `${aes} open --attributes sensitive=false`,
+      `key unwrap aes-no-pad --filter attr.label=kek --data-path ${file('wrapped')} --key-type-class aes --label copy --attributes sensitive=false`,
+      'key set-attribute --filter attr.label=pub --name derive --value true',
+    ])
+      t.like(await cli(command), { code: strictness === STRICT ? 1 : 0 }, command)
+  }
 })

@@ -6,6 +6,7 @@ import { isPointOn } from '../der/ec-point.ts'
 import { rsaParts } from '../der/rsa-keys.ts'
 import { ML_DSA_PUBLIC_KEY_BYTES } from '../der/ml-dsa-keys.ts'
 import type { CurveName, KeyMaterial, MlDsaParameterSet } from '../engine.ts'
+import { RSA_PRIVATE_BITS_MIN } from '../key-fault.ts'
 import type {
   AesKey,
   BlockCipherKey,
@@ -48,7 +49,7 @@ const INVALID: OpenResult = refuse(
 
 const isAesLength = (length: number): boolean => length === 16 || length === 24 || length === 32
 
-const isRsaSize = (bits: number): boolean => bits >= 2048 && bits <= 4096 && bits % 256 === 0
+const isRsaSize = (bits: number, min = 2048): boolean => bits >= min && bits <= 4096 && bits % 256 === 0
 
 const openSecret = (backend: CryptoBackend, material: Extract<KeyMaterial, { _tag: 'secret' }>): OpenResult => {
   const { keyType, value } = material
@@ -86,7 +87,7 @@ const openRsaPrivate = (
 ): OpenResult => {
   const parts = rsaParts(material.pkcs8)
   const bits = parts === undefined ? 0 : bitLength(bytesToNumber(parts.modulus))
-  if (!isRsaSize(bits)) return INVALID
+  if (!isRsaSize(bits, RSA_PRIVATE_BITS_MIN)) return INVALID
   const key = backend.openRsaPrivate(material.pkcs8)
   return key === undefined ? INVALID : E.right({ _tag: 'rsa-private', bits, modulusBytes: bits / 8, key })
 }

@@ -52,7 +52,14 @@ export { newKeyPair, newSecretKey } from '../key/new-key.ts'
 export { pairMaterial } from '../key/pair-material.ts'
 export { withValue } from '../key/with-value.ts'
 
-export { type AttributedKey, revealRefusal, sensitiveRefusal, wrapRefusal } from '../key/wrap-rules.ts'
+export {
+  ALWAYS_SENSITIVE,
+  asksForNonSensitive,
+  type AttributedKey,
+  revealRefusal,
+  sensitiveRefusal,
+  wrapRefusal,
+} from '../key/wrap-rules.ts'
 export { keyName } from '../key/key-name.ts'
 export { LEAVE_OUT } from '../key/template-rules.ts'
 export {

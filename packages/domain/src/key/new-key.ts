@@ -40,7 +40,7 @@ export const newSecretKey = (
   const refusal = templateRefusal(template, kind)
   if (refusal !== undefined) return E.left(refusal)
 
-  const length = secretLength(template, keyType.right)
+  const length = secretLength(template, keyType.right, mode)
   if (E.isLeft(length)) return length
   const signing = { CKA_SIGN: true, CKA_VERIFY: true, ...template }
   const value = { CKA_VALUE_LEN: length.right }

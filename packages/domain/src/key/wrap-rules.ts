@@ -1,6 +1,6 @@
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { type GuardedKey, type KeyUser, mayUse, mayWrapWith } from './access.ts'
-import { fromTemplateText } from './attributes.ts'
+import { fromTemplateText, type KeyTemplate } from './attributes.ts'
 import type { NewKey } from './completed.ts'
 import { keyName } from './key-name.ts'
 import { matches } from './matches.ts'
@@ -35,8 +35,19 @@ export const sensitiveRefusal = (key: Parameters<typeof keyName>[0]): Rejection 
   rejection(
     'CKR_ATTRIBUTE_SENSITIVE',
     `The value of the ${keyName(key)} never leaves the HSM in the clear.`,
-    'Only a secret key with CKA_SENSITIVE false and CKA_EXTRACTABLE true shows it. Other extractable keys can be wrapped.',
+    'Use the key inside the HSM. To export a key with CKA_EXTRACTABLE true, wrap it.',
   )
+
+/** CloudHSM's answer to CKA_SENSITIVE false, as users have measured it. The clients give it in strict mode. */
+export const ALWAYS_SENSITIVE = rejection(
+  'CKR_ATTRIBUTE_VALUE_INVALID',
+  "CloudHSM's secret and private keys are sensitive: CKA_SENSITIVE must be true.",
+  'Leave the attribute out; give pkcs11-tool the option --sensitive. To export a key, wrap it.',
+)
+
+/** True if a template needs the leniency for non-sensitive keys. AWS's tables allow such ML-DSA keys, which never show their value. */
+export const asksForNonSensitive = ({ CKA_SENSITIVE, CKA_CLASS, CKA_KEY_TYPE }: KeyTemplate): boolean =>
+  CKA_SENSITIVE === false && CKA_CLASS !== 'CKO_PUBLIC_KEY' && CKA_KEY_TYPE !== 'CKK_CLOUDHSM_ML_DSA'
 
 /**
  * Why `user` may not read a key's plaintext value, or `undefined` if that is allowed. Everybody may read public keys. All refusals have the

@@ -28,9 +28,11 @@ type Request = Pick<CreateKeyRequest, 'mechanism' | 'template' | 'value'>
 /** Explains why the bytes are not a valid key. */
 type Explain = (form: KeyForm, bytes: Uint8Array) => string
 
+const FIPS_RSA_BITS_MIN = 2048
+
 /** Decodes the key in `bytes` and wipes them. Every error has the code `invalid`. */
 const keyIn = (
-  { engine }: HsmCore,
+  { engine, mode }: HsmCore,
   key: NewKey,
   bytes: Uint8Array,
   invalid: CkrName,
@@ -41,9 +43,12 @@ const keyIn = (
   const material = materialOf(form, bytes)
   const open = material && engine.open(material)
   if (material !== undefined && open !== undefined && E.isRight(open)) {
-    bytes.fill(0)
+    const isTooSmall = keyType === 'CKK_RSA' && open.right.bits < FIPS_RSA_BITS_MIN && mode() !== 'NON_FIPS'
     open.right.close()
-    return E.right({ key, material })
+    if (!isTooSmall) {
+      bytes.fill(0)
+      return E.right({ key, material })
+    }
   }
   const why = explain(form, bytes)
   bytes.fill(0)

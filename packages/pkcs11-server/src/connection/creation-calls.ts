@@ -44,7 +44,7 @@ const NO_CERTIFICATE_STORAGE = refuse(
 const NO_COPIES = refuse(
   'CKR_FUNCTION_NOT_SUPPORTED',
   'CloudHSM does not have C_CopyObject.',
-  'hsmlab has it after: configure-pkcs11 --enable-copy-object. Then restart the program.',
+  'Create the key with its final attributes. Only for a program that will not run on AWS: configure-pkcs11 --enable-copy-object. Then restart the program.',
 )
 
 const hasClass = (template: Template, objectClass: number): boolean =>
@@ -92,7 +92,7 @@ export const creationCalls = (connection: Connection): CreationCalls => {
     if (kind.right === 'certificate') return createCertificate(session, given)
     const template = keyTemplate(given, kind.right, 'create', session.token.settings)
     if (E.isLeft(template)) return template
-    const value = importedValue(given, kind.right)
+    const value = importedValue(given, kind.right, facts.mode(session.token.client))
     if (E.isLeft(value)) return value
     const place = placeFor(session, [template.right])
     if (E.isLeft(place)) return place

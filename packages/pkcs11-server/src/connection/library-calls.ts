@@ -9,7 +9,7 @@ import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import type { LibraryInfo, SlotInfo, TokenInfo, Version } from '../infos.ts'
 import { NOT_INITIALIZED } from '../refusals.ts'
 import { SESSIONS_MAX } from '../settings.ts'
-import { type Connection, onSlot, openToken, slotClient } from './state.ts'
+import { type Connection, listedSlot, onSlot, openToken, slotClient } from './state.ts'
 
 const MANUFACTURER = 'hsmlab'
 /** Observed with Client SDK 5.18, even when `cluster hsm-info` reports another vendor. */
@@ -127,11 +127,12 @@ export const libraryCalls = (connection: Connection): LibraryCalls => {
       return DONE
     },
     C_GetInfo: () => (connection.initialized ? E.right(libraryInfo) : NOT_INITIALIZED),
-    // The token of a slot is always present.
-    C_GetSlotList: () => {
+    C_GetSlotList: (takesWideSlots) => {
       if (!connection.initialized) return NOT_INITIALIZED
       const slotIds = connection.clients.map((_, index) => index + 1)
-      return E.right(slotIds.filter((slotId) => slotClient(connection, slotId) !== undefined))
+      const usable = slotIds.filter((slotId) => slotClient(connection, slotId) !== undefined)
+      connection.hasWideSlots = takesWideSlots && settings.strictness.enforces('slot-number')
+      return E.right(usable.map((slotId) => listedSlot(connection, slotId)))
     },
     C_GetSlotInfo: (slotId) => onSlot(connection, slotId, (client) => E.right(slotInfo(client))),
     C_GetTokenInfo: (slotId) =>

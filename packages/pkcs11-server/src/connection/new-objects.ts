@@ -7,7 +7,7 @@ import { READ_ONLY_SESSION } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
 
 /**
- * Checks that a session may create these keys. All keys need a login, and token keys need a read-write session. The returned tag binds
+ * Checks that a session may create these keys. All keys need a login, and on CloudHSM a read-write session. The returned tag binds
  * session keys to their session; it is 0 for token keys.
  */
 export const placeFor = (
@@ -16,7 +16,9 @@ export const placeFor = (
 ): CallResult<Readonly<{ tag: number }>> => {
   if (session.token.application.loggedIn() === undefined) return E.left(NO_CRYPTO_USER)
   const isTokenKey = ({ CKA_TOKEN }: KeyTemplate): boolean => CKA_TOKEN === true
-  if (templates.some(isTokenKey) && !session.readWrite) return READ_ONLY_SESSION
+  const { strictness } = session.token.settings
+  if (!session.readWrite && (templates.some(isTokenKey) || strictness.refuses('read-only-session')))
+    return READ_ONLY_SESSION
   if (templates.every(isTokenKey)) return E.right({ tag: 0 })
   session.madeSessionKeys = true
   return E.right({ tag: session.handle })

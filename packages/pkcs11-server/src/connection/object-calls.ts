@@ -6,7 +6,7 @@ import type { KeyView } from '@hsmlab/protocol'
 import { type CallResult, DONE, type Reply } from '../call-result.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from '../attribute.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
-import { asksForClearValue, readAttributes } from '../keys/read-attributes.ts'
+import { asksForClearValue, asksForSecret, readAttributes } from '../keys/read-attributes.ts'
 import { searchFor } from '../keys/search.ts'
 import { certificateChanges, keyChanges } from '../keys/templates.ts'
 import { LOGIN_LOST, NO_OBJECT, NO_OPERATION, OPERATION_ACTIVE, READ_ONLY_SESSION } from '../refusals.ts'
@@ -25,7 +25,7 @@ const GONE: ReadonlyArray<CkrName> = ['CKR_KEY_HANDLE_INVALID', 'CKR_OBJECT_HAND
 const changeHint = ({ attributes, handle }: KnownObject): string =>
   whyUnchangeable(attributes) ??
   `The key's owner can run: ${setAttributeCommand(handle, 'NAME', 'VALUE')}. ` +
-    'Or let hsmlab allow the call: configure-pkcs11 --enable-copy-object. Then restart the program.'
+    'Only for a program that will not run on AWS: configure-pkcs11 --enable-copy-object. Then restart the program.'
 
 const noChanges = (known: KnownObject | undefined): CallResult<never> =>
   refuse(
@@ -82,7 +82,10 @@ const getAttributeValue = async (
   if (E.isLeft(view)) return objectRefusal(session, known, view.left)
   const seen = objects.remember(view.right, known.session)
   const end = application.beginRequest({ operation: 'read in the clear', handle: known.handle })
-  const value = asksForClearValue(seen, rooms) ? await clearValue(application, view.right) : E.right(undefined)
+  // A key may be non-sensitive in strict mode too: from a fixture, an unwrap template, or an earlier start.
+  const isHidden = asksForSecret(seen, rooms) && session.token.settings.strictness.refuses('non-sensitive-key')
+  const value =
+    !isHidden && asksForClearValue(seen, rooms) ? await clearValue(application, view.right) : E.right(undefined)
   if (E.isLeft(value)) return value
   const readings = readAttributes(seen, rooms, value.right)
   if (readings.code === 'CKR_ATTRIBUTE_SENSITIVE') end(readings.refusal)

@@ -7,7 +7,7 @@ import { NOT_INITIALIZED } from '../refusals.ts'
 import { noOperations, type Session, type Token } from '../session/session.ts'
 import { type CryptokiSettings, SESSIONS_MAX } from '../settings.ts'
 import { STRICT_PIN_INFO } from './library-calls.ts'
-import { type Connection, inSession, onSlot, openToken } from './state.ts'
+import { type Connection, inSession, listedSlot, onSlot, openToken } from './state.ts'
 
 const COLON = 0x3a
 /** hsmlab's module adds this bit to the flags of C_OpenSession if pApplication or Notify is not null. */
@@ -168,7 +168,7 @@ export const sessionCalls = (connection: Connection): SessionCalls => {
     C_GetSessionInfo: (handle) =>
       inSession(connection, handle, (session) =>
         E.right({
-          slotId: session.token.slotId,
+          slotId: listedSlot(connection, session.token.slotId),
           state: stateOf(session),
           flags: CKF.CKF_SERIAL_SESSION | (session.readWrite ? CKF.CKF_RW_SESSION : 0),
           deviceError: 0,

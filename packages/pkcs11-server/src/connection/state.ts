@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterClient } from '@hsmlab/client'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { CallResult, Reply } from '../call-result.ts'
+import { type ListedSlot, SDK_5_SLOT_BASE } from '../infos.ts'
 import { NO_SESSION, NOT_INITIALIZED } from '../refusals.ts'
 import type { ClusterFacts } from '../session/cluster-facts.ts'
 import { firstObject } from '../session/first-object.ts'
@@ -30,6 +31,8 @@ export type Connection = {
   initialized: boolean
   /** The program knows the token's limits for PINs. */
   hasReadTokenInfo: boolean
+  /** The program has been given SDK 5's slot numbers. */
+  hasWideSlots: boolean
   /** The program has disconnected, but a delayed call may still run. */
   isClosed: boolean
   /** The seed of the program's object handles. */
@@ -43,6 +46,9 @@ export const slotClient = ({ clients }: Connection, slotId: number): ClusterClie
   const client = clients[slotId - 1]
   return client?.clusterId() === undefined ? undefined : client
 }
+
+export const listedSlot = ({ hasWideSlots }: Connection, slotId: number): ListedSlot =>
+  hasWideSlots ? SDK_5_SLOT_BASE + BigInt(slotId) : slotId
 
 /** Opens the program's application on a cluster, on first use. */
 export const openToken = (connection: Connection, slotId: number, client: ClusterClient): Token => {
@@ -75,7 +81,7 @@ export const onSlot = <A>(
   const client = slotClient(connection, slotId)
   if (client !== undefined) return run(client)
   return connection.whyNone === undefined
-    ? refuse('CKR_SLOT_ID_INVALID', `There is no slot ${slotId}.`, 'Take one from C_GetSlotList. The first one is 1.')
+    ? refuse('CKR_SLOT_ID_INVALID', `There is no slot ${slotId}.`, 'Take one from C_GetSlotList.')
     : E.left({ _tag: 'CKR_SLOT_ID_INVALID', hsmReturn: 0, ...connection.whyNone })
 }
 

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
+  type ClusterMode,
   curveFault,
   curveOfEcParams,
   CURVES,
@@ -7,6 +8,7 @@ import {
   ecSpki,
   ed25519OfSpki,
   ed25519Spki,
+  RSA_PRIVATE_BITS_MIN,
   rsaSizeFault,
   rsaSpki,
   wrappedForm,
@@ -98,9 +100,10 @@ const READERS: Readonly<Partial<Record<KeyKind, Reader>>> = {
 }
 
 /** Refuses a size or curve that the HSMs lack. The return values were measured with Client SDK 5.18. */
-const unsupported = (parts: AttributeLookup, kind: KeyKind): CallResult<never> | undefined => {
+const unsupported = (parts: AttributeLookup, kind: KeyKind, mode: ClusterMode): CallResult<never> | undefined => {
   const [modulus = NONE, curve = NONE] = [parts('CKA_MODULUS'), parts('CKA_EC_PARAMS')]
-  const size = kind === 'rsa-private' && modulus.length > 0 ? rsaSizeFault(modulus) : undefined
+  const bitsMin = mode === 'NON_FIPS' ? RSA_PRIVATE_BITS_MIN : undefined
+  const size = kind === 'rsa-private' && modulus.length > 0 ? rsaSizeFault(modulus, bitsMin) : undefined
   if (size !== undefined) return refuse('CKR_FUNCTION_FAILED', size)
   return kind.startsWith('ec-') && curveOfEcParams(curve) === undefined
     ? refuse('CKR_ATTRIBUTE_VALUE_INVALID', curveFault(curve))
@@ -111,12 +114,16 @@ const unsupported = (parts: AttributeLookup, kind: KeyKind): CallResult<never> |
  * Converts the template of C_CreateObject into the value for the HSM: the bytes of a secret key, the PKCS#8 of a
  * private key, or the SubjectPublicKeyInfo of a public key.
  */
-export const importedValue = (template: ReadonlyArray<Attribute>, kind: KeyKind): CallResult<Uint8Array> => {
+export const importedValue = (
+  template: ReadonlyArray<Attribute>,
+  kind: KeyKind,
+  mode: ClusterMode,
+): CallResult<Uint8Array> => {
   const parts: AttributeLookup = (name) => {
     const value = template.find(({ type }) => type === CKA[name])?.value
     return value instanceof Uint8Array ? value : undefined
   }
-  const refusal = unsupported(parts, kind)
+  const refusal = unsupported(parts, kind, mode)
   if (refusal !== undefined) return refusal
   const [read, needs = 'C_UnwrapKey'] = READERS[kind] ?? []
   const value = read?.(parts)

@@ -59,7 +59,7 @@ const hasRoom = ({ room }: AttributeRoom, length: number): boolean => room !== u
 const isPublicKeyInfo = ({ attributes }: ReadableObject, { type }: AttributeRoom): boolean =>
   type === CKA_HSMLAB_PUBLIC_KEY_INFO && attributes.CKA_CLASS === 'CKO_PUBLIC_KEY'
 
-const asksForSecret = (object: ReadableObject, rooms: ReadonlyArray<AttributeRoom>): boolean =>
+export const asksForSecret = (object: ReadableObject, rooms: ReadonlyArray<AttributeRoom>): boolean =>
   readability(CKA.CKA_VALUE, object.kind) === 'revealed' &&
   isClear(object) &&
   rooms.some((asked) => asked.type === CKA.CKA_VALUE && hasRoom(asked, secretBytes(object)))

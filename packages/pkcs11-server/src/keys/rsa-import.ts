@@ -1,4 +1,4 @@
-import { bytesToNumber, modularPower, rsaKeyFromPrimes, rsaParts, rsaPkcs8 } from '@hsmlab/crypto'
+import { bytesToNumber, modularPower, RSA_PRIVATE_BITS_MIN, rsaKeyFromPrimes, rsaParts, rsaPkcs8 } from '@hsmlab/crypto'
 
 /** The attributes of an RSA private key, as big-endian magnitudes. `prime1` and the following ones are optional. */
 export type RsaAttributes = Readonly<{
@@ -12,7 +12,7 @@ export type RsaAttributes = Readonly<{
   coefficient: Uint8Array | undefined
 }>
 
-const MODULUS_BYTES_MIN = 256
+const MODULUS_BYTES_MIN = RSA_PRIVATE_BITS_MIN / 8
 const MODULUS_BYTES_MAX = 512
 const EXPONENT_BYTES_MAX = 32
 

@@ -1,5 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
+  ALWAYS_SENSITIVE,
+  asksForNonSensitive,
   AttributeChanges,
   CertificateChanges,
   CertificateTemplate,
@@ -42,7 +44,11 @@ export const keyTemplate = (
   settings: TemplateSettings,
 ): CallResult<KeyTemplate> => {
   const stated = validateKeyTemplate(template, kind, use, settings)
-  return E.isLeft(stated) ? stated : E.right({ ...(stated.right as KeyTemplate), ...IDENTITY[kind] })
+  if (E.isLeft(stated)) return stated
+  const attributes = { ...(stated.right as KeyTemplate), ...IDENTITY[kind] }
+  return asksForNonSensitive(attributes) && settings.strictness.refuses('non-sensitive-key')
+    ? E.left(ALWAYS_SENSITIVE)
+    : E.right(attributes)
 }
 
 /** Validates the new attribute values for an existing key. */

@@ -41,7 +41,7 @@ export type TemplateContext = Readonly<{
 const NOT_PRIVATE = refuse(
   'CKR_ATTRIBUTE_VALUE_INVALID',
   'CloudHSM refuses this value of CKA_PRIVATE.',
-  'Leave the attribute out; give pkcs11-tool the option --private. GnuTLS always sends it, so generate its keys with another tool.',
+  'Leave the attribute out; give pkcs11-tool the option --private, and for a secret key also --sensitive. GnuTLS always sends it, so generate its keys with another tool.',
 )
 const IGNORED = E.right(undefined)
 
@@ -120,6 +120,8 @@ export const validateTemplate = (
     const { name, value } = validated.right
     if (value !== (stated.get(name) ?? value))
       return refuse('CKR_TEMPLATE_INCONSISTENT', `The template has two different values of ${name}.`)
+    if (kind === 'certificate' && stated.has(name) && context.settings.strictness.refuses('repeated-attribute'))
+      return refuse('CKR_TEMPLATE_INCONSISTENT', `The template has ${name} twice.`, 'Give each attribute once.')
     stated.set(name, value)
   }
   const types = new Set(template.map(({ type }) => type))

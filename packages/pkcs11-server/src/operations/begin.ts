@@ -49,7 +49,9 @@ const FUNCTIONS: Readonly<
   derive: { usage: 'CKA_DERIVE', isWrongHalf: isPublic },
 }
 
-const hasGoodSize = ({ sizes }: MechanismFacts, { bits }: KeyShape): boolean => {
+const hasGoodSize = ({ sizes }: MechanismFacts, { bits, kind }: KeyShape): boolean => {
+  // An imported key may be smaller than C_GetMechanismInfo says.
+  if (kind === 'rsa-private') return true
   const size = sizes.unit === 'bytes' ? bits / 8 : bits
   return size >= sizes.min && size <= sizes.max
 }
@@ -203,8 +205,6 @@ export const beginKeyOperation = (
   if (unfit !== undefined) return unfit
   const checked = checkedMechanism({ mechanism, facts, shape, wanted, mode: context.mode, settings: context.settings })
   if (E.isLeft(checked)) return checked
-  const usesOwnIv = type === CKM.CKM_AES_GCM && (wanted === 'encrypt' || wanted === 'wrap') && !checked.right.makesIv
-  if (usesOwnIv) context.settings.strictness.noteExtension('own-gcm-iv')
   const application = failsLater
     ? { ...token.application, ...NO_DECRYPTION }
     : withDigestCheck(context, type, shape, token.application)

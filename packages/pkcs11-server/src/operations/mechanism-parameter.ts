@@ -65,15 +65,16 @@ const OWN_IV = badParameter(
   'CloudHSM makes the IV of CKM_AES_GCM itself, and takes none from a program.',
   `Give an IV of ${GCM_IV_BYTES} zero bytes, and read the HSM's IV from the same buffer afterwards.`,
 )
+const LOAD_OWN_MODULE = `Load libhsmlab_pkcs11.so instead of p11-kit's library, and give an IV of ${GCM_IV_BYTES} zero bytes, as on AWS.`
 const IV_WOULD_BE_LOST = badParameter(
-  `Through p11-kit the HSM cannot return an IV, so CKM_AES_GCM needs one of ${GCM_IV_BYTES} bytes that are not all zero.`,
-  "Give a random IV, or load hsmlab's own module.",
+  'CloudHSM generates the IV of CKM_AES_GCM, and through p11-kit the HSM cannot return an IV.',
+  LOAD_OWN_MODULE,
 )
 
 /**
  * CloudHSM accepts no IV from a program. The IV in the parameter must be 12 zero bytes, and the HSM's IV replaces it ("Supported mechanisms
  * for the PKCS #11 library"). Some wire protocols cannot return the HSM's IV, which would make the ciphertext useless. With those protocols
- * the program's IV is used, and zeros are refused.
+ * the program's IV is used outside strict mode, and zeros are refused.
  */
 const sealingIvFault = (iv: Uint8Array, returnsParameter: boolean): Fault => {
   if (iv.length === GCM_IV_BYTES && iv.every((byte) => byte === 0) === returnsParameter) return undefined
@@ -105,7 +106,7 @@ type ParameterContext = Readonly<{
   shape: KeyShape
   wanted: KeyFunction
   mode: ClusterMode
-  settings: Pick<CryptokiSettings, 'ecdhWithoutKdf'>
+  settings: Pick<CryptokiSettings, 'ecdhWithoutKdf' | 'isJce' | 'strictness'>
 }>
 
 /** CKD_NULL makes the shared secret itself the key. */
@@ -147,6 +148,33 @@ const faultOf = (
     case 'gcm':
       return gcmFault(parameter, mechanism, wanted)
   }
+}
+
+const STANDARD_KDFS: ReadonlySet<number> = new Set([
+  CKD.CKD_SHA1_KDF,
+  CKD.CKD_SHA224_KDF,
+  CKD.CKD_SHA256_KDF,
+  CKD.CKD_SHA384_KDF,
+  CKD.CKD_SHA512_KDF,
+])
+
+/** The refusal of a parameter that hsmlab can use, but CloudHSM's library does not accept. */
+const strictFault = ({ mechanism, wanted, settings: { strictness, isJce } }: ParameterContext): Fault => {
+  const { type, parameter, returnsParameter } = mechanism
+  if (type === CKM.CKM_AES_GCM && isSeal(wanted) && returnsParameter !== true && strictness.refuses('own-gcm-iv'))
+    return IV_WOULD_BE_LOST
+  if ('lacksIvBits' in parameter && strictness.refuses('short-gcm-parameter'))
+    return badParameter('CloudHSM takes no CK_GCM_PARAMS without ulIvBits.', 'Use the structure of PKCS#11 v3.0.')
+  if ('pointsToEmptyLabel' in parameter && strictness.refuses('oaep-label-pointer'))
+    return badParameter('CloudHSM takes no pointer to an empty OAEP label.', 'Set pSourceData to NULL_PTR.')
+  // A Java program names its KDF, and the provider chooses the number.
+  if (parameter._tag !== 'ecdh' || isJce === true || !STANDARD_KDFS.has(parameter.kdf)) return undefined
+  if (!strictness.refuses('standard-kdf')) return undefined
+  const name = nameOf(CKD, parameter.kdf)
+  return badParameter(
+    `CloudHSM does not have the KDF ${name}.`,
+    `Use ${name.replace('CKD', 'CKD_CLOUDHSM_X963')} from cloudhsm_pkcs11_vendor_defs.h.`,
+  )
 }
 
 const PARAMETER_NAMES: Readonly<Record<MechanismParameter['_tag'], string>> = {
@@ -192,7 +220,7 @@ export const checkedMechanism = (given: ParameterContext): CallResult<CheckedMec
   if (parameter._tag === 'other' || !takesParameter(facts, parameter)) {
     return badParameter(`${facts.name} takes ${PARAMETER_NAMES[facts.parameter]}.`)
   }
-  const fault = faultOf(parameter, given)
+  const fault = faultOf(parameter, given) ?? strictFault(given)
   if (fault !== undefined) return fault
   const makesIv = type === CKM.CKM_AES_GCM && isSeal(wanted) && mechanism.returnsParameter === true
   return E.right({ mechanism: { type, parameter: withSource(copied(parameter)) }, makesIv })

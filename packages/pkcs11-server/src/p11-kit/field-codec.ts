@@ -1,5 +1,5 @@
 import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
-import type { Version } from '../infos.ts'
+import { type ListedSlot, SDK_5_SLOT_BASE, type Version } from '../infos.ts'
 import { EMPTY, type Output, type Room } from '../output.ts'
 import type { WireReader } from './wire-reader.ts'
 import type { WireWriter } from './wire-writer.ts'
@@ -28,17 +28,25 @@ export const ulong: FieldCodec<number> = {
   write: (writer, value) => writer.u64(value),
 }
 
-/** Client SDK 5 numbers its first slot 0x2000000000000001. */
-const SDK_5_SLOT_BASE = 0x2000_0000_0000_0000n
 const SLOTS_MAX = 64n
 
-/** A slot id, which must be the first argument of its call. SDK 5's number for a slot reads as the slot's own number. */
+/** A slot id. SDK 5's number for a slot reads as the slot's own number. */
 export const slotId: FieldCodec<number> = {
   ...ulong,
   read: (reader) => {
     const rounded = reader.u64()
-    const offset = (reader.wideNumbers()?.[0] ?? 0n) - SDK_5_SLOT_BASE
+    if (Number.isSafeInteger(rounded)) return rounded
+    const offset = (reader.wideNumbers()?.at(-1) ?? 0n) - SDK_5_SLOT_BASE
     return offset >= 1n && offset <= SLOTS_MAX ? Number(offset) : rounded
+  },
+}
+
+export const listedSlot: FieldCodec<ListedSlot> = {
+  ...slotId,
+  write: (writer, slot) => {
+    if (typeof slot === 'number') return writer.u64(slot)
+    writer.u32(Number(slot >> 32n))
+    return writer.u32(Number(BigInt.asUintN(32, slot)))
   },
 }
 
@@ -146,26 +154,29 @@ export const ulongRoom: FieldCodec<Room> = {
 }
 
 /** A list, or the number of its elements. */
-export type UlongList = ReadonlyArray<number> | number
+export type UlongList<A = number> = ReadonlyArray<A> | number
 
-export const ulongList: FieldCodec<UlongList> = {
+const listOf = <A>(element: FieldCodec<A>): FieldCodec<UlongList<A>> => ({
   text: 'au',
   read: (reader) => {
     const present = reader.u8() !== 0
     const count = reader.u32()
     if (!present) return count
     if (count > COUNT_MAX) reader.malformed()
-    const values: number[] = []
-    for (let i = 0; i < count && !reader.failed(); i++) values.push(reader.u64())
+    const values: A[] = []
+    for (let i = 0; i < count && !reader.failed(); i++) values.push(element.read(reader))
     return values
   },
   write: (writer, list) => {
     writer.u8(typeof list === 'number' ? 0 : 1)
     writer.u32(typeof list === 'number' ? list : list.length)
-    if (typeof list !== 'number') for (const value of list) writer.u64(value)
+    if (typeof list !== 'number') for (const value of list) element.write(writer, value)
   },
-}
+})
+
+export const ulongList = listOf(ulong)
+export const slotList = listOf(listedSlot)
 
 /** The list if it fits into the caller's buffer, otherwise its length. */
-export const fitList = (list: ReadonlyArray<number>, room: Room): UlongList =>
+export const fitList = <A>(list: ReadonlyArray<A>, room: Room): UlongList<A> =>
   room === undefined || list.length > room ? list.length : list

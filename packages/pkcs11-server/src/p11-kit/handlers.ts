@@ -12,10 +12,13 @@ type Handlers = {
 const isHandshake = (bytes: Uint8Array): boolean =>
   bytes.length === HANDSHAKE.length && HANDSHAKE.every((value, i) => bytes[i] === value)
 
-const fitted = (list: Reply<ReadonlyArray<number>>, room: number | undefined): Reply<UlongList> =>
-  whenDone(list, (answer: CallResult<ReadonlyArray<number>>) =>
+const fitted = <A>(list: Reply<ReadonlyArray<A>>, room: number | undefined): Reply<UlongList<A>> =>
+  whenDone(list, (answer: CallResult<ReadonlyArray<A>>) =>
     E.isLeft(answer) ? answer : E.right(fitList(answer.right, room)),
   )
+
+/** hsmlab's module sends this as `tokenPresent` if its CK_SLOT_ID has 64 bits. */
+export const TAKES_WIDE_SLOTS = 0x48
 
 /** The handler of each call. Calls without a handler are unsupported in CloudHSM's library too. */
 export const HANDLERS: Handlers = {
@@ -26,7 +29,8 @@ export const HANDLERS: Handlers = {
       : refuse('CKR_GENERAL_ERROR', "The client library does not speak p11-kit's protocol."),
   C_Finalize: (connection) => connection.C_Finalize(),
   C_GetInfo: (connection) => connection.C_GetInfo(),
-  C_GetSlotList: (connection, tokenPresent, room) => fitted(connection.C_GetSlotList(tokenPresent !== 0), room),
+  C_GetSlotList: (connection, tokenPresent, room) =>
+    fitted(connection.C_GetSlotList(tokenPresent === TAKES_WIDE_SLOTS), room),
   C_GetSlotInfo: (connection, slotId) => connection.C_GetSlotInfo(slotId),
   C_GetTokenInfo: (connection, slotId) => connection.C_GetTokenInfo(slotId),
   C_GetMechanismList: (connection, slotId, room) => fitted(connection.C_GetMechanismList(slotId), room),

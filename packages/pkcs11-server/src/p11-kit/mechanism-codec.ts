@@ -1,5 +1,5 @@
 import { CKM, type CkmName, type MechanismParameter, nameOf, NO_PARAMETER, rejection } from '@hsmlab/pkcs11'
-import type { CallMechanism } from '../call-mechanism.ts'
+import type { CallMechanism, ParameterLayout } from '../call-mechanism.ts'
 import { EMPTY } from '../output.ts'
 import type { FieldCodec } from './field-codec.ts'
 import type { WireReader } from './wire-reader.ts'
@@ -44,6 +44,15 @@ export const pss = form(
   },
 )
 
+/** hsmlab's module has always sent a null label as an empty string. So its null string is free to mark a pointer to an empty label. */
+export const oaepLabel = (reader: WireReader): Readonly<{ sourceData: Uint8Array }> & ParameterLayout => {
+  const label = reader.string()
+  return {
+    sourceData: label ?? EMPTY,
+    ...(label === undefined && reader.dialect().ofModule && { pointsToEmptyLabel: true }),
+  }
+}
+
 export const oaep = form(
   'oaep',
   (reader) => ({
@@ -51,7 +60,7 @@ export const oaep = form(
     hash: reader.u64(),
     mgf: reader.u64(),
     source: reader.u64(),
-    sourceData: string(reader),
+    ...oaepLabel(reader),
   }),
   (writer, { hash, mgf, source, sourceData }) => {
     writer.u64(hash)
@@ -70,13 +79,16 @@ export const ctr = form(
   },
 )
 
+/** hsmlab's module sends this as ulIvBits if the program's structure lacks that member. */
+const NO_IV_BITS = 0x4853_4d4c
+
 /** Drops the IV's length in bits. Programs leave it 0, and the IV itself has a length. */
 export const gcm = form(
   'gcm',
   (reader) => {
     const nonce = string(reader)
-    reader.u64()
-    return { _tag: 'gcm', iv: nonce, aad: string(reader), tagBits: reader.u64() }
+    const layout: ParameterLayout = reader.u64() === NO_IV_BITS ? { lacksIvBits: true } : {}
+    return { ...layout, _tag: 'gcm', iv: nonce, aad: string(reader), tagBits: reader.u64() }
   },
   (writer, parameter) => {
     writer.string(parameter.iv)

@@ -10,6 +10,7 @@ import {
   mechanism as p11KitMechanism,
   NULL_MECHANISM,
   oaep,
+  oaepLabel,
   type Parameter,
   type ParameterForm,
   pss,
@@ -26,7 +27,7 @@ const rsaAesWrap = form(
     hash: reader.u64(),
     mgf: reader.u64(),
     source: reader.u64(),
-    sourceData: string(reader),
+    ...oaepLabel(reader),
   }),
   (writer, { aesKeyBits, hash, mgf, source, sourceData }) => {
     for (const value of [aesKeyBits, hash, mgf, source]) writer.u64(value)

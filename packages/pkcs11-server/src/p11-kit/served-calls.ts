@@ -4,7 +4,7 @@ import { type Reply, whenDone } from '../call-result.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { type Call, CALLS, type CallName } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation } from './dialect.ts'
-import { HANDLERS } from './handlers.ts'
+import { HANDLERS, TAKES_WIDE_SLOTS } from './handlers.ts'
 import { joinedCalls } from './joined-calls.ts'
 import { readReport, REPORT } from './reported-refusal.ts'
 import type { WireReader } from './wire-reader.ts'
@@ -82,6 +82,8 @@ const decodeRequest = (
   const wide = reader.wideNumbers()
   if (refusal !== undefined) return { name: served.name, refusal: withExactNumbers(refusal, wide ?? []) }
   if (!reader.finished()) return 'malformed'
+  // p11-kit's library passes any slot number on.
+  if (served.name === 'C_GetSlotList' && !dialect.ofModule) return { served, values: values.with(0, TAKES_WIDE_SLOTS) }
   return { served: wide === undefined ? served : quotingExactly(served, wide), values }
 }
 

@@ -1,6 +1,6 @@
 import type { MechanismInfo } from '@hsmlab/crypto'
 import type { LibraryInfo, SessionInfo, SlotInfo, TokenInfo } from '../infos.ts'
-import { type FieldCodec, padded, ulong, version } from './field-codec.ts'
+import { type FieldCodec, listedSlot, padded, ulong, version } from './field-codec.ts'
 
 /** Codecs for responses with several fields: the PKCS#11 structures, field by field. */
 
@@ -61,7 +61,12 @@ export const tokenInfo = structure<TokenInfo>({
 
 export const mechanismInfo = structure<MechanismInfo>({ minKeySize: ulong, maxKeySize: ulong, flags: ulong })
 
-export const sessionInfo = structure<SessionInfo>({ slotId: ulong, state: ulong, flags: ulong, deviceError: ulong })
+export const sessionInfo = structure<SessionInfo>({
+  slotId: listedSlot,
+  state: ulong,
+  flags: ulong,
+  deviceError: ulong,
+})
 
 export const keyPair = structure<Readonly<{ publicKey: number; privateKey: number }>>({
   publicKey: ulong,

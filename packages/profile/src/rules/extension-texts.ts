@@ -1,4 +1,5 @@
 import type { Extension } from '@hsmlab/ports'
+import { LENIENCY_TEXTS } from './leniency-texts.ts'
 
 /** What the program did, and what it must do on AWS. docs/reference/fidelity has the sources. */
 export const EXTENSION_TEXTS: Readonly<Record<Extension, readonly [evidence: string, advice: string]>> = {
@@ -10,10 +11,7 @@ export const EXTENSION_TEXTS: Readonly<Record<Extension, readonly [evidence: str
     'C_SetAttributeValue changed a key because of the switch --copy-object.',
     "CloudHSM's C_SetAttributeValue changes only certificates. Create the key with its final attributes, or change it with CloudHSM CLI.",
   ],
-  'own-gcm-iv': [
-    "CKM_AES_GCM used the program's IV, because p11-kit's client library cannot return the HSM's IV.",
-    "CloudHSM generates the IV, and takes none from a program. Load hsmlab's own module, pass 12 zero bytes, and read the IV from that buffer afterwards.",
-  ],
+  'unlisted-slot': LENIENCY_TEXTS['slot-number'],
   'hsm1-cluster': [
     'A cluster of type hsm1.medium was created because of the option --allow-hsm1.',
     'AWS no longer creates such clusters. Use hsm2m.medium.',

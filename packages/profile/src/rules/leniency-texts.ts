@@ -42,6 +42,42 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'A template had CKA_PRIVATE false for a key, or true for a certificate.',
     'CloudHSM returns CKR_ATTRIBUTE_VALUE_INVALID. Leave the attribute out, or, for a key, give pkcs11-tool the option --private.',
   ],
+  'non-sensitive-key': [
+    'A template had CKA_SENSITIVE false, or the program read the value of a secret key.',
+    'CloudHSM refuses both. Leave the attribute out, or give pkcs11-tool the option --sensitive. To export a key, wrap it.',
+  ],
+  'public-key-derive': [
+    'A cloudhsm-cli command set derive to true on a public key.',
+    'CloudHSM refuses this change. Only the private key needs the attribute.',
+  ],
+  'repeated-attribute': [
+    'The template of a certificate had an attribute twice.',
+    'CloudHSM refuses such a template. Give each attribute once.',
+  ],
+  'read-only-session': [
+    'A session key was created in a read-only session.',
+    'CloudHSM returns CKR_SESSION_READ_ONLY. Open the session with CKF_RW_SESSION.',
+  ],
+  'slot-number': [
+    'The program opened a session in a slot such as 1, without calling C_GetSlotList.',
+    "CloudHSM's first slot is 0x2000000000000001. Take the slot from C_GetSlotList, and keep all 64 bits.",
+  ],
+  'own-gcm-iv': [
+    "CKM_AES_GCM used the program's IV, because p11-kit's client library cannot return the HSM's IV.",
+    "CloudHSM generates the IV, and takes none from a program. Load hsmlab's own module, pass 12 zero bytes, and read the IV from that buffer afterwards.",
+  ],
+  'short-gcm-parameter': [
+    'A CK_GCM_PARAMS lacked the member ulIvBits.',
+    'CloudHSM returns CKR_MECHANISM_PARAM_INVALID. Use the structure of PKCS#11 v3.0.',
+  ],
+  'oaep-label-pointer': [
+    'An OAEP parameter had a pointer to an empty label.',
+    'CloudHSM refuses this. Set pSourceData to NULL_PTR.',
+  ],
+  'standard-kdf': [
+    'ECDH used a KDF of the PKCS#11 standard, such as CKD_SHA256_KDF.',
+    'AWS lists only its own KDFs. Use CKD_CLOUDHSM_X963_SHA256_KDF or a similar one from cloudhsm_pkcs11_vendor_defs.h.',
+  ],
   'public-key-without-login': [
     'The program found or read a public key before it logged in.',
     'CloudHSM shows no key before the login. Log in first, or read the public key from a file.',

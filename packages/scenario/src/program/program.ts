@@ -87,7 +87,7 @@ export const programOver = (client: P11KitClient, ends: Pick<Program, 'close' | 
     ...ends,
     openSession: async () => {
       const slots = await done('C_GetSlotList', 1, SLOTS_MAX)
-      return done('C_OpenSession', typeof slots === 'number' ? 0 : (slots[0] ?? 0), READ_WRITE)
+      return done('C_OpenSession', typeof slots === 'number' ? 0 : Number(slots[0] ?? 0), READ_WRITE)
     },
     login: async (session, pin) => {
       await done('C_Login', session, CKU.CKU_USER, utf8Bytes(pin))
