@@ -10,6 +10,8 @@ import { restoreSetupFiles } from './host/setup-files.ts'
 import { type IncidentLab, observeIncident } from './incidents/observe.ts'
 import type { Gate } from './incidents/result.ts'
 import { exploreStepOn } from './repeat.ts'
+import { handlingOf } from './search/advice.ts'
+import { causeOfCall } from './search/cluster-causes.ts'
 
 const incidentLab = (address: InstanceAddress, signal: AbortSignal): IncidentLab => {
   const contents: ContentCache = new Map()
@@ -27,6 +29,7 @@ const incidentLab = (address: InstanceAddress, signal: AbortSignal): IncidentLab
 /** What the scenario engine needs from this package. `gate` applies to the findings of incidents. */
 export const searchPort = (gate: Gate): RunIo['search'] => ({
   exploreStepOn,
+  fixOfCall: (call, needsMoreHsms) => handlingOf(causeOfCall(call, needsMoreHsms)),
   observeIncident: (stage, address) => observeIncident(stage, incidentLab(address, stage.signal), gate),
   prepare: async (...args) => {
     const state = await prepare(...args)

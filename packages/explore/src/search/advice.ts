@@ -132,3 +132,6 @@ export const adviceFor = (symptom: Symptom, cause: Cause | ClusterCause): string
 
 /** Adds to a piece of advice where it applies. */
 export const fixOf = (text: string): Fix => ({ in: OF_DEPLOYMENT.includes(text) ? 'deployment' : 'program', text })
+
+/** The fix for a call whose failure the program does not handle. */
+export const handlingOf = (cause: Cause | ClusterCause): Fix => fixOf(HANDLING[cause])

@@ -47,11 +47,11 @@ export const withCommand = (scenario: Scenario, subject: Subject, service?: stri
   const { command, request, ready } = subject
   const kept = actionsOf(scenario).some(needsRows) ? load.filter(({ kind }) => kind === 'write-rows') : []
   const client = clientOf(subject)
-  const what = request === undefined ? 'A command runs again and again' : 'A server gets requests'
+  const what = request === undefined ? 'Your command runs in a loop' : 'Your server gets requests'
   return {
     ...scenario,
     // The description of another scenario tells what its own clients see.
-    ...(scenario.incident === undefined && { description: `${what} in the place of the clients of this scenario.` }),
+    ...(scenario.incident === undefined && { description: `${what} during the faults of this scenario.` }),
     ...(request !== undefined && {
       program: { ...(service === undefined ? { command } : { service }), ...(ready !== undefined && { ready }) },
     }),

@@ -131,9 +131,17 @@ export const callsChart = ({ name, series }: Calls, bucketMillis: number, frame:
 const millisText = (value: number): string => (value >= 1000 ? `${value / 1000} s` : `${value} ms`)
 
 export const latencyChart = ({ name, series }: Calls, frame: Frame): Markup => {
-  const values = series.flatMap(({ p50 = 1, max = 1 }) => [p50, max])
-  const scale = logarithmic(Math.min(1, ...values), Math.max(10, ...values), LATENCY_HEIGHT, millisText)
-  const over = (what: 'p50' | 'p99' | 'max') => series.map((bucket) => ({ at: bucket.at, value: bucket[what] }))
+  // A slow command leaves most buckets empty, and would have only dots.
+  const measured = series.filter(({ max }) => max !== undefined)
+  if (measured.length === 0) return NOTHING
+  const values = measured.flatMap(({ p50 = 1, max = 1 }) => [p50, max])
+  const scale = logarithmic(
+    Math.min(...values, Math.max(...values) / 2),
+    Math.max(10, ...values),
+    LATENCY_HEIGHT,
+    millisText,
+  )
+  const over = (what: 'p50' | 'p99' | 'max') => measured.map((bucket) => ({ at: bucket.at, value: bucket[what] }))
   const lines = [
     line(frame, scale, 'longest', 'c2', over('max')),
     line(frame, scale, 'P99', 'c1', over('p99')),

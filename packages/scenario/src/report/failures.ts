@@ -1,8 +1,10 @@
 import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
 import { callText, INJECTED } from '../evaluate/format.ts'
+import { harmedCalls } from '../evaluate/hits.ts'
 import { isOwnClient } from '../file/uses.ts'
 import { OK, reportedAt, type Sample } from '../load/samples.ts'
 import type { RunEvent } from '../ports/events.ts'
+import type { FixOfCall } from './incident.ts'
 import { isFailure } from './program-calls.ts'
 import type { Failure, Report } from './report.ts'
 
@@ -19,10 +21,13 @@ const SLACK_MILLIS = 5
  * Finds hsmlab's reason for a client's failed call. For a command or a request, this is the last call that failed during it, which may
  * belong to another program.
  */
-const causeOf = ({ code, at, millis }: Sample, isOwn: boolean, failed: ReadonlyArray<SeenCall>): string | undefined => {
+const causeOf = (
+  { code, at, millis }: Sample,
+  isOwn: boolean,
+  failed: ReadonlyArray<SeenCall>,
+): SeenCall | undefined => {
   const meanwhile = failed.filter((call) => call.at >= at - SLACK_MILLIS && call.at <= at + millis + SLACK_MILLIS)
-  const call = isOwn ? meanwhile.at(-1) : meanwhile.find(({ result }) => result === code)
-  return call && callText(call)
+  return isOwn ? meanwhile.at(-1) : meanwhile.find(({ result }) => result === code)
 }
 
 /** The maximum number of output lines for one failure. The last ones are kept. */
@@ -59,7 +64,7 @@ const ownReason = (why: string | undefined, output: ReadonlyArray<string>): stri
 type Group = { first: Sample; count: number; during: Set<string> }
 
 /** The failed calls by client, code and reason, with the faults that were active. The most frequent come first. */
-export const failuresOf = (evidence: Evidence): ReadonlyArray<Failure> => {
+export const failuresOf = (evidence: Evidence, fixOfCall?: FixOfCall): ReadonlyArray<Failure> => {
   const { scenario, samples, spans, calls } = evidence
   const groups = new Map<string, Group>()
   for (const sample of samples) {
@@ -73,6 +78,8 @@ export const failuresOf = (evidence: Evidence): ReadonlyArray<Failure> => {
     if (spans.every(({ from }) => from > group.first.at + group.first.millis)) continue
     for (const { from, to = Infinity, text } of spans) if (from <= at + millis && to >= at) group.during.add(text)
   }
+  const needsMoreHsms = scenario.program === undefined && (evidence.observations[0]?.hsms.length ?? 0) < 3
+  const harmed = new Set(harmedCalls(evidence))
   const failed = calls.filter(isFailure)
   return [...groups.values()]
     .toSorted((a, b) => b.count - a.count)
@@ -80,11 +87,13 @@ export const failuresOf = (evidence: Evidence): ReadonlyArray<Failure> => {
     .map(({ first, count, during }) => {
       const { code, at, millis } = first
       const client = scenario.load?.[first.client]
-      const sources = [client?.name, ...(client !== undefined && isOwnClient(client) ? ['program'] : [])]
+      const isOwn = client !== undefined && isOwnClient(client)
+      const sources = [client?.name, ...(isOwn ? ['program'] : [])]
       const output = printed(evidence, at, at + millis, (of) => sources.includes(of))
       const why = ownReason(first.why, output)
-      const cause = causeOf(first, client !== undefined && isOwnClient(client), failed)
-      const reasons = { ...(why !== undefined && { why }), ...(cause !== undefined && { cause }) }
+      const call = causeOf(first, isOwn, failed)
+      const fix = isOwn && call !== undefined && harmed.has(call) ? fixOfCall?.(call, needsMoreHsms) : undefined
+      const reasons = { ...(why !== undefined && { why }), ...(call && { cause: callText(call) }), ...(fix && { fix }) }
       const earlier = during.size === 0 ? spans.findLast(({ from }) => from <= at) : undefined
       return {
         of: client?.name ?? '',

@@ -1,7 +1,13 @@
+import type { SeenCall } from '../evaluate/evidence.ts'
 import type { Hits } from '../evaluate/hits.ts'
 import type { FixPlace } from '../file/incident.ts'
 
 export type Fix = Readonly<{ in: FixPlace; text: string }>
+
+/** The fix for a call that a fault has failed. `needsMoreHsms`: one lost HSM leaves too few for the next start of the program. */
+export type FixOfCall = (call: SeenCall, needsMoreHsms: boolean) => Fix
+
+export const fixLine = (fix: Fix): string => `Fix in the ${fix.in}: ${fix.text}`
 
 /** `not run`: the run says nothing about the program, because it was interrupted or hsmlab could not stage the incident. */
 type IncidentOutcome = 'survived' | 'failed' | 'not hit' | 'not run'
@@ -55,5 +61,5 @@ export const incidentLines = ({
   ...findings.map(({ id, harm, waiver }) => `Harm: ${harm} (${id})${waiver === undefined ? '' : `, ${waiver}`}`),
   ...possibleLosses.map((text) => `Data loss is possible: ${text}. Let a --check decide.`),
   ...(cause === undefined ? [] : [`Cause: ${cause}`]),
-  ...(fix === undefined ? [] : [`Fix in the ${fix.in}: ${fix.text}`]),
+  ...(fix === undefined ? [] : [fixLine(fix)]),
 ]

@@ -12,7 +12,7 @@ import { OK, reportedAt, type Sample } from '../load/samples.ts'
 import type { HsmContent } from '../ports/instance.ts'
 import { failuresOf, withStepOutput } from './failures.ts'
 import { hsmBuckets, hsmTotals } from './hsm-traffic.ts'
-import { type IncidentEvaluation, isHarmful, isWaived } from './incident.ts'
+import { type FixOfCall, type IncidentEvaluation, isHarmful, isWaived } from './incident.ts'
 import { callsReport } from './program-calls.ts'
 import type { Bucket, ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
 
@@ -34,6 +34,7 @@ export type ReportFacts = Readonly<{
   hasCommand?: boolean
   /** Given if the scenario is an incident, and its subject is the user's program. */
   evaluateIncident?: ((evidence: Evidence) => IncidentEvaluation) | undefined
+  fixOfCall?: FixOfCall | undefined
 }>
 
 /** The length of a time bucket: a multiple of 250 ms that gives a chart at most 120 buckets. */
@@ -227,7 +228,7 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     assertions,
     promises,
     clients: clientReports(evidence, bucketMillis),
-    failures: failuresOf(evidence),
+    failures: failuresOf(evidence, incident === undefined ? facts.fixOfCall : undefined),
     calls: callsReport(evidence),
     output: evidence.output,
     hsms: hsmReports(evidence, bucketMillis),

@@ -2,6 +2,7 @@ import { countText } from '@hsmlab/event-sourcing'
 import { html, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
 import { codeText, errorsText } from '../evaluate/format.ts'
 import { type HistoryEntry, historyOf } from './history.ts'
+import { fixLine } from './incident.ts'
 import type { Report } from './report.ts'
 import { recordingFailureLines, whenText } from './text.ts'
 
@@ -39,15 +40,16 @@ export const failureTable = ({ failures }: Report): Markup =>
       <th>Cause</th>
     </tr>
     ${failures.map((failure) => {
-      const { of, count, code, why, cause } = failure
+      const { of, count, code, why, cause, fix } = failure
       const printed = why === undefined ? NOTHING : html`<code>${why}</code><br />`
       const caused = cause === undefined ? NOTHING : html`${cause}<br />`
+      const advised = fix === undefined ? NOTHING : html`<b>${fixLine(fix)}</b><br />`
       return html`<tr>
         <td>${of}</td>
         <td data-label="Failures">${count}</td>
         <td class="result" data-label="Result">${codeText(code)}</td>
         <td class="reason">
-          ${printed}${caused}<span class="faint">${whenText(failure)}</span>${outputBlock(failure.output)}
+          ${printed}${caused}${advised}<span class="faint">${whenText(failure)}</span>${outputBlock(failure.output)}
         </td>
       </tr>`
     })}

@@ -40,14 +40,14 @@ const figures = ({ clients, assertions, promises, convergedMillis }: Report): Ma
   </div>`
 }
 
-const programFigures = ({ clients, hits }: Report): Markup => {
+const programFigures = ({ clients, hits, assertions }: Report): Markup => {
   const tiles = clients
     .filter(({ calls }) => calls > 0)
     .map(({ name, kind, calls, failed }) =>
       figure(`${calls - failed} of ${calls}`, `${unitOf(kind)}s of ${clientName(name)} succeeded`),
     )
   return html`${hits === undefined ? NOTHING : html`<p>${hits.text}</p>`}
-  ${tiles.length === 0 ? NOTHING : html`<div class="figures">${tiles}</div>`}`
+  ${tiles.length === 0 || assertions.some(({ holds }) => !holds) ? NOTHING : html`<div class="figures">${tiles}</div>`}`
 }
 
 const clientSection = (client: ClientReport, { bucketMillis }: Report, frame: Frame): Markup => {
@@ -183,7 +183,7 @@ export const reportSections = (whole: Report): Markup => {
   ${verdict === 'failed' ? card('What failed', brokenTable(report)) : NOTHING}
   ${report.failures.length === 0 ? NOTHING : card('Why calls failed', failureTable(report))}
   ${isAboutProgram ? programFigures(report) : figures(report)}
-  ${isAboutProgram && report.assertions.length === 0 ? NOTHING : card('Assertions', assertionTable(report))}
+  ${isAboutProgram && verdict !== 'interrupted' && !report.assertions.some(({ holds }) => holds) ? NOTHING : card('Assertions', assertionTable(report))}
   ${card(report.events.some(({ alarm }) => alarm?.state === 'ALARM') ? 'Faults and alarms' : 'Faults', html`${faults.length === 0 ? html`<p class="faint">None.</p>` : faultChart(report, frame)}${alarmChart(report, frame)}`)}
   ${clients.length === 0 ? NOTHING : card('Clients', html`${clients.map((client) => clientSection(client, report, frame))}`)}
   ${hasErrors ? card('Failed calls by return code', errorChart(report, frame)) : NOTHING}

@@ -5,7 +5,7 @@ import type { Hits } from '../evaluate/hits.ts'
 import type { PromiseResult } from '../evaluate/promises.ts'
 import type { Latencies, MissedCounts } from '../evaluate/statistics.ts'
 import type { FaultSpan, RunEvent } from '../ports/events.ts'
-import type { IncidentResult } from './incident.ts'
+import type { Fix, IncidentResult } from './incident.ts'
 
 /** `interrupted`: the run was stopped early. */
 export type Verdict = 'passed' | 'failed' | 'interrupted'
@@ -57,6 +57,8 @@ export type Failure = Readonly<{
   why?: string
   /** The PKCS#11 or AWS call that failed at that time, with hsmlab's reason. */
   cause?: string
+  /** Given if a fault has caused that call to fail. An incident has its own fix. */
+  fix?: Fix
   /** The output of the user's program during the first failure. */
   output?: ReadonlyArray<string>
   count: number

@@ -2,7 +2,7 @@ import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
 import { clientName, codeText, errorsText, missedText, percent, timesText, unitOf } from '../evaluate/format.ts'
 import { historyOf } from './history.ts'
-import { incidentLines } from './incident.ts'
+import { fixLine, incidentLines } from './incident.ts'
 import type { ClientReport, Failure, Report } from './report.ts'
 
 /** The success rate from 0 to 1. Calls that were due during a failure and never sent count as failed. */
@@ -48,11 +48,12 @@ export const quoted = (output: ReadonlyArray<string> = []): ReadonlyArray<string
 /** One line for each kind of failure, followed by its reasons. */
 export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
   failures.flatMap((failure) => {
-    const { of, count, code, why, cause, output } = failure
+    const { of, count, code, why, cause, fix, output } = failure
     return [
       `${clientTitle(of)} failed ${timesText(count)} with ${codeText(code)}, ${whenText(failure)}`,
       ...(why === undefined ? [] : [`  Error: ${why}`]),
       ...(cause === undefined ? [] : [`  Cause: ${cause}`]),
+      ...(fix === undefined ? [] : [`  ${fixLine(fix)}`]),
       ...(output === undefined ? [] : ['  Output:', ...quoted(output)]),
     ]
   })

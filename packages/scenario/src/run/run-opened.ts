@@ -105,6 +105,7 @@ const onInstance = async (
       subject: options.recipe?.subject,
       isShipped: isShipped(file),
       observeIncident: (stage) => io.search.observeIncident(stage, reached.address),
+      fixOfCall: io.search.fixOfCall,
       isFresh: options.fresh === true,
       environment: environmentOf(options),
       variables: { ...reached.variables, ...options.startingState?.variables },

@@ -26,7 +26,7 @@ import { alarmWatch } from './alarm-watch.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import { holdCall } from './hold-call.ts'
 import { notRun, prepareInstance, runSetup, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
-import type { IncidentObserver, IncidentStage } from './search-port.ts'
+import type { IncidentObserver, IncidentStage, SearchPort } from './search-port.ts'
 import { type Stage, stageOf } from './stage.ts'
 import { type Load, startLoad } from './start-load.ts'
 import { type Timeline, timeline } from './timeline.ts'
@@ -40,6 +40,7 @@ export type RunOptions = Readonly<{
   subject?: Subject | undefined
   isShipped: boolean
   observeIncident: (stage: IncidentStage) => IncidentObserver
+  fixOfCall: SearchPort['fixOfCall']
   /** Whether the instance was started for this run, and is removed afterwards. */
   isFresh: boolean
   environment: Readonly<Record<string, string>>
@@ -300,12 +301,12 @@ export const runScenario = async (
     pidBefore: first.right.pid,
     ...state.right,
   }
-  const { file } = options
+  const { file, fixOfCall } = options
   const environment = Object.fromEntries(
     Object.entries(options.environment).map(([key, text]) => [key, commands.masked(text)]),
   )
   const source = commands.masked(options.source)
-  const facts = { file, source, seed, startedAt, environment, hasCommand: subject !== undefined }
+  const facts = { file, source, seed, startedAt, environment, fixOfCall, hasCommand: subject !== undefined }
   return E.right(
     makeReport(evidence, { ...facts, evaluateIncident: observer?.evaluate, isInterrupted: signal.aborted }),
   )

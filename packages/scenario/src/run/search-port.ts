@@ -9,7 +9,7 @@ import type { Scenario } from '../file/scenario.ts'
 import type { Result } from '../load/samples.ts'
 import type { RunEvent } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'
-import type { IncidentEvaluation } from '../report/incident.ts'
+import type { FixOfCall, IncidentEvaluation } from '../report/incident.ts'
 
 /** What the setup of the user's program has left: a saved state, variables for the user's commands, and files in the data folder. */
 export type SetupResult = Readonly<{
@@ -69,4 +69,5 @@ export interface SearchPort {
     signal: AbortSignal,
   ) => AsyncResult<SetupResult>
   readonly observeIncident: (stage: IncidentStage, instance: InstanceAddress) => IncidentObserver
+  readonly fixOfCall: FixOfCall
 }
