@@ -28,7 +28,6 @@ const BEHAVIOUR_OPTIONS: Readonly<Record<string, Verdict>> = {
   '--time-scale': 'it changes only times and rates',
   '--capacity': 'it changes only times and rates',
   '--hsm-quota': ['hsm-quota'],
-  '--ml-dsa-in-fips': 'AWS has it too',
   '--allow-hsm1': ['hsm1-cluster'],
   '--backup-day': 'it changes only times and rates',
 }

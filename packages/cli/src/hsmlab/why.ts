@@ -2,11 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { timeText } from '@hsmlab/audit'
+import { runningTemporaryFolders } from '@hsmlab/instance'
 import { isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import type { Colour } from './colour.ts'
 import { clockFollower, movedClock, onClock } from './moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
+import { ownShell } from './own-shell.ts'
 
 const NONE = 'Nothing was refused since hsmlab started.'
 const LOOK_MILLIS = 250
@@ -61,6 +63,13 @@ export const showRefusals = ({ instance, last, foldsProbes, colour }: WhyOptions
     ]
     return E.right(commandResult({ refusals, silent, ...clock?.json }, parts.length === 0 ? NONE : parts.join('\n\n')))
   })
+
+/** The commands for the temporary instances that are running, because a second shell lacks the variables of a test. */
+export const suitesHint = async (): Promise<string | undefined> => {
+  const commands = (await runningTemporaryFolders()).map((folder) => `  hsmlab why --data ${ownShell().word(folder)}`)
+  const title = 'A test suite or "hsmlab run" is running with its own instance. To see its refusals:'
+  return commands.length === 0 ? undefined : [title, ...commands].join('\n')
+}
 
 export type FollowOutput = Readonly<{
   json: boolean

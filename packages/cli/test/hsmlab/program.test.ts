@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
+import { DESTRUCTIVE } from '../../src/hsmlab/program/unknown-command.ts'
 import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import { faultNames, type InstanceStatus } from '@hsmlab/protocol/local'
@@ -207,6 +208,14 @@ test('invalid arguments exit with code 2 and a suggestion', async (t) => {
     ['statsu', /unknown command 'statsu'\n\(Did you mean status\?\)/],
     ['status --jsn', /unknown option '--jsn'\n\(Did you mean --json\?\)/],
     ['chaos kil-az us-east-1a', /Did you mean kill-az\?/],
+    ['start', /: hsmlab up\n/],
+    ['stop', /: hsmlab down\n/],
+    ['restart --help', /: hsmlab down && hsmlab up\n/],
+    ['test', /: hsmlab run -- COMMAND/],
+    ['explore -- ./app', /: hsmlab chaos explore -- COMMAND/],
+    ['heal', /Did you mean hsmlab chaos heal\?/],
+    ['keys', /: hsmlab audit inventory/],
+    ['chaos incidents -- ./app', /: hsmlab chaos run incidents -- COMMAND/],
     ['chaos kill-az', /missing required argument 'ZONE'/],
     ['up --port x', /A whole number from 0 to 65535/],
     ['up --time-scale fast', /Allowed choices are real/],
@@ -218,6 +227,19 @@ test('invalid arguments exit with code 2 and a suggestion', async (t) => {
     t.is(code, 2, line)
     t.is(output, '')
     t.regex(errors, said)
+  }
+})
+
+test('no misspelled or misplaced word leads to a command that deletes data', async (t) => {
+  const data = temporaryFolder(t)
+  for (const path of DESTRUCTIVE) {
+    const [line, name = ''] = [path.replace('hsmlab ', ''), path.split(' ').at(-1)]
+    t.is((await hsmlab(data, `${line} --help`)).code, 0)
+    for (const wrong of [line.slice(0, -1), `audit ${name}`]) {
+      const { code, errors } = await hsmlab(data, wrong)
+      t.is(code, 2)
+      t.false(errors.slice(errors.indexOf('\n')).includes(name), errors)
+    }
   }
 })
 

@@ -2,6 +2,8 @@ import { rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { system } from '@hsmlab/adapter-node/local'
 
+export const HOST_FOLDER_PREFIX = 'hsmlab-run-'
+
 /** The data folder inside a host's temporary folder. */
 export const dataIn = (folder: string): string => join(folder, 'data')
 

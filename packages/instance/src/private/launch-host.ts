@@ -5,7 +5,7 @@ import { resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, MEMORY_ENVIRONMENT, systemReason } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
-import { removeHostFolder } from './folder.ts'
+import { removeHostFolder, HOST_FOLDER_PREFIX } from './folder.ts'
 import type { Call, CallResult, HostReply, HostRequest, StartReply } from './messages.ts'
 import { pendingCalls } from './pending-calls.ts'
 
@@ -37,7 +37,7 @@ export const launchHost = <Options, Ready>(
   program: string,
   variables: Environment = {},
 ): HostProcess<Options, Ready> => {
-  const folder = resolve(tmpdir(), `hsmlab-run-${randomBytes(6).toString('hex')}`)
+  const folder = resolve(tmpdir(), `${HOST_FOLDER_PREFIX}${randomBytes(6).toString('hex')}`)
   const child = spawn(process.execPath, [program, folder], {
     // In its own session, so that it survives a kill of our process group and can clean up.
     detached: true,

@@ -25,7 +25,6 @@ const FAULT_GROUPS: CommandGroups<FaultName> = {
     'lose-handles',
     'expire-credentials',
     'short-session',
-    'aws-error',
   ],
   'Faults of zones, HSMs and services:': [
     'kill-az',
@@ -58,6 +57,7 @@ controller, proxy or audit. The help of each fault lists the places it accepts.
 
 Examples:
   hsmlab chaos explore -- ./your-app
+  hsmlab chaos run incidents -- ./your-app
   hsmlab chaos kill-az us-east-1a --for 30s
   hsmlab chaos cut us-east-1a,us-east-1b --from us-east-1c --one-way
   hsmlab chaos latency proxy --from us-east-1b --millis 200 --jitter 50
@@ -75,7 +75,7 @@ type FaultOptions = Readonly<Record<string, unknown>> & Common & Readonly<{ for?
 const addFault = (chaos: Command, name: FaultName, { printOutcome, instance }: Context): void => {
   const { target, summary, required, optional, atOnce } = faultKind(name)
   const params = { ...required, ...optional }
-  const command = commandUnder(chaos, name, summary)
+  const command = commandUnder(chaos, name, summary, { hidden: name === 'aws-error' })
   const own = target === undefined ? undefined : params[target]
   if (own !== undefined) command.argument(`<${own.placeholder}>`, own.summary)
   for (const [key, param] of Object.entries(params)) {

@@ -113,7 +113,7 @@ const addSearchOptions = (command: Command): Command =>
 export const addExploreCommand = (chaos: Command, context: Context): void => {
   const command = chaos
     .command('explore')
-    .description('Find the faults that break your program')
+    .description('Search for the faults that break your program')
     .usage('[options] -- COMMAND...')
     .argument('[COMMAND...]', 'a program and its arguments; exit code 0 means success')
   addServerOptions(addProgramOptions(command), "when the request's port is open, or the request succeeds")

@@ -23,6 +23,7 @@ import { addMetricsCommand } from './metrics-command.ts'
 import { addRunCommands } from './run-commands.ts'
 import { addSimulateCommand } from './simulate-command.ts'
 import { addTemporaryCommand } from './temporary-command.ts'
+import { refuseUnknownCommand } from './unknown-command.ts'
 import { addVolumeCommands } from './volume-commands.ts'
 import { addWhyCommand } from './why-command.ts'
 import { withDataOfSettings } from './with-settings.ts'
@@ -116,7 +117,9 @@ export const programOf = (context: Context): Command => {
 export const runHsmlab = async (args: ReadonlyArray<string>, io: HsmlabIo): Promise<ExitCode> => {
   const context = contextOf(io, await withDataOfSettings(io.environment), args)
   try {
-    await programOf(context).parseAsync([...args], { from: 'user' })
+    const program = programOf(context)
+    refuseUnknownCommand(program, args)
+    await program.parseAsync([...args], { from: 'user' })
     return context.exit()
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.usage

@@ -95,7 +95,11 @@ export const addScenarioCommands = (
       printOutcome(E.right(commandResult(scenarioSchema, JSON.stringify(scenarioSchema, undefined, 2))), options)
     },
   )
-  const run = commandUnder(chaos, 'run', 'Run scenarios, and write a report for each')
+  const run = commandUnder(
+    chaos,
+    'run',
+    'Run scenarios; "run incidents" takes your program through the known incidents of AWS',
+  )
     .argument('<SCENARIO...>', 'scenario files, names from "hsmlab chaos scenarios", or "incidents"')
     .usage('[options] <SCENARIO...> [-- COMMAND...]')
     .option('--timeout <TIME>', 'time limit for one run of COMMAND, or for one request [60s]', time)

@@ -6,7 +6,10 @@ const NOTE = `
 The list has the refused calls of PKCS#11, Java and OpenSSL programs, of
 cloudhsm-cli, and of AWS clients. The newest call is last. Repeated refusals
 with the same cause are shown once, with a count. The list is kept in memory,
-so a restart of hsmlab clears it.`
+so a restart of hsmlab clears it.
+
+A test suite has an instance of its own. Pass the HSMLAB_DATA of the test as
+--data. If neither is given, the command lists the running ones.`
 
 const LAST_MAX = 10_000
 
@@ -17,11 +20,16 @@ export const addWhyCommand = (program: Command, { printOutcome, end, instance, p
     .option('--all', 'also show the harmless calls with which libraries probe for features; --json always does')
     .addHelpText('after', NOTE)
     .action(async (options: Common & Readonly<{ last: number; follow?: true; all?: true }>) => {
-      const { followRefusals, showRefusals } = await import('../why.ts')
+      const { followRefusals, showRefusals, suitesHint } = await import('../why.ts')
       const foldsProbes = options.all !== true && options.json !== true
       const asked = { instance: instance(options), last: options.last, foldsProbes, colour }
-      if (options.follow !== true) return printOutcome(await showRefusals(asked), options)
       const warn = (text: string): void => writeText(io.errors, `${text}\n`)
-      end(await followRefusals(asked, { json: options.json === true, print, warn, onStop: io.onStopSignal }), options)
+      if (options.follow !== true) printOutcome(await showRefusals(asked), options)
+      else
+        end(await followRefusals(asked, { json: options.json === true, print, warn, onStop: io.onStopSignal }), options)
+      const isNamed =
+        options.data !== undefined || typeof asked.instance !== 'string' || Boolean(io.environment['HSMLAB_DATA'])
+      const hint = isNamed || options.json === true ? undefined : await suitesHint()
+      if (hint !== undefined) warn(hint)
     })
 }

@@ -1,0 +1,77 @@
+import type { Command } from 'commander'
+import { closest } from '@hsmlab/event-sourcing'
+
+const INCIDENTS = 'To test your program in the incidents of AWS: hsmlab chaos run incidents -- COMMAND'
+
+/** Words that people try in the place of a command, by the group in which they try them. */
+const GUESSES: Readonly<Record<string, ReadonlyArray<readonly [words: string, hint: string]>>> = {
+  hsmlab: [
+    ['start serve server init launch', 'To start hsmlab: hsmlab up'],
+    ['stop shutdown quit exit kill', 'To stop hsmlab, and keep its data: hsmlab down'],
+    ['restart reload reboot', 'To restart hsmlab with its data: hsmlab down && hsmlab up'],
+    ['test tests exec', 'To run your tests with a temporary cluster: hsmlab run -- COMMAND'],
+    ['explore search fuzz', 'To find the faults that break your program: hsmlab chaos explore -- COMMAND'],
+    ['incidents incident', INCIDENTS],
+    ['fault faults inject', 'To see the faults that you can inject: hsmlab chaos --help'],
+    ['keys key', 'To list all keys: hsmlab audit inventory'],
+    ['users user', 'To list the users of the HSMs: cloudhsm-cli user list'],
+    ['ps ls list show info health doctor clusters hsms programs', 'To see what is running: hsmlab status'],
+    ['console ui web dashboard', 'To open the web console: hsmlab open'],
+    ['errors refusals explain debug', 'To see why calls failed: hsmlab why'],
+    ['profile', 'To profile the calls of your program: hsmlab run --profile -- COMMAND'],
+    ['backup snapshot export', 'To save the whole state: hsmlab save FILE'],
+    ['restore load import', 'To start from a saved state: hsmlab up --from FILE'],
+    ['version', 'To print the version: hsmlab --version'],
+  ],
+  audit: [['keys list', 'To list all keys: hsmlab audit inventory']],
+  chaos: [
+    ['incidents incident test', INCIDENTS],
+    ['search fuzz', 'To find the faults that break your program: hsmlab chaos explore -- COMMAND'],
+    ['stop clear reset undo', 'To end all faults: hsmlab chaos heal'],
+    ['status ls show', 'To see the active faults: hsmlab chaos list'],
+  ],
+}
+
+/** These commands delete or overwrite data, so no typing mistake may lead to them. */
+export const DESTRUCTIVE: ReadonlyArray<string> = [
+  'hsmlab reset',
+  'hsmlab repair',
+  'hsmlab forget',
+  'hsmlab volume write',
+  ...['tamper', 'torn-write', 'flip-bit', 'roll-back', 'lose-storage', 'lose-feed'].map(
+    (name) => `hsmlab chaos ${name}`,
+  ),
+]
+
+const pathOf = (command: Command): string =>
+  command.parent === null ? command.name() : `${pathOf(command.parent)} ${command.name()}`
+
+const harmlessIn = (group: Command): ReadonlyArray<Command> =>
+  group
+    .createHelp()
+    .visibleCommands(group)
+    .filter((each) => each.parent !== null && !DESTRUCTIVE.includes(pathOf(each)))
+
+const hintFor = (program: Command, group: Command, word: string): string | undefined => {
+  const guessed = GUESSES[group.name()]?.find(([words]) => words.split(' ').includes(word))
+  if (guessed !== undefined) return guessed[1]
+  const elsewhere = [program, ...program.commands].flatMap(harmlessIn).filter((each) => each.name() === word)
+  const near = closest(
+    word,
+    harmlessIn(group).map((each) => each.name()),
+  )
+  const meant = elsewhere.length > 0 ? elsewhere.map(pathOf).join(', or ') : near
+  return meant === undefined ? undefined : `(Did you mean ${meant}?)`
+}
+
+/** Ends with a usage error and a hint if `args` begin with an unknown command. Commander's own hint could be `reset`. */
+export const refuseUnknownCommand = (program: Command, args: ReadonlyArray<string>): void => {
+  let group = program
+  for (const word of args.filter((each) => each !== '--' && each !== 'help')) {
+    if (group.commands.length === 0 || word.startsWith('-')) return
+    const next = group.commands.find((each) => [each.name(), ...each.aliases()].includes(word))
+    const lines = (): ReadonlyArray<string> =>
+      [`error: unknown command '${word}'`, hintFor(program, group, word.toLowerCase()) ?? []].flat()
+    group = next ?? group.error(lines().join('\n'))
+  }
+}
