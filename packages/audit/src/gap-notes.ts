@@ -11,5 +11,5 @@ export const periodText = ({ fromMicros, toMicros }: Times): string =>
 export const gapNotes = ({ gaps = [] }: Readonly<{ gaps?: ReadonlyArray<Gap> | undefined }>): ReadonlyArray<string> =>
   gaps.map(
     ({ log, why, isMisdated, ...span }) =>
-      `INCOMPLETE: ${log} has ${isMisdated ? 'misdated' : 'lost'} records. ${periodText(span)}. ${why}`,
+      `INCOMPLETE: ${log} ${isMisdated ? 'has misdated records' : 'has a gap'}. ${periodText(span)}. ${why}`,
   )

@@ -59,7 +59,7 @@ export const exportsIn = async (
       // An unclean stop loses only counts of uses.
       ...losses
         .filter(({ toMicros, isUncleanStop }) => !isUncleanStop && inRegion(toMicros) >= madeMicros)
-        .map(({ log }) => `Reads in the clear: the log ${log} has lost records.`),
+        .map(({ log }) => `Reads in the clear: the log ${log} has a gap.`),
     ]
   }
   return (material) => ({

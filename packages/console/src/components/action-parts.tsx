@@ -56,7 +56,7 @@ export const Losses = ({
     ))}
     {gaps.map(({ log, why, fromMicros, toMicros, isMisdated }) => (
       <p key={`${log} ${toMicros}`} class="notice">
-        {`${log} has ${isMisdated ? 'misdated' : 'lost'} records ${fromMicros === 0 ? 'before' : `from ${dateAndClock(fromMicros)} to`} ${dateAndClock(toMicros)}. ${why}`}
+        {`${log} has ${isMisdated ? 'misdated records' : 'a gap'} ${fromMicros === 0 ? 'before' : `from ${dateAndClock(fromMicros)} to`} ${dateAndClock(toMicros)}. ${why}`}
       </p>
     ))}
     {blindSpots.length > 0 && <p class="f">{blindSpots.join(' ')}</p>}
