@@ -5,7 +5,7 @@ import { systemPrograms } from '../support/pkcs11.ts'
 import { startInstance } from '../support/instance.ts'
 import { filesUnder, read } from '../support/repository.ts'
 import { findTool } from '../support/tools.ts'
-import { INCIDENTS, SEARCH, VARYING, ZONE_AND_AUDIT } from './readme-sections.ts'
+import { COMPOSE, INCIDENTS, SEARCH, VARYING, ZONE_AND_AUDIT } from './readme-sections.ts'
 
 test.serial('the commands of docs/guides/clusters.md create a cluster that generates keys', async (t) => {
   const instance = await startInstance(t, { args: ['--empty'] })
@@ -26,8 +26,10 @@ test('every section of the README that has commands is run by a test', (t) => {
   const [, ...sections] = read('README.md').split('\n## ')
   t.deepEqual(
     sections.filter((section) => section.includes('```')).map((section) => section.split('\n')[0]),
-    [SEARCH, INCIDENTS, ...ZONE_AND_AUDIT],
+    [COMPOSE, SEARCH, INCIDENTS, ...ZONE_AND_AUDIT],
   )
+  for (const [line] of read('README.md').matchAll(/^docker .*/gm))
+    t.true(read('docs/guides/compose.md').includes(`$ ${line}`), line)
 })
 
 /** The test files that type the commands of each start page. */

@@ -21,8 +21,10 @@ test.serial('a careless server fails each incident that reaches it, and a carefu
   t.deepEqual(careless.outcomes, all('failed'), careless.text)
   t.deepEqual(careful.outcomes, all('survived'), careful.text)
   t.deepEqual([careless.status, careful.status], [1, 0])
-  for (const page of ['README.md', 'docs/guides/incidents.md'])
-    t.true(withoutCounts(read(page)).includes(withoutCounts(careless.table)), careless.table)
+  const table = withoutCounts(careless.table)
+  t.true(withoutCounts(read('docs/guides/incidents.md')).includes(table), table)
+  const [excerpt = 'no table'] = /^Incident {2}[^…]+/m.exec(read('README.md')) ?? []
+  for (const row of withoutCounts(excerpt).trim().split('\n')) t.true(table.includes(row), row)
 
   t.regex(careless.junit, /<testsuite name="incidents" tests="10" failures="9" errors="0" skipped="1"/)
   t.regex(careless.page, /The deployment has 2 HSMs, and a client that is configured once/)
