@@ -113,6 +113,29 @@ export const SETUP_CASES: ReadonlyArray<HintCase> = [
     call: 'p11 -O',
   },
   {
+    title: 'the CA of another cluster',
+    command: 'configure-pkcs11 --hsm-ca-cert',
+    up: ['--strict'],
+    setup: 'certificate other; configure-pkcs11 -a 10.0.1.10 --hsm-ca-cert other.crt',
+    call: 'p11 -O',
+    follow: 'hint FILE="$CA"',
+  },
+  {
+    title: 'the id of an unknown cluster',
+    command: 'configure-pkcs11 --cluster-id',
+    setup: 'configure-pkcs11 -a 10.0.1.99 --cluster-id cluster-aaaaaaaaaaa',
+    call: 'p11 -O',
+    follow: `hint ID="$(hsmlab status --json | grep -o 'cluster-[a-z2-7]\\{11\\}' | head -n 1)"`,
+  },
+  {
+    title: 'one of several clusters without its id',
+    command: 'configure-cli add-cluster',
+    up: ['--strict'],
+    setup: `configure-cli -a 10.0.1.10; configure-cli add-cluster -a 10.0.1.99 --cluster-id cluster-aaaaaaaaaaa
+      id=$(hsmlab status --json | grep -o 'cluster-[a-z2-7]\\{11\\}' | head -n 1)`,
+    call: 'cloudhsm-cli user list --cluster-id "$id"',
+  },
+  {
     title: 'a mass start',
     command: 'hsmlab chaos',
     source: 'client-proxy/src/admit-program.ts',

@@ -13,6 +13,7 @@ import { type Rejection, rejection, rejectionFor } from '@hsmlab/pkcs11'
 import type { ClientTool, HasCertificateVerifier, HasClock, Strictness } from '@hsmlab/ports'
 import type { ClusterClients } from './cluster-clients.ts'
 import type { SelectedCluster } from './cluster-selector.ts'
+import { settingsRefusal } from './settings-refusal.ts'
 
 type AdmissionEnv = HasCertificateVerifier & HasClock
 
@@ -97,6 +98,8 @@ export const programAdmission =
   (env: AdmissionEnv, clients: ClusterClients): AdmitProgram =>
   async (cluster, { strictness, isResumed, waitsForHsms }) => {
     const { client, addresses, certificates } = cluster
+    const unusable = !isResumed && strictness.isChecked() ? await settingsRefusal(env, cluster, strictness) : undefined
+    if (unusable !== undefined) return E.left(unusable)
     const statuses = new Map<string, CertificateStatus>()
     const atStart = ({ address, isReachable, mtls }: GreetedHsm): HsmAtStart => {
       if (mtls?.level !== 'cluster') return { address, isReachable, mtlsLevel: 'none', certificate: 'trusted' }

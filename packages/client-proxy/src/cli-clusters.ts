@@ -6,7 +6,7 @@ import type { Rejection } from '@hsmlab/pkcs11'
 import type { LocalError } from '@hsmlab/protocol/local'
 import { type AdmitProgram, MASS_START } from './admit-program.ts'
 import type { ClusterSelector, SelectedCluster } from './cluster-selector.ts'
-import type { RemoteProgram } from './own-settings.ts'
+import type { RemoteProgram } from './settings-files.ts'
 import { damagedSettings, notReached } from './why-no-cluster.ts'
 
 type Needs = Readonly<{ selector: ClusterSelector; admit: AdmitProgram; failsStart: () => boolean }>

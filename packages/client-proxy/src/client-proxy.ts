@@ -19,8 +19,7 @@ import {
   type UseCounter,
 } from '@hsmlab/client'
 import { type Cryptoki, type CryptokiConnection, DEFAULT_SETTINGS, openCryptoki } from '@hsmlab/pkcs11-server'
-import { ClusterIdCodec, type HsmId } from '@hsmlab/domain'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import type { HsmId } from '@hsmlab/domain'
 import {
   type CallWatch,
   type HasBus,
@@ -46,8 +45,7 @@ import { MASS_START, programAdmission } from './admit-program.ts'
 import { cliClusters } from './cli-clusters.ts'
 import { type ClusterClients, openClusterClients } from './cluster-clients.ts'
 import { type ClusterSelector, clusterSelector } from './cluster-selector.ts'
-import { hsmInServerName } from './configured-addresses.ts'
-import type { OwnSettings, RemoteProgram } from './own-settings.ts'
+import type { OwnSettings, RemoteProgram } from './settings-files.ts'
 import { programSlots, type Slots } from './program-slots.ts'
 import { damagedSettings } from './why-no-cluster.ts'
 
@@ -144,36 +142,19 @@ const operationsOf = (clients: Iterable<ClusterClient>): ReadonlyArray<ProxyOper
   return [...all.values()]
 }
 
-const certifyFor = async (
-  selector: ClusterSelector,
-  clients: ClusterClients,
-  clusterId: string | undefined,
-  addresses: ReadonlyArray<string> = [],
-): Promise<E.Either<string, ListenerIdentity>> => {
-  const own = utf8Bytes(
-    JSON.stringify({ clusters: [{ cluster: { cluster_id: clusterId, hsm_addresses: addresses } }] }),
-  )
-  const selected = await selector.select('pkcs11', { wanted: clusterId, own })
-  if (E.isLeft(selected)) return E.left(damagedSettings(selected.left).message)
-  const [cluster] = selected.right
-  return cluster === undefined ? E.left(await selector.whyNoCluster()) : clients.listenerIdentity(cluster.client)
-}
-
-/** The server name selects the cluster by its id, by its CAs (from the jar) or by an HSM's address. Other clients may send a host name. */
 const certifyListener = async (
   selector: ClusterSelector,
   clients: ClusterClients,
   serverName = '',
 ): Promise<E.Either<string, ListenerIdentity>> => {
-  const [label] = serverName.split('.')
-  if (ClusterIdCodec.is(label)) return certifyFor(selector, clients, label)
-  const fingerprints = serverName.match(/(?<=\bca-)[\da-f]{32}/g)
-  for (const clusterId of fingerprints === null ? [] : await selector.clustersOfCa(fingerprints)) {
-    const identity = await certifyFor(selector, clients, clusterId)
-    if (E.isRight(identity)) return identity
+  const candidates = await selector.forServerName(serverName)
+  if (E.isLeft(candidates)) return E.left(damagedSettings(candidates.left).message)
+  let identity: E.Either<string, ListenerIdentity> | undefined
+  for (const connect of candidates.right) {
+    identity = await clients.listenerIdentity(connect())
+    if (E.isRight(identity)) break
   }
-  const address = hsmInServerName(serverName)
-  return certifyFor(selector, clients, undefined, address === undefined ? [] : [address])
+  return identity ?? E.left(await selector.whyNoCluster())
 }
 
 export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOptions): ClientProxy => {

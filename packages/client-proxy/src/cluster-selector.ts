@@ -1,23 +1,29 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterClient, ClusterSettings } from '@hsmlab/client'
+import { chooseCluster } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ClientTool, HasBus, HasClientFiles, HasClock, HasCryptoEngine, HasLogger } from '@hsmlab/ports'
 import type { ClusterClients } from './cluster-clients.ts'
 import {
   type Authority,
-  type ConfigurationProblem,
   type ConfiguredClient,
   configuredClients,
-  defaultClusters,
+  type FoundCluster,
+  isConfigured,
 } from './configured-clusters.ts'
-import { rememberClusters } from './known-clusters.ts'
-import { clustersOfCa } from './named-cluster.ts'
-import { ownClients, type OwnSettings, type RemoteProgram } from './own-settings.ts'
-import { noCluster, notActivated } from './why-no-cluster.ts'
+import { type KnownClusters, rememberClusters } from './known-clusters.ts'
+import { choiceProblem, namesInServerName } from './named-cluster.ts'
+import { dataFolderSettings, ownSettings, type OwnSettings, type RemoteProgram } from './settings-files.ts'
+import { type ConfigurationProblem, noCluster, notActivated } from './why-no-cluster.ts'
 
 /** A cluster's shared client, with the settings of one program. `certificates` is that program's chain in PEM. */
 export type SelectedCluster = Omit<ConfiguredClient, 'settings'> &
-  Readonly<{ client: ClusterClient; certificates: string | undefined }>
+  Readonly<{
+    client: ClusterClient
+    certificates: string | undefined
+    /** The cluster's real CA, and its certificates from an HSM, which are empty if none responds. Missing for an unknown cluster. */
+    identity: Readonly<{ customerCa: string; chain: () => Promise<string> }> | undefined
+  }>
 
 type Preferences = Readonly<{
   /** Receives a hint for the user if there are several clusters and none is configured. */
@@ -37,43 +43,90 @@ export interface ClusterSelector {
     tool: ClientTool,
     preferences?: Preferences,
   ) => Promise<E.Either<ConfigurationProblem, ReadonlyArray<SelectedCluster>>>
-  /** The ids of the clusters whose customer CA has one of these fingerprints. */
-  readonly clustersOfCa: (fingerprints: ReadonlyArray<string>) => Promise<ReadonlyArray<string>>
+  /**
+   * The clusters whose certificate the listener may present for a TLS server name, best first. A name that fits several clusters or none
+   * is not refused yet, because a failed handshake could not tell the program why.
+   */
+  readonly forServerName: (name: string) => Promise<E.Either<ConfigurationProblem, ReadonlyArray<() => ClusterClient>>>
   /** The message for the user when `select` has found no cluster. */
   readonly whyNoCluster: () => Promise<string>
 }
 
 const NO_SETTINGS = utf8Bytes('{}')
 
-/** Returns the first activated cluster. An unreachable cluster is not skipped, because its programs would silently switch clusters. */
-const defaultCluster = async (
-  clients: ClusterClients,
-  candidates: ReadonlyArray<ConfiguredClient>,
-): Promise<ConfiguredClient | undefined> => {
-  for (const candidate of candidates) {
-    const client = clients.clientFor(candidate.settings)
-    if ((await clients.whyInactive(client)) !== notActivated(client.clusterId())) return candidate
-  }
-  return candidates[0]
+type Env = HasBus & HasClientFiles & HasClock & HasCryptoEngine & HasLogger
+type Options = Pick<Authority, 'controllerKey' | 'isOwnAddress'>
+type Context = Options &
+  Readonly<{ env: Env; clients: ClusterClients; known: KnownClusters; warn: (text: string) => void }>
+
+const plainClient = ({ clients, known, controllerKey }: Context, clusterId: string): ClusterClient => {
+  const hsmCaCertificate = known.customerCas.get(clusterId) ?? ''
+  return clients.clientFor({ servers: [], hsmCaCertificate, controllerKey, clusterId, retryMode: 'standard' })
 }
 
-const chooser =
-  (clients: ClusterClients, tool: ClientTool, { note, wanted }: Preferences) =>
-  async (candidates: ReadonlyArray<ConfiguredClient>): Promise<ConfiguredClient | undefined> => {
-    const named = candidates.find(({ settings }) => settings.clusterId === wanted)
-    if (named !== undefined) return named
-    const chosen = await defaultCluster(clients, candidates)
-    const ids = candidates.map(({ settings }) => settings.clusterId ?? '').join(', ')
-    const how = `configure-${tool} --cluster-id ID`
-    note?.(
-      `There are several clusters (${ids}). Choose one with: ${how}. Until then ${chosen?.settings.clusterId} is used.`,
-    )
-    return chosen
+/** An unreachable cluster is not skipped, because its programs would silently switch clusters. */
+const firstActivated = async (context: Context): Promise<string | undefined> => {
+  for (const id of context.known.ids) {
+    if ((await context.clients.whyInactive(plainClient(context, id))) !== notActivated(id)) return id
   }
+  return context.known.ids[0]
+}
+
+/** Programs without a configuration get the first activated cluster, and keep it when more clusters are created. */
+const instanceDefault = async (context: Context, tool: ClientTool, { note, wanted }: Preferences): FoundCluster => {
+  const { ids } = context.known
+  if (ids.length < 2) return E.right(ids[0])
+  if (wanted !== undefined && ids.includes(wanted)) return E.right(wanted)
+  const chosen = await firstActivated(context)
+  const how = `configure-${tool} --cluster-id ID`
+  note?.(`There are several clusters (${ids.join(', ')}). Choose one with: ${how}. Until then ${chosen} is used.`)
+  return E.right(chosen)
+}
+
+/** A program's own settings that name no cluster follow those of the data folder, unless those are damaged. */
+const dataFolderDefault = async (context: Context, tool: ClientTool, preferences: Preferences): FoundCluster => {
+  const defaultCluster = (): FoundCluster => instanceDefault(context, tool, preferences)
+  const file = await dataFolderSettings(context.env, tool, context.warn)
+  if (E.isLeft(file)) return defaultCluster()
+  const configured = await configuredClients(context.env, { ...context, defaultCluster }, file.right)
+  return E.isLeft(configured) ? configured : E.right(configured.right[0]?.settings.clusterId)
+}
+
+const selected = (context: Context, { settings, ...program }: ConfiguredClient): SelectedCluster => {
+  const { clients, known } = context
+  const { clusterId = '', credentials } = settings
+  // A certificate's first program needs a new client, which must find the HSMs while the controller is down too.
+  const servers = known.addresses.flatMap((hsm) => (hsm.clusterId === clusterId && !hsm.isGone ? [hsm.address] : []))
+  const reachable: ClusterSettings = credentials && servers.length > 0 ? { ...settings, servers } : settings
+  const customerCa = known.customerCas.get(clusterId)
+  const chain = async (): Promise<string> => {
+    const identity = await clients.listenerIdentity(plainClient(context, clusterId))
+    return E.isLeft(identity) ? '' : identity.right.certificates
+  }
+  return {
+    ...program,
+    client: clients.clientFor(reachable),
+    certificates: credentials?.certificates,
+    identity: customerCa === undefined ? undefined : { customerCa, chain },
+  }
+}
+
+const forServerName = async (context: Context, serverName: string): ReturnType<ClusterSelector['forServerName']> => {
+  const names = namesInServerName(context.env, context.known, serverName)
+  const choice = chooseCluster(context.known, names)
+  const clientsOf = (ids: ReadonlyArray<string>) => E.right(ids.map((id) => () => plainClient(context, id)))
+  if (choice._tag === 'Chosen') return clientsOf([choice.clusterId])
+  if (choice._tag === 'Unknown' && names.clusterId !== undefined) return E.left(choiceProblem(choice, names, 'pkcs11'))
+  const usual = await dataFolderDefault(context, 'pkcs11', {})
+  const isUsual = (id: string): boolean => E.isRight(usual) && usual.right === id
+  if (choice._tag === 'Several')
+    return clientsOf(choice.clusterIds.toSorted((one, other) => Number(isUsual(other)) - Number(isUsual(one))))
+  return E.isLeft(usual) ? usual : clientsOf(context.known.ids.filter(isUsual))
+}
 
 export const clusterSelector = (
-  env: HasBus & HasClientFiles & HasClock & HasCryptoEngine & HasLogger,
-  { controllerKey, isOwnAddress }: Pick<Authority, 'controllerKey' | 'isOwnAddress'>,
+  env: Env,
+  { controllerKey, isOwnAddress }: Options,
   clients: ClusterClients,
 ): ClusterSelector => {
   const knownClusters = rememberClusters(env, controllerKey)
@@ -84,37 +137,27 @@ export const clusterSelector = (
     if (!warned.has(text)) env.logger.log('warn', text)
     warned.add(text)
   }
-
-  /** A certificate's first program needs a new client, which must find the HSMs while the controller is down too. */
-  const clientFor = (settings: ClusterSettings): ClusterClient => {
-    const known = settings.credentials === undefined ? [] : knownClusters.lastAddresses(settings.clusterId)
-    return clients.clientFor(known.length === 0 ? settings : { ...settings, servers: known })
-  }
+  const shared = { env, clients, controllerKey, isOwnAddress, warn }
 
   return {
     select: async (tool, preferences = {}) => {
       const { remote, own = remote && NO_SETTINGS } = preferences
-      const authority = { controllerKey, isOwnAddress, knownClusters, choose: chooser(clients, tool, preferences) }
-      const withoutNote = { ...authority, choose: chooser(clients, tool, { wanted: preferences.wanted }) }
-      // An error in the data folder's settings must not stop a program that has its own.
-      const defaults = async (isSelectedByAddress: boolean): Promise<ReadonlyArray<ConfiguredClient>> => {
-        const chosen = isSelectedByAddress ? withoutNote : authority
-        const present = await configuredClients(env, chosen, tool, warn)
-        return E.isRight(present) ? present.right : defaultClusters(chosen, tool)
-      }
-      const configured = await (own === undefined
-        ? configuredClients(env, authority, tool, warn)
-        : ownClients(env, authority, { tool, own, remote }, defaults))
-      if (E.isLeft(configured)) return configured
-      return E.right(
-        configured.right.map(({ settings, ...program }) => ({
-          ...program,
-          client: clientFor(settings),
-          certificates: settings.credentials?.certificates,
-        })),
-      )
+      const file = await (own === undefined
+        ? dataFolderSettings(env, tool, warn)
+        : ownSettings(env, { tool, own, remote }))
+      if (E.isLeft(file)) return file
+      const needsController =
+        own !== undefined || file.right.entries.some((one) => !isConfigured(one) || E.isLeft(one.ca))
+      const context = { ...shared, known: await knownClusters(needsController) }
+      const defaultCluster = (): FoundCluster =>
+        (own === undefined ? instanceDefault : dataFolderDefault)(context, tool, preferences)
+      const configured = await configuredClients(env, { ...context, defaultCluster }, file.right)
+      return E.isLeft(configured) ? configured : E.right(configured.right.map((one) => selected(context, one)))
     },
-    clustersOfCa: (fingerprints) => clustersOfCa(env, { knownClusters }, fingerprints),
-    whyNoCluster: async () => noCluster(await knownClusters.ids()),
+    forServerName: async (name) => forServerName({ ...shared, known: await knownClusters() }, name),
+    whyNoCluster: async () => {
+      const { hasAnswered, ids } = await knownClusters()
+      return noCluster(hasAnswered ? ids : undefined)
+    },
   }
 }

@@ -2,17 +2,19 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   clientSettings,
   type ClusterSettings,
-  type ConfiguredCluster,
+  HOSTNAME_PLACEHOLDER,
   librarySettings,
   type LibrarySettings,
-  readClientConfiguration,
   serversOf,
 } from '@hsmlab/client'
-import type { Rejection } from '@hsmlab/pkcs11'
-import type { ClientCredentials, ClientTool, HasClientFiles } from '@hsmlab/ports'
-import { problemText } from '@hsmlab/user-files'
-import { clusterAt, hsmAddressesOf, isHsmAddress } from './configured-addresses.ts'
+import { chooseCluster, hasAddress, type KnownAddress } from '@hsmlab/domain'
+import type { ClientTool, HasClientFiles, HasCryptoEngine } from '@hsmlab/ports'
+import { type ConfiguredAddresses, configuredAddresses, isSimulated } from './configured-addresses.ts'
 import type { KnownClusters } from './known-clusters.ts'
+import { choiceProblem, clustersOfCa, fingerprintsOf, providerCluster } from './named-cluster.ts'
+import { DATA_FOLDER_CA, type SettingsEntry, type SettingsFile } from './settings-files.ts'
+import type { SettingsDefects } from './settings-refusal.ts'
+import type { ConfigurationProblem } from './why-no-cluster.ts'
 
 /** A client tool's settings for one cluster. */
 export type ConfiguredClient = Readonly<{
@@ -24,125 +26,152 @@ export type ConfiguredClient = Readonly<{
   tool: ClientTool
   /** The reason why the configured client certificate is not used. */
   whyNoCertificate?: string | undefined
+  defects: SettingsDefects
 }>
 
-/** A configuration error, worded for the user. */
-export type ConfigurationProblem = string | Pick<Rejection, 'message' | 'reasonCode'>
+/** A cluster's id. `undefined`: the instance has no cluster. */
+export type FoundCluster = Promise<E.Either<ConfigurationProblem, string | undefined>>
 
-/** The controller's public key, and the clusters that it has signed, in order of creation. */
+/** The controller's public key, and the clusters that it has signed. */
 export type Authority = Readonly<{
   controllerKey: Uint8Array
-  knownClusters: KnownClusters
+  known: KnownClusters
   /** True for an address of hsmlab's own machine. */
   isOwnAddress: (address: string) => boolean
-  /** Chooses the cluster for programs without a configuration. */
-  choose: (clients: ReadonlyArray<ConfiguredClient>) => Promise<ConfiguredClient | undefined>
+  /** The cluster of settings that name none. */
+  defaultCluster: () => FoundCluster
 }>
 
-type Options = Readonly<{
-  library: LibrarySettings
-  retryMode: 'standard' | 'off'
-  credentials?: ClientCredentials
-}>
+type Env = HasClientFiles & HasCryptoEngine
 
-const DEFAULTS: Options = { library: librarySettings(), retryMode: 'standard' }
+const isRemote = ({ source }: SettingsFile): boolean => source === 'network' || source === 'resolved'
 
-/** Programs without a configuration get the first active cluster, and keep it when more clusters are created. */
-export const defaultClusters = async (
+/** Whether a user has given the entry an id or a server. */
+export const isConfigured = ({ configured }: SettingsEntry): boolean =>
+  (configured.cluster.cluster_id ?? configured.cluster.hsm_addresses?.[0] ?? serversOf(configured)[0]) !== undefined
+
+/**
+ * Whether the CA names a cluster by itself. hsmlab puts the data folder's CA into settings that only have options. And the tools of an
+ * installed client share one file, so a tool that was never configured may find the CA of an earlier instance there.
+ */
+const namesCa = async (env: Env, known: KnownClusters, { ca, configured }: SettingsEntry): Promise<boolean> => {
+  if (E.isLeft(ca)) return false
+  const own = fingerprintsOf(env, ca.right)
+  const { servers, hsm_ca_file: path } = configured.cluster
+  const isAsInstalled =
+    servers[0]?.hostname === HOSTNAME_PLACEHOLDER && /(?:^|(?:etc|CloudHSM)[/\\])customerCA\.crt$/.test(path)
+  if (isAsInstalled && clustersOfCa(env, known, own).length === 0) return false
+  const usual = await env.clientFiles.certificate(DATA_FOLDER_CA)
+  return E.isLeft(usual) || fingerprintsOf(env, usual.right).join() !== own.join()
+}
+
+const clusterOf = async (
+  env: Env,
+  { known, defaultCluster }: Authority,
+  file: SettingsFile,
+  entry: SettingsEntry,
+  { addresses, hasListener }: ConfiguredAddresses,
+): FoundCluster => {
+  const { cluster_id: clusterId, hsm_ca_fingerprints: inCode } = entry.configured.cluster
+  const ofCa = clustersOfCa(env, known, inCode ?? (E.isRight(entry.ca) ? fingerprintsOf(env, entry.ca.right) : []))
+  if (inCode !== undefined) return providerCluster(known, { clusterId, addresses, ofCa }, isRemote(file))
+  // The listener presents the default cluster's certificate before it sees the settings, so its address means that cluster.
+  const usesCa = addresses.length > 0 || (!hasListener && !isRemote(file) && (await namesCa(env, known, entry)))
+  const names = { clusterId, addresses, ofCa: usesCa ? ofCa : undefined }
+  const choice = chooseCluster(known, names)
+  if (choice._tag === 'Chosen') return E.right(choice.clusterId)
+  if (choice._tag === 'Unnamed') return defaultCluster()
+  if (choice._tag === 'NoMatch' && known.ids.length === 0) return E.right(undefined)
+  return E.left(choiceProblem(choice, names, file.tool))
+}
+
+/**
+ * Whether the HSMs themselves must identify an entry of the data folder: the controller has never responded, or does not know the entry.
+ * Such an entry does not block the file's other clusters.
+ */
+const isLeftToHsms = (
+  known: KnownClusters,
+  { source, entries }: SettingsFile,
+  entry: SettingsEntry,
+  { addresses }: ConfiguredAddresses,
+): boolean => {
+  if (source !== 'data-folder' || !isConfigured(entry) || E.isLeft(entry.ca)) return false
+  if (!known.hasAnswered) return true
+  const { cluster_id: clusterId } = entry.configured.cluster
+  if (entries.length > 1 && chooseCluster(known, { clusterId, addresses })._tag === 'Unknown') return true
+  return clusterId === undefined && !addresses.some((address) => isSimulated(known, address))
+}
+
+/** Admission knows each HSM by its IPv4 address. */
+const asIpV4 = (hsms: ReadonlyArray<KnownAddress>, clusterId: string | undefined, address: string): string =>
+  hsms.find((hsm) => hsm.clusterId === clusterId && hasAddress(hsm, address))?.address ?? address
+
+const defectsOf = async (
+  env: Env,
+  known: KnownClusters,
+  file: SettingsFile,
+  entry: SettingsEntry,
+  id?: string,
+): Promise<SettingsDefects> => {
+  const { hsm_ca_file: path, hsm_ca_fingerprints: inCode, client_cert_path, client_key_path } = entry.configured.cluster
+  const paths = [client_cert_path, client_key_path].filter((one) => one !== undefined)
+  // A TLS handshake verifies one cluster, and clients of earlier releases send no CA.
+  const isVerified = isRemote(file) && (file.entries.length === 1 || E.isLeft(entry.ca))
+  const needsCa = !isVerified && inCode === undefined && (isConfigured(entry) || (await namesCa(env, known, entry)))
+  const hasId = file.entries.some(
+    ({ configured: { cluster } }) => cluster.cluster_id === id && !cluster.cluster_id_inferred,
+  )
+  return {
+    unverifiedCa: needsCa ? { path, content: entry.ca } : undefined,
+    hasHalfCertificate: paths.length === 1,
+    hasCertificateInCode: inCode !== undefined && paths.length > 0,
+    isOneOfSeveral: file.entries.length > 1,
+    lacksId: !hasId,
+  }
+}
+
+/** The JCE provider's key store copies session keys to persist them. */
+const libraryOf = (tool: ClientTool, { configured }: SettingsEntry): LibrarySettings => ({
+  ...librarySettings({ ...configured.cluster.options, ...(tool === 'jce' && { enable_copy_object: true }) }),
+  isJce: tool === 'jce',
+  isOpenSsl: tool === 'dyn' || tool === 'openssl-provider',
+})
+
+/** Finds the cluster of each entry in a settings file. */
+export const configuredClients = async (
+  env: Env,
   authority: Authority,
-  tool: ClientTool,
-  { library, ...options }: Options = DEFAULTS,
-): Promise<ReadonlyArray<ConfiguredClient>> => {
-  const { controllerKey, knownClusters, choose } = authority
+  file: SettingsFile,
+): Promise<E.Either<ConfigurationProblem, ReadonlyArray<ConfiguredClient>>> => {
+  const { known, controllerKey, isOwnAddress } = authority
+  const { tool, source } = file
   const clients: ConfiguredClient[] = []
-  for (const clusterId of (await knownClusters.ids()) ?? []) {
-    const hsmCaCertificate = await knownClusters.customerCa(clusterId)
-    if (hsmCaCertificate === undefined) continue
+  for (const entry of file.entries) {
+    const { configured, ca, credentials, whyNoCertificate } = entry
+    const named = configuredAddresses(known, isOwnAddress, configured, source)
+    const found = isLeftToHsms(known, file, entry, named)
+      ? E.right(configured.cluster.cluster_id)
+      : await clusterOf(env, authority, file, entry, named)
+    if (E.isLeft(found)) return found
+    const clusterId = found.right
+    // The proxy connects with the servers and the CA of the data folder's settings, so a wrong CA fails there in lenient mode too.
+    const isDirect = source === 'data-folder' && isConfigured(entry)
+    const trusted = isDirect && E.isRight(ca) ? ca.right : known.customerCas.get(clusterId ?? '')
+    if (trusted === undefined) continue
     clients.push({
-      settings: { servers: [], hsmCaCertificate, controllerKey, clusterId, ...options },
-      library,
-      addresses: [],
+      settings: {
+        ...clientSettings(configured, trusted),
+        controllerKey,
+        ...(!isDirect && { servers: [] }),
+        ...(clusterId !== undefined && { clusterId }),
+        ...(credentials && { credentials }),
+      },
+      library: libraryOf(tool, entry),
+      addresses: named.hasListener ? [] : named.addresses.map((one) => asIpV4(known.addresses, clusterId, one)),
       tool,
+      whyNoCertificate,
+      defects: await defectsOf(env, known, file, entry, clusterId),
     })
   }
-  const chosen = clients.length < 2 ? clients[0] : await choose(clients)
-  return chosen === undefined ? [] : [chosen]
-}
-
-/** Returns the clusters that `tool` uses: those in its configuration file, or the default cluster if there is no file. */
-export const configuredClients = async (
-  env: HasClientFiles,
-  authority: Authority,
-  tool: ClientTool,
-  warn: (text: string) => void,
-): Promise<E.Either<ConfigurationProblem, ReadonlyArray<ConfiguredClient>>> => {
-  const text = await env.clientFiles.configuration(tool)
-  if (E.isLeft(text)) return text
-  if (text.right === undefined) return E.right(await defaultClusters(authority, tool))
-  const file = `cloudhsm-${tool}.cfg`
-  const read = readClientConfiguration(text.right)
-  if (E.isLeft(read)) return E.left(problemText(file, [read.left]))
-  const { configuration, unknown } = read.right
-  if (unknown.length > 0) warn(problemText(file, unknown))
-  const clients: ConfiguredClient[] = []
-  for (const configured of configuration.clusters) {
-    const client = await oneClient(env, authority, tool, configured)
-    if (E.isLeft(client)) return client
-    clients.push(...client.right)
-  }
-  return E.right(clients.length > 0 ? clients : await defaultClusters(authority, tool))
-}
-
-/** Loads the client certificate for mTLS, if one is configured. */
-const credentialsOf = async (
-  env: HasClientFiles,
-  { cluster }: ConfiguredCluster,
-): Promise<E.Either<ConfigurationProblem, Pick<Options, 'credentials'>>> => {
-  const { client_cert_path: certificatePath, client_key_path: keyPath } = cluster
-  if (certificatePath === undefined || keyPath === undefined) return E.right({})
-  const credentials = await env.clientFiles.credentials(certificatePath, keyPath)
-  return E.map((own: ClientCredentials) => ({ credentials: own }))(credentials)
-}
-
-/** Finds the cluster of settings that have only addresses. If their HSMs are gone and forgotten, the customer's CA identifies it. */
-const clusterByAddress = async (
-  authority: Authority,
-  addresses: ReadonlyArray<string>,
-  hsmCaCertificate: string,
-): Promise<string | undefined> => {
-  const { knownClusters } = authority
-  const hasCa = async (id: string): Promise<boolean> =>
-    (await knownClusters.customerCa(id))?.trim() === hsmCaCertificate.trim()
-  const found = await clusterAt(authority, addresses, hasCa)
-  const [first] = addresses
-  if (found !== undefined || first === undefined || !(await isHsmAddress(authority, first))) return found
-  for (const { clusterId } of await knownClusters.addresses()) if (await hasCa(clusterId)) return clusterId
-  return undefined
-}
-
-const oneClient = async (
-  env: HasClientFiles,
-  authority: Authority,
-  tool: ClientTool,
-  configured: ConfiguredCluster,
-): Promise<E.Either<ConfigurationProblem, ReadonlyArray<ConfiguredClient>>> => {
-  const { cluster_id: clusterId, hsm_ca_file: path } = configured.cluster
-  const named = await env.clientFiles.certificate(path)
-  const { retryMode, ...settings } = clientSettings(configured, '')
-  const library = librarySettings(configured.cluster.options)
-  const credentials = await credentialsOf(env, configured)
-  if (E.isLeft(credentials)) return credentials
-  // An entry with neither an id nor an address only sets options for the default cluster.
-  if (clusterId === undefined && serversOf(configured).length === 0) {
-    return E.right(await defaultClusters(authority, tool, { library, retryMode, ...credentials.right }))
-  }
-  const known =
-    E.isRight(named) || clusterId === undefined ? undefined : await authority.knownClusters.customerCa(clusterId)
-  const hsmCaCertificate = E.isRight(named) ? named.right : known
-  if (hsmCaCertificate === undefined) return E.left(`hsm_ca_file: ${E.isLeft(named) ? named.left : path}`)
-  const { controllerKey } = authority
-  const whole = { ...settings, ...credentials.right, hsmCaCertificate, retryMode, controllerKey }
-  const addresses = await hsmAddressesOf(authority, configured, 'data-folder')
-  const found = clusterId ?? (await clusterByAddress(authority, addresses, hsmCaCertificate))
-  return E.right([{ settings: found === undefined ? whole : { ...whole, clusterId: found }, library, addresses, tool }])
+  return E.right(clients)
 }

@@ -1,43 +1,38 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ClusterDirectory, KnownAddress } from '@hsmlab/domain'
 import { type Base64, fromBase64, parseJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type HasBus, type HasClock, type HasCryptoEngine, sleep, subject } from '@hsmlab/ports'
 import { ClusterMemberships, Membership, subjects, trustAnchorStatement, TrustAnchorsRequest } from '@hsmlab/protocol'
 
-/** The address of an HSM. `isGone` is true if the HSM has left its cluster since this process started. */
-type KnownAddress = Readonly<{ address: string; clusterId: string; isGone: boolean }>
-
-/** The clusters and CAs that the controller has signed. */
-export type KnownClusters = Readonly<{
-  /** Returns the ids of the initialized clusters in order of creation, or `undefined` if the controller has never responded. */
-  ids: () => Promise<ReadonlyArray<string> | undefined>
-  /** Returns a cluster's customer CA as PEM. A client without settings trusts this CA. */
-  customerCa: (clusterId: string) => Promise<string | undefined>
-  /** Returns the addresses of the HSMs, in the order of the clusters. Does not wait for the controller's first response. */
-  addresses: () => Promise<ReadonlyArray<KnownAddress>>
-  /** Returns the addresses of a cluster's HSMs from the controller's last response, without a request. */
-  lastAddresses: (clusterId: string | undefined) => ReadonlyArray<string>
-}>
+/** The initialized clusters in order of creation, and the addresses that their HSMs have had since this process started. */
+export type KnownClusters = ClusterDirectory &
+  Readonly<{
+    /** False if the controller has never responded. The lists are then empty. */
+    hasAnswered: boolean
+    /** Each cluster's customer CA as PEM. */
+    customerCas: ReadonlyMap<string, string>
+    /** The CIDR blocks of the clusters' subnets, except the default ones. */
+    subnets: ReadonlyArray<string>
+  }>
 
 const REQUEST_MILLIS = 1000
 /** How long to wait for the controller's first response, because it may still be starting. */
 const TIMEOUT_MILLIS = 10_000
 const PAUSE_MILLIS = 200
-/** The steps of one program's start use the same response of the controller. */
-const FRESH_MILLIS = 20
 const ADDRESSES_MAX = 4096
 
 /**
  * Queries the controller and caches its last response, so that programs can use their keys while the controller is down. Waits for the
- * controller only if it has never responded.
+ * controller only if it has never responded, and `waits` is true.
  */
 export const rememberClusters = (
   { bus, clock, engine }: HasBus & HasCryptoEngine & HasClock,
   controllerKey: Uint8Array,
-): KnownClusters => {
+): ((waits?: boolean) => Promise<KnownClusters>) => {
   const customerCas = new Map<string, string>()
   let named: ReadonlyArray<string> | undefined
   let addresses: ReadonlyArray<KnownAddress> = []
-  let askedAt = -Infinity
+  let subnets: ReadonlyArray<string> = []
 
   const isSigned = (message: Uint8Array, signature: Base64): boolean =>
     engine.ed25519.verify(controllerKey, message, fromBase64(signature))
@@ -45,7 +40,6 @@ export const rememberClusters = (
   const ask = async (): Promise<void> => {
     const question = JSON.stringify(TrustAnchorsRequest.encode({ trustAnchorsBut: [...customerCas.keys()] }))
     const reply = await bus.request(subject(subjects.memberships), utf8Bytes(question), REQUEST_MILLIS)()
-    askedAt = clock.monotonicMillis()
     const answer = ClusterMemberships.decode(E.isRight(reply) ? parseJsonBytes(reply.right) : undefined)
     if (E.isLeft(answer)) return
     for (const { clusterId, certificate, signature } of answer.right.trustAnchors ?? []) {
@@ -60,33 +54,21 @@ export const rememberClusters = (
       members.map(({ eniIp }) => ({ address: eniIp, clusterId, isGone: false })),
     )
     const isEarlier = ({ address, clusterId }: KnownAddress): boolean =>
-      ids.some((id) => id === clusterId) &&
       !present.some((one) => one.address === address && one.clusterId === clusterId)
     const gone = addresses.filter(isEarlier).map((known) => ({ ...known, isGone: true }))
     addresses = [...present, ...gone].slice(0, ADDRESSES_MAX)
     named = ids
+    subnets = answer.right.subnets ?? []
   }
 
-  const ids: KnownClusters['ids'] = async () => {
+  return async (waits = true) => {
     const begin = clock.monotonicMillis()
     for (;;) {
       await ask()
-      if (named !== undefined || clock.monotonicMillis() - begin > TIMEOUT_MILLIS) return named
+      const hasAnswered = named !== undefined
+      if (hasAnswered || !waits || clock.monotonicMillis() - begin > TIMEOUT_MILLIS)
+        return { hasAnswered, ids: named ?? [], addresses, customerCas, subnets }
       await sleep(clock, PAUSE_MILLIS)
     }
-  }
-
-  return {
-    ids,
-    addresses: async () => {
-      if (clock.monotonicMillis() - askedAt > FRESH_MILLIS) await ask()
-      return addresses
-    },
-    lastAddresses: (id) =>
-      addresses.flatMap(({ address, clusterId, isGone }) => (clusterId === id && !isGone ? [address] : [])),
-    customerCa: async (clusterId) => {
-      if (!customerCas.has(clusterId)) await ids()
-      return customerCas.get(clusterId)
-    },
   }
 }

@@ -1,24 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { chooseCluster, type ClusterChoice, ClusterIdCodec, type ClusterNames, clustersAt } from '@hsmlab/domain'
 import { fromBase64, type Base64 } from '@hsmlab/event-sourcing'
-import type { HasCryptoEngine } from '@hsmlab/ports'
+import type { ClientTool, HasCryptoEngine } from '@hsmlab/ports'
 import { pemBlocks } from '@hsmlab/user-files'
-import { isHsmAddress } from './configured-addresses.ts'
-import type { Authority, ConfigurationProblem } from './configured-clusters.ts'
-
-/** How the configuration of a Java provider names its cluster. */
-export type ClusterNames = Readonly<{
-  clusterId: string | undefined
-  addresses: ReadonlyArray<string>
-  /** The fingerprints of the certificates in its CA file. */
-  fingerprints: ReadonlyArray<string>
-  /** The program has verified the listener's certificate with that file, which may hold another certificate of the chain than the CA's. */
-  isVerified: boolean
-}>
+import { hsmInServerName, isSimulated } from './configured-addresses.ts'
+import type { KnownClusters } from './known-clusters.ts'
+import type { ConfigurationProblem } from './why-no-cluster.ts'
 
 const FINGERPRINT_SIZE = 16
 
 /** The beginning of each certificate's SHA-256, in hexadecimal. The jar computes the same (Settings.java). */
-const fingerprintsOf = ({ engine }: HasCryptoEngine, pem: string): ReadonlyArray<string> =>
+export const fingerprintsOf = ({ engine }: HasCryptoEngine, pem: string): ReadonlyArray<string> =>
   pemBlocks(pem).map(({ base64 }) =>
     [...engine.sha256(fromBase64(base64 as Base64)).subarray(0, FINGERPRINT_SIZE)]
       .map((byte) => byte.toString(16).padStart(2, '0'))
@@ -26,65 +18,71 @@ const fingerprintsOf = ({ engine }: HasCryptoEngine, pem: string): ReadonlyArray
   )
 
 /** The clusters whose customer CA has one of the fingerprints. */
-export const clustersOfCa = async (
+export const clustersOfCa = (
   env: HasCryptoEngine,
-  { knownClusters }: Pick<Authority, 'knownClusters'>,
+  { ids, customerCas }: KnownClusters,
   fingerprints: ReadonlyArray<string>,
-): Promise<ReadonlyArray<string>> => {
-  const found: string[] = []
-  for (const id of (await knownClusters.ids()) ?? []) {
-    const own = fingerprintsOf(env, (await knownClusters.customerCa(id)) ?? '')
-    if (own.some((fingerprint) => fingerprints.includes(fingerprint))) found.push(id)
+): ReadonlyArray<string> =>
+  ids.filter((id) => fingerprintsOf(env, customerCas.get(id) ?? '').some((own) => fingerprints.includes(own)))
+
+/** A TLS server name may have a cluster's id, the fingerprints of CAs (from the jar), and an HSM's address. A host name names nothing. */
+export const namesInServerName = (env: HasCryptoEngine, known: KnownClusters, serverName: string): ClusterNames => {
+  const fingerprints = serverName.match(/(?<=\bca-)[\da-f]{32}/g)
+  return {
+    clusterId: serverName.split('.', 1).find(ClusterIdCodec.is),
+    addresses: [hsmInServerName(serverName) ?? []].flat(),
+    ofCa: fingerprints === null ? undefined : clustersOfCa(env, known, fingerprints),
   }
-  return found
 }
 
-/** The clusters in which an HSM has one of the addresses, or else had one. */
-const clustersAt = async (
-  { knownClusters }: Authority,
-  addresses: ReadonlyArray<string>,
-): Promise<ReadonlyArray<string>> => {
-  const matches = (await knownClusters.addresses()).filter(({ address }) => addresses.includes(address))
-  const present = matches.filter(({ isGone }) => !isGone)
-  return [...new Set((present.length > 0 ? present : matches).map(({ clusterId }) => clusterId))]
+/** Explains why settings select no cluster. */
+export const choiceProblem = (
+  choice: Exclude<ClusterChoice, { _tag: 'Chosen' | 'Unnamed' }>,
+  { addresses }: ClusterNames,
+  tool: ClientTool | 'provider',
+): ConfigurationProblem => {
+  const configuration = `configuration${addresses.length === 0 ? '' : ` with the address ${addresses.join(', ')}`}`
+  const cause =
+    choice._tag === 'Unknown'
+      ? `There is no cluster ${choice.clusterId} here`
+      : `The ${configuration} fits ${choice._tag === 'Several' ? 'several' : 'none of the'} clusters (${choice.clusterIds.join(', ')})`
+  const fix =
+    tool === 'provider'
+      ? 'Give the id of one to withClusterUniqueIdentifier'
+      : `Choose one with: configure-${tool} --cluster-id ID. Add --region if it is in another Region`
+  return { reasonCode: 'no-single-cluster', message: `${cause}. ${fix}` }
 }
 
 /**
- * The only cluster that fits the id, the addresses and the CA. There is no default, because a program with a provider for each cluster
- * would otherwise get one cluster's keys from all of them. Right(undefined) means that there is no cluster at all.
+ * The cluster of a Java provider that is configured in code. Its id, addresses and CA must all fit, in lenient mode too. `isVerified`: the
+ * program has verified the listener with its CA file, which may hold another certificate of the chain. Right(undefined): there is no cluster.
  */
-export const namedCluster = async (
-  env: HasCryptoEngine,
-  authority: Authority,
-  { clusterId, addresses, fingerprints, isVerified }: ClusterNames,
-): Promise<E.Either<ConfigurationProblem, string | undefined>> => {
-  const ofCa = await clustersOfCa(env, authority, fingerprints)
-  const all = (await authority.knownClusters.ids()) ?? []
-  const isSimulated = await Promise.all(addresses.map((address) => isHsmAddress(authority, address)))
+export const providerCluster = (
+  known: KnownClusters,
+  names: ClusterNames,
+  isVerified: boolean,
+): E.Either<ConfigurationProblem, string | undefined> => {
+  const { clusterId = '', addresses, ofCa = [] } = names
   // After this refusal, the jar dials the addresses as a listener on another host (ConfiguredPlace.java).
-  if (addresses.length > 0 && !isSimulated.includes(true))
+  if (known.hasAnswered && addresses.length > 0 && !addresses.some((address) => isSimulated(known, address)))
     return E.left({
       reasonCode: 'foreign-address',
       message: `No HSM of this hsmlab has the address ${addresses.join(', ')}`,
     })
-  if (all.length === 0) return E.right(undefined)
-
-  const atAddresses = await clustersAt(authority, addresses)
-  const isKnown = clusterId !== undefined && all.includes(clusterId)
-  if (clusterId !== undefined && !isKnown && atAddresses.length === 0)
-    return E.left(`There is no cluster ${clusterId} here`)
-  const located = atAddresses.length > 0 ? atAddresses : all
-  if (isKnown && !located.includes(clusterId)) {
+  const located = clustersAt(known, addresses)
+  // The identifier is only a name on AWS, and may be the id of a real cluster.
+  const isMereName = located.length > 0 && !known.ids.includes(clusterId)
+  const choice = chooseCluster(known, isMereName ? { addresses, ofCa } : names)
+  if (known.ids.length === 0 || choice._tag === 'Unnamed') return E.right(undefined)
+  if (choice._tag === 'Unknown') return E.left(choiceProblem(choice, names, 'provider'))
+  const ids = choice._tag === 'Chosen' ? [choice.clusterId] : choice.clusterIds
+  if (located.length > 0 && !ids.some((id) => located.includes(id)))
     return E.left(
       `The provider has the id of ${clusterId}, and the HSM addresses of ${located.join(', ')}. Give it those of one cluster`,
     )
-  }
-  const named = isKnown ? [clusterId] : located
-  const trusted = named.filter((id) => ofCa.includes(id) || (isVerified && ofCa.length === 0))
-  if (trusted.length === 1) return E.right(trusted[0])
-  return E.left(
-    trusted.length === 0
-      ? `The provider's CA file did not sign the certificate of ${named.join(' or ')}. Give the customer's CA to withHsmCAFilePath`
-      : `The provider's configuration fits several clusters (${trusted.join(', ')}). Give the id of one to withClusterUniqueIdentifier`,
-  )
+  if (!ids.some((id) => ofCa.includes(id)) && !(isVerified && ofCa.length === 0))
+    return E.left(
+      `The provider's CA file did not sign the certificate of ${ids.join(' or ')}. Give the customer's CA to withHsmCAFilePath`,
+    )
+  return choice._tag === 'Chosen' ? E.right(choice.clusterId) : E.left(choiceProblem(choice, names, 'provider'))
 }

@@ -2,7 +2,7 @@ import { servePkcs11 } from '@hsmlab/pkcs11-server/p11-kit'
 import type { ByteReceiver, ByteServer, Logger, Tracer } from '@hsmlab/ports'
 import { callLog, errorLine } from './call-log.ts'
 import type { ClientProxy } from './client-proxy.ts'
-import type { RemoteProgram } from './own-settings.ts'
+import type { RemoteProgram } from './settings-files.ts'
 
 /**
  * Serves PKCS#11 programs on p11-kit's socket. A program gets the clusters and settings that apply when it calls C_Initialize. Its

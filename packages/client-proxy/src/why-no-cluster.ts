@@ -1,8 +1,10 @@
 import type { Rejection } from '@hsmlab/pkcs11'
 import { awsCommand } from '@hsmlab/user-files'
-import type { ConfigurationProblem } from './configured-clusters.ts'
 
 /** Messages that explain why a program finds no cluster and how to fix it. PKCS#11 return values cannot express this. */
+
+/** A configuration error, worded for the user. */
+export type ConfigurationProblem = string | Pick<Rejection, 'message' | 'reasonCode'>
 
 const named = (clusterId: string | undefined): string =>
   clusterId === undefined ? 'the configured addresses' : `cluster ${clusterId}`

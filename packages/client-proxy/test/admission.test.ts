@@ -3,7 +3,7 @@ import { PROGRAMS_MAX } from '@hsmlab/domain'
 import { LENIENT, STRICT, type Strictness } from '@hsmlab/ports'
 import { programAdmission } from '../src/admit-program.ts'
 import { programSlots } from '../src/program-slots.ts'
-import { at, credentialsOf, idOf, libraryFile, right, scriptedRegion } from './scripted-region.ts'
+import { at, caOf, credentialsOf, idOf, libraryFile, right, scriptedRegion } from './scripted-region.ts'
 
 type Program = Readonly<{
   strictness?: Strictness
@@ -16,6 +16,7 @@ const oneCluster = (addresses = ['10.0.1.10']) => {
   const region = scriptedRegion()
   const { env, clock, clients, select, settled } = region
   const hsm = region.addCluster('a', addresses)
+  region.files.set('/app/etc/own.cfg/../../etc/customerCA.crt', caOf('a'))
   const start = async ({ strictness = LENIENT, isResumed = false, certificate, clusters = [] }: Program = {}) => {
     const remote = certificate === undefined ? undefined : { credentials: credentialsOf(certificate) }
     const selected = right(await select('pkcs11', { own: libraryFile('dyn', ...clusters), remote }))

@@ -6,7 +6,7 @@ import { STRICT } from '@hsmlab/ports'
 import { callLog, errorLine } from '../src/call-log.ts'
 import { cliOrPrograms } from '../src/cli-or-programs.ts'
 import { type ClientProxy, startClientProxy } from '../src/client-proxy.ts'
-import type { RemoteProgram } from '../src/own-settings.ts'
+import type { RemoteProgram } from '../src/settings-files.ts'
 import { pkcs11Server } from '../src/pkcs11-server.ts'
 import {
   at,
@@ -54,7 +54,8 @@ test('the fault mass-start fails new programs, but not those that resume', async
 })
 
 test('strict mode applies to the own settings of libraries and of the CLI', async (t) => {
-  const { addCluster, library, cli } = withProxy({ strictness: STRICT })
+  const { addCluster, library, cli, files } = withProxy({ strictness: STRICT })
+  for (const file of ['/app/etc/own.cfg', 'cloudhsm-cli.cfg']) files.set(`${file}/../../etc/customerCA.crt`, caOf('a'))
   addCluster('a', ['10.0.1.10'])
   const own = libraryFile('pkcs11', at('10.0.1.11'))
   t.true(E.isLeft(await (await library({ own })).C_Initialize()))
@@ -63,6 +64,40 @@ test('strict mode applies to the own settings of libraries and of the CLI', asyn
   await call('configure', { settings: settingsText(at('10.0.1.11')) })
   t.like(await call('listUsers'), { error: { code: 'ClientRefused' } })
   t.like(await cli()('listUsers'), { result: { users: [{ username: 'admin' }] } })
+})
+
+test('strict mode refuses settings that fail on AWS, and a profile counts them', async (t) => {
+  const [a, b] = [{ cluster_id: idOf('a') }, { cluster_id: idOf('b') }]
+  const inCode = { hsm_ca_fingerprints: [fingerprintOf('a')], client_cert_path: 'c', client_key_path: 'k' }
+  for (const [entries, ca, ...leniencies] of [
+    [[a], caOf('a')],
+    [[a], caOf('x') + caOf('a')],
+    [[{}], ''],
+    [[at('%%HSM_IP_ADDRESS%%')], caOf('x')],
+    [[a], '', 'cluster-ca'],
+    [[at('10.0.1.10')], caOf('b'), 'cluster-ca'],
+    [[at('hsmlab')], caOf('x'), 'cluster-ca'],
+    [[{ ...a, client_key_path: 'k' }], caOf('a'), 'half-client-certificate'],
+    [[inCode], '', 'certificate-in-code'],
+    [[a, b], caOf('a')],
+    [[at('10.0.1.10'), b], caOf('a'), 'cluster-without-id'],
+    [[{ ...a, cluster_id_inferred: true }, b], caOf('a'), 'cluster-without-id'],
+  ] as const) {
+    const settings = JSON.stringify({ hsm_ca_certificates: [ca], clusters: entries.map((cluster) => ({ cluster })) })
+    for (const isStrict of [true, false]) {
+      const counted: string[] = []
+      const { addCluster, cli } = withProxy({
+        strictness: { ...STRICT, refuses: (name) => counted.push(name) > 0 && isStrict },
+      })
+      addCluster('a', ['10.0.1.10'])
+      addCluster('b', ['10.0.2.10'])
+      const call = cli()
+      await call('configure', { settings })
+      const response = JSON.stringify(await call('listUsers', { clusterId: idOf('a') }))
+      t.regex(response, isStrict && leniencies.length > 0 ? /ClientRefused/ : /"users"/, settings)
+      t.deepEqual(counted, leniencies, settings)
+    }
+  }
 })
 
 test("a program on the network cannot use this machine's certificate, or act as hsmlab itself", async (t) => {
@@ -123,6 +158,9 @@ test('the listener gets the certificate of the cluster in the server name, and k
     [undefined, 'a'],
     ['hsmlab', 'a'],
     [idOf('b'), 'b'],
+    ['hsm-10-0-2-10', 'b'],
+    ['hsm-fd00-0-0-2--a', 'b'],
+    ['hsm-10-0-8-10', 'a'],
     [`ca-${fingerprintOf('x')}.ca-${fingerprintOf('b')}`, 'b'],
     [`ca-${fingerprintOf('x')}`, 'a'],
   ] as const)

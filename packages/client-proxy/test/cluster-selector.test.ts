@@ -2,7 +2,6 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import type { ClusterSelector } from '../src/cluster-selector.ts'
-import { rememberClusters } from '../src/known-clusters.ts'
 import {
   at,
   caOf,
@@ -67,13 +66,15 @@ test('a Java provider gets the only cluster that fits its id, addresses and CA, 
   t.is(outline(await scriptedRegion().select('pkcs11', { own: libraryFile('jce', trusting('a')) })), '')
 })
 
-test("a program's file selects by id, then by address, and then follows the data folder", async (t) => {
+test("a program's file selects by id, then by address, and follows the data folder only if it names nothing", async (t) => {
   const { select } = threeClusters()
   for (const [own, expected] of [
     [libraryFile('pkcs11', { ...named('a'), ...at('10.0.2.10') }), /^a$/],
     [libraryFile('pkcs11', at('10.0.2.10')), /^b$/],
-    [libraryFile('pkcs11', at('10.0.3.10')), /^c$/],
-    [libraryFile('pkcs11', at('10.0.8.10')), /^c$/],
+    [libraryFile('pkcs11', at('10.0.3.10')), /several clusters .* configure-pkcs11 --cluster-id ID/],
+    [libraryFile('pkcs11', at('10.0.8.10')), /10\.0\.8\.10 fits none of the clusters/],
+    [libraryFile('pkcs11', at('192.0.2.1')), /fits none of the clusters/],
+    [libraryFile('pkcs11', at('hsmlab')), /^c$/],
     [libraryFile('pkcs11'), /^c$/],
     [libraryFile('pkcs11', named('b'), named('a')), /^ba$/],
     [libraryFile('jce', named('b'), named('a')), /^b$/],
@@ -121,18 +122,56 @@ test("the address of a removed HSM selects its cluster, until another cluster's 
   t.is(await selections(), 'aa')
 })
 
-test('earlier addresses are remembered only while their cluster exists', async (t) => {
-  const { env, options, announce, clusters, clock, settled } = threeClusters()
-  const known = rememberClusters(env, options.controllerKey)
-  await settled(known.ids())
-  clusters.delete('a')
-  announce('b', ['10.0.2.10'])
-  await clock.advance(21)
-  t.deepEqual(
-    (await settled(known.addresses())).filter(({ isGone }) => isGone),
-    [{ address: '10.0.3.10', clusterId: idOf('b'), isGone: true }],
-  )
-  t.deepEqual(known.lastAddresses(idOf('b')), ['10.0.2.10'])
+test('the address of a deleted clone does not select its original', async (t) => {
+  const { select, clusters, files } = threeClusters()
+  files.set('/a.crt', caOf('a'))
+  const own = libraryFile('pkcs11', { ...at('10.0.2.10'), hsm_ca_file: '/a.crt' })
+  t.is(outline(await select('pkcs11', { own })), 'b')
+  clusters.delete('b')
+  t.regex(outline(await select('pkcs11', { own })), /There is no cluster cluster-b/)
+})
+
+test('every kind of settings gets the same cluster for the same id, addresses and CA', async (t) => {
+  for (const [names, ca, expected] of [
+    [named('b'), 'a', /^b$/],
+    [named('x'), 'a', /no cluster cluster-x/],
+    [{ ...named('b'), ...at('10.0.3.10') }, 'a', /^b$/],
+    [at('10.0.2.10'), 'a', /^b$/],
+    [at('FD00:0:0:2:0:0:0:A'), 'a', /^b$/],
+    [at('::ffff:a00:20a'), 'a', /^b$/],
+    [at('192.0.2.1', '10.0.2.10'), 'a', /^b$/],
+    [at('172.16.0.10'), 'a', /^a$/],
+    [at('10.0.3.10'), 'a', /^b$/],
+    [at('10.0.3.10'), 'c', /^c$/],
+    [at('10.0.3.10'), 'ac', /several clusters \(cluster-b+, cluster-c+\)/],
+    [at('10.0.3.10', '10.0.2.10'), 'ac', /^b$/],
+    [at('10.0.1.10', '10.0.2.10'), 'a', /several clusters \(cluster-a+, cluster-b+\)/],
+    [at('172.16.0.99'), 'c', /^c$/],
+    [at('10.0.8.10'), 'a', /several clusters \(cluster-a+, cluster-b+\)/],
+    [at('10.0.8.10'), 'x', /none of the clusters|did not sign/],
+    [{}, 'c', /^c$/],
+    [{}, 'a', /several clusters/],
+  ] as const) {
+    const { select, files } = threeClusters()
+    const pem = ca.replaceAll(/./g, caOf)
+    const cluster = { ...names, hsm_ca_file: '/ca.crt' }
+    files
+      .set('/ca.crt', pem)
+      .set('cli', settingsText(cluster))
+      .set('pkcs11', settingsText(named('a')))
+    const sent = JSON.stringify({ hsm_ca_certificates: [pem], clusters: [{ cluster: names }] })
+    const remote = { ...REMOTE, serverName: 'hsm-10-0-1-10' }
+    const selections = {
+      'data folder': await select('cli'),
+      library: await select('pkcs11', { own: utf8Bytes(`${sent}\0dyn\0/own.cfg`) }),
+      'released library': await select('pkcs11', { own: libraryFile('pkcs11', cluster) }),
+      cli: await select('cli', { own: utf8Bytes(sent) }),
+      'Java code': await select('pkcs11', { own: libraryFile('jce', { ...names, ...trusting(...ca.split('')) }) }),
+      ...('servers' in names && { listener: await select('cli', { own: utf8Bytes(sent), remote }) }),
+    }
+    for (const [kind, selection] of Object.entries(selections))
+      t.regex(outline(selection), expected, `${kind}: ${JSON.stringify(names)}, CA ${ca}`)
+  }
 })
 
 test("only enabled HSM addresses count as configured, and none if a server is hsmlab's listener", async (t) => {

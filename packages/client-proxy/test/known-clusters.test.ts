@@ -25,7 +25,8 @@ const house = () => {
     trustAnchors: ReadonlyArray<Record<string, string>> = [],
   ) => bus.serve(subject(subjects.memberships), async () => utf8Bytes(canonicalJson({ memberships, trustAnchors })))
   const known = rememberClusters({ bus, clock, engine }, controller.publicKey)
-  return { clock, answerWith, knownClusters: known.ids, customerCa: known.customerCa }
+  const knownClusters = () => known().then(({ hasAnswered, ids }) => (hasAnswered ? ids : undefined))
+  return { clock, answerWith, knownClusters, customerCa: async (id: string) => (await known()).customerCas.get(id) }
 }
 
 test('only clusters signed by the controller are accepted', async (t) => {
@@ -76,5 +77,7 @@ test("a CA needs the controller's signature for its cluster, and stays valid whi
   await clock.advance(1000)
   t.deepEqual(await asked, ['CA', undefined, undefined])
   end()
-  t.is(await customerCa(a), 'CA')
+  const meanwhile = customerCa(a)
+  await clock.advance(0)
+  t.is(await meanwhile, 'CA')
 })

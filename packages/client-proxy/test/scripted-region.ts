@@ -73,6 +73,7 @@ export const scriptedRegion = () => {
     const all = [...clusters.values()]
     return utf8Bytes(
       JSON.stringify({
+        subnets: ['172.16.0.0/24'],
         memberships: all.map(({ membership }) => membership),
         trustAnchors: all.map(({ anchor }) => anchor),
       }),

@@ -57,6 +57,8 @@ const Trusted = t.type({ hsm_ca_file: t.string, servers: t.readonlyArray(Server,
 const Named = t.partial(
   {
     cluster_id: ClusterIdCodec,
+    /** A configure tool has derived `cluster_id` from an address. AWS's tools write no id then. */
+    cluster_id_inferred: flag,
     /** The HSM addresses that the user gave to a configure tool, if `servers` has hsmlab's listener in their place. */
     hsm_addresses: t.readonlyArray(t.string, 'a list'),
     /** Sent by a Java provider that is configured in code, so that its CA can select the cluster. */
@@ -84,20 +86,21 @@ export const ClientLogging = t.partial(
   'an object',
 )
 
+const Sections = t.type({ clusters: t.readonlyArray(ConfiguredCluster, 'a list'), logging: ClientLogging }, 'an object')
+/** A client adds the content of each cluster's `hsm_ca_file` when it sends its settings: PEM, or '' if there is no certificate. */
+const Attachments = t.partial({ hsm_ca_certificates: t.readonlyArray(t.string, 'a list') }, 'an object')
+
 /**
  * `cloudhsm-pkcs11.cfg` and `cloudhsm-cli.cfg` as AWS's configure tools write them. The names `cluster_id` and `default_retry_mode` are our
  * own, because no public file shows AWS's names. `hsm_addresses`, `listener`, `enable_copy_object`, `disable_non_private_keys` and the values of `aes_key_wrap_mapping`
  * exist only in hsmlab.
  */
-export const ClientConfiguration = t.type(
-  { clusters: t.readonlyArray(ConfiguredCluster, 'a list'), logging: ClientLogging },
-  'an object',
-)
+export const ClientConfiguration = t.intersection([Sections, Attachments], 'an object')
 export type ClientConfiguration = t.TypeOf<typeof ClientConfiguration>
 
 /** The known settings, by the object that contains them; `*` is any cluster or server. */
 export const SETTINGS: Readonly<Record<string, ReadonlyArray<string>>> = {
-  '': Object.keys(ClientConfiguration.props),
+  '': Object.keys(Sections.props),
   'clusters.*': Object.keys(ConfiguredCluster.props),
   'clusters.*.cluster': Object.keys({ ...Trusted.props, ...Named.props }),
   'clusters.*.cluster.servers.*': Object.keys({ ...Endpoint.props, ...Marks.props }),

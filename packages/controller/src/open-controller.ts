@@ -2,7 +2,15 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { BackupId } from '@hsmlab/domain'
-import { allBackups, allClusters, type Cluster, clustersOf, hasContent, neededBackups } from '@hsmlab/domain/cluster'
+import {
+  allBackups,
+  allClusters,
+  type Cluster,
+  clustersOf,
+  hasContent,
+  hsmSubnets,
+  neededBackups,
+} from '@hsmlab/domain/cluster'
 import { logProblem } from '@hsmlab/event-store'
 import { subject } from '@hsmlab/ports'
 import { ClusterMemberships, subjects } from '@hsmlab/protocol'
@@ -68,9 +76,11 @@ const runController = (
     const clusters = allClusters(log.durable().plane).filter(isReachable)
     const members = clusters.flatMap(({ membership }) => membership.members)
     const fullDisks = members.filter((hsmId) => sight(hsmId).description?.isDiskFull === true)
+    const subnets = hsmSubnets(log.durable().plane)
     const trustAnchors = signedTrustAnchors(engine, signingKey, clusters, question)
     return {
       memberships: clusters.map((cluster) => signedMembership(engine, signingKey, cluster)),
+      ...(subnets.length > 0 && { subnets }),
       ...(fullDisks.length > 0 && { fullDisks }),
       ...(trustAnchors.length > 0 && { trustAnchors }),
     }

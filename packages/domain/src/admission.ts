@@ -56,16 +56,3 @@ export const admissionRefusal = (
   }
   return programs >= PROGRAMS_MAX && refuses('connection-quota') ? { _tag: 'TooManyPrograms' } : undefined
 }
-
-/**
- * Whether an HSM in a default subnet can have this address: 10.0.1.4 to 10.0.15.254, or the EniIpV6 of one. The C module and the JCE
- * provider have the same rule (docs/decisions/0039-each-program-is-admitted-on-its-own.md).
- */
-export const isDefaultHsmAddress = (address: string): boolean => {
-  const ipV4 = address.replace(
-    /^fd00:0:0:(\d+)::([\da-f]{1,2})$/i,
-    (_, third: string, last: string) => `10.0.${third}.${Number.parseInt(last, 16)}`,
-  )
-  const [, zone = 0, host = 0] = (/^(?:::ffff:)?10\.0\.(\d{1,2})\.(\d{1,3})$/i.exec(ipV4) ?? []).map(Number)
-  return zone >= 1 && zone <= 15 && host >= 4 && host <= 254
-}

@@ -23,7 +23,16 @@ export {
   admissionRefusal,
   type CertificateStatus,
   type HsmAtStart,
-  isDefaultHsmAddress,
   PROGRAMS_MAX,
   type ProgramStart,
 } from './admission.ts'
+export {
+  chooseCluster,
+  type ClusterChoice,
+  type ClusterDirectory,
+  type ClusterNames,
+  clustersAt,
+  hasAddress,
+  type KnownAddress,
+} from './choose-cluster.ts'
+export { eniAddress, isHsmAddress } from './hsm-address.ts'

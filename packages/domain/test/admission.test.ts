@@ -1,5 +1,5 @@
 import test from 'ava'
-import { admissionRefusal, type HsmAtStart, isDefaultHsmAddress, type ProgramStart } from '../src/admission.ts'
+import { admissionRefusal, type HsmAtStart, type ProgramStart } from '../src/admission.ts'
 
 const hsm = (address: string, own: Partial<HsmAtStart> = {}): HsmAtStart => ({
   address,
@@ -60,10 +60,4 @@ test('no leniency admits a certificate that the HSMs refuse, even for a running 
       { _tag: 'CertificateRefused', certificate },
     )
   }
-})
-
-test('only host addresses of the default subnets can belong to an HSM by default', (t) => {
-  const inside = ['10.0.1.4', '10.0.3.10', '10.0.15.254', '::ffff:10.0.1.10']
-  const outside = ['10.0.0.10', '10.0.1.3', '10.0.1.255', '10.0.16.10', '10.1.1.10', '110.0.1.10', '10.0.1.10.example']
-  t.deepEqual([...inside, ...outside].filter(isDefaultHsmAddress), inside)
 })

@@ -30,13 +30,14 @@ static place_t place_of_instance(const char *data, char path[PATH_ROOM]) {
   return join(path, data, "pkcs11.sock") && exists(path) ? SOCKET : NOWHERE;
 }
 
-/* With `is_instance_near`, the addresses of simulated HSMs do not count, because that instance resolves them. */
-static bool names_servers(const char *configuration, bool is_instance_near) {
+/* With the data folder of an `instance`, the addresses of simulated HSMs do not count, because that instance resolves them. */
+static bool names_servers(const char *configuration, const char *instance) {
   remote_t *remote = malloc(sizeof *remote);
   bool named = false;
   for (size_t cluster = 0; remote != NULL && !named && cluster < count_remotes(configuration); cluster++) {
     if (!read_remote(configuration, cluster, remote)) break;
-    for (size_t i = 0; i < remote->server_count; i++) named = named || !is_instance_near || !remote->servers[i].is_simulated;
+    if (instance != NULL) ask_data_folder(remote, instance);
+    for (size_t i = 0; i < remote->server_count; i++) named = named || instance == NULL || !remote->servers[i].is_simulated;
   }
   free(remote);
   return named;
@@ -142,7 +143,7 @@ static place_t find_place(char path[PATH_ROOM]) {
   bool is_chosen = has_data && is_data_named() && (is_instance(data) || !exists_in(data, "etc/" SETTINGS_NAME));
   if (!is_chosen && has_settings) {
     if (find_instance_of(path, beside)) return place_of_instance(beside, path);
-    if (names_servers(path, has_data && is_instance(data))) return NETWORK;
+    if (names_servers(path, has_data && is_instance(data) ? data : NULL)) return NETWORK;
   }
   return has_data ? place_of_instance(data, path) : NOWHERE;
 }
@@ -177,10 +178,11 @@ static bool open_here(const char *path, wire_t *wire) {
 }
 
 static bool open_network(const char *configuration, size_t cluster, wire_t *wire) {
-  remote_t *remote = malloc(sizeof *remote);
-  bool connected = remote != NULL && read_remote(configuration, cluster, remote) && connect_to_remote(remote, wire);
-  free(remote);
-  return connected;
+  ON_HEAP(remote_t, remote, 1, false);
+  ON_HEAP(char, data, PATH_ROOM, false);
+  if (!read_remote(configuration, cluster, remote)) return false;
+  if (find_data(data)) ask_data_folder(remote, data);
+  return connect_to_remote(remote, wire);
 }
 
 static atomic_bool is_remote;

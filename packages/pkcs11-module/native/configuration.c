@@ -8,6 +8,7 @@
 #include "component.h"
 #include "json.h"
 #include "path.h"
+#include "pem.h"
 #include "text.h"
 
 /* AWS's tools write less than 1 KiB per cluster. */
@@ -63,39 +64,7 @@ static void read_path(const char *configuration, const char *value, const char *
   else *resolved = '\0';
 }
 
-static bool read_ipv4(const char *name, uint8_t address[4]) {
-  unsigned parts[4] = { 0 };
-  size_t last = 0;
-  static const char mapped[] = "::ffff:";
-  if (strncasecmp(name, mapped, sizeof mapped - 1) == 0) name += sizeof mapped - 1;
-  for (const char *at = name; *at != '\0'; at++) {
-    if (*at == '.' && last < 3) last++;
-    else if (*at >= '0' && *at <= '9' && parts[last] < 100) parts[last] = parts[last] * 10 + (unsigned)(*at - '0');
-    else return false;
-  }
-  for (size_t i = 0; i < 4; i++) address[i] = (uint8_t)parts[i];
-  return last == 3 && (parts[0] | parts[1] | parts[2] | parts[3]) <= UINT8_MAX;
-}
-
-/* The EniIpV6 of the HSM at 10.0.1.10 is fd00:0:0:1::a. */
-static bool read_eni_ipv6(const char *name, unsigned *subnet, unsigned *host) {
-  static const char prefix[] = "fd00:0:0:";
-  if (strncasecmp(name, prefix, sizeof prefix - 1) != 0) return false;
-  const char *at = name + sizeof prefix - 1;
-  for (*subnet = 0; *at >= '0' && *at <= '9' && *subnet < 100; at++) *subnet = *subnet * 10 + (unsigned)(*at - '0');
-  if (strncmp(at, "::", 2) != 0) return false;
-  at += 2;
-  size_t digits = strspn(at, "0123456789abcdefABCDEF");
-  if (digits < 1 || digits > 2 || at[digits] != '\0') return false;
-  for (*host = 0; *at != '\0'; at++) *host = *host * 16 + (unsigned)(*at <= '9' ? *at - '0' : (*at | 0x20) - 'a' + 10);
-  return true;
-}
-
-/* The default subnets have the addresses 10.0.1.4 to 10.0.15.254. */
-static bool is_in_default_subnet(unsigned subnet, unsigned host) { return subnet >= 1 && subnet <= 15 && host >= 4 && host <= 254; }
-
-/* Reads `HOST`, `HOST:PORT` or a URL from a variable. An IPv6 address is in brackets. */
-static bool read_host(const char *variable, server_t *server) {
+bool read_host(const char *variable, server_t *server) {
   ON_HEAP(char, value, PATH_ROOM, false);
   *server->name = *server->port = '\0';
   if (!read_variable(variable, value)) return false;
@@ -120,16 +89,6 @@ static bool read_listener(server_t *listener) {
   return false;
 }
 
-/* The rule of all clients (docs/decisions/0039-each-program-is-admitted-on-its-own.md). */
-static bool is_hsm_address(const char *name, bool in_any_subnet) {
-  uint8_t address[4];
-  unsigned subnet = 0, host = 0;
-  if (read_eni_ipv6(name, &subnet, &host)) return in_any_subnet || is_in_default_subnet(subnet, host);
-  if (!read_ipv4(name, address) || address[0] == 0 || address[0] == 127) return false;
-  bool is_default = address[0] == 10 && address[1] == 0 && is_in_default_subnet(address[2], address[3]);
-  return (in_any_subnet || is_default) && !is_own_address(address);
-}
-
 static void read_servers(const char *servers, remote_t *remote) {
   bool is_listener_named = read_listener(&remote->listener);
   for (const char *each = json_first(servers); each != NULL; each = json_next(each)) {
@@ -142,8 +101,10 @@ static void read_servers(const char *servers, remote_t *remote) {
     server->port[strcspn(server->port, ".")] = '\0';
     const char *mark = json_member(each, "listener");
     bool is_listener = (mark != NULL && !json_is_false(mark) && *mark != 'n') || strcmp(server->name, remote->listener.name) == 0;
-    server->may_be_hsm = !is_listener && is_hsm_address(server->name, true);
-    server->is_simulated = server->may_be_hsm && is_hsm_address(server->name, is_listener_named);
+    server->may_be_hsm = !is_listener && read_eni(server->name, &server->eni);
+    server->is_simulated = server->may_be_hsm && (is_listener_named || is_hsm_address(server->eni, ""));
+    /* The resolver could read another spelling as another address. */
+    if (server->may_be_hsm) write_eni(server->eni, server->name, sizeof server->name);
     remote->server_count++;
   }
 }
@@ -166,6 +127,42 @@ size_t count_remotes(const char *path) {
   return count == 0 ? 1 : count;
 }
 
+static void read_ca_path(const char *path, const char *cluster, char ca[PATH_ROOM]) {
+  read_path(path, json_member(cluster, "hsm_ca_file"), is_in_client_data(path) ? "customerCA.crt" : "etc/customerCA.crt", ca);
+}
+
+/* Writes the inside of a JSON string, which is empty if the file has no certificate. */
+static void put_ca(message_t *out, const char *path, const char *cluster) {
+  ON_HEAP(char, ca, PATH_ROOM);
+  ON_HEAP(char, why, PATH_ROOM);
+  message_t pem;
+  message_start(&pem);
+  read_ca_path(path, cluster, ca);
+  size_t length = read_pem(ca, "certificate", &pem, why, PATH_ROOM) == 0 ? 0 : pem.length;
+  for (const uint8_t *at = pem.bytes; at < pem.bytes + length; at++) {
+    if (*at == '\n') put_bytes(out, "\\n", 2);
+    else if (*at >= ' ' && *at <= '~' && *at != '"' && *at != '\\') put_u8(out, *at);
+  }
+  message_end(&pem);
+}
+
+void put_settings_with_cas(message_t *out, const char *path, const char *text, size_t length) {
+  static const char member[] = "\"hsm_ca_certificates\":[\"";
+  /* Parsing changes the text, and hsmlab reports errors in the original. */
+  char *copy = calloc(length + 1, 1);
+  const char *root = copy == NULL ? NULL : json_start(memcpy(copy, text, length)), *each = json_first(json_member(root, "clusters"));
+  size_t head = each == NULL ? 0 : (size_t)(root - copy) + 1;
+  put_bytes(out, text, head);
+  if (each != NULL) put_bytes(out, member, sizeof member - 1);
+  while (each != NULL) {
+    put_ca(out, path, json_member(each, "cluster"));
+    each = json_next(each);
+    put_bytes(out, each == NULL ? "\"]," : "\",\"", 3);
+  }
+  put_bytes(out, text + head, length - head);
+  free(copy);
+}
+
 bool read_remote(const char *path, size_t index, remote_t *remote) {
   char *text = malloc(CONFIGURATION_MAX);
   remote->server_count = 0;
@@ -175,8 +172,7 @@ bool read_remote(const char *path, size_t index, remote_t *remote) {
     for (const char *each = first_cluster(text); each != NULL && remote->server_count == 0; each = json_next(each)) {
       read_servers(json_member(json_member(each, "cluster"), "servers"), remote);
     }
-    const char *usual_ca = is_in_client_data(path) ? "customerCA.crt" : "etc/customerCA.crt";
-    read_path(path, json_member(cluster, "hsm_ca_file"), usual_ca, remote->ca);
+    read_ca_path(path, cluster, remote->ca);
     read_path(path, json_member(cluster, "client_cert_path"), NULL, remote->certificate);
     read_path(path, json_member(cluster, "client_key_path"), NULL, remote->key);
     if (!json_text(json_member(cluster, "cluster_id"), remote->cluster_id, sizeof remote->cluster_id)) {

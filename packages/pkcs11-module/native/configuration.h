@@ -2,6 +2,8 @@
 #ifndef HSMLAB_CONFIGURATION_H
 #define HSMLAB_CONFIGURATION_H
 
+#include "eni.h"
+#include "message.h"
 #include "system.h"
 
 enum { SERVERS_MAX = 28, CLUSTERS_MAX = 64 };
@@ -12,6 +14,7 @@ typedef struct {
   bool is_simulated;
   /* An HSM in some subnet could have the address. */
   bool may_be_hsm;
+  eni_t eni;
 } server_t;
 
 /* The files are PEM. The client's paths are empty if it has no certificate. */
@@ -53,6 +56,12 @@ const char *why_no_remote(const char *path);
 
 /* Reads the file with all other clusters blanked out, so line numbers are preserved. Returns the length as `read_text` does. */
 size_t read_settings_of(const char *path, size_t cluster, char *text, size_t room);
+
+/* Writes the settings `text` of the file `path`, with the certificates of its CA files as one more member on the same line. */
+void put_settings_with_cas(message_t *out, const char *path, const char *text, size_t length);
+
+/* Reads `HOST`, `HOST:PORT` or a URL from a variable. An IPv6 address is in brackets. */
+bool read_host(const char *variable, server_t *server);
 
 /* Returns false if the file cannot be read. */
 bool read_logging(const char *path, logging_t *logging);

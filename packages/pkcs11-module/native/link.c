@@ -53,17 +53,20 @@ static bool put_seed_and_settings(message_t *request, size_t cluster) {
   ON_HEAP(char, path, PATH_ROOM, false);
   ON_HEAP(char, settings, SETTINGS_MAX, false);
   static const char whose[] = "\0" COMPONENT;
-  size_t length = 0, origin = 0;
+  message_t whole;
+  message_start(&whole);
+  put_bytes(&whole, object_seed, sizeof object_seed);
   if (find_own_settings(path)) {
-    length = link_count() == 1 ? read_text(path, settings, SETTINGS_MAX)
-                               : read_settings_of(path, cluster, settings, SETTINGS_MAX);
-    origin = sizeof whose + strlen(path);
+    size_t length = link_count() == 1 ? read_text(path, settings, SETTINGS_MAX)
+                                      : read_settings_of(path, cluster, settings, SETTINGS_MAX);
+    put_settings_with_cas(&whole, path, settings, length);
+    put_bytes(&whole, whose, sizeof whose);
+    put_bytes(&whole, path, strlen(path));
   }
-  put_u32(request, (uint32_t)(sizeof object_seed + length + origin));
-  put_bytes(request, object_seed, sizeof object_seed);
-  put_bytes(request, settings, length);
-  if (origin > 0) put_bytes(request, whose, sizeof whose), put_bytes(request, path, strlen(path));
-  return true;
+  bool is_complete = !whole.failed;
+  put_string(request, whole.bytes, whole.length);
+  message_end(&whole);
+  return is_complete;
 }
 
 /* Writes a frame header with the program's file name in its options. The server counts key uses under that name. */

@@ -4,9 +4,50 @@
 #include <string.h>
 
 #include "component.h"
+#include "path.h"
 #include "reason.h"
 
-enum { WHY_ROOM = 512 };
+enum { WHY_ROOM = 512, SUBNETS_ROOM = 64 * 1024 };
+
+/* Whether a server may be either an HSM or a listener. */
+static bool is_undecided(const remote_t *remote) {
+  for (size_t i = 0; i < remote->server_count; i++) if (remote->servers[i].may_be_hsm && !remote->servers[i].is_simulated) return true;
+  return false;
+}
+
+static void mark_simulated(remote_t *remote, const char *subnets) {
+  for (server_t *server = remote->servers; server < remote->servers + remote->server_count; server++) {
+    if (server->may_be_hsm && is_hsm_address(server->eni, subnets)) server->is_simulated = true;
+  }
+}
+
+void ask_data_folder(remote_t *remote, const char *data) {
+  if (!is_undecided(remote)) return;
+  ON_HEAP(char, path, PATH_ROOM);
+  ON_HEAP(char, subnets, SUBNETS_ROOM);
+  if (join(path, data, "clusters/hsm-subnets") && read_text(path, subnets, SUBNETS_ROOM) > 0) mark_simulated(remote, subnets);
+}
+
+/* The endpoint may be down, or another emulator. No line of the response is a CIDR block then. */
+static void ask_endpoint(remote_t *remote) {
+  static const char request[] = "GET /_hsmlab/hsm-subnets HTTP/1.0\r\nHost: localhost\r\n\r\n";
+  ON_HEAP(char, text, SUBNETS_ROOM);
+  server_t endpoint;
+  stream_t stream;
+  if (!read_variable("AWS_ENDPOINT_URL", text) || strncmp(text, "http://", 7) != 0 || !read_host("AWS_ENDPOINT_URL", &endpoint)) return;
+  if (stream_open_to(endpoint.name, *endpoint.port == '\0' ? "80" : endpoint.port, &stream, text, SUBNETS_ROOM) != CONNECTED) return;
+  int64_t deadline = now_nanos() + CONNECT_SECONDS_MAX * SECOND_NANOS;
+  size_t length = 0;
+  stream_send(&stream, request, sizeof request - 1, deadline);
+  while (length < SUBNETS_ROOM - 1 && now_nanos() < deadline) {
+    ptrdiff_t received = stream_receive(&stream, text + length, SUBNETS_ROOM - 1 - length);
+    if (received < 0) break;
+    length += (size_t)received;
+  }
+  stream_close(&stream);
+  text[length] = '\0';
+  mark_simulated(remote, text);
+}
 
 /* The label `hsm-10-0-1-10` tells the listener that it stands for this HSM. */
 static void set_server_name(remote_t *remote, const server_t *server) {
@@ -61,6 +102,7 @@ static void tell_problem(const remote_t *remote, const server_t *server, const c
 }
 
 bool connect_to_remote(remote_t *remote, wire_t *wire) {
+  if (is_undecided(remote)) ask_endpoint(remote);
   bool is_listener_down = false;
   for (const server_t *server = remote->servers; server < remote->servers + remote->server_count; server++) {
     if (server->is_simulated && is_listener_down) continue;

@@ -12,6 +12,8 @@ export const REASON_CODES = [
   /** The key availability check refused the use of a key. */
   'key-unavailable',
   'no-hsm-reachable',
+  /** The settings fit no cluster, or several. */
+  'no-single-cluster',
   'session-key-lost',
   'stale-address',
   'throttled',

@@ -1,5 +1,5 @@
 import type { Controller } from '@hsmlab/controller'
-import { allClusters, cidrOf, type Cluster, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
+import { allClusters, cidrOf, type Cluster, hsmsOf, hsmSubnets, stateOf } from '@hsmlab/domain/cluster'
 import type { ControlPlaneView, KnownCluster, KnownVpc } from '@hsmlab/protocol/local'
 
 /** The account of access keys that do not identify an account. */
@@ -46,5 +46,6 @@ const vpcIn =
 export const controlPlaneView = (controller: Controller): ControlPlaneView => ({
   clusters: allClusters(controller.state().plane).map(controller.viewOf).map(clusterIn(controller)),
   vpcs: controller.regions().map(vpcIn(controller)),
+  hsmSubnets: hsmSubnets(controller.state().plane),
   problems: controller.problems(),
 })

@@ -27,7 +27,7 @@ import { clusterGroups } from './cluster-groups.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { derived } from './derived.ts'
 import type { HealthOptions, LogHealth } from './health/health.ts'
-import { ownPages } from './health/pages.ts'
+import { ownPages, SUBNETS_PATH } from './health/pages.ts'
 import { mergeServices } from './merged.ts'
 import type { Services } from './open-services.ts'
 
@@ -64,7 +64,7 @@ export type EndpointEnv = HasClock &
     gated?: (handler: HttpHandler<HttpIncoming>) => HttpHandler<HttpIncoming>
   }>
 
-const POLLED_PATHS = new Set(['/health', '/metrics'])
+const POLLED_PATHS = new Set(['/health', '/metrics', SUBNETS_PATH])
 
 /** The APIs that must be loaded to answer a request. `undefined`: all of them. */
 const apisNeededBy = (head: HttpHead): ReadonlyArray<string> | undefined =>

@@ -67,6 +67,7 @@ const handlersOf = (applications: Applications): Handlers => {
       applications.relax()
       return E.right({})
     },
+    leniency: async ({ name }) => E.right({ isRefused: applications.strictness().refuses(name) }),
     clusters: async ({ setsToken = false }) => {
       const clusters = await applications.clusters()
       // A missing cluster is not an error, because health checks and the first start poll this call until a cluster exists.

@@ -12,6 +12,7 @@ import {
   type TlsTrust,
 } from '@hsmlab/adapter-node/local'
 import { ClientConfiguration, type ConfiguredCluster, HOSTNAME_PLACEHOLDER } from '@hsmlab/client'
+import { eniAddress } from '@hsmlab/domain'
 import {
   CLIENT_METHODS,
   type ClientMethods,
@@ -20,7 +21,7 @@ import {
   type LocalClient,
   type LocalError,
 } from '@hsmlab/protocol/local'
-import { isSimulated, type Listener, listenerOf, mayBeHsm } from '../simulated-address.ts'
+import { addressRules, type AddressRules, isSimulated, listenerOf, mayBeHsm } from '../simulated-address.ts'
 import { findSettings, isDataChosen, type OwnSettings, readOwnSettings } from './own-settings.ts'
 
 type ConnectResult = Promise<E.Either<LocalError, LocalClient<ClientMethods>>>
@@ -56,13 +57,16 @@ const trustOf = async (
 const overNetwork = async (
   own: OwnSettings,
   configured: ConfiguredCluster,
-  listener: Listener | undefined,
+  rules: AddressRules,
   warn: (text: string) => void,
 ): ConnectResult => {
+  const { listener } = rules
   const problems: string[] = []
   for (const server of enabledServers(configured)) {
-    const { hostname: host, port } = server
-    const isHsm = isSimulated(server, listener)
+    const { hostname, port } = server
+    // The resolver could read another spelling as another address.
+    const host = (mayBeHsm(server, listener) ? eniAddress(hostname) : undefined) ?? hostname
+    const isHsm = isSimulated(server, rules)
     const target = isHsm ? listener : { host }
     if (target === undefined) {
       problems.push(`${host} port ${port}: ${NEVER_DIALLED}`)
@@ -95,24 +99,30 @@ const configured = async (client: LocalClient<ClientMethods>, settings: string):
   return E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.unknownMethod ? answer : E.right(client)
 }
 
-/** Over the socket, hsmlab reads the client certificate itself, and does not know the folder of the settings. */
-const withAbsolutePaths = ({ configuration, folder }: OwnSettings): string => {
-  const clusters = configuration.clusters.map((one) => {
+/** Attaches the CAs. Over the socket, hsmlab reads the client certificate itself, and does not know the folder of the settings. */
+const settingsText = async (
+  { configuration, folder }: OwnSettings,
+  chosen = configuration.clusters,
+): Promise<string> => {
+  const cas = await Promise.all(
+    chosen.map(({ cluster }) => readPemFile(namedPath(cluster.hsm_ca_file, folder), 'certificate')),
+  )
+  const clusters = chosen.map((one) => {
     const { client_cert_path: certificate, client_key_path: key } = one.cluster
     if (certificate === undefined || key === undefined) return one
     const paths = { client_cert_path: namedPath(certificate, folder), client_key_path: namedPath(key, folder) }
     return { ...one, cluster: { ...one.cluster, ...paths } }
   })
-  return JSON.stringify(ClientConfiguration.encode({ ...configuration, clusters }))
+  return JSON.stringify(
+    ClientConfiguration.encode({ ...configuration, clusters, hsm_ca_certificates: cas.map(E.getOrElse(() => '')) }),
+  )
 }
 
 /** All simulated HSMs are behind the same listener. */
-const serversText = (cluster: ConfiguredCluster, listener: Listener | undefined): string =>
+const serversText = (cluster: ConfiguredCluster, rules: AddressRules): string =>
   [
     ...new Set(
-      enabledServers(cluster).map((server) =>
-        isSimulated(server, listener) ? '' : `${server.hostname} ${server.port}`,
-      ),
+      enabledServers(cluster).map((server) => (isSimulated(server, rules) ? '' : `${server.hostname} ${server.port}`)),
     ),
   ].join()
 
@@ -121,16 +131,19 @@ const serversText = (cluster: ConfiguredCluster, listener: Listener | undefined)
  * cluster's address, because that server does not know the others. `undefined` if no cluster has an address.
  */
 const settingsFor = (
-  { text, configuration }: OwnSettings,
+  { configuration }: OwnSettings,
   clusterId: string | undefined,
-  listener: Listener | undefined,
-): E.Either<string, Readonly<{ remote: ConfiguredCluster; text: string }> | undefined> => {
-  const addressesOf = (cluster: ConfiguredCluster): string => serversText(cluster, listener)
+  rules: AddressRules,
+): E.Either<
+  string,
+  Readonly<{ remote: ConfiguredCluster; clusters?: ReadonlyArray<ConfiguredCluster> }> | undefined
+> => {
+  const addressesOf = (cluster: ConfiguredCluster): string => serversText(cluster, rules)
   const remotes = configuration.clusters.filter((one) => enabledServers(one).length > 0)
   const [first] = remotes
   if (first === undefined) return E.right(undefined)
   if (remotes.every((one) => addressesOf(one) === addressesOf(first))) {
-    return E.right({ remote: remotes.find(({ cluster }) => cluster.cluster_id === clusterId) ?? first, text })
+    return E.right({ remote: remotes.find(({ cluster }) => cluster.cluster_id === clusterId) ?? first })
   }
   const ids = remotes.flatMap(({ cluster }) => cluster.cluster_id ?? []).join(', ')
   if (clusterId === undefined) {
@@ -139,7 +152,7 @@ const settingsFor = (
   const remote = remotes.find(({ cluster }) => cluster.cluster_id === clusterId)
   if (remote === undefined) return E.left(`Cluster ${clusterId} is not configured; these are: ${ids}`)
   const clusters = remotes.filter((one) => addressesOf(one) === addressesOf(remote))
-  return E.right({ remote, text: JSON.stringify(ClientConfiguration.encode({ ...configuration, clusters })) })
+  return E.right({ remote, clusters })
 }
 
 /**
@@ -157,12 +170,14 @@ export const connectToProxy = async (
   if (E.isLeft(read)) return refuse(read.left)
   const own = read.right
   const data = dataDirectory(undefined, environment)
+  const named = isDataChosen(environment) ? data : file?.dataDirectory
+  const servers = named === undefined ? (own?.configuration.clusters.flatMap(enabledServers) ?? []) : []
   const listener = listenerOf(environment)
-  const servers = own?.configuration.clusters.flatMap(enabledServers) ?? []
-  const namesOnlyHsms = servers.length > 0 && servers.every((server) => isSimulated(server, listener))
-  const nearest = namesOnlyHsms && isDataFolder(data) ? data : undefined
-  const local = isDataChosen(environment) ? data : (file?.dataDirectory ?? nearest)
-  const chosen = local !== undefined || own === undefined ? E.right(undefined) : settingsFor(own, clusterId, listener)
+  const ofFolder = await addressRules(servers, listener, data)
+  const namesOnlyHsms = servers.length > 0 && servers.every((server) => isSimulated(server, ofFolder))
+  const local = namesOnlyHsms && isDataFolder(data) ? data : named
+  const rules = await addressRules(servers, listener, data, environment['AWS_ENDPOINT_URL'])
+  const chosen = local !== undefined || own === undefined ? E.right(undefined) : settingsFor(own, clusterId, rules)
   if (E.isLeft(chosen)) return refuse(chosen.left)
   if (own !== undefined && local === undefined && chosen.right === undefined && !existsSync(data)) {
     return refuse(`${own.path} names no server. Set one with: configure-cli -a ADDRESS`)
@@ -170,10 +185,10 @@ export const connectToProxy = async (
   const client =
     own === undefined || chosen.right === undefined
       ? await connectToInstance(local ?? data, ({ clientSocket }) => clientSocket, CLIENT_METHODS, warn)
-      : await overNetwork(own, chosen.right.remote, listener, warn)
+      : await overNetwork(own, chosen.right.remote, rules, warn)
   // An older instance lacks this method, and the next request reports a lost connection.
   if (E.isRight(client)) void client.right.call('announce', isSingle ? { uptimeMillis: process.uptime() * 1000 } : {})
   return E.isLeft(client) || own === undefined
     ? client
-    : configured(client.right, chosen.right?.text ?? withAbsolutePaths(own))
+    : configured(client.right, await settingsText(own, chosen.right?.clusters))
 }

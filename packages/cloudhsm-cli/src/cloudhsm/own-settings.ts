@@ -23,7 +23,7 @@ export type SettingsFile = Readonly<{
 }>
 
 /** Settings that the hsmlab instance does not read itself. */
-export type OwnSettings = SettingsFile & Readonly<{ text: string; configuration: ClientConfiguration }>
+export type OwnSettings = SettingsFile & Readonly<{ configuration: ClientConfiguration }>
 
 const isDataNamed = (environment: Environment): boolean => (environment['HSMLAB_DATA'] ?? '') !== ''
 
@@ -72,5 +72,5 @@ export const readOwnSettings = async (
   if (E.isLeft(text)) return text
   const read = readClientConfiguration(text.right, certificateIn(folder))
   if (E.isLeft(read)) return E.left(problemText(path, [read.left]))
-  return E.right({ ...file, text: text.right, configuration: read.right.configuration })
+  return E.right({ ...file, configuration: read.right.configuration })
 }

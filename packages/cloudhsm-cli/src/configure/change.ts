@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ClusterId, isDefaultHsmAddress } from '@hsmlab/domain'
+import { type ClusterId, isHsmAddress } from '@hsmlab/domain'
 import { mayBeHsm } from '../simulated-address.ts'
 import {
   type ClientConfiguration,
@@ -20,6 +20,8 @@ export type ConfigurationChange = Readonly<{
   /** The port for the addresses, if it differs from CloudHSM's. */
   port?: number
   clusterId?: ClusterId
+  /** The user gave only addresses. */
+  isIdInferred?: boolean
   hsmType?: string
   hsmCaFile?: string
   clientCertPath?: string
@@ -34,12 +36,12 @@ const withAddresses = (
   { addresses, port = HSM_PORT, isListener, hsmAddresses }: ConfigurationChange,
 ): ConfiguredCluster['cluster'] => {
   if (addresses === undefined) return cluster
-  const { hsm_addresses: _replaced, ...rest } = cluster
+  const { hsm_addresses: _replaced, cluster_id_inferred: _earlier, ...rest } = cluster
   const servers = addresses.map((hostname) => ({
     hostname,
     port,
     enable: true,
-    ...(isListener === true && (isDefaultHsmAddress(hostname) || mayBeHsm({ hostname })) && { listener: true }),
+    ...(isListener === true && (isHsmAddress(hostname) || mayBeHsm({ hostname })) && { listener: true }),
   }))
   return { ...rest, servers, ...(hsmAddresses && { hsm_addresses: hsmAddresses }) }
 }
@@ -51,6 +53,7 @@ const changedCluster = (configured: ConfiguredCluster, change: ConfigurationChan
     ...withAddresses(configured.cluster, change),
     ...(change.hsmCaFile === undefined ? {} : { hsm_ca_file: change.hsmCaFile }),
     ...(change.clusterId === undefined ? {} : { cluster_id: change.clusterId }),
+    ...(change.isIdInferred === true && { cluster_id_inferred: true }),
     ...(change.clientCertPath === undefined ? {} : { client_cert_path: change.clientCertPath }),
     ...(change.clientKeyPath === undefined ? {} : { client_key_path: change.clientKeyPath }),
     options: { ...configured.cluster.options, ...change.options },
@@ -92,13 +95,25 @@ export const changeConfiguration = (
   })
 }
 
-/** Adds a cluster. `present` is the cluster that programs used without a configuration. It stays configured. */
+/** Adds a cluster. `present` is the cluster that programs used without a configuration. It stays configured. An entry from `-a` gets its id. */
 export const addCluster = (
   configuration: ClientConfiguration,
   change: ConfigurationChange,
   hsmCaFile: string,
   present?: ConfigurationChange,
 ): E.Either<string, ClientConfiguration> => {
+  const byAddress = configuration.clusters.find(({ cluster }) =>
+    cluster.cluster_id === undefined
+      ? cluster.servers.some(
+          ({ hostname }) =>
+            change.hsmType !== undefined && (change.hsmAddresses ?? change.addresses)?.includes(hostname),
+        )
+      : cluster.cluster_id === change.clusterId && cluster.cluster_id_inferred,
+  )
+  if (byAddress !== undefined) {
+    const clusters = configuration.clusters.map((one) => (one === byAddress ? changedCluster(one, change) : one))
+    return E.right({ ...configuration, clusters })
+  }
   if (configuration.clusters.some(({ cluster }) => cluster.cluster_id === change.clusterId)) {
     return E.left(`Cluster ${change.clusterId ?? ''} is already configured`)
   }

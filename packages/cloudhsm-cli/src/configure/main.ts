@@ -3,7 +3,9 @@ import type { Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import type { AwsEndpoint } from '@hsmlab/adapter-node/aws'
 import {
+  connectToInstance,
   dataDirectory,
+  namedPath,
   type Environment,
   isDataFolder,
   packageVersion,
@@ -17,11 +19,11 @@ import {
   readClientConfiguration,
   type ReadConfiguration,
 } from '@hsmlab/client'
-import type { InstanceFile } from '@hsmlab/protocol/local'
+import { CLIENT_METHODS, type InstanceFile } from '@hsmlab/protocol/local'
 import { type FileProblem, problemText } from '@hsmlab/user-files'
 import { type ClientHome, clientHome, whyNoOpenssl } from '../client-home.ts'
-import { listenerOf } from '../simulated-address.ts'
-import { textOf } from '../syntax/given.ts'
+import { addressRules, listenerOf } from '../simulated-address.ts'
+import { textOf, textsOf } from '../syntax/given.ts'
 import { parseCommand } from '../syntax/parse-command.ts'
 import type { CliArguments } from '../syntax/syntax.ts'
 import { addCluster, changeConfiguration, type ConfigurationChange, isUnnamed, removeCluster } from './change.ts'
@@ -78,9 +80,10 @@ const surroundingsOf = async (
   const isMeant =
     instance !== undefined &&
     (named === undefined || (URL.canParse(named) && new URL(named).origin === instance.endpoint))
+  const servers = textsOf(args, 'addresses').map((hostname) => ({ hostname }))
   return {
     endpoint,
-    listener: listenerOf(environment, endpoint?.url),
+    ...(await addressRules(servers, listenerOf(environment, endpoint?.url), data, endpoint?.url)),
     local: isMeant ? { dataDirectory: data, instance } : undefined,
     isOutside: home.isInstalled || !isDataFolder(data),
     followsAddresses: hasSeveralClusters(tool),
@@ -100,16 +103,40 @@ const presentBeside = async (
   return E.isRight(present) ? present.right.change : undefined
 }
 
-/** Copies the cluster's CA certificate to a client that has none yet, if hsmlab runs on this machine. */
+/** Asks the instance on this machine. Without one the tool goes on, and the instance checks the settings when a program starts. */
+const refuses = async (
+  local: InstanceContext['local'],
+  name: 'cluster-ca' | 'half-client-certificate',
+): Promise<boolean> => {
+  const client =
+    local && (await connectToInstance(local.dataDirectory, ({ clientSocket }) => clientSocket, CLIENT_METHODS))
+  if (client === undefined || E.isLeft(client)) return false
+  const answer = await client.right.call('leniency', { name })
+  client.right.close()
+  return E.isRight(answer) && answer.right.isRefused
+}
+
+const HALF_CERTIFICATE =
+  "AWS's tool needs --client-cert-hsm-tls-file and --client-key-hsm-tls-file in the same command."
+
+const SCENARIO_MARK = 'This CA belongs to an hsmlab scenario. The configure tools replace it.\n'
+
+/**
+ * Copies the cluster's CA certificate to a client that has none yet, if hsmlab runs on this machine. AWS's tools do not. A scenario
+ * creates a new CA for each run, which no image can contain, so its cluster's CA is copied in strict mode too.
+ */
 const copyCertificate = async (
   home: ClientHome,
   path: string,
   { local, isOutside }: InstanceContext,
   { clusterId, hsmCaFile }: ConfigurationChange,
+  environment: Environment,
 ): Attempt<void> => {
-  const isNeeded =
-    isOutside && local !== undefined && clusterId !== undefined && hsmCaFile === undefined && !existsSync(path)
-  if (!isNeeded) return E.right(undefined)
+  if (local === undefined || clusterId === undefined || hsmCaFile !== undefined) return E.right(undefined)
+  const present = await readNamedFileIfAny(path)
+  if (E.isLeft(present) || present.right?.startsWith(SCENARIO_MARK) === false) return E.right(undefined)
+  const isScenario = environment['HSMLAB_CLUSTER_ID'] === clusterId
+  if (!isScenario && (!isOutside || (await refuses(local, 'cluster-ca')))) return E.right(undefined)
   const answer = await withControl(local.dataDirectory, ({ call }) => call('customerCa', { clusterId }))
   if (E.isLeft(answer)) {
     return E.left(
@@ -117,7 +144,9 @@ const copyCertificate = async (
     )
   }
   const { certificate } = answer.right
-  return certificate === undefined ? E.right(undefined) : home.write(path, certificate)
+  return certificate === undefined
+    ? E.right(undefined)
+    : home.write(path, (isScenario ? SCENARIO_MARK : '') + certificate)
 }
 
 type Verb = keyof ReturnType<typeof configureSyntax>
@@ -138,11 +167,14 @@ const configured = async (
   if (asked.right.hsmCaFile !== undefined && !existsSync(asked.right.hsmCaFile)) {
     return E.left(`The file ${asked.right.hsmCaFile} does not exist`)
   }
+  const isHalf = (asked.right.clientCertPath === undefined) !== (asked.right.clientKeyPath === undefined)
+  if (isHalf && (await refuses(surroundings.local, 'half-client-certificate'))) return E.left(HALF_CERTIFICATE)
   const { configuration, unknown } = current.right
+  const presentCa = namedPath(configuration.clusters[0]?.cluster.hsm_ca_file ?? hsmCaFile, home.folder)
   const withNote = (note?: string) =>
     E.map((changed: ClientConfiguration) => ({ configuration: changed, unknown, note }))
   if (verb === 'remove') return withNote()(removeCluster(configuration, asked.right.clusterId ?? ''))
-  const reached = await reach(asked.right, surroundings)
+  const reached = await reach(asked.right, surroundings, presentCa)
   if (E.isLeft(reached)) return reached
   const { change, note } = reached.right
   const present =
@@ -152,8 +184,10 @@ const configured = async (
       ? addCluster(configuration, change, hsmCaFile, present)
       : changeConfiguration(configuration, change, hsmCaFile)
   const copied =
-    E.isRight(changed) && verb === 'change' ? await copyCertificate(home, hsmCaFile, surroundings, change) : changed
-  return E.isLeft(copied) ? copied : withNote(note)(changed)
+    E.isRight(changed) && verb === 'change' && presentCa === hsmCaFile
+      ? await copyCertificate(home, hsmCaFile, surroundings, change, environment)
+      : changed
+  return E.isLeft(copied) ? copied : withNote(isHalf ? `${HALF_CERTIFICATE} ${note ?? ''}`.trim() : note)(changed)
 }
 
 const parsedBy = (tool: Tool, args: ReadonlyArray<string>) => {

@@ -1,25 +1,26 @@
 import { isIP } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
 import type { AwsEndpoint } from '@hsmlab/adapter-node/aws'
-import { isOfThisMachine, withControl } from '@hsmlab/adapter-node/local'
-import { ipV6Of } from '@hsmlab/domain/cluster'
+import { isOfThisMachine, readPemFile, withControl } from '@hsmlab/adapter-node/local'
+import { chooseCluster, clustersAt, eniAddress, hasAddress } from '@hsmlab/domain'
+import { pemBlocks } from '@hsmlab/user-files'
 import { readListenAddress } from '@hsmlab/instance/facts'
 import type { InstanceFile } from '@hsmlab/protocol/local'
-import { hostOf, isSimulated, type Listener } from '../simulated-address.ts'
+import { type AddressRules, hostOf, isSimulated } from '../simulated-address.ts'
 import type { ConfigurationChange } from './change.ts'
 import { hsmsAt, type PlacedHsm, resolveCluster } from './resolve-cluster.ts'
 
 /** The information that a configure tool has about the hsmlab instance. */
-export type InstanceContext = Readonly<{
-  endpoint: AwsEndpoint | undefined
-  listener: Listener | undefined
-  /** The data folder's instance, if it is running and no other instance was specified. */
-  local: Readonly<{ dataDirectory: string; instance: InstanceFile }> | undefined
-  /** The settings are outside a data folder, so the client connects to the configured addresses. */
-  isOutside: boolean
-  /** Whether this client, inside a data folder, selects its cluster by address. The other clients use only the cluster id there. */
-  followsAddresses: boolean
-}>
+export type InstanceContext = AddressRules &
+  Readonly<{
+    endpoint: AwsEndpoint | undefined
+    /** The data folder's instance, if it is running and no other instance was specified. */
+    local: Readonly<{ dataDirectory: string; instance: InstanceFile }> | undefined
+    /** The settings are outside a data folder, so the client connects to the configured addresses. */
+    isOutside: boolean
+    /** Whether this client, inside a data folder, selects its cluster by address. The other clients use only the cluster id there. */
+    followsAddresses: boolean
+  }>
 
 /** A change with reachable addresses, and a note about them for the user. */
 export type ReachableChange = Readonly<{ change: ConfigurationChange; note?: string }>
@@ -90,7 +91,7 @@ const warningOf = (
       ? undefined
       : `No HSM has the address ${addresses.join(' or ')}. Settings in a data folder name HSMs: ${known}`
   }
-  const simulated = addresses.find((hostname) => isSimulated({ hostname }, surroundings.listener))
+  const simulated = addresses.find((hostname) => isSimulated({ hostname }, surroundings))
   if (simulated !== undefined) {
     if (surroundings.listener?.isNamed === true) return undefined
     return `${SIMULATED}, so programs never dial ${simulated}. They need HSMLAB_DATA, HSMLAB_LISTENER or AWS_ENDPOINT_URL. Or name the address of hsmlab's --listen instead, or add --endpoint with hsmlab's AWS endpoint. If hsmlab does listen at ${simulated}, add --listener.`
@@ -104,13 +105,28 @@ const warningOf = (
   )
 }
 
+/** The clusters of the CA in a file. `undefined` if the file cannot be read, or the instance is not on this machine. */
+const clustersOfCa = async ({ local }: InstanceContext, ids: ReadonlyArray<PlacedHsm['clusterId']>, path: string) => {
+  const file = await readPemFile(path, 'certificate')
+  if (local === undefined || E.isLeft(file)) return undefined
+  const own = new Set(pemBlocks(file.right).map(({ base64 }) => base64))
+  const found: string[] = []
+  for (const clusterId of ids) {
+    const answer = await withControl(local.dataDirectory, ({ call }) => call('customerCa', { clusterId }))
+    if (E.isLeft(answer)) return undefined
+    if (pemBlocks(answer.right.certificate ?? '').some(({ base64 }) => own.has(base64))) found.push(clusterId)
+  }
+  return found
+}
+
 /**
  * Fills in reachable addresses for the cluster that a change selects by id or by HSM address. Queries hsmlab, and never connects to the
- * given addresses. Left: why the cluster was not found.
+ * given addresses. `hsmCaFile` is the client's present CA. Left: why the cluster was not found.
  */
 export const reach = async (
   change: ConfigurationChange,
   surroundings: InstanceContext,
+  hsmCaFile = '',
 ): Promise<E.Either<string, ReachableChange>> => {
   const { addresses, clusterId: named } = change
   const { endpoint, isOutside } = surroundings
@@ -118,17 +134,15 @@ export const reach = async (
     return named === undefined ? E.right({ change }) : byClusterId({ ...change, clusterId: named }, surroundings)
   if (change.isListener === true) return E.right({ change })
   const hsms = await knownHsms(surroundings)
-  // The clients know each HSM by its IPv4 address.
-  const ipV4 = addresses.map(
-    (args) => hsms.find(({ address }) => ipV6Of(address) === args.toLowerCase())?.address ?? args,
-  )
-  if (ipV4.some((address, i) => address !== addresses[i])) return reach({ ...change, addresses: ipV4 }, surroundings)
-  // Clusters in different VPCs may have the same addresses.
-  const ids = [...new Set(hsms.flatMap(({ address, clusterId }) => (addresses.includes(address) ? [clusterId] : [])))]
-  const [found] = ids
-  if (found === undefined || endpoint === undefined) {
+  const directory = {
+    ids: [...new Set(hsms.map(({ clusterId }) => clusterId))],
+    addresses: hsms.map((hsm) => ({ ...hsm, isGone: false })),
+  }
+  const spelled = addresses.map((address) => eniAddress(address) ?? address)
+  const located = clustersAt(directory, spelled)
+  if (located.length === 0 || endpoint === undefined) {
     // A setup script may name an HSM that is gone. Its programs then see what a stale address causes.
-    const isGone = hsms.length > 0 && addresses.every((hostname) => isSimulated({ hostname }, surroundings.listener))
+    const isGone = hsms.length > 0 && addresses.every((hostname) => isSimulated({ hostname }, surroundings))
     if (isGone && isOutside && endpoint !== undefined) {
       const reached = throughInstance(change, endpoint.url, surroundings)
       return E.right({ ...reached, note: `No HSM has the address ${addresses.join(' or ')}. ${reached.note ?? ''}` })
@@ -137,11 +151,18 @@ export const reach = async (
     const isListener = endpoint !== undefined && addresses.every((one) => one === hostOf(endpoint.url))
     return E.right({ change: { ...change, isListener }, ...(note !== undefined && { note }) })
   }
-  if (named !== undefined && !ids.includes(named))
-    return E.left(`${addresses.join(', ')} is an HSM of ${found}, not of ${named}`)
-  if (!isOutside && surroundings.followsAddresses) return E.right({ change })
-  if (named === undefined && ids.length > 1)
-    return E.left(`The addresses are in several clusters. Add --cluster-id with one of ${ids.join(', ')}`)
-  const whole = { ...change, clusterId: named ?? found }
+  if (named !== undefined && !located.includes(named))
+    return E.left(`${addresses.join(', ')} is an HSM of ${located.join(', ')}, not of ${named}`)
+  const ofCa =
+    located.length > 1 ? await clustersOfCa(surroundings, directory.ids, change.hsmCaFile ?? hsmCaFile) : undefined
+  const choice = chooseCluster(directory, { clusterId: named, addresses: spelled, ofCa })
+  const own = directory.addresses.filter(({ clusterId }) => choice._tag === 'Chosen' && clusterId === choice.clusterId)
+  const clusterId = own[0]?.clusterId
+  if (clusterId === undefined)
+    return E.left(`The addresses are in several clusters. Add --cluster-id with one of ${located.join(', ')}`)
+  // The clients know each HSM by its IPv4 address.
+  const ipV4 = spelled.map((address) => own.find((hsm) => hasAddress(hsm, address))?.address ?? address)
+  if (!isOutside && surroundings.followsAddresses) return E.right({ change: { ...change, addresses: ipV4 } })
+  const whole = { ...change, addresses: ipV4, clusterId, isIdInferred: named === undefined }
   return E.right(isOutside ? throughInstance(whole, endpoint.url, surroundings) : { change: whole })
 }

@@ -342,3 +342,21 @@ test('only configure-jce has the option that allows clear key extraction', async
   })
   t.is((await run(data, 'pkcs11', option)).code, 2)
 })
+
+test('an address selects one cluster in any spelling, and add-cluster gives its entry the id', async (t) => {
+  const [a, b] = ['cluster-aaaaaaaaaaa', 'cluster-bbbbbbbbbbb']
+  const clone = { ClusterId: b, Hsms: [{ EniIp: '10.0.1.5', State: 'ACTIVE' }] }
+  const { url } = await endpoint(t, 200, { Clusters: [...described.Clusters, clone] })
+  const data = temporaryFolder(t)
+  for (const folder of [data, join(data, 'client')]) {
+    const configure = (line: string) => run(data, 'cli', line, { AWS_ENDPOINT_URL: url, HSMLAB_DATA: folder })
+    const text = () => readFileSync(fileOf(folder, 'cli'), 'utf8')
+    t.regex((await configure('-a 10.0.1.5')).said, /^error: .*several clusters. Add --cluster-id/)
+    t.like(await configure(`-a 10.0.1.5 --cluster-id ${b}`), { code: 0 })
+    t.like(await configure('-a 10.0.1.5 FD00::3:0:0:0:5'), { code: 0 })
+    t.regex(text(), /"10\.0\.3\.5"/)
+    t.is(text().includes('cluster_id_inferred'), folder !== data)
+    t.like(await configure(`add-cluster --cluster-id ${a}`), { code: 0 })
+    t.deepEqual(text().match(/"cluster(?:_id\w*)?"/g), ['"cluster"', '"cluster_id"'])
+  }
+})

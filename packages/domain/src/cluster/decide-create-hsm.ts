@@ -49,16 +49,40 @@ export const takenHosts = (plane: ControlPlane, subnet: M.Subnet): ReadonlySet<n
   return new Set([...hosts, ...interfaces].filter((host) => host !== undefined))
 }
 
-/** The requested address, which must be free. Without a request, the next free address. */
+/** The CIDR blocks in which present and deleted clusters place their HSMs. Clients know the default subnets without this list. */
+export const hsmSubnets = (plane: ControlPlane): ReadonlyArray<string> =>
+  [...new Set(allClusters(plane).flatMap(({ subnets }) => subnets.map(cidrOf)))].filter(
+    (cidr) => !/^10\.0\.(?:[1-9]|1[0-5])\.0\/24$/.test(cidr),
+  )
+
+/**
+ * The hosts of `subnet` whose IPv4 or IPv6 address an HSM in any VPC has. On AWS, a client sees only its own VPC. Here it sees all of them,
+ * so an address should name one HSM.
+ */
+const ambiguousHosts = (plane: ControlPlane, { networkType }: Cluster, subnet: M.Subnet): ReadonlyArray<number> => {
+  const firstOctets = addressIn(subnet, 0).split('.', 2).join('.')
+  return allClusters(plane)
+    .flatMap(hsmsOf)
+    .flatMap(({ place: { eniIp, eniIpV6 } }) => {
+      // An EniIpV6 contains only the last two octets.
+      const hasIpV6 = networkType === 'DUALSTACK' || eniIpV6 !== undefined
+      return hostIn(subnet, hasIpV6 ? eniIp.replace(/^\d+\.\d+/, firstOctets) : eniIp) ?? []
+    })
+}
+
+/** The requested address, which must be free. Without a request, the next free address that no other VPC uses, if there is one. */
 const hostFor = (
   ipAddress: string | undefined,
   plane: ControlPlane,
+  cluster: Cluster,
   subnet: M.Subnet,
 ): E.Either<M.ClusterRejection, number> => {
   const { subnetId } = subnet
   const taken = takenHosts(plane, subnet)
   if (ipAddress === undefined) {
-    const host = nextHost(subnet, plane.lastHosts[subnetId], taken)
+    const last = plane.lastHosts[subnetId]
+    const avoided = new Set([...taken, ...ambiguousHosts(plane, cluster, subnet)])
+    const host = nextHost(subnet, last, avoided) ?? nextHost(subnet, last, taken)
     return host === undefined ? E.left({ _tag: 'SubnetFull', subnetId }) : E.right(host)
   }
   const host = hostIn(subnet, ipAddress)
@@ -76,7 +100,7 @@ const placeAt = ({ networkType }: Cluster, subnet: M.Subnet, host: number, eniId
 export const placeBeside = (plane: ControlPlane, cluster: Cluster, hsm: Hsm, eniId: string): M.HsmPlace | undefined => {
   const subnet = cluster.subnets.find(({ subnetId }) => subnetId === hsm.place.subnetId)
   if (subnet === undefined) return undefined
-  const host = hostFor(undefined, plane, subnet)
+  const host = hostFor(undefined, plane, cluster, subnet)
   return E.isLeft(host) ? undefined : placeAt(cluster, subnet, host.right, eniId)
 }
 
@@ -107,7 +131,7 @@ export const decideCreateHsm = (command: CreateHsm, plane: ControlPlane, limits:
   if (E.isLeft(origin)) return origin
   const overQuota = quotaFor(plane, cluster, limits)
   if (overQuota !== undefined) return E.left(overQuota)
-  const host = hostFor(command.ipAddress, plane, subnet)
+  const host = hostFor(command.ipAddress, plane, cluster, subnet)
   if (E.isLeft(host)) return host
   const place = placeAt(cluster, subnet, host.right, eniId)
   const started: M.ClusterEvent = { type: 'HsmCreationStarted', clusterId, hsmId, ...place, lane, origin: origin.right }

@@ -30,7 +30,7 @@ export {
 export { clusterDecider } from './cluster-decider.ts'
 export { expiryOf, findOwnBackup, RECOVERY_DAYS } from './decide-backups.ts'
 export { findTagged } from './decide-tags.ts'
-export { takenHosts } from './decide-create-hsm.ts'
+export { hsmSubnets, takenHosts } from './decide-create-hsm.ts'
 export { DEFAULT_LIMITS, type Limits } from './decision.ts'
 
 export {
@@ -107,4 +107,3 @@ export {
   regionProblem,
   zonesOf,
 } from './regions.ts'
-export { ipV6Of } from './network.ts'

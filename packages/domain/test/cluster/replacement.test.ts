@@ -3,11 +3,12 @@ import * as E from 'fp-ts/lib/Either.js'
 import { replay } from '@hsmlab/event-sourcing'
 import { type ClusterCommand, clusterDecider, hsmsOf } from '../../src/cluster/index.ts'
 import type { ClusterFact } from '../../src/cluster/messages.ts'
-import type { HsmId } from '../../src/index.ts'
+import type { ClusterId, HsmId } from '../../src/index.ts'
 import {
   active,
   backupId,
   clusterId,
+  createCluster,
   createHsm,
   deleteHsm,
   first,
@@ -15,6 +16,7 @@ import {
   report,
   second,
   third,
+  zoneA,
 } from './samples.ts'
 
 type Log = ReadonlyArray<ClusterFact>
@@ -106,4 +108,23 @@ test('an HSM that joins later cannot become ACTIVE before it is enrolled', (t) =
   const complete = report('CompleteHsmCreation', { hsmId: second })
   t.deepEqual(after(restored, complete), restored)
   t.is(hsmsIn(after(restored, report('EnrolHsm', { hsmId: second }), complete))[1], 'b 10.0.1.11 ACTIVE')
+})
+
+test('an HSM in another VPC gets an IPv4 and an IPv6 address of its own, unless the user asks for a taken one', (t) => {
+  const other = { account: '111111111111', clusterId: 'cluster-bbbbbbbbbbb' as ClusterId }
+  for (const [networkPrefix, networkType, ipAddress, expected] of [
+    ['10.0.1.', 'IPV4', undefined, '10.0.1.11'],
+    ['10.0.1.', 'IPV4', '10.0.1.10', '10.0.1.10'],
+    ['172.16.1.', 'IPV4', undefined, '172.16.1.10'],
+    ['172.16.1.', 'DUALSTACK', undefined, '172.16.1.11'],
+  ] as const) {
+    const vpc = { vpcId: 'vpc-1', subnets: [{ subnetId: 'subnet-1', availabilityZone: zoneA, networkPrefix }] }
+    const log = after(
+      initialized,
+      { ...createCluster, ...other, networkType, vpc, subnetIds: ['subnet-1'] },
+      report('CompleteClusterCreation', other),
+      createHsm(fourth, 9, { ...other, ipAddress }),
+    )
+    t.is(hsmsIn(log).at(-1), `d ${expected} CREATE_IN_PROGRESS`)
+  }
 })

@@ -19,6 +19,7 @@ import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys } from '@hsmlab/protoco
 import { type ControllerSide, controllerSide, controllerSideHandlers, stoppedControllerSide } from '@hsmlab/region'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY } from './any-subject.ts'
+import { keepHsmSubnets } from './keep-hsm-subnets.ts'
 import { keepRecordCopy } from './keep-record-copy.ts'
 import { rawPair } from './keys.ts'
 import {
@@ -103,6 +104,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const controller = opened.right
   controller.setFaults(host.faults.faults)
   keepCustomerCas(controller, paths.root, env.logger)
+  const subnetsSaved = keepHsmSubnets(controller, paths.root, env.logger)
   // One lost record can make a whole cluster unusable, and the log is small.
   const copyRecords = keepRecordCopy(controller.store, recordCopy(paths.controller))
   const updateCopy = async (): Promise<void> => (logs.isOnDisk(paths.controller) ? copyRecords() : undefined)
@@ -119,6 +121,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     close: async () => {
       await updateCopy()
       await controller.close()
+      await subnetsSaved()
     },
   })
 }

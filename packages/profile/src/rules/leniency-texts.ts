@@ -14,6 +14,22 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'The program started although no reachable HSM had one of its configured addresses.',
     'On AWS, the start fails. Run the configure tool with --cluster-id before each start of the program.',
   ],
+  'cluster-ca': [
+    "A configured client had no CA certificate, or one that did not sign the cluster's certificate.",
+    "On AWS, the client cannot connect. Copy the cluster's customerCA.crt to the client, or name it with --hsm-ca-cert.",
+  ],
+  'cluster-without-id': [
+    'cloudhsm-cli used one of several clusters, which was configured with -a.',
+    'On AWS, that cluster has no id and cannot be selected. Add every cluster with add-cluster.',
+  ],
+  'half-client-certificate': [
+    'A client certificate was configured without its key, or a key without its certificate.',
+    "AWS's configure tools need --client-cert-hsm-tls-file and --client-key-hsm-tls-file in the same command.",
+  ],
+  'certificate-in-code': [
+    'A JCE provider got its client certificate from withClientCertPath and withClientKeyPath.',
+    'AWS documents no such methods. Put the certificate into cloudhsm-jce.cfg, and create the provider without a configuration.',
+  ],
   'start-without-hsm': [
     'The program started while no HSM of its cluster was reachable.',
     'On AWS, C_Initialize returns CKR_GENERAL_ERROR. Retry the start.',

@@ -52,11 +52,14 @@ const KnownVpc = t.strict({
 export type KnownVpc = t.TypeOf<typeof KnownVpc>
 
 /** All clusters, deleted ones too, and the default VPC of each Region for the default account. */
-export const ControlPlaneView = t.strict({
-  clusters: t.readonlyArray(KnownCluster),
-  vpcs: t.readonlyArray(KnownVpc),
-  problems: t.readonlyArray(LogProblem),
-})
+export const ControlPlaneView = struct(
+  {
+    clusters: t.readonlyArray(KnownCluster),
+    vpcs: t.readonlyArray(KnownVpc),
+    problems: t.readonlyArray(LogProblem),
+  },
+  { hsmSubnets: t.readonlyArray(t.string) },
+)
 export type ControlPlaneView = t.TypeOf<typeof ControlPlaneView>
 
 /**

@@ -1,7 +1,7 @@
 import type { ClientMethods } from './client-methods.ts'
 
 /** The other methods do not reach the cluster. `connect` is the start of the tool, which precedes its first request. */
-type CliCall = Exclude<keyof ClientMethods, 'announce' | 'configure' | 'relax' | 'clusters'> | 'connect'
+type CliCall = Exclude<keyof ClientMethods, 'announce' | 'configure' | 'relax' | 'leniency' | 'clusters'> | 'connect'
 
 const CHANGES_KEYS_OR_USERS: Readonly<Record<CliCall, boolean>> = {
   connect: false,

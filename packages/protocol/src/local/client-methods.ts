@@ -74,6 +74,11 @@ export const CLIENT_METHODS = {
   configure: { params: t.strict({ settings: t.string }), result: Nothing },
   /** Exempts this connection from `--strict`, if it is the first call. hsmlab uses it to set up its own cluster. */
   relax: { params: Nothing, result: Nothing },
+  /** A configure tool needs a leniency. Strict mode refuses it, and otherwise a running profile counts it. */
+  leniency: {
+    params: t.strict({ name: t.keyof({ 'cluster-ca': null, 'half-client-certificate': null }) }),
+    result: t.strict({ isRefused: t.boolean }),
+  },
   /**
    * The clusters listed in `cloudhsm-cli.cfg`, or else the only existing cluster. `strict` is true under `--strict`. `setsToken`: the tool
    * asks because a command has the attribute `token`, which strict mode refuses.

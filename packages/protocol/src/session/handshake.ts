@@ -17,11 +17,16 @@ const SignedTrustAnchor = t.strict({ clusterId: ClusterIdCodec, certificate: t.s
 
 /**
  * The response at `subjects.memberships`: one membership per cluster, as canonical JSON. `fullDisks` lists the HSMs that are stopped
- * because their disk is full. That list is not signed, and only affects the text of an error.
+ * because their disk is full. That list is not signed, and only affects the text of an error. `subnets` has the CIDR blocks of the
+ * HSMs outside the default subnets.
  */
 export const ClusterMemberships = struct(
   { memberships: t.readonlyArray(SignedMembership) },
-  { fullDisks: t.readonlyArray(t.string), trustAnchors: t.readonlyArray(SignedTrustAnchor) },
+  {
+    subnets: t.readonlyArray(t.string),
+    fullDisks: t.readonlyArray(t.string),
+    trustAnchors: t.readonlyArray(SignedTrustAnchor),
+  },
 )
 export type ClusterMemberships = t.TypeOf<typeof ClusterMemberships>
 

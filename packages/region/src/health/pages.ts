@@ -41,7 +41,16 @@ const localStackJson = (health: Health, { stopped }: LogHealth, services: Readon
 
 const NOTHING: ControlPlaneView = { clusters: [], vpcs: [], problems: [] }
 
-const PATHS = new Set(['/', '/health', '/_localstack/health'])
+/** Clients read this list of CIDR blocks before they dial an address. No bucket can have this name. */
+export const SUBNETS_PATH = '/_hsmlab/hsm-subnets'
+
+const subnetsPage = (subnets: ReadonlyArray<string> | undefined): HttpResponse => ({
+  status: subnets === undefined ? 503 : 200,
+  headers: { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' },
+  body: `${subnets?.join('\n') ?? 'The controller does not answer.'}\n`,
+})
+
+const PATHS = new Set([SUBNETS_PATH, '/', '/health', '/_localstack/health'])
 
 /**
  * The endpoint's unsigned pages for users and scripts. They return status 503 until a cluster is usable and 200 afterwards, so that a
@@ -56,7 +65,8 @@ export const ownPages = (
     const { method, path, headers } = request
     if ((method !== 'GET' && method !== 'HEAD') || isForAws(request) || !PATHS.has(path)) return undefined
     const seen = await view()
-    const { clusters, vpcs, problems } = E.isLeft(seen) ? NOTHING : seen.right
+    const { clusters, vpcs, problems, hsmSubnets } = E.isLeft(seen) ? NOTHING : seen.right
+    if (path === SUBNETS_PATH) return subnetsPage(hsmSubnets)
     const missing = E.isLeft(seen)
       ? 'The controller does not answer.'
       : problems.find(({ kind }) => kind === 'damaged')?.message

@@ -173,7 +173,9 @@ test('a client proxy gets the correct cluster CA from the controller despite net
   world.bus.network.setFaults({ ...ROUGH, alter: 0.3 })
   const asked = Array.from({ length: 20 }, (_, incarnation) => {
     const proxy = startProcess(world, `proxy ${incarnation}`, CLIENT_ZONE, { incarnation, wallShiftMicros: () => 0 })
-    return rememberClusters(proxy, controllerKeys.signing.publicKey).customerCa(clusterId)
+    return rememberClusters(proxy, controllerKeys.signing.publicKey)().then(({ customerCas }) =>
+      customerCas.get(clusterId),
+    )
   })
   const replies = (await drive(world, Promise.all(asked))).filter((each) => each !== undefined)
   check.true(replies.length > 10)

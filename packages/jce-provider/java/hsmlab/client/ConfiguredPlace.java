@@ -35,18 +35,22 @@ public final class ConfiguredPlace implements Place {
       String address = Addresses.ofHsm(server);
       if (address == null) certain.add(server);
       else addresses.add(address);
-      isSimulated |= Addresses.isSimulated(server);
+      isSimulated |= Addresses.isSimulatedHere(server);
     }
-    if (!certain.isEmpty()) return new Network((isSimulated ? settings.withHsmAddresses(addresses) : settings).withServers(certain));
+    if (!certain.isEmpty()) {
+      for (Settings.Server server : servers) isSimulated = isSimulated || Addresses.isSimulated(server);
+      return new Network((isSimulated ? settings.withHsmAddresses(addresses) : settings).withServers(certain));
+    }
     Place usual = usualPlace(isSimulated);
     Settings ofHsms = settings.withHsmAddresses(addresses);
     if (usual instanceof LocalInstance instance) return new ConfiguredPlace(instance.with(ofHsms), ofHsms, isSimulated ? null : direct);
     List<Settings.Server> listeners = usual == null ? List.of() : usual.settings().listeners();
     if (listeners.isEmpty()) return direct;
     for (Settings.Server server : servers) {
-      if (listeners.stream().anyMatch(known -> known.name().equals(server.name()))) {
+      if (listeners.stream().anyMatch(known -> known.name().equals(server.name()) && known.isListener())) {
         return new Network(settings.withServers(List.of(new Settings.Server(server.name(), server.port(), true))));
       }
+      if (listeners.stream().anyMatch(known -> known.name().equals(server.name()))) return direct;
     }
     return new ConfiguredPlace(new Network(ofHsms.withServers(listeners)), ofHsms, isSimulated ? null : direct);
   }

@@ -35,7 +35,7 @@ public final class Places {
   /** Returns `null` if there are neither settings nor a data folder. */
   static Place findAny() throws IOException {
     Path named = variable("HSMLAB_DATA");
-    Path data = named == null ? nearestData() : named;
+    Path data = dataFolder();
     Path file = settingsFile(data, named != null);
     Settings settings = file == null ? Settings.none() : Settings.read(file);
     Path socket = variable("HSMLAB_PKCS11_SOCKET");
@@ -51,7 +51,10 @@ public final class Places {
     return data == null ? null : LocalInstance.in(data, settings);
   }
 
-  private static Path nearestData() {
+  /** Returns `null` if there is none. */
+  static Path dataFolder() throws IOException {
+    Path named = variable("HSMLAB_DATA");
+    if (named != null) return named;
     for (Path folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent()) {
       if (Files.exists(folder.resolve(".hsmlab"))) return folder.resolve(".hsmlab");
     }

@@ -8,11 +8,13 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
 /** The content of `cloudhsm-jce.cfg`: the cluster and its options. */
@@ -153,10 +155,10 @@ public final class Settings {
     return servers;
   }
 
-  /** The servers that may be dialled. */
+  /** The servers that are not known to be HSMs. */
   List<Server> listeners() throws IOException {
     List<Server> listeners = new ArrayList<>();
-    for (Server server : servers()) if (!Addresses.isSimulated(server)) listeners.add(server);
+    for (Server server : servers()) if (!Addresses.isSimulatedHere(server)) listeners.add(server);
     return listeners;
   }
 
@@ -202,8 +204,24 @@ public final class Settings {
     return "true".equalsIgnoreCase(String.valueOf(Json.member(cluster, "options", option)).trim());
   }
 
-  /** The settings to send to hsmlab, which applies the options and reports errors with file and line. */
+  /** Returns an empty text if the CA file has no certificate. hsmlab decides whether that is an error. */
+  private String caAsPem() {
+    StringBuilder pem = new StringBuilder();
+    try {
+      for (X509Certificate certificate : UserFiles.certificates(caFile())) {
+        String body = Base64.getEncoder().encodeToString(certificate.getEncoded());
+        pem.append("-----BEGIN CERTIFICATE-----\n").append(body).append("\n-----END CERTIFICATE-----\n");
+      }
+    } catch (IOException | GeneralSecurityException unusable) {
+      return "";
+    }
+    return pem.toString();
+  }
+
+  /** The settings to send to hsmlab, which applies the options and reports errors with file and line. The CA is added on the same line. */
   byte[] forInstance() {
-    return ((text == null ? Json.write(root) : text) + "\0jce\0" + name()).getBytes(StandardCharsets.UTF_8);
+    String member = "\"hsm_ca_certificates\":" + Json.write(List.of(text == null ? "" : caAsPem())) + ",";
+    String whole = (text == null ? Json.write(root) : text).replaceFirst("(?=\"clusters\"\\s*:)", Matcher.quoteReplacement(member));
+    return (whole + "\0jce\0" + name()).getBytes(StandardCharsets.UTF_8);
   }
 }
