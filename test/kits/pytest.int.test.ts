@@ -199,7 +199,7 @@ test.serial('the released conftest.py uses the instance of hsmlab run while the 
 
 test('pyflakes accepts the plug-in and the Python examples', async (t) => {
   if (!hasTools(t, 'pyflakes3')) return
-  const files = ['packages/testing/pytest', 'examples/pytest', 'test/kits'].flatMap(filesUnder)
+  const files = ['packages/testing/pytest', 'examples/probe', 'examples/pytest', 'test/kits'].flatMap(filesUnder)
   const python = files.filter((path) => path.endsWith('.py'))
   const { status, text } = await run(toolOf(t, 'pyflakes3'), python, { cwd: root })
   t.is(status, 0, text)

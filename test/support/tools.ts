@@ -182,6 +182,7 @@ const finders = {
   /** A pseudo terminal for a command. */
   script: () => onPath('script'),
   'softhsm2-util': () => onPath('softhsm2-util'),
+  'pkcs11-spy.so': () => inLibraries('pkcs11-spy.so'),
   'libsofthsm2.so': () => inLibraries('softhsm/libsofthsm2.so'),
   sops: inApplications('sops'),
   'ssh-agent': () => onPath('ssh-agent'),

@@ -1,12 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ClientResult, type EndUse, isRefusal, type KeyFunction } from '@hsmlab/client'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
-import { CKD, refuse } from '@hsmlab/pkcs11'
+import { CKA, CKD, refuse } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { type CallResult, type Reply, whenDone } from '../call-result.ts'
 import type { Attribute } from '../attribute.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
+import { toKeyValue } from '../keys/attribute-values.ts'
 import { keyTemplate, statedKind } from '../keys/templates.ts'
 import { beginKeyOperation, withCheckedKey } from '../operations/begin.ts'
 import { roomWithIv, splitNewIv, underNewIv } from '../operations/new-iv.ts'
@@ -29,7 +30,7 @@ const isRawEcdh = ({ parameter }: CallMechanism): boolean => parameter._tag === 
 const RAW_SECRET_IS_EXTRACTABLE = refuse(
   'CKR_ATTRIBUTE_VALUE_INVALID',
   'CloudHSM takes no CKA_EXTRACTABLE false for a key from ECDH with CKD_NULL.',
-  'Leave the attribute out, or use a KDF.',
+  'Leave the attribute out, or use a KDF such as CKD_CLOUDHSM_X963_SHA256_KDF.',
 )
 
 /** Returns `undefined` if `payload` cannot be a key. An unknown wrapping key is counted as a miss, and not here. */
@@ -93,9 +94,11 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     const begun = begin(session, use, mechanism, key)
     const prepared = prepare(session, use, given)
     if (E.isLeft(begun)) return withTemplateError(begun.left, prepared)
-    if (E.isLeft(prepared)) return prepared
-    const isLocked = prepared.right.template.CKA_EXTRACTABLE === false
+    const isLocked = given.some(
+      ({ type, value }) => type === CKA.CKA_EXTRACTABLE && toKeyValue('CKA_EXTRACTABLE', value) === false,
+    )
     if (isLocked && mechanism !== undefined && isRawEcdh(mechanism)) return RAW_SECRET_IS_EXTRACTABLE
+    if (E.isLeft(prepared)) return prepared
     return handleOf(session, ask(begun.right, prepared.right.template, prepared.right.options))
   }
 
