@@ -21,7 +21,7 @@ def hsmlab(*arguments):
 
 
 def log_in():
-    session = library.openSession(1, p.CKF_RW_SESSION)
+    session = library.openSession(library.getSlotList()[0], p.CKF_RW_SESSION)
     session.login("user1:password1")
     return session
 

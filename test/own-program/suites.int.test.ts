@@ -67,7 +67,7 @@ test('a key without a usage attribute gets a warning, unless the program can use
   const run = (program: string) =>
     home.hsmlab('run', '--json', '--max=unusable-key=0', '--', 'sh', '-c', suite(t, program))
   const usable = await run('usable')
-  t.deepEqual([usable.status, warningsOf(usable)], [0, []], usable.text)
+  t.deepEqual([usable.status, warningsOf(usable)], [0, ['not-strict non-sensitive-key']], usable.text)
   const unusable = await run('unusable')
   t.is(unusable.status, 123, unusable.text)
   t.like(jsonOf(unusable), {

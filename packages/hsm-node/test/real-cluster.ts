@@ -43,6 +43,7 @@ export const realCluster = async (
   diskOf: (zone: number) => Disk = memoryDisk,
   settings: Partial<HsmSettings> = {},
   callTracker?: CallTracker,
+  mode: 'FIPS' | 'NON_FIPS' = 'NON_FIPS',
 ) => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
   const bus = memoryBus({ clock })
@@ -104,7 +105,7 @@ export const realCluster = async (
       availabilityZone: zones[zone]!,
       eniIp,
       hsmType: 'hsm2m.medium',
-      mode: 'NON_FIPS' as const,
+      mode,
       first: zone === 0,
       controllerKey: toBase64(controller.publicKey),
     }
@@ -123,7 +124,7 @@ export const realCluster = async (
     const membership: Membership = {
       clusterId: CLUSTER_ID,
       version,
-      mode: 'NON_FIPS',
+      mode,
       hsmType: 'hsm2m.medium',
       members: members.filter((_, zone) => of.includes(zone)),
       ...more,

@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from 'node:crypto'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { ecParams, ecPkcs8, ecPointOf, ecSpki, ed25519Params } from '@hsmlab/crypto'
@@ -247,5 +248,17 @@ test('Ed25519, ML-DSA and 3DES keys are generated and work on all HSMs', async (
   t.is(triple.attributes.CKA_VALUE_LEN, 24)
   const des = { type: CKM.CKM_DES3_ECB, parameter: NO_PARAMETER }
   t.true(E.isRight(await settled(application.encrypt(triple.handle, des, BLOCK))))
+  await cluster.close()
+})
+
+test('an HSM in FIPS mode refuses an RSA private key of 1,024 bits', async (t) => {
+  const cluster = await realCluster(undefined, undefined, undefined, undefined, 'FIPS')
+  const application = await cluster.loggedIn()
+  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 1024 })
+  const value = Uint8Array.from(privateKey.export({ type: 'pkcs8', format: 'der' }))
+  const template = { CKA_CLASS: 'CKO_PRIVATE_KEY', CKA_KEY_TYPE: 'CKK_RSA', CKA_TOKEN: true } as const
+  t.like(await cluster.settled(application.createKey(template, value, TOKEN)), {
+    left: { _tag: 'CKR_ATTRIBUTE_VALUE_INVALID' },
+  })
   await cluster.close()
 })

@@ -62,9 +62,8 @@ const firstKey = (started: StartSummary, clusterId: string, module: string): Try
   const isKnown = loginOn(started, clusterId, username) === 'holds'
   const login = isKnown ? `-l -p ${username}:${password}` : '-l'
   // CloudHSM refuses the public keys that pkcs11-tool asks for by default.
-  const kind = started.status.strict === true ? ' --private' : ''
   return [
-    `pkcs11-tool --module ${module} ${login} --keypairgen --key-type EC:prime256v1 -a first${kind}`,
+    `pkcs11-tool --module ${module} ${login} --keypairgen --key-type EC:prime256v1 -a first --private`,
     isKnown ? '' : 'asks for the PIN: <crypto user>:<password>',
   ]
 }
