@@ -114,6 +114,13 @@ test('a child snapshot cannot be smaller than its parent, or choose its own encr
   t.is(await start({}), 'accepted')
 })
 
+test('StartSnapshot returns the parent, also for a repeated request', async (t) => {
+  const { direct, SnapshotId: ParentSnapshotId } = await withSnapshot(t)
+  const input = { ParentSnapshotId, VolumeSize: 2, ClientToken: 'child' }
+  t.like(await direct.call('StartSnapshot', input), { ParentSnapshotId })
+  t.like(await direct.call('StartSnapshot', input), { ParentSnapshotId })
+})
+
 test('ListChangedBlocks refuses snapshots of different volumes', async (t) => {
   const { ec2, direct, newVolume, SnapshotId: FirstSnapshotId } = await withSnapshot(t)
   const { SnapshotId: SecondSnapshotId = '' } = await ec2.call('CreateSnapshot', { VolumeId: await newVolume() })

@@ -48,8 +48,12 @@ const keyFor = (
 }
 
 export const writeRows = (ebs: Ebs): DirectRows<'StartSnapshot' | 'PutSnapshotBlock' | 'CompleteSnapshot'> => {
-  const view = (snapshot: Omit<Snapshot, 'blocks' | 'written' | 'writtenAt'>): StartSnapshotResponse => ({
+  const view = (
+    snapshot: Omit<Snapshot, 'blocks' | 'written' | 'writtenAt'>,
+    parentId: string | undefined,
+  ): StartSnapshotResponse => ({
     SnapshotId: snapshot.snapshotId,
+    ParentSnapshotId: parentId,
     OwnerId: snapshot.account,
     Status: 'pending',
     StartTime: snapshot.at,
@@ -89,7 +93,7 @@ export const writeRows = (ebs: Ebs): DirectRows<'StartSnapshot' | 'PutSnapshotBl
         const [before] = madeWith(state, 'snapshots', accountRegion, token)
         if (before !== undefined) {
           return before.size === size
-            ? E.right(view(before))
+            ? E.right(view(before, parentId))
             : E.left({ code: 'ConflictException', message: 'The client token was used for another snapshot.' })
         }
         const parent = parentId === undefined ? undefined : findIn(ebs, state, call, parentId, 'completed')
@@ -121,7 +125,10 @@ export const writeRows = (ebs: Ebs): DirectRows<'StartSnapshot' | 'PutSnapshotBl
         const done = await change(ebs, ({ snapshots }) => {
           if (parentId !== undefined && !snapshots.has(parentId)) return noSuchSnapshot(parentId)
           const shared = parentId === undefined ? {} : { blocksOf: parentId }
-          return decided([{ type: 'SnapshotStarted', ...started, ...shared }], view({ ...started, at: ebs.now() }))
+          return decided(
+            [{ type: 'SnapshotStarted', ...started, ...shared }],
+            view({ ...started, at: ebs.now() }, parentId),
+          )
         })
         return E.mapLeft(passedOn)(done)
       },
