@@ -122,7 +122,7 @@ const RecordPane = ({ row, call }: Readonly<{ row: AuditRow; call: Call }>): JSX
           Key: <Key row={row} />
         </p>
       )}
-      {row.responseCode !== 0 && <p class="bad">{REASONS[row.responseCode]}</p>}
+      {row.responseCode !== 0 && <p class="bad">{REASONS[row.responseCode] ?? 'The HSM refused the command.'}</p>}
       <Loaded state={state} name="the record">
         {(text) => <pre tabIndex={0}>{text}</pre>}
       </Loaded>

@@ -44,7 +44,7 @@ const AUDIT_ACTIONS: Readonly<Record<AuditOpcode, string>> = {
   CN_ZEROIZE: 'erased the HSM',
 }
 
-/** The verb phrase for a record. Refused logins, which the HSM also records, have their own. */
+/** The verb phrase for a record. Refused logins have their own. */
 export const auditActionText = ({ opcode, responseCode }: Pick<AuditRecord, 'opcode' | 'responseCode'>): string => {
   if (responseCode === 0) return AUDIT_ACTIONS[opcode]
   return opcode === 'CN_LOGIN' ? 'failed to log in' : `failed: ${AUDIT_ACTIONS[opcode]}`

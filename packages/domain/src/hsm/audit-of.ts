@@ -22,10 +22,14 @@ const RESPONSE_TEXTS: Readonly<Record<number, string>> = {
   163: 'RET_USER_LOGIN_FAILURE',
 }
 
+/** AWS publishes codes only for failed logins, so every other refusal gets this one. */
+const REFUSED = 255
+
 type Entry = Readonly<{
   opcode: AuditOpcode
   session?: number
   hsmReturn?: number
+  responseText?: string
   user?: Readonly<{ username: string; role: HsmRole }>
   keyHandle?: number
   publicKeyHandle?: number
@@ -84,6 +88,8 @@ const entriesOf = ({ event }: HsmFact): ReadonlyArray<Entry> => {
       return [{ opcode: 'CN_LOGIN', session: event.session, user: event }]
     case 'LoginRefused':
       return [{ opcode: 'CN_LOGIN', session: event.session, user: event, hsmReturn: event.hsmReturn }]
+    case 'CommandRefused':
+      return [{ ...event, hsmReturn: REFUSED, responseText: event.code }]
     case 'LoggedOut':
       return [{ opcode: 'CN_LOGOUT', session: event.session, user: event }]
     case 'ApplicationFinalized':
@@ -180,7 +186,7 @@ const recordOf = (cursor: AuditCursor, hsmId: HsmId, timeMicros: number, entry: 
     ...(keyHandle === undefined ? {} : { publicKeyHandle }),
     rebootCounter: cursor.rebootCounter,
     responseCode,
-    responseText: RESPONSE_TEXTS[responseCode] ?? 'UNKNOWN',
+    responseText: entry.responseText ?? RESPONSE_TEXTS[responseCode] ?? 'UNKNOWN',
     sequence: cursor.sequence,
     session,
     timeMicros,

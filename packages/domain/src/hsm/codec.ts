@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec, type EventOf, type FactCodec, tableFacts } from '@hsmlab/event-sourcing'
+import { Base64Codec, type EventOf, type FactCodec, struct, tableFacts } from '@hsmlab/event-sourcing'
 import {
   AvailabilityZoneCodec,
   ClusterIdCodec,
@@ -8,6 +8,7 @@ import {
   KeyHandleCodec,
   UsernameCodec,
 } from '../identifiers.ts'
+import { AUDIT_OPCODE } from '../audit/opcodes.ts'
 import { CertificateRecord } from '../certificate/certificate-record.ts'
 import { KeyRecord, Tombstone } from '../key/key-record.ts'
 import { MtlsLevel, MtlsPolicy, TrustAnchor } from '../mtls/mtls-policy.ts'
@@ -95,6 +96,11 @@ export const HSM_EVENTS = {
   OwnChannelOpened: t.strict(Session),
   LoginSucceeded: t.strict(Person),
   LoginRefused: t.strict({ ...Session, username: t.string, role: HsmRoleCodec, hsmReturn: t.number }),
+  /** A refused management command. `code` is the name of its PKCS#11 code. The user and the key are those of its audit record. */
+  CommandRefused: struct(
+    { ...Session, opcode: t.keyof(AUDIT_OPCODE), code: t.string },
+    { user: t.strict({ username: t.string, role: HsmRoleCodec }), keyHandle: t.number },
+  ),
   LoggedOut: t.strict(Person),
   ApplicationFinalized: t.strict(Person),
   UserCreated: t.intersection([t.strict({ ...Person, commandId: CommandIdCodec, verifier: Base64Codec }), ChangedAt]),

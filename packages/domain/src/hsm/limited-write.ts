@@ -44,6 +44,7 @@ const isHeldBack = (event: HsmEvent): boolean => {
     case 'OwnChannelOpened':
     case 'LoginSucceeded':
     case 'LoginRefused':
+    case 'CommandRefused':
     case 'LoggedOut':
     case 'ApplicationFinalized':
     case 'HandlesReserved':

@@ -151,6 +151,7 @@ const FOR_AUDIT = {
   BackupTaken: true,
   ChannelOpened: true,
   OwnChannelOpened: true,
+  CommandRefused: true,
   LoggedOut: true,
   ApplicationFinalized: true,
   SessionKeyGenerated: true,

@@ -29,7 +29,7 @@ test('the golden log of version 1 folds to the recorded state', (t) => {
 })
 
 test('the golden log holds every type of event', (t) => {
-  t.is(new Set(facts.map(({ event }) => event.type)).size, 45)
+  t.is(new Set(facts.map(({ event }) => event.type)).size, 46)
 })
 
 test('the current encoder reproduces the golden log of version 1', (t) => {

@@ -12,6 +12,7 @@ import {
 import type { TimedRequest } from '../channel/request-times.ts'
 import type { Session } from '../channel/session-table.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
+import { auditRefusals } from './audit-refusals.ts'
 import { HANDLERS } from './handlers.ts'
 import { type Answer, MALFORMED, NOT_LOGGED_IN, type Refusal } from './reply.ts'
 
@@ -78,14 +79,19 @@ const routeOf = (name: OperationName): Route => {
   const isBytes = reply === (BYTES as unknown)
   const encoded = (result: Result): Answer => (E.isLeft(result) ? result : E.right(reply.encode(result.right)))
 
-  const answer: Route['answer'] = (core, origin, body) => {
-    const request = requests.decode(body)
-    if (request === undefined) return MALFORMED
+  const handle = (core: HsmCore, origin: string | Session, request: unknown): Answer | Promise<Answer> => {
     const refused = typeof origin === 'string' ? undefined : refusalOf(asker, origin)
     if (refused !== undefined) return refused
     const result = handler(core, origin, request)
     if (isBytes) return result as Answer | Promise<Answer>
     return result instanceof Promise ? result.then(encoded) : encoded(result)
+  }
+  const audited = auditRefusals(name)
+  const answer: Route['answer'] = (core, origin, body) => {
+    const request = requests.decode(body)
+    if (request === undefined) return MALFORMED
+    const result = handle(core, origin, request)
+    return audited === undefined || typeof origin === 'string' ? result : audited(core, origin, request, result)
   }
   return { ...rules, answer }
 }
