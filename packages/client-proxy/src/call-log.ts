@@ -6,10 +6,15 @@ import type { CallListener } from '@hsmlab/pkcs11-server/p11-kit'
 
 type Line = Readonly<{ level: 'debug' | 'error'; text: string }>
 
+/** The two lines of "HSM throttling", without their module names. Alarms on a program's log match them. */
+const THROTTLED_TEXT =
+  'Failed to prepare E2E response. Error: Received error response code from Server. Response Code: 187. Received error from the server. Error: This operation is already in progress. Internal error code: 0x000000BB'
+
 const lineOf = (call: string, answer: CallResult<unknown>): Line => {
   if (E.isRight(answer)) return { level: 'debug', text: `${call}: CKR_OK` }
   const refusal = answer.left
-  const { _tag, message, hsmReturn } = refusal
+  const { _tag, hsmReturn } = refusal
+  const message = refusal.reasonCode === 'throttled' ? THROTTLED_TEXT : refusal.message
   const reason = reasonOf({ ...refusal, message: hsmReturn === 0 ? message : `${message} (HSM code ${hsmReturn})` })
   return { level: isProbingError(call, refusal) ? 'debug' : 'error', text: `${call}: ${_tag}: ${reason}` }
 }

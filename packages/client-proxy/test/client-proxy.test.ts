@@ -242,3 +242,11 @@ test('a failed call is logged as an error, unless programs provoke that failure 
     t.is(errorLine('C_Sign', result), level === 'error' ? text : undefined)
   }
 })
+
+test("the log line of a throttled call has both texts of AWS's library", (t) => {
+  const throttled = { ...rejection('CKR_FUNCTION_FAILED', 'Why.'), hsmReturn: 187, reasonCode: 'throttled' } as const
+  t.regex(
+    errorLine('C_Sign', E.left(throttled)) ?? '',
+    /Failed to prepare E2E response\. .*Response Code: 187.*0x000000BB/,
+  )
+})
