@@ -13,6 +13,8 @@ import type { UnsupportedMembers } from './unsupported.ts'
 export type Call = Readonly<{
   caller: Caller
   requestId: string
+  /** Set only for the call of an HTTP request. */
+  userAgent?: string | undefined
   /** The service that makes the call on the caller's behalf: `s3.amazonaws.com`. */
   via?: string | undefined
   /** Set if the call may change state. Its events must carry this cause. See `withCauses`. */

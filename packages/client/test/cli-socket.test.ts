@@ -179,7 +179,7 @@ for (const isStrict of [true, false]) {
     const users = (count: number) => Array.from({ length: count }, (_, i) => `user${i}` as Username)
     script(hsms, 'getKey', () => ({ reply: { key: { ...keyView(handle), sharedWith: users(7) } } }))
     script(hsms, 'changeKey', () => ({ reply: { record: keyRecord(handle) } }))
-    script(hsms, 'mtlsPolicy', () => ({ reply: NO_MTLS }))
+    script(hsms, 'mtlsPolicy', () => ({ reply: { ...NO_MTLS, anchors: [{ reference: 2, certificate: 'known' }] } }))
     script(hsms, 'registerTrustAnchor', () => ({ reply: { reference: 1 } }))
     script(hsms, 'changePassword', () => DONE)
     script(hsms, 'listUsers', () => ({
@@ -188,6 +188,8 @@ for (const isStrict of [true, false]) {
       },
     }))
     const signing = { handle, mechanism: MECHANISM, message: BYTES, signature: BYTES }
+    script(hsms, 'findKeys', () => ({ reply: { handles: [handle], keys: [keyView(handle)], more: false } }))
+    const search = { filter: {}, skip: 0, limit: 1 }
     const sharing = (username: string, shared: boolean) => ({ handle, change: { share: { username, shared } } })
     for (const [method, params, leniency] of [
       ['generateKey', { mechanism: 0, template: {}, sharedWith: users(7) }],
@@ -201,9 +203,14 @@ for (const isStrict of [true, false]) {
       ['verify', { ...signing, wasBareDigest: true }, 'bare-rsa-digest'],
       ['registerTrustAnchor', { certificate: 'CA' }],
       ['registerTrustAnchor', { certificate: 'CA', isDer: true }, 'der-trust-anchor'],
+      ['registerTrustAnchor', { certificate: 'known' }, 'repeated-trust-anchor'],
       ['changePassword', ADMIN],
       ['changePassword', { ...ADMIN, username: 'idle' }],
       ['changePassword', { ...ADMIN, username: 'busy' }, 'logged-in-password'],
+      ['findKeys', search],
+      ['findKeys', { ...search, needsCryptoUser: true }, 'cli-login'],
+      ['logout', {}],
+      ['findKeys', search, 'cli-login'],
     ] as const) {
       const title = `${method} ${JSON.stringify(params)}`
       t.is((await status(method, params)) === 'OK', !isStrict || leniency === undefined, title)

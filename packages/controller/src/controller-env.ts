@@ -37,6 +37,8 @@ export type TransitionDelays = Readonly<{
   createHsm: number
   /** From CreateHsm to the backup for the new HSM. Later changes to users do not reach that HSM. */
   backUpForHsm: number
+  /** Like `createHsm`, for the HSMs of `delayJoin`. */
+  join: number
   initialize: number
   /** From `cluster activate` to the state ACTIVE. */
   activate: number
@@ -83,6 +85,7 @@ export const DEFAULT_CONTROLLER_SETTINGS: ControllerSettings = {
     createCluster: 0,
     createHsm: 0,
     backUpForHsm: 0,
+    join: 0,
     initialize: 0,
     activate: 0,
     deleteHsm: 0,
@@ -113,6 +116,7 @@ export const REAL_TIME_CONTROLLER_SETTINGS: ControllerSettings = {
     createCluster: MINUTE,
     createHsm: 313_000,
     backUpForHsm: 50_000,
+    join: 0,
     initialize: 2 * MINUTE,
     activate: 80_000,
     deleteHsm: 2 * MINUTE,
@@ -123,6 +127,15 @@ export const REAL_TIME_CONTROLLER_SETTINGS: ControllerSettings = {
   hindranceMillisMax: 10 * MINUTE,
   replaceAfterMillis: 10 * MINUTE,
 }
+
+/** Long enough for the next command of a script that does not wait. */
+const WINDOW_MILLIS = 5000
+
+/** For strict mode: an activation and the join of a further HSM take a few seconds. On AWS, they take minutes. */
+export const withOpenWindows = (settings: ControllerSettings): ControllerSettings => ({
+  ...settings,
+  delays: { ...settings.delays, activate: Math.max(settings.delays.activate, WINDOW_MILLIS), join: WINDOW_MILLIS },
+})
 
 /** Limits that AWS raises on request, or that it did not enforce in the past. */
 export type Allowances = Readonly<{

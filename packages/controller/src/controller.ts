@@ -115,6 +115,8 @@ export interface Controller extends BackupRequests {
   readonly setFaults: (faults: ReadonlyArray<Fault>) => void
   /** Removes the minimum time from the transitions of a cluster that have already begun. */
   readonly hurry: (clusterId: ClusterId) => void
+  /** Applies the delay `join` to an HSM that a user has just requested. hsmlab's own HSMs and replacements do not get it. */
+  readonly delayJoin: (hsmId: HsmId) => void
   /** True if the creation of an HSM waits for a fault to be healed, or for its minimum time. */
   readonly isDelayed: (hsm: Hsm) => boolean
 

@@ -5,6 +5,7 @@ export {
   REAL_TIME_CONTROLLER_SETTINGS,
   withAllowances,
   withBackupDay,
+  withOpenWindows,
 } from './controller-env.ts'
 export { CONTROLLER_LOG, controllerFold, VAULT_DAMAGED } from './controller-fold.ts'
 export type { ControllerOpenFailure } from './controller-log.ts'

@@ -24,7 +24,7 @@ import { controllerDueWork } from './due-work.ts'
 import { fallbackProblems } from './fallbacks.ts'
 import { logGapProblems, lostBackupProblems, readyBackups, withLogGaps } from './log-gaps.ts'
 import { controllerNetworks } from './networks.ts'
-import { NORMAL_PACE, paceWith } from './pace.ts'
+import { NORMAL_PACE, paceWith, paceWithJoin } from './pace.ts'
 import { plan } from './plan.ts'
 import { withHindrances } from './hindrances.ts'
 import { connectHsmNodes } from './hsm-nodes.ts'
@@ -140,6 +140,9 @@ const runController = (
       if (![...planNow().values()].some((step) => step.clusterId === clusterId && step.waitMillis > 0)) return
       pace = { ...pace, hurriedMicros: new Map([...pace.hurriedMicros, [clusterId, log.now()]]) }
       runner.planAgain()
+    },
+    delayJoin: (hsmId) => {
+      pace = paceWithJoin(pace, hsmId, log.durable().plane)
     },
     isDelayed: (hsm) =>
       hsm.state === 'CREATE_IN_PROGRESS' && (settings.delays.createHsm > 0 || (pace.holdsJoins && hasContent(hsm))),

@@ -1,5 +1,5 @@
-import type { ClusterId } from '@hsmlab/domain'
-import { allClusters, type Cluster, type ControlPlane } from '@hsmlab/domain/cluster'
+import type { ClusterId, HsmId } from '@hsmlab/domain'
+import { allClusters, type Cluster, type ControlPlane, hasContent, hsmsOf } from '@hsmlab/domain/cluster'
 import type { Fault } from '@hsmlab/protocol/local'
 
 /** Requests that delay or hasten the controller's steps. They are kept in memory only, so the operator repeats them after a restart. */
@@ -12,6 +12,8 @@ export type Pace = Readonly<{
   backupsBefore: ReadonlyMap<ClusterId, number> | undefined
   /** A cluster's transitions that began at or before this time have no minimum duration. */
   hurriedMicros: ReadonlyMap<ClusterId, number>
+  /** The new HSMs to which the delay `join` applies. */
+  delayedJoins: ReadonlyArray<HsmId>
 }>
 
 export const NORMAL_PACE: Pace = {
@@ -19,6 +21,7 @@ export const NORMAL_PACE: Pace = {
   holdsActivation: false,
   backupsBefore: undefined,
   hurriedMicros: new Map(),
+  delayedJoins: [],
 }
 
 /** The pace while exactly these faults are active. */
@@ -32,6 +35,17 @@ export const paceWith = (pace: Pace, faults: ReadonlyArray<Fault>, plane: Contro
     backupsBefore: has('backup') ? (pace.backupsBefore ?? counts()) : undefined,
   }
 }
+
+/** Adds an HSM if it joins others, and forgets the HSMs that have joined. */
+export const paceWithJoin = (pace: Pace, added: HsmId, plane: ControlPlane): Pace => ({
+  ...pace,
+  delayedJoins: allClusters(plane)
+    .flatMap((cluster) => (cluster.phase === 'ACTIVE' && hsmsOf(cluster).some(hasContent) ? hsmsOf(cluster) : []))
+    .filter(
+      ({ hsmId, state }) => state === 'CREATE_IN_PROGRESS' && (hsmId === added || pace.delayedJoins.includes(hsmId)),
+    )
+    .map(({ hsmId }) => hsmId),
+})
 
 export const isBackupRequested = ({ backupsBefore }: Pace, { clusterId, phase, backupsTaken }: Cluster): boolean =>
   phase === 'ACTIVE' && backupsBefore?.get(clusterId) === backupsTaken

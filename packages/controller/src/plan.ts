@@ -106,7 +106,10 @@ const backupSource = (cluster: Cluster, context: PlanContext, except?: HsmId): H
 }
 
 const creationDelay = (cluster: Cluster, hsm: Hsm, context: PlanContext): number =>
-  delayOf(context, cluster, targetType(cluster) === undefined ? 'createHsm' : 'changeHsmType', hsm.since)
+  Math.max(
+    delayOf(context, cluster, targetType(cluster) === undefined ? 'createHsm' : 'changeHsmType', hsm.since),
+    context.pace.delayedJoins.includes(hsm.hsmId) ? delayOf(context, cluster, 'join', hsm.since) : 0,
+  )
 
 /** True if a new HSM must stay outside the membership after its restore. Clients do not know it, so changes to users do not reach it. */
 const joinsLater = (cluster: Cluster, hsm: Hsm, context: PlanContext): boolean =>

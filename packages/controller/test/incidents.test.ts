@@ -1,7 +1,7 @@
 import test from 'ava'
 import type { ClusterId } from '@hsmlab/domain'
 import { hsmsOf, isMember, successorOf } from '@hsmlab/domain/cluster'
-import { DEFAULT_CONTROLLER_SETTINGS, REAL_TIME_CONTROLLER_SETTINGS } from '../src/controller-env.ts'
+import { DEFAULT_CONTROLLER_SETTINGS, REAL_TIME_CONTROLLER_SETTINGS, withOpenWindows } from '../src/controller-env.ts'
 import { LAB_REGION } from './lab/controller-lab.ts'
 import {
   activeCluster,
@@ -168,5 +168,21 @@ test('hurry ends the running transitions of a cluster, and later ones take their
   const later = lab.clock.monotonicMillis()
   await createHsm(lab, clusterId)
   t.is(await secondsUntil(lab, later, () => true), 20)
+  await lab.close()
+})
+
+test("in strict mode, an activation and a user's further HSM take five seconds, and other HSMs join at once", async (t) => {
+  const lab = await withDelays(withOpenWindows(DEFAULT_CONTROLLER_SETTINGS).delays)
+  const { clusterId } = await activated(lab)
+  const seconds = (holds: () => boolean) => secondsUntil(lab, lab.clock.monotonicMillis(), holds)
+  t.is(await seconds(() => lab.cluster(clusterId).phase === 'ACTIVE'), 5)
+  const hsmId = await startHsm(lab, clusterId)
+  lab.controller().delayJoin(hsmId)
+  await lab.clock.advance(4000)
+  t.truthy(lab.cluster(clusterId).hsms[hsmId]?.restoredFrom)
+  t.false(isMember(lab.cluster(clusterId), hsmId))
+  await lab.until(() => statesIn(lab, clusterId) === 'ACTIVE ACTIVE')
+  await startHsm(lab, clusterId)
+  t.is(await seconds(() => statesIn(lab, clusterId) === 'ACTIVE ACTIVE ACTIVE'), 0)
   await lab.close()
 })

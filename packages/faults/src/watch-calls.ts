@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CallDetails, CallingProcess, CallWatch, HasClock, HasRandom, WatchedCall } from '@hsmlab/ports'
-import { type FaultState, isCliCall, type ProgramCallRecorder, recordingPage } from '@hsmlab/protocol/local'
+import { type FaultState, type ProgramCallRecorder, recordingPage } from '@hsmlab/protocol/local'
 import { type Api, callFaults } from './call-faults.ts'
 import { type CallMemory, callMemory } from './call-memory.ts'
 import type { CallNote } from './call-recorder.ts'
@@ -46,7 +46,7 @@ export const watchCalls = (
         const isStruck = before !== undefined || after !== undefined || staleness !== undefined
         const note: CallNote | undefined =
           recorder.isOn() && !isStarting() ? recorder.note(name, isStruck, details) : undefined
-        const isProfiled = details.isReplayed !== true && !isCliCall(name)
+        const isProfiled = details.isReplayed !== true
         const count = isProfiled ? profiler?.counter()?.begin(name, isStruck, details) : undefined
         return {
           before,

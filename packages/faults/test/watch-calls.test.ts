@@ -132,10 +132,3 @@ test('only a pattern with the prefix of cloudhsm-cli affects its calls', (t) => 
     t.is(failures('C_Sign', 1) + failures('cloudhsm-cli:sign', 1), expected)
   }
 })
-
-test('a profile does not count the calls of cloudhsm-cli', (t) => {
-  const clock = virtualClock({ settle: () => new Promise(setImmediate) })
-  const counter = { begin: () => t.fail(), disconnected: () => undefined, reset: () => undefined }
-  const { watch } = watchCalls('pkcs11', { clock, random: seededRandom(1) }, { counter: () => counter })
-  t.notThrows(() => watch.begin('cloudhsm-cli:sign').end(undefined))
-})

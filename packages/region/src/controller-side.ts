@@ -25,13 +25,14 @@ import type {
   LocalHandlers,
   LogProblem,
 } from '@hsmlab/protocol/local'
+import { delayingJoins } from './cluster-rules.ts'
 import { controlPlaneView } from './control-plane-view.ts'
 
 type ControllerServicesEnv = HasRandom & Readonly<{ controller: Controller }>
 
 /** Services that change the controller's log. They run in its process. */
 const controllerServices = ({ controller, random }: ControllerServicesEnv): ReadonlyArray<Service> =>
-  [(env: ControllerServicesEnv) => cloudhsm(env.controller), ec2, ram].map((make) =>
+  [(env: ControllerServicesEnv) => delayingJoins(cloudhsm(env.controller), env.controller), ec2, ram].map((make) =>
     withCauses((cause) => make({ random, controller: cause === undefined ? controller : controller.causedBy(cause) })),
   )
 
@@ -64,9 +65,10 @@ export const controllerSideHandlers = (
     errorOfException(logger, cause, { service, operation, requestId })
   const rowOf = ({ service, operation }: AwsCall): Row | undefined =>
     services.find(({ model }) => model.serviceId === service)?.rows[operation]
-  const callOf = ({ caller, requestId, cause }: AwsCall): Call => ({
+  const callOf = ({ caller, requestId, userAgent, cause }: AwsCall): Call => ({
     caller: { ...caller, refusalOf: () => undefined },
     requestId,
+    userAgent,
     cause: cause && (() => cause),
   })
   const unknown = ({ service, operation }: AwsCall) =>
@@ -121,12 +123,13 @@ export const remoteControllerSide = (env: HasRandom, client: LocalClient<AwsMeth
   const remote =
     ({ model }: Service) =>
     ([operation, row]: readonly [string, Row]): readonly [string, Row] => {
-      const about = (input: AwsCall['input'], { caller, requestId, cause }: Call): AwsCall => {
+      const about = (input: AwsCall['input'], { caller, requestId, userAgent, cause }: Call): AwsCall => {
         const { accountRegion, identity, isTemporary } = caller
         return {
           service: model.serviceId,
           operation,
           requestId,
+          userAgent,
           caller: { accountRegion, identity, isTemporary },
           input,
           cause: cause?.(),

@@ -45,6 +45,7 @@ export type EndpointEnv = HasClock &
     /** Reads the HSMs' audit records. */
     audit: AuditReader
     madeGroups?: LogsEnv['madeGroups']
+    strictness?: LogsEnv['strictness']
     /** Authenticates and authorizes callers, including the credentials of `sessions`. By default, any credentials may do everything. */
     access?: Access | undefined
     /** The faults of `hsmlab chaos aws`, and the recording of calls. */

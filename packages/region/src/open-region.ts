@@ -40,8 +40,10 @@ import {
   type MayTrace,
   type MetricSource,
   LENIENT,
+  type Strictness,
 } from '@hsmlab/ports'
 import { latestRefusals, type LatestRefusals } from '@hsmlab/protocol/local'
+import { withClusterRules } from './cluster-rules.ts'
 import { clusterGroups } from './cluster-groups.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { derived } from './derived.ts'
@@ -59,7 +61,6 @@ import { regionServices, type Services, type StateLogFailed } from './open-servi
 import { regionDueWork, type SessionExpiry, sessionExpiry } from './region-time.ts'
 import type { AnyService, ListedService } from './services.ts'
 import { objectReader } from './object-reader.ts'
-import { withExtensions } from './with-extensions.ts'
 
 type Code = Awaited<ReturnType<ListedService['load']>>
 /** The intersection of the dependencies of all services, so that the compiler reports a dependency that a new service lacks. */
@@ -131,12 +132,16 @@ const without = (service: Service, others: ReadonlyArray<Service>): Service => {
 }
 
 /** The APIs of the controller and of the loaded services. */
-const loadedApis = (controller: ControllerSide, services: Services): (() => ReadonlyArray<Service>) =>
+const loadedApis = (
+  controller: ControllerSide,
+  services: Services,
+  strictness: Strictness,
+): (() => ReadonlyArray<Service>) =>
   derived(services.all, (all) => {
     const own = all.flatMap((one) =>
       one.services.map((api) => (one.log.isDamaged() ? without(api, controller.services) : api)),
     )
-    return mergeServices([...controller.services, ...own])
+    return withClusterRules(mergeServices([...controller.services, ...own]), controller.view, strictness)
   })
 
 /** Loads the called service first. */
@@ -177,9 +182,9 @@ const profileFinder =
 
 /** Opens the services of the Region on their logs. A service with a damaged log refuses its calls, and the other services still run. */
 export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFailed, Region>> => {
-  const { clock, controller, sessions, watch } = env
+  const { clock, controller, sessions, watch, strictness = LENIENT } = env
   const services = regionServices()
-  const apis = loadedApis(withExtensions(controller, env.strictness ?? LENIENT), services)
+  const apis = loadedApis(controller, services, strictness)
   let audit: EndpointDeps['audit'] | undefined
   let ofFilters: ReturnType<typeof filterCounts> | undefined
   const trail = () => services.running(CLOUDTRAIL)
@@ -187,7 +192,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   const now = (): number => clock.wallMicros() + aheadMicros()
   const counter = awsCallMetrics()
   const ofKms = kmsMetrics(() => services.logOf(KMS)?.state(), now)
-  const ofHsms = hsmGauges(clock, controller)
+  const ofHsms = hsmGauges(clock, controller, strictness)
   const refusals = latestRefusals(clock.wallMicros)
   const calls = {
     ...env,

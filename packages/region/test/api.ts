@@ -2,12 +2,12 @@ import { AUTHORIZATION, type JsonResponse, memoryCloudhsm } from '@hsmlab/aws-cl
 import { openSessions } from '@hsmlab/aws-front'
 import type { LabOptions } from '@hsmlab/controller/lab'
 import type { Json } from '@hsmlab/event-sourcing'
-import { regionEndpoint } from '../src/endpoint.ts'
+import { type EndpointEnv, regionEndpoint } from '../src/endpoint.ts'
 import { controllerSide } from '../src/index.ts'
 import { scriptedAudit } from './scripted-audit.ts'
 
 /** The Region's endpoint on an in-memory controller, with scripted audit records. */
-export const apiLab = async (options: LabOptions = {}) => {
+export const apiLab = async (options: LabOptions = {}, overrides: Partial<EndpointEnv> = {}) => {
   const audit = scriptedAudit()
   const api = await memoryCloudhsm(options, (env, labController) => {
     const { clock, random, logger } = env
@@ -23,6 +23,7 @@ export const apiLab = async (options: LabOptions = {}) => {
       logger,
       sessions,
       health,
+      ...overrides,
     })
   })
   /** Calls an operation of CloudWatch Logs. */

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
 import { filteredListing, numberKey, smallListing } from '@hsmlab/aws-kit'
 import type { AuditReader, AuditStream } from '@hsmlab/protocol/local'
+import type { Delivery } from './delivery.ts'
 import { searchStreams } from './filter-log-events.ts'
 import { readFilterPattern } from './filter-pattern.ts'
 import { readPage } from './get-log-events.ts'
@@ -16,6 +17,7 @@ export type OperationHandler<Name extends keyof Operations> = (
   audit: AuditReader,
   groups: OwnGroups,
   input: Operations[Name]['input'],
+  delivery: Delivery,
 ) => Outcome<Operations[Name]['output']>
 
 const invalid = (message: string): E.Either<AwsError, never> => E.left(awsError('InvalidParameterException', message))
@@ -90,22 +92,33 @@ export const describeLogStreams: OperationHandler<'DescribeLogStreams'> = async 
   return E.right({ logStreams: page.right.items.map(describe), nextToken: page.right.nextToken })
 }
 
-const outputEvent = ({ timestamp, message }: LogEvent) => ({ timestamp, message, ingestionTime: timestamp })
+const outputEvent = ({ timestamp, message }: LogEvent, { delayMillis }: Delivery) => ({
+  timestamp,
+  message,
+  ingestionTime: timestamp + delayMillis,
+})
 
-export const getLogEvents: OperationHandler<'GetLogEvents'> = async (audit, groups, input) => {
+export const getLogEvents: OperationHandler<'GetLogEvents'> = async (audit, groups, input, delivery) => {
   const group = chooseLogGroup(groups, input)
   if (E.isLeft(group)) return group
   const stream = group.right.streams.find(({ hsmId }) => hsmId === input.logStreamName)
   if (stream === undefined) {
     return E.left(awsError('ResourceNotFoundException', 'The specified log stream does not exist.'))
   }
-  const page = await readPage(audit, stream, input)
+  const delivered = await delivery.delivered(stream)
+  if (E.isLeft(delivered)) return delivered
+  const page = await readPage(audit, delivered.right, input)
   if (E.isLeft(page)) return page
   const { events, forward, backward } = page.right
-  return E.right({ events: events.map(outputEvent), nextForwardToken: forward, nextBackwardToken: backward })
+  delivery.report(events)
+  return E.right({
+    events: events.map((event) => outputEvent(event, delivery)),
+    nextForwardToken: forward,
+    nextBackwardToken: backward,
+  })
 }
 
-export const filterLogEvents: OperationHandler<'FilterLogEvents'> = async (audit, groups, input) => {
+export const filterLogEvents: OperationHandler<'FilterLogEvents'> = async (audit, groups, input, delivery) => {
   const group = chooseLogGroup(groups, input)
   if (E.isLeft(group)) return group
   const names = input.logStreamNames
@@ -120,11 +133,18 @@ export const filterLogEvents: OperationHandler<'FilterLogEvents'> = async (audit
   const matches = readFilterPattern(input.filterPattern ?? '')
   if (E.isLeft(matches)) return matches
   const chosen = streams.filter(({ hsmId }) => names?.includes(hsmId) ?? hsmId.startsWith(prefix ?? ''))
-  const page = await searchStreams(audit, chosen, matches.right, input)
+  const delivered = E.sequenceArray(await Promise.all(chosen.map(delivery.delivered)))
+  if (E.isLeft(delivered)) return delivered
+  const page = await searchStreams(audit, delivered.right, matches.right, input)
   if (E.isLeft(page)) return page
   const { events, nextToken } = page.right
+  delivery.report(events)
   return E.right({
-    events: events.map((event) => ({ ...outputEvent(event), eventId: event.eventId, logStreamName: event.hsmId })),
+    events: events.map((event) => ({
+      ...outputEvent(event, delivery),
+      eventId: event.eventId,
+      logStreamName: event.hsmId,
+    })),
     searchedLogStreams: [],
     nextToken,
   })

@@ -51,7 +51,7 @@ export const readForward = async (
 ): Outcome<Readonly<{ events: ReadonlyArray<LogEvent>; next: number }>> => {
   let found: ReadonlyArray<LogEvent> = []
   for (let at = from; at < records; at += WINDOW) {
-    const read = await eventsBetween(audit, hsmId, at, at + WINDOW)
+    const read = await eventsBetween(audit, hsmId, at, Math.min(at + WINDOW, records))
     if (E.isLeft(read)) return read
     found = [...found, ...read.right.filter(isWanted)]
     const page = thatFit(found, limit)

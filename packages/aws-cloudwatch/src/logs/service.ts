@@ -1,7 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Operation, type Service, service } from '@hsmlab/aws-front'
+import { type Clock, LENIENT, type Strictness } from '@hsmlab/ports'
 import type { AuditReader } from '@hsmlab/protocol/local'
 import { asksAboutGroups } from './asks.ts'
+import { deliveryAt } from './delivery.ts'
 import { type ClusterGroups, ownGroups } from './log-group.ts'
 import { MODEL, type Operations } from './model.ts'
 import * as operations from './operations.ts'
@@ -11,6 +13,8 @@ export type LogsEnv = Readonly<{
   /** Reads the HSMs' audit records. */
   audit: AuditReader
   clusterGroups: ClusterGroups
+  clock: Pick<Clock, 'wallMicros'>
+  strictness?: Strictness | undefined
   /** The groups that users created. Defaults to none. */
   madeGroups?: (() => GroupsState | undefined) | undefined
 }>
@@ -33,7 +37,7 @@ export const LOGS_OPTIONS = {
 }
 
 /** The operations of Amazon CloudWatch Logs that read groups and events. They work while the log of the groups is damaged. */
-export const logs = ({ audit, clusterGroups, madeGroups }: LogsEnv): Service => {
+export const logs = ({ audit, clusterGroups, madeGroups, clock, strictness = LENIENT }: LogsEnv): Service => {
   const row = <Name extends 'DescribeLogGroups' | 'DescribeLogStreams' | 'GetLogEvents' | 'FilterLogEvents'>(
     name: Name,
     run: operations.OperationHandler<Name>,
@@ -42,7 +46,12 @@ export const logs = ({ audit, clusterGroups, madeGroups }: LogsEnv): Service => 
     run: async (input, { caller }) => {
       const ofClusters = await clusterGroups(caller.accountRegion)
       if (E.isLeft(ofClusters)) return ofClusters
-      return run(audit, ownGroups(madeGroups?.() ?? noGroups(), caller.accountRegion, ofClusters.right), input)
+      return run(
+        audit,
+        ownGroups(madeGroups?.() ?? noGroups(), caller.accountRegion, ofClusters.right),
+        input,
+        deliveryAt(clock.wallMicros(), audit, strictness),
+      )
     },
   })
   return service<Operations>(

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
+import { matchesUnit } from '../metrics/aws-metrics.ts'
 import { type History, type Range, samplesIn } from '../metrics/history.ts'
 import { MINUTE } from '../metrics/metric.ts'
 import { type Samples, statisticNamed, STATISTICS_TEXT } from '../metrics/statistics.ts'
@@ -32,7 +33,7 @@ export const samplesFor = (
   const { Namespace: namespace = '', MetricName: name = '', Dimensions: dimensions = [] } = Metric
   const all = history.seriesOf({ ...scope, namespace, name, dimensions })
   const found = all
-    .filter(({ id }) => id.unit === (Unit ?? id.unit))
+    .filter(({ id }) => matchesUnit(id, Unit))
     .map((series) => ({ unit: series.id.unit, samples: samplesIn([series], { ...span, period }) }))
     .filter(({ samples }) => samples.size > 0)
     .toSorted((a, b) => (a.unit < b.unit ? -1 : 1))

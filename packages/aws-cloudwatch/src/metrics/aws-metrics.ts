@@ -1,8 +1,13 @@
+import type { SeriesId } from './metric.ts'
+
 /** A metric that AWS publishes. `dimensions`: its valid sets of dimensions. `absent`: why hsmlab has no data for it. */
 export type AwsMetric = Readonly<{ dimensions: ReadonlyArray<ReadonlyArray<string>>; absent?: string }>
 
 export const CLOUDHSM_NAMESPACE = 'AWS/CloudHSM'
 export const KMS_NAMESPACE = 'AWS/KMS'
+
+/** HsmSessionCount may include this many connections of AWS's own health checks. */
+export const MONITORING_SESSIONS = 2
 
 const OF_HSMS: AwsMetric = { dimensions: [['ClusterId'], ['ClusterId', 'HsmId'], []] }
 const OF_HSM1: AwsMetric = { ...OF_HSMS, absent: 'AWS publishes it for hsm1.medium only, and hsmlab not at all' }
@@ -56,3 +61,7 @@ export const AWS_METRICS: ReadonlyMap<string, ReadonlyMap<string, AwsMetric>> = 
     ]),
   ],
 ])
+
+/** AWS documents no unit for the metrics of CloudHSM. They are stored with None, and Dynatrace's reference says Count, so both match. */
+export const matchesUnit = ({ namespace, unit }: SeriesId, wanted: string | undefined): boolean =>
+  wanted === undefined || wanted === unit || (namespace === CLOUDHSM_NAMESPACE && wanted === 'Count')

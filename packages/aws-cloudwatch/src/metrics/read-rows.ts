@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome, Table } from '@hsmlab/aws-front'
 import { decodeToken, encodeToken, type Listing, pageOf } from '@hsmlab/aws-kit'
+import { matchesUnit } from './aws-metrics.ts'
 import type { CloudWatch } from '../cloudwatch.ts'
 import { periodFault, type QueryResult, runQueries } from '../math/queries.ts'
 import type { Datapoint, GetMetricDataInput, GetMetricDataOutput, Metric, Operations } from '../model.ts'
@@ -97,7 +98,7 @@ export const readRows = ({ history, now }: CloudWatch): Table<Operations> => ({
       }
       const all = (await history()).seriesOf({ ...caller.accountRegion, namespace, name, dimensions })
       const Datapoints = all
-        .filter(({ id }) => id.unit === (Unit ?? id.unit))
+        .filter(({ id }) => matchesUnit(id, Unit))
         .flatMap((series) =>
           [...samplesIn([series], { ...rangeOf(StartTime, EndTime, period), period })].map(
             ([at, samples]): Datapoint => {
@@ -112,7 +113,7 @@ export const readRows = ({ history, now }: CloudWatch): Table<Operations> => ({
               return {
                 Timestamp: at * 1e6,
                 ...valuesOf(Statistics),
-                Unit: series.id.unit,
+                Unit: Unit ?? series.id.unit,
                 ExtendedStatistics: extended,
               }
             },

@@ -34,7 +34,12 @@ export const memoryLogs = async (t: ExecutionContext) => {
   const { services, log, close } = opened.right
   t.teardown(close)
   // Only the groups of clusters have events, so nothing reads the audit log.
-  const reading = logs({ audit: {} as AuditReader, clusterGroups, madeGroups: log.state })
+  const reading = logs({
+    clock,
+    audit: {} as AuditReader,
+    clusterGroups,
+    madeGroups: log.state,
+  })
   const rows = { ...reading.rows, ...services[0]?.rows }
   /** Returns the output, or the code of the error. */
   const call = async (operation: string, input: Input = {}, account = ACCOUNT): Promise<Input | string> => {

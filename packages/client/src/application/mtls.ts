@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { MtlsPolicy, TrustAnchor } from '@hsmlab/domain/hsm'
+import { refuse } from '@hsmlab/pkcs11'
 import type { ClientResult } from '../api.ts'
 import type { ClusterAnchor, Mtls } from '../mtls-api.ts'
 import type { ApplicationState } from '../state.ts'
@@ -35,13 +36,18 @@ const referenceFor = (certificate: string, known: ReadonlyArray<TrustAnchor>): n
   return standing?.reference ?? free
 }
 
+/** Measured with Client SDK 5.18 (RadiumGu/pix-proxy-samples). The command fails although it repairs the HSMs that lack the anchor. */
+const ALREADY_INSTALLED = refuse(
+  'CKR_FUNCTION_FAILED',
+  'Trust anchor is already installed in Hsm.',
+  'Every reachable HSM has the anchor now. List the trust anchors before you register one, or accept this error.',
+)
+
 const register = async (application: ApplicationState, certificate: string): ClientResult<number> => {
   const found = await policies(application)
   if (E.isLeft(found)) return found
-  const reference = referenceFor(
-    certificate,
-    found.right.flatMap(({ anchors }) => anchors),
-  )
+  const known = found.right.flatMap(({ anchors }) => anchors)
+  const reference = referenceFor(certificate, known)
   const answers = await changeEach(application, 'registerTrustAnchor', { certificate, reference })
   if (E.isLeft(answers)) return answers
   const combined = combineResults('The trust anchor was registered', answers.right, {
@@ -49,6 +55,8 @@ const register = async (application: ApplicationState, certificate: string): Cli
     application,
   })
   if (E.isLeft(combined)) return combined
+  const isRepeated = known.some((anchor) => anchor.certificate === certificate)
+  if (isRepeated && application.strictness.refuses('repeated-trust-anchor')) return ALREADY_INSTALLED
   return E.map((given: ReadonlyArray<Readonly<{ reference: number }>>) => given[0]?.reference ?? 0)(
     successfulAnswers(answers.right),
   )

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId } from '@hsmlab/domain'
 import { ALWAYS_SENSITIVE, asksForNonSensitive, type KeyTemplate } from '@hsmlab/domain/hsm'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
-import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import { refuse, type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { type ClientMethods, KEYS_PER_EVENT_MAX, type LocalHandlers } from '@hsmlab/protocol/local'
 import type { Application, ClientResult, ClusterKey } from '../api.ts'
@@ -34,6 +34,11 @@ const PUBLIC_KEY_DERIVES = rejection(
   'The attribute derive cannot be set to true on a public key.',
   'Set it on the private key.',
 )
+
+/** Every command that names a key searches for it first. The HSMs refuse the other commands that need a login. */
+const NO_LOGIN = refuse('CKR_USER_NOT_LOGGED_IN', 'Nobody is logged in.', 'Log in before you list or use keys.')
+/** "Export an asymmetric key with CloudHSM CLI". */
+const NO_CRYPTO_USER = refuse('CKR_USER_NOT_LOGGED_IN', 'Only a crypto user may do this.', 'Log in as a crypto user.')
 
 const refuseRequest =
   (request: AuditedRequest, refusal: Rejection) =>
@@ -93,11 +98,15 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
           privateKey: await withCoverage(application, created.right.privateKey),
         })
       }),
-    findKeys: async ({ clusterId, filter, skip, limit }, { emit }) => {
-      // CloudHSM CLI does not show certificates.
-      const found = await ask(clusterId, ({ findKeysIn }) =>
-        findKeysIn(filter, { skip, limit, keysOnly: true, checksAvailability: true }),
-      )
+    findKeys: async ({ clusterId, filter, skip, limit, needsCryptoUser = false }, { emit }) => {
+      const found = await ask(clusterId, async ({ findKeysIn, loggedIn }) => {
+        const role = loggedIn()?.role
+        const isAllowed = needsCryptoUser ? role === 'crypto-user' : role !== undefined
+        if (!isAllowed && applications.strictness().refuses('cli-login'))
+          return role === undefined ? NO_LOGIN : NO_CRYPTO_USER
+        // CloudHSM CLI does not show certificates.
+        return findKeysIn(filter, { skip, limit, keysOnly: true, checksAvailability: true })
+      })
       if (E.isLeft(found)) return found
       const { keys, total } = found.right
       for (let at = 0; at < keys.length; at += KEYS_PER_EVENT_MAX) {

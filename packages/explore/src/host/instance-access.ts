@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, type InstanceAddress, isRemote, withControl } from '@hsmlab/adapter-node/local'
 import { type ContentCache, resourcesOf, type ResourceState } from '@hsmlab/audit'
-import { usageOf, warningsOf } from '@hsmlab/profile'
+import { usageOf, warningsOf, withMissingWaits } from '@hsmlab/profile'
 import { type AsyncResult, type Problem, readFault, type SuiteEvent, wholeRecording } from '@hsmlab/protocol/local'
 import { isAgreed, plainLine, poll } from '@hsmlab/scenario/engine'
 import { type Lab, LabFailure } from '../trial/lab.ts'
@@ -36,7 +36,7 @@ const startProfile = async (dataDirectory: string): ReturnType<Lab['profile']> =
     const ended = E.isLeft(started) ? started : await withControl(dataDirectory, ({ call }) => call('endProfile', {}))
     if (E.isLeft(ended))
       return { warnings: [`The clean run could not be profiled. ${ended.left.message}`], held: undefined }
-    const usage = usageOf(ended.right.services)
+    const usage = usageOf(withMissingWaits(ended.right.services))
     const most = (name: 'heldSessions' | 'heldSessionKeys'): number =>
       Math.max(0, ...usage.programs.flatMap(({ [name]: { left, atReset } }) => [left, atReset]))
     return {

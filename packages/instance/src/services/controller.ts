@@ -9,6 +9,7 @@ import {
   VAULT_DAMAGED,
   withAllowances,
   withBackupDay,
+  withOpenWindows,
 } from '@hsmlab/controller'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { isDamage, logProblem } from '@hsmlab/event-store'
@@ -64,6 +65,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const faulty = faultyService('controller', env)
   faulty.set(host.faults)
   const { disk, replacement } = logs.storageIn(paths.controller)
+  const settings = options.controllerSettings ?? DEFAULT_CONTROLLER_SETTINGS
   const opened = await openController(
     {
       ...env,
@@ -79,7 +81,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       startHsmNode: host.startHsmNode,
       logMacKey,
       create: isLogToMake('controller'),
-      settings: options.controllerSettings ?? DEFAULT_CONTROLLER_SETTINGS,
+      settings: options.strict === true ? withOpenWindows(settings) : settings,
     },
   )()
   const serviceOf = (controller: ControllerHandle, side: ControllerSide) => ({
@@ -138,6 +140,7 @@ const read = (environment: Environment): E.Either<string, ServiceOptions> => {
     allowHsm1: environment['HSMLAB_ALLOW_HSM1'] === 'true',
   })
   return E.right({
+    strict: environment['HSMLAB_STRICT'] === 'true',
     controllerSettings: withBackupDay(allowed, backupDay === '' ? undefined : Number(backupDay)),
   })
 }

@@ -1,6 +1,7 @@
 import type { CallDetails, CallingProcess, Clock, Extension, Leniency, RequestQuota, WatchedCall } from '@hsmlab/ports'
-import type { CallCounts } from '@hsmlab/protocol/local'
+import { type CallCounts, isCliCall } from '@hsmlab/protocol/local'
 import { kindOf } from './call-kind.ts'
+import { addSetupStep, SETUP_CALLS, type SetupStep } from './missing-waits.ts'
 import { programUsages } from './program-usage.ts'
 import { quotaPeaks } from './quota-peaks.ts'
 import { type Failure, retryTracker } from './retry-series.ts'
@@ -45,6 +46,7 @@ export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCoun
   const calls = new Map<string, CallTotals>()
   const leniencies = new Map<string, CallCounts['leniencies'][number]>()
   const [programs, retries, quotas, overTime] = [programUsages(), retryTracker(), quotaPeaks(), timeline()]
+  const setupSteps: SetupStep[] = []
   /** A call can end after its process has disconnected. */
   const gone = new WeakSet<CallingProcess>()
 
@@ -62,8 +64,15 @@ export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCoun
     retries.failed(key, { ...call, code, program, callers })
   }
 
+  const noteSuccess = (name: string): void => {
+    const kind = SETUP_CALLS.get(name)
+    if (kind !== undefined) addSetupStep(setupSteps, { kind, atMicros: wallMicros() })
+  }
+
   return {
     begin: (name, isStruck, details) => {
+      // The calls of `cloudhsm-cli` are not counted.
+      if (isCliCall(name)) return (error) => (error === undefined ? noteSuccess(name) : undefined)
       const { process: caller, isLaterPart = false, fingerprint } = details
       const named = calls.get(name) ?? { name, count: 0, failed: 0, micros: 0, microsMax: 0, errors: new Map() }
       calls.set(name, named)
@@ -75,6 +84,7 @@ export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCoun
       return (error) => {
         const micros = Math.max(0, wallMicros() - atMicros)
         countEnd(named, micros, error?.code)
+        if (error === undefined) noteSuccess(name)
         if (caller !== undefined && !gone.has(caller)) programs.add(caller, name, kind, error === undefined, search)
         overTime.add(atMicros + micros, error === undefined ? kind : 'failed', programs.held)
         if (error !== undefined || (named.failed > 0 && retries.isAny()))
@@ -89,6 +99,7 @@ export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCoun
     reset: () => {
       for (const caller of programs.reset()) gone.add(caller)
       retries.endAll()
+      addSetupStep(setupSteps, { kind: 'wait', atMicros: wallMicros() })
     },
     countDifference: (name) => {
       const { count = 0, atMicros = wallMicros() } = leniencies.get(name) ?? {}
@@ -100,6 +111,7 @@ export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCoun
       retries: retries.finish(),
       quotas: quotas.finish(),
       leniencies: [...leniencies.values()],
+      setupSteps,
       ...overTime.finish(),
     }),
   }

@@ -162,6 +162,42 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'A certificate in DER format was registered as a trust anchor.',
     'CloudHSM CLI accepts only PEM. Convert the certificate first.',
   ],
+  'repeated-trust-anchor': [
+    'A trust anchor was registered although an HSM already had it.',
+    'CloudHSM CLI repairs the other HSMs, but fails. List the trust anchors first, or accept that error.',
+  ],
+  'cli-login': [
+    'A cloudhsm-cli command searched for keys without a login, or an admin ran key generate-file.',
+    'CloudHSM CLI refuses both. Log in as a crypto user, and check that the login succeeded.',
+  ],
+  'early-hsm': [
+    'CreateHsm followed the activation of a cluster, without DescribeClusters in between.',
+    'On AWS, the cluster stays INITIALIZED for about 80 s, and refuses the call. Wait until it is ACTIVE.',
+  ],
+  'change-during-join': [
+    'A user, quorum or mTLS setting was changed after CreateHsm, without DescribeClusters in between.',
+    'On AWS, the new HSM can miss that change permanently. Wait until the HSM is ACTIVE.',
+  ],
+  'dual-stack': [
+    'CreateCluster requested DUALSTACK in subnets without IPv6 ranges.',
+    'AWS refuses this. Give the VPC and subnets IPv6 ranges on AWS, or use the network type IPV4.',
+  ],
+  'federated-cluster': [
+    "A federated user created an account's first cluster.",
+    'On AWS, that user cannot create the service-linked role. Let an IAM user create the role first.',
+  ],
+  'linked-role-in-use': [
+    "CloudHSM's service-linked role was deleted while the account had a cluster.",
+    'On AWS, the deletion task fails. Delete all clusters first.',
+  ],
+  'recent-log-event': [
+    'CloudWatch Logs returned an audit record that was less than 5 s old.',
+    'On AWS, delivery takes seconds to minutes. Poll for the record.',
+  ],
+  'idle-sessions': [
+    'An alarm on HsmSessionCount had a threshold below 2.',
+    "On AWS, an idle HSM may report two sessions of AWS's monitoring. Allow for them in the threshold.",
+  ],
   'kms-request-rate': [
     'A KMS call that manages keys, aliases, tags or grants exceeded its request quota.',
     'AWS returns ThrottlingException. Slow these calls down, and retry with backoff.',

@@ -12,7 +12,7 @@ import {
 const INTERVALS_MAX = 120
 
 /** The counts of all services. Calls are sorted by their count. */
-export type Usage = Omit<CallCounts, 'intervalMicros' | 'intervals'> &
+export type Usage = Omit<CallCounts, 'intervalMicros' | 'intervals' | 'setupSteps'> &
   Readonly<{
     /** The programs as each service has counted them. `programs` has their sums by name. */
     programsOfServices: ReadonlyArray<ProgramUsage>

@@ -19,6 +19,7 @@ const AwsCall = t.strict({
   service: t.string,
   operation: t.string,
   requestId: t.string,
+  userAgent: t.union([t.undefined, t.string]),
   caller: t.strict({ accountRegion: AccountRegion, identity: Identity, isTemporary: t.boolean }),
   input: t.UnknownRecord,
   /** Recorded as the cause of the changes that the call makes. */

@@ -114,7 +114,10 @@ export const CLIENT_METHODS = {
   },
   /** The matches from `skip` to `skip + limit`, by handle. `total` counts all matches. */
   findKeys: {
-    params: params({ filter: KeyFilter, skip: t.number, limit: t.number }),
+    params: t.intersection([
+      params({ filter: KeyFilter, skip: t.number, limit: t.number }),
+      t.exact(t.partial({ needsCryptoUser: t.boolean })),
+    ]),
     event: t.strict({ keys: t.readonlyArray(LocalKey) }),
     result: t.strict({ total: t.number }),
   },

@@ -84,18 +84,27 @@ const Interval = t.strict({
 })
 export type Interval = t.TypeOf<typeof Interval>
 
-/** What one service has counted. Its size does not depend on the number of calls, and it has no arguments or results of calls. */
-const CallCounts = t.strict({
-  calls: t.readonlyArray(NamedCalls),
-  programs: t.readonlyArray(ProgramUsage),
-  retries: t.readonlyArray(RetrySeries),
-  quotas: t.readonlyArray(QuotaPeak),
-  /** The uses of each leniency and extension, with the time of the first one. */
-  leniencies: t.readonlyArray(t.strict({ name: t.string, count: t.number, atMicros: t.number })),
-  /** Intervals begin at multiples of this length, which is a power of two in milliseconds. */
-  intervalMicros: t.number,
-  intervals: t.readonlyArray(Interval),
+/** A successful call of a script that sets up a cluster. */
+const SetupStep = t.strict({
+  kind: t.keyof({ activate: null, createHsm: null, wait: null, change: null }),
+  atMicros: t.number,
 })
+
+/** What one service has counted. Its size does not depend on the number of calls, and it has no arguments or results of calls. */
+const CallCounts = struct(
+  {
+    calls: t.readonlyArray(NamedCalls),
+    programs: t.readonlyArray(ProgramUsage),
+    retries: t.readonlyArray(RetrySeries),
+    quotas: t.readonlyArray(QuotaPeak),
+    /** The uses of each leniency and extension, with the time of the first one. */
+    leniencies: t.readonlyArray(t.strict({ name: t.string, count: t.number, atMicros: t.number })),
+    /** Intervals begin at multiples of this length, which is a power of two in milliseconds. */
+    intervalMicros: t.number,
+    intervals: t.readonlyArray(Interval),
+  },
+  { setupSteps: t.readonlyArray(SetupStep) },
+)
 export type CallCounts = t.TypeOf<typeof CallCounts>
 
 /** The methods of the operator, and of each service that programs call. A profile is independent of recordings, and survives a reset. */

@@ -1,22 +1,27 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { CLOUDHSM_NAMESPACE, type Gauge } from '@hsmlab/aws-cloudwatch'
+import { CLOUDHSM_NAMESPACE, type Gauge, MONITORING_SESSIONS } from '@hsmlab/aws-cloudwatch'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { CLOUDWATCH_NAMES } from '@hsmlab/operator'
-import { type Clock, inTime } from '@hsmlab/ports'
+import { type Clock, inTime, type Strictness } from '@hsmlab/ports'
 import type { ControllerSide } from '../controller-side.ts'
 
 const TIMEOUT_MILLIS = 1000
 
 /** The metrics of `AWS/CloudHSM`, from the controller's view of the HSMs. While the controller is unreachable they have no data points. */
-export const hsmGauges = (clock: Clock, controller: ControllerSide): (() => Promise<ReadonlyArray<Gauge>>) => {
+export const hsmGauges = (
+  clock: Clock,
+  controller: ControllerSide,
+  strictness: Strictness,
+): (() => Promise<ReadonlyArray<Gauge>>) => {
   const owners = new Map<string, AccountRegion>()
   const read = async (): Promise<ReadonlyArray<Gauge>> => {
     const values = (await controller.metrics()).flatMap(({ name: exported, samples }) => {
       const name = CLOUDWATCH_NAMES.get(exported)
       if (name === undefined) return []
+      const added = name === 'HsmSessionCount' && strictness.enforces('idle-sessions') ? MONITORING_SESSIONS : 0
       return samples.map(({ labels, value }) => ({
         name,
-        value,
+        value: value + added,
         clusterId: labels['cluster_id'] ?? '',
         hsmId: labels['hsm_id'] ?? '',
       }))

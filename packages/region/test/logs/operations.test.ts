@@ -1,6 +1,7 @@
 import test from 'ava'
 import { type JsonResponse, newCluster } from '@hsmlab/aws-cloudhsm/testing'
 import type { Json } from '@hsmlab/event-sourcing'
+import { STRICT } from '@hsmlab/ports'
 import { apiLab } from '../api.ts'
 
 const api = await apiLab()
@@ -175,4 +176,22 @@ test.serial('while the audit log cannot be read, clients get a retryable error',
   const { status, body } = await api.logs('DescribeLogGroups', {})
   api.audit.goAway(false)
   t.deepEqual([status, body['__type']], [503, 'ServiceUnavailableException'])
+})
+
+test('in strict mode, a record is delivered after five seconds, and a reader that follows its token misses none', async (t) => {
+  let now = at(3).timeMicros
+  const own = await apiLab({}, { strictness: STRICT, clock: { ...api.clock, wallMicros: () => now } })
+  t.teardown(() => own.close())
+  const id = await newCluster(own)
+  own.audit.append(id, A, [at(0), at(2)])
+  const group = { logGroupName: `/aws/cloudhsm/${id}` }
+  const first = await own.logs('GetLogEvents', { ...group, logStreamName: A })
+  t.deepEqual(seconds(first), [])
+  now = at(6).timeMicros
+  const found = await own.logs('FilterLogEvents', group)
+  t.deepEqual([seconds(found), tokenIn(found)], [[0], undefined])
+  t.like(eventsIn(found), [{ ingestionTime: 1_005_000 }])
+  now = at(8).timeMicros
+  const nextToken = tokenIn(first, 'nextForwardToken') ?? ''
+  t.deepEqual(seconds(await own.logs('GetLogEvents', { ...group, logStreamName: A, nextToken })), [0, 2])
 })

@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { NOT_RUNNING, systemReason, withControl } from '@hsmlab/adapter-node/local'
 import type { CallCounts, Problem } from '@hsmlab/protocol/local'
-import { type Limit, limitProblem, type Profile, profileOf, profilePage } from '@hsmlab/profile'
+import { type Limit, limitProblem, type Profile, profileOf, profilePage, withMissingWaits } from '@hsmlab/profile'
 import { EXIT } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { awsActions } from './aws-actions.ts'
@@ -89,7 +89,7 @@ export const profileRun = async (
         counted.push(
           E.isLeft(ended)
             ? E.left(ended.left.code === NOT_RUNNING ? STOPPED : ended.left)
-            : E.right(ended.right.services),
+            : E.right(withMissingWaits(ended.right.services)),
         )
       })
     },

@@ -54,6 +54,12 @@ const fileText = async (
   encoding: string,
   { key }: LocalKeyView,
 ): Promise<E.Either<string, string>> => {
+  if (context.login()?.role === 'admin') {
+    // Strict mode refuses this search, because the command is for crypto users.
+    const search = { filter: { handle: key.handle }, skip: 0, limit: 1, needsCryptoUser: true }
+    const allowed = await ask(context, 'findKeys', search)
+    if (E.isLeft(allowed)) return allowed
+  }
   if (isReferenceEncoding(encoding)) return referenceText(context, encoding, key)
   if (key.attributes.CKA_CLASS !== 'CKO_PUBLIC_KEY') return E.left('Encoding pem works only with public keys')
   const value = await ask(context, 'revealKey', { handle: key.handle })

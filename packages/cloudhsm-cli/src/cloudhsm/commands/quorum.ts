@@ -184,7 +184,7 @@ export const quorumCommands: ReadonlyArray<CliCommand> = [
   {
     path: tokenSign('list-timeouts'),
     summary: 'Show how long tokens are valid',
-    needsLogin: true,
+    needsLogin: false,
     options: [CLUSTER_ID],
     run: (context) => ask(context, 'tokenTimeouts', {}),
   },
