@@ -152,8 +152,9 @@ test.serial(
       await until(described, ({ State }) => State === 'ACTIVE')
       await createHsm(bench, temporary, 'us-east-1a')
       await until(described, (cluster) => activeHsms(cluster) === 1)
-      await configure('configure-cli', '--cluster-id', clusterId)
-      await configure('configure-cli', 'add-cluster', '--cluster-id', temporary)
+      const trust = ['--hsm-ca-cert', `${bench.data}/clusters/${clusterId}/customerCA.crt`]
+      await configure('configure-cli', '--cluster-id', clusterId, ...trust)
+      await configure('configure-cli', 'add-cluster', '--cluster-id', temporary, ...trust)
       // The guide creates only one HSM, and does not mention the availability check.
       await configure('configure-cli', '--disable-key-availability-check')
       await user1(

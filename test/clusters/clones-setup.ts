@@ -26,7 +26,8 @@ export const makeClone = async (
     await aws('create-hsm', '--cluster-id', clone, '--availability-zone', zone)
   }
   await untilCluster(aws, clone, ({ Hsms }) => Hsms.filter(({ State }) => State === 'ACTIVE').length === 2)
-  await configure('configure-cli', '--cluster-id', source)
-  await configure('configure-cli', 'add-cluster', '--cluster-id', clone)
+  const ca = ['--hsm-ca-cert', `${instance.data}/clusters/${source}/customerCA.crt`]
+  await configure('configure-cli', '--cluster-id', source, ...ca)
+  await configure('configure-cli', 'add-cluster', '--cluster-id', clone, ...ca)
   return [source, clone]
 }

@@ -60,7 +60,7 @@ const namesCa = async (env: Env, known: KnownClusters, { ca, configured }: Setti
   const { servers, hsm_ca_file: path } = configured.cluster
   const isAsInstalled =
     servers[0]?.hostname === HOSTNAME_PLACEHOLDER && /(?:^|(?:etc|CloudHSM)[/\\])customerCA\.crt$/.test(path)
-  if (isAsInstalled && clustersOfCa(env, known, own).length === 0) return false
+  if (isAsInstalled && clustersOfCa(env, known, own).length !== 1) return false
   const usual = await env.clientFiles.certificate(DATA_FOLDER_CA)
   return E.isLeft(usual) || fingerprintsOf(env, usual.right).join() !== own.join()
 }
