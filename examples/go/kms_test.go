@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 )
 
 // kms sends a request as the AWS SDK does, so that this example needs no module. It returns the status and the body.
@@ -34,22 +35,32 @@ func kms(t *testing.T, action, input string) (int, string) {
 
 const encrypt = `{"KeyId": "alias/hsmlab", "Plaintext": "c2VjcmV0"}`
 
-func TestEncryptionSurvivesALostZone(t *testing.T) {
+const attempts = 3
+
+// encryptOrder stands for your code. The AWS SDK does not retry the error of a failed HSM.
+func encryptOrder(t *testing.T) (int, string) {
+	for attempt := 1; ; attempt++ {
+		status, body := kms(t, "Encrypt", encrypt)
+		if attempt == attempts || !strings.Contains(body, "KMSInvalidStateException") {
+			return status, body
+		}
+		time.Sleep(time.Duration(attempt) * 100 * time.Millisecond)
+	}
+}
+
+func TestEncryptionSurvivesAFailedCall(t *testing.T) {
 	t.Parallel()
 	hsmlab := freshCluster(t)
-	hsmlab("POST", "faults", `{"fault": "kill-az", "zone": "`+os.Getenv("AWS_REGION")+`a"}`)
-	if status, body := kms(t, "Encrypt", encrypt); status != http.StatusOK {
+	hsmlab("POST", "faults", `{"fault": "aws", "action": "kms:Encrypt", "error": "KMSInvalidStateException", "times": 1}`)
+	if status, body := encryptOrder(t); status != http.StatusOK {
 		t.Fatal(body)
 	}
 }
 
-func TestAThrottledCallCanBeRepeated(t *testing.T) {
+func TestEncryptionSurvivesALostZone(t *testing.T) {
 	t.Parallel()
 	hsmlab := freshCluster(t)
-	hsmlab("POST", "faults", `{"fault": "aws", "action": "kms:Encrypt", "error": "ThrottlingException", "times": 1}`)
-	if _, body := kms(t, "Encrypt", encrypt); !strings.Contains(body, "ThrottlingException") {
-		t.Fatal(body)
-	}
+	hsmlab("POST", "faults", `{"fault": "kill-az", "zone": "`+os.Getenv("AWS_REGION")+`a"}`)
 	if status, body := kms(t, "Encrypt", encrypt); status != http.StatusOK {
 		t.Fatal(body)
 	}

@@ -31,9 +31,12 @@ test('the recipe for Go runs under a profile, logs the refusals of a failed test
   t.deepEqual([project.strayRequests(), await project.instanceFolders()], [0, []])
   t.is((await project.run(toolOf(t, 'env'), 'gofmt', '-l', '.')).text, '')
 
-  const HSMLAB_TEST = 'TestAThrottledCallCanBeRepeated'
+  const HSMLAB_TEST = 'TestEncryptionSurvivesAFailedCall'
   const selected = await (await followedRun(t, project))({ HSMLAB_TEST }, go, 'test')
   t.deepEqual([selected.status, selected.steps], [0, [`begin ${HSMLAB_TEST}`]], selected.text)
+
+  await project.removeRetry('kms_test.go')
+  t.regex((await project.run(go, 'test', '-run', HSMLAB_TEST)).text, /--- FAIL.*KMSInvalidStateException/s)
 
   const [, shown = 'no code'] = /^```go\n(.*?)^```/ms.exec(read('docs/guides/go.md')) ?? []
   t.true(read('examples/go/kms_test.go').includes(shown), 'the manual shows a test of the example')

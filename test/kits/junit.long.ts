@@ -14,7 +14,7 @@ import { compile, launcher } from './junit-setup.ts'
 import { makeProject, missingOutput } from './project.ts'
 
 const PAGE = 'docs/guides/junit.md'
-const SOURCES = ['Hsm', 'ZoneTest', 'RefusedTest'].map((name) => `src/test/java/${name}.java`)
+const SOURCES = ['Hsm', 'RetryTest', 'RefusedTest'].map((name) => `src/test/java/${name}.java`)
 
 /** Only the first run needs Maven Central, for the plug-ins and JUnit. */
 const mavenTest = (): Arguments => {
@@ -30,7 +30,7 @@ test.serial('the suite of the manual runs in two forks of Maven, and a profile c
   t.is(missingOutput(PAGE, 'mvn test', text), undefined, text)
   const report = await readFile(project.file('target/surefire-reports/TEST-RefusedTest.xml'), 'utf8')
   t.regex(report, /hsmlab refused 1 call/)
-  const other = await readFile(project.file('target/surefire-reports/TEST-ZoneTest.xml'), 'utf8')
+  const other = await readFile(project.file('target/surefire-reports/TEST-RetryTest.xml'), 'utf8')
   const endpoints = [report, other].map((xml) => /"aws\.endpointUrl" value="(.*?)"/.exec(xml)?.[1])
   t.not(endpoints[0], endpoints[1])
   t.deepEqual(await project.instanceFolders(), [])
@@ -38,7 +38,7 @@ test.serial('the suite of the manual runs in two forks of Maven, and a profile c
   const profiled = await project.profile(toolOf(t, 'mvn'), ...mavenTest())
   t.is(profiled.countOf('C_GenerateKeyPair'), 2, profiled.text)
 
-  const HSMLAB_TEST = 'ZoneTest#keysAreGeneratedWhileAZoneIsDown'
+  const HSMLAB_TEST = 'RetryTest#signingSurvivesAFailedCall'
   const selected = await run(toolOf(t, 'mvn'), mavenTest(), {
     cwd: project.folder,
     env: { ...project.env, HSMLAB_TEST },
@@ -97,7 +97,7 @@ test.serial('a start that fails is reported with its cause', async (t) => {
   await project.writeFilesOf(PAGE)
   await compile(t, project, ...SOURCES)
   const options = '-Dhsmlab.options=--fixtures missing.yaml'
-  const { text } = await project.run(toolOf(t, 'java'), options, ...launcher('ZoneTest', 'RefusedTest'))
+  const { text } = await project.run(toolOf(t, 'java'), options, ...launcher('RetryTest', 'RefusedTest'))
   t.regex(text, /hsmlab did not start\. .*missing\.yaml.* 2 containers failed/s)
 })
 
@@ -154,7 +154,17 @@ test.serial('the suite of the manual and the example share a JVM under --strict'
   await project.writeFilesOf(PAGE)
   await project.copy('examples/junit/SigningTest.java')
   await compile(t, project, ...SOURCES, 'SigningTest.java')
-  const classes = launcher('ZoneTest', 'RefusedTest', 'SigningTest')
+  const classes = launcher('RetryTest', 'RefusedTest', 'SigningTest')
   const { text } = await project.run(toolOf(t, 'java'), '-Dhsmlab.options=--strict', ...classes)
   t.regex(text, /CKA_MODULUS_BITS goes from.* 5 tests successful.* 1 tests failed/s)
+})
+
+test.serial('the first test of the manual fails without its retry', async (t) => {
+  if (!hasTools(t, 'junit5', 'cloudhsm-jce.jar')) return
+  const project = await makeProject(t)
+  await project.writeFilesOf(PAGE)
+  await project.removeRetry('src/test/java/RetryTest.java')
+  await compile(t, project, ...SOURCES)
+  const { text } = await project.run(toolOf(t, 'java'), ...launcher('RetryTest'))
+  t.regex(text, /C_Sign: CKR_DEVICE_ERROR.* 1 tests failed/s)
 })

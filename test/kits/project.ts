@@ -20,6 +20,8 @@ export type Project = Home &
     copy: (...paths: Arguments) => Promise<void>
     /** Writes the code blocks of a page whose first line is a comment with a file name. */
     writeFilesOf: (page: string) => Promise<void>
+    /** Takes the retry out of an example of the manual, by setting its number of attempts to 1. */
+    removeRetry: (name: string) => Promise<void>
     run: (program: Program, ...args: Arguments) => Promise<CommandResult>
     /** Runs a command under `hsmlab run --profile`. `countOf` returns the number of calls with a name. */
     profile: (...command: Arguments) => Promise<CommandResult & Readonly<{ countOf: (call: string) => number }>>
@@ -78,6 +80,7 @@ export const makeProject = async (t: Owner, variables: NodeJS.ProcessEnv = {}): 
       const blocks = read(page).matchAll(/^```\w+\n(?:#|\/\/|<!--) (\S+\.\w+)(?: -->)?\n(.*?)^```/gms)
       for (const [, name = '', text = ''] of blocks) await write(name, text)
     },
+    removeRetry: async (name) => write(name, (await readFile(file(name), 'utf8')).replace(/(?<=attempts = )3/i, '1')),
     run: runHere,
     profile: async (...command) => {
       const result = await runHere(NODE, bin('hsmlab'), 'run', '--profile', '--', ...command)

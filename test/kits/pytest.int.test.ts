@@ -55,10 +55,21 @@ test.serial('the suite of the manual runs with two workers, and a profile counts
   t.is(status, 1, text)
   t.is(missingOutput(PAGE, 'pytest -n 2', text), undefined, text)
   t.regex((await project.results())['test_this_one_is_refused'] ?? '', /Fix: +Enable it with/)
-  t.deepEqual([countOf('kms:Encrypt'), countOf('kms:Decrypt'), countOf('kms:ScheduleKeyDeletion')], [2, 1, 1])
+  t.deepEqual([countOf('kms:Encrypt'), countOf('kms:Decrypt'), countOf('kms:ScheduleKeyDeletion')], [2, 2, 1])
   const imports = (await readFile(project.file('imports'), 'utf8')).trim().split('\n')
   t.deepEqual(imports.toSorted(), ['gw0 True', 'gw1 True', 'main False'])
   t.deepEqual([project.strayRequests(), await project.instanceFolders()], [0, []])
+})
+
+test.serial('the first test of the manual fails without its retry', async (t) => {
+  const project = await pytestProject(t)
+  if (project === undefined) return
+  await project.writeFilesOf(PAGE)
+  await project.removeRetry('test_orders.py')
+  t.regex(
+    (await project.pytest('-k', 'survives')).text,
+    /kms:Decrypt: KMSInvalidStateException.*1 failed, 2 deselected/s,
+  )
 })
 
 test.serial('each test gets a fresh cluster with the shared keys, and a failure gets its own refusals', async (t) => {

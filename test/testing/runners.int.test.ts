@@ -5,7 +5,7 @@ import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
-import { requireTool, type ToolName } from '../support/tools.ts'
+import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
 const PAGES = ['docs/start/testing.md', 'docs/reference/hsmlab-testing.md']
 
@@ -28,11 +28,6 @@ const projectWith = async (t: ExecutionContext, name: string): Promise<string> =
   return folder
 }
 
-const passes = async (t: ExecutionContext, name: string, runner: string, ...args: ReadonlyArray<string>) => {
-  const { status, text } = await run(NODE, [runner, ...args], { cwd: await projectWith(t, name) })
-  t.is(status, 0, text)
-}
-
 test('the example for ava passes', async (t) => {
   const folder = await projectWith(t, 'signs.ava.test.js')
   await symlink(join(root, 'node_modules/ava'), join(folder, 'node_modules/ava'))
@@ -42,17 +37,30 @@ test('the example for ava passes', async (t) => {
   t.is(status, 0, text)
 })
 
-const withRunner = (name: string, tool: ToolName, ...args: ReadonlyArray<string>) =>
-  test(`the example for ${tool} passes`, async (t) => {
-    const runner = requireTool(t, tool)
-    if (runner !== undefined) await passes(t, name, runner, ...args)
-  })
-
 /** The default timeouts (5 s for both, 10 s for ava) are too short for a busy machine. */
 const TEST_TIMEOUT = '--testTimeout=60000'
 
-withRunner('fresh.vitest.test.js', 'vitest', 'run', TEST_TIMEOUT, '--hookTimeout=60000')
-withRunner('describes.jest.test.js', 'jest', TEST_TIMEOUT)
+test('the example for vitest passes, and its first test fails for a signer without a retry', async (t) => {
+  if (!hasTools(t, 'vitest', 'python3')) return
+  const name = 'fresh.vitest.test.js'
+  const cwd = await projectWith(t, name)
+  const vitest = [toolOf(t, 'vitest'), 'run', TEST_TIMEOUT, '--hookTimeout=60000']
+  const careful = await run(NODE, vitest, { cwd })
+  t.is(careful.status, 0, careful.text)
+  await writeFile(join(cwd, name), exampleOf(name).replace('corrected.py', 'no_retry.py'))
+  const careless = await run(NODE, [...vitest, '--testNamePattern=signer'], { cwd })
+  t.is(careless.status, 1, careless.text)
+  t.regex(careless.text, /C_Sign: CKR_DEVICE_ERROR/)
+})
+
+test('the example for jest passes', async (t) => {
+  const jest = requireTool(t, 'jest')
+  if (jest === undefined) return
+  const { status, text } = await run(NODE, [jest, TEST_TIMEOUT], {
+    cwd: await projectWith(t, 'describes.jest.test.js'),
+  })
+  t.is(status, 0, text)
+})
 
 const SUITES = [
   [
