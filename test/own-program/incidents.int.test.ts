@@ -54,7 +54,7 @@ test.serial(
       { outcome: 'failed', effect: 'down until the HSM returns', findings: [{ rank: 3, waiver: 'accepted' }] },
       text,
     )
-    t.regex(text, /one-hsm-left: PASSED[^]*Fix in the program: Keep the key/)
+    t.regex(text, /one-hsm-left: PASSED[^]*Fix in the program: Reuse the key handle/)
   },
 )
 

@@ -9,7 +9,13 @@ import { commandOf, FIXTURES, requestOf, variant, VARIATIONS } from './variants.
 type Bug = readonly [incident: string, buggy: string, corrected: string, effect: string, fix: string]
 
 const BUGS: ReadonlyArray<Bug> = [
-  ['one-hsm-left', 'server_looks_up_again.py', 'server_careful.py', 'down until the HSM returns', 'Keep the key'],
+  [
+    'one-hsm-left',
+    'server_looks_up_again.py',
+    'server_careful.py',
+    'down until the HSM returns',
+    'Reuse the key handle',
+  ],
   ['hsm-replaced', 'server_careless.py', 'server_careful.py', 'down until restarted', 'Replace a lost session key'],
   ['hsm-restarts', 'server_no_reconnect.py', 'server_careful.py', 'lost 1 request', 'Retry the call'],
   ['throttled', 'no_retry.py', 'corrected.py', 'lost 1 run', 'Retry with backoff'],

@@ -73,7 +73,7 @@ const CASES: Readonly<Record<string, readonly [Program, IncidentOptions, string?
     {},
     'down until the HSM returns',
     'no-recovery/incident/model:until-healed',
-    'Keep the key',
+    'Reuse the key handle',
   ],
   'a command that looks its key up': [
     ({ lookUp }) => lookUp,

@@ -39,7 +39,7 @@ const HANDLING: Readonly<Record<Cause | ClusterCause, string>> = {
   handles:
     'Find the key again. Do so only after CKR_KEY_HANDLE_INVALID or CKR_OBJECT_HANDLE_INVALID, and keep its handle after other errors.',
   'look-up':
-    'Keep the key. A key that is looked up while only one HSM is left cannot be used. Find it at the start, and again only after CKR_KEY_HANDLE_INVALID.',
+    'Reuse the key handle. A key that is looked up while only one HSM is left cannot be used. Find it at the start, and again only after CKR_KEY_HANDLE_INVALID.',
   'session-key':
     'Replace a lost session key. It exists on one HSM only, so create or unwrap it again after CKR_KEY_HANDLE_INVALID, and also after CKR_DEVICE_ERROR.',
   'key-creation':
@@ -66,7 +66,7 @@ export const isLasting = (cause: Cause | ClusterCause): boolean =>
   ['login', 'handles', 'expiry', 'session-key', 'look-up', 'key-creation', 'too-few-hsms', 'address'].includes(cause)
 
 const FOR_LOSS = {
-  kept: 'Do not take an error for "not found". The clean run keeps this resource. Delete or replace it only after a search that succeeded, and clean up only what this run created.',
+  kept: 'Do not take an error for "not found". Delete or replace a resource only after a search that succeeded, and clean up only what this run created.',
   'not-read':
     'Stop after a failed read. The data is neither empty nor damaged, so pass the error on, and write nothing in its place.',
   'no-successor':

@@ -91,7 +91,7 @@ const install = async (prefix: string, files: ReadonlyArray<TreeFile>): Promise<
   const unchanged = kept.length === 0 ? '' : `\nKept as they are, because they were changed: ${kept.join(', ')}`
   const module = join(prefix, MODULE_PATH)
   const text = `${done} the client in ${prefix}.${unchanged}
-Configure it with: ${ownShell().word(join(prefix, 'bin/configure-pkcs11'))} -a ADDRESS, and the same with configure-cli
+On the host of hsmlab, set HSMLAB_DATA to the data folder. On other hosts, run: ${ownShell().word(join(prefix, 'bin/configure-pkcs11'))} -a ADDRESS, and the same with configure-cli
 The certificate of the cluster's CA belongs in ${certificateIn(settingsHomeOf(prefix))}
 PKCS#11 programs load ${module}${providerText(prefix, provider !== undefined)}
 ${whyNoOpenssl() ?? opensslText(prefix, linked, skipped)}`

@@ -30,7 +30,7 @@ profile.html and profile.json. --max can limit these values:
   a call      such as C_Login, kms:Decrypt or 'kms:*'
   a ratio     searches-per-operation, logins-per-operation or
               sessions-per-operation
-Limits can also stand in hsmlab.yaml, such as "max: { warnings: 0 }". --max
+You can also set limits in hsmlab.yaml, as in "max: { warnings: 0 }". --max
 overrides the limit of the same name.
 
 The exit code is that of the command, or 128 plus the signal that stopped it, or:
