@@ -10,6 +10,11 @@ import { format, resolveConfig } from 'prettier'
 const PAGE = new URL('../../docs/reference/benchmarks.md', import.meta.url).pathname
 const TABLE = /^(\|.*\n\|.*\n)(?:\|.*\n)*/gm
 
+/** The page shows only these columns of the wide tables, which are named by their first heading. */
+const COLUMNS = { 'CALLS PER SECOND': [0, 1, 8, 11, 5, 13], KEYS: [0, 1, 2, 4, 7, 8] }
+/** The page leaves out the rows that are variants of others. */
+const VARIANT = / {2}(4 threads|8 callers) {2}|^The same through the engine/
+
 const fail = (why) => {
   console.error(`fill-benchmarks: ${why}`)
   process.exit(1)
@@ -29,7 +34,9 @@ const filled = page
     const [names, ...rows] = paragraphs
       .shift()
       .split('\n')
+      .filter((line) => !VARIANT.test(line))
       .map((line) => line.split(/ {2,}/))
+      .map((cells, _index, [[title]]) => COLUMNS[title]?.map((column) => cells[column]) ?? cells)
     const columns = header.split('\n')[0].split('|').length - 2
     if (names.length !== columns)
       fail(`the table "${names[0]}" has ${names.length} columns, and the page's has ${columns}`)

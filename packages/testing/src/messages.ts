@@ -53,7 +53,7 @@ export type ClusterOptions = Readonly<{
   /** URLs of NATS servers. Each service is then a process, and `login` is not available. */
   nats?: Several
   natsMonitor?: Several
-  /** From here to `natsTokenFile`: for a NATS cluster of your own (docs/reference/nats.md). */
+  /** From here to `natsTokenFile`: for a NATS cluster of your own (docs/guides/nats.md). */
   natsAssumeSynced?: boolean
   natsTlsca?: string
   natsTlscert?: string
