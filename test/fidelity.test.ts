@@ -63,6 +63,26 @@ test('every difference from AWS ends with its direction', (t) => {
   )
 })
 
+test('every page begins with the differences that can change a result, grouped by their direction', (t) => {
+  const marks = ['Uncaught: ', 'Lenient: ', 'Stricter.']
+  const headings = [
+    'Differences that strict mode does not catch',
+    'Differences that strict mode removes',
+    'What hsmlab refuses or lacks',
+  ]
+  const misplaced = filesUnder('docs/reference/fidelity')
+    .filter((page) => page !== INDEX)
+    .flatMap((page) => read(page).split('\n## '))
+    .flatMap((section) =>
+      tableRows(section).filter(
+        (cells) =>
+          marks.findIndex((mark) => cells[3]?.includes(mark)) !==
+          headings.findIndex((heading) => section.startsWith(heading)),
+      ),
+    )
+  t.deepEqual(misplaced, [])
+})
+
 test('no row is marked as harmless although its text says that hsmlab accepts more', (t) => {
   t.deepEqual(
     rowsWhere(({ hsmlab }) => /(?:Stricter|Neutral)\.$/.test(hsmlab) && ACCEPTS_MORE.test(hsmlab)),
