@@ -36,13 +36,18 @@ def check(code):
 
 
 def generate(is_token):
-    template = [(p.CKA_VALUE_LEN, 32), (p.CKA_TOKEN, is_token), (p.CKA_ENCRYPT, True)]
+    template = [(p.CKA_VALUE_LEN, 32), (p.CKA_TOKEN, is_token), (p.CKA_ENCRYPT, True), (p.CKA_LABEL, "payload")]
     return session.generateKey(template, p.Mechanism(p.CKM_AES_KEY_GEN))
 
 
 def session_key():
     global key
     key = generate(False)
+
+
+def find():
+    global key
+    key = session.findObjects([(p.CKA_LABEL, "payload")])[0]
 
 
 def fork(count):
@@ -72,6 +77,7 @@ COMMANDS = {
     "random": lambda: session.generateRandom(8),
     "token-key": lambda: generate(True),
     "session-key": session_key,
+    "find": find,
     "encrypt": lambda: session.encrypt(key, bytes(16), p.Mechanism(p.CKM_AES_ECB)),
     "relabel": lambda: session.setAttributeValue(key, [(p.CKA_LABEL, "new")]),
     "fork": fork,

@@ -29,6 +29,8 @@ const EXEMPT: ReadonlyArray<string> = [
   // The tests of these faults, in test/faults, heal them.
   'client/src/key-sync-delay.ts: hsmlab chaos',
   'hsm-node/src/operations/operations.ts: hsmlab chaos',
+  // A running program gets it. The case of a program without a client certificate runs the same command.
+  'client/src/failure.ts: configure-pkcs11 --client-cert-hsm-tls-file',
   // It needs a server with another protocol.
   'pkcs11-module/native/call.c: hsmlab install-client',
   // It needs a key file whose modulus has another size than its key. The case for keys/hsm.c runs the same command.

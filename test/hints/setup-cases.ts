@@ -93,6 +93,12 @@ export const SETUP_CASES: ReadonlyArray<HintCase> = [
     call: 'ec',
   },
   {
+    title: 'a new key of a PKCS#11 program with one HSM',
+    command: 'configure-pkcs11 --disable-key-availability-check',
+    setup: LOSE_TWO_ZONES,
+    call: 'p11 --keygen --key-type AES:32',
+  },
+  {
     title: 'a program without a client certificate',
     command: 'configure-pkcs11 --client-cert-hsm-tls-file',
     up: LISTEN,

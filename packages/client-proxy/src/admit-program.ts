@@ -23,6 +23,8 @@ export type Start = Readonly<{
   isResumed: boolean
   /** Waits for silent HSMs even where the program would be admitted without them. */
   waitsForHsms: boolean
+  /** Replaces all waits for HSMs. */
+  waitMillis?: number
 }>
 
 /** Admits a program to one cluster. Right: a function that frees its connection, and may be called more than once. */
@@ -95,8 +97,8 @@ const rejectionOf = (refusal: AdmissionRefusal, { client, addresses, tool, whyNo
 }
 
 export const programAdmission =
-  (env: AdmissionEnv, clients: ClusterClients): AdmitProgram =>
-  async (cluster, { strictness, isResumed, waitsForHsms }) => {
+  (env: AdmissionEnv, clients: Pick<ClusterClients, 'addProgram' | 'programsBeside'>): AdmitProgram =>
+  async (cluster, { strictness, isResumed, waitsForHsms, waitMillis }) => {
     const { client, addresses, certificates } = cluster
     const unusable = !isResumed && strictness.isChecked() ? await settingsRefusal(env, cluster, strictness) : undefined
     if (unusable !== undefined) return E.left(unusable)
@@ -117,8 +119,8 @@ export const programAdmission =
     // Only an HSM can tell whether a certificate is still trusted, so a program with a certificate never starts without one.
     const needsHsm = certificates !== undefined || (!isResumed && strictness.enforces('start-without-hsm'))
 
-    let hsms = await client.greetHsms(isEnough, FIRST_WAIT_MILLIS)
-    if (client.clusterId() !== undefined && !isEnough(hsms) && (needsHsm || waitsForHsms)) {
+    let hsms = await client.greetHsms(isEnough, waitMillis ?? FIRST_WAIT_MILLIS)
+    if (waitMillis === undefined && client.clusterId() !== undefined && !isEnough(hsms) && (needsHsm || waitsForHsms)) {
       hsms = await client.greetHsms(isEnough, START_MILLIS - FIRST_WAIT_MILLIS)
     }
     const refusal: AdmissionRefusal | undefined =

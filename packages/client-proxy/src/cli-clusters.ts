@@ -9,7 +9,12 @@ import type { ClusterSelector, SelectedCluster } from './cluster-selector.ts'
 import type { RemoteProgram } from './settings-files.ts'
 import { damagedSettings, notReached } from './why-no-cluster.ts'
 
-type Needs = Readonly<{ selector: ClusterSelector; admit: AdmitProgram; failsStart: () => boolean }>
+type Needs = Readonly<{
+  selector: ClusterSelector
+  admit: AdmitProgram
+  failsStart: () => boolean
+  onStart: (own: Uint8Array | undefined, wanted: string | undefined) => void
+}>
 
 const refused = ({ message, cure, reasonCode }: Rejection): LocalError => ({
   code: 'ClientRefused',
@@ -56,12 +61,14 @@ const servedCluster = async (needs: Needs, cluster: SelectedCluster): Promise<E.
 export const cliClusters =
   (needs: Needs, remote?: RemoteProgram): ClientSocket['clusters'] =>
   async (note, wanted, own) => {
-    const { selector } = needs
+    const { selector, onStart } = needs
+    const bytes = own === undefined ? undefined : utf8Bytes(own)
+    onStart(bytes, wanted)
     const selected = await selector.select('cli', {
       note,
       wanted,
       remote,
-      own: own === undefined ? undefined : utf8Bytes(own),
+      own: bytes,
     })
     if (E.isLeft(selected))
       return E.left({ code: 'ConfigurationMalformed', ...damagedSettings(selected.left, own !== undefined) })

@@ -36,6 +36,8 @@ import {
 import type { ListenerIdentity } from '@hsmlab/protocol'
 import {
   addTraffic,
+  joinedTraffic,
+  type ProgramTraffic,
   type LocalConnection,
   type LocalPeer,
   type ProxyTraffic,
@@ -48,6 +50,9 @@ import { type ClusterSelector, clusterSelector } from './cluster-selector.ts'
 import type { OwnSettings, RemoteProgram } from './settings-files.ts'
 import { programSlots, type Slots } from './program-slots.ts'
 import { damagedSettings } from './why-no-cluster.ts'
+import { programList, type WatchedProgram } from './program-list.ts'
+import { programStart } from './program-start.ts'
+import { restartCheck } from './restart-check.ts'
 
 export type ClientProxyEnv = HasBus &
   HasClock &
@@ -85,6 +90,7 @@ type StartingProgram = Readonly<{
   own: OwnSettings | undefined
   /** The program is running, and has lost its earlier connection. */
   isResumed: boolean
+  programWatch?: WatchedProgram
 }>
 
 /** Request statistics of one operation on one HSM. */
@@ -109,8 +115,10 @@ export interface ClientProxy {
   readonly warmUp: () => Promise<ReadonlyArray<ClusterClient>>
   /** The HSMs to which any client has no working connection. */
   readonly disconnectedHsms: () => ReadonlyArray<HsmId>
-  /** Request statistics per HSM. */
-  readonly traffic: () => ProxyTraffic
+  /** Request statistics per HSM and program. With `isFollowing`, the checks of programs may be a second old. */
+  readonly traffic: (isFollowing?: boolean) => Promise<ProxyTraffic>
+  /** Follows a PKCS#11 program that has connected. */
+  readonly watchProgram: () => WatchedProgram
   /** Request statistics per HSM and operation. */
   readonly operations: () => ReadonlyArray<ProxyOperation>
   readonly watch: CallWatch | undefined
@@ -142,6 +150,12 @@ const operationsOf = (clients: Iterable<ClusterClient>): ReadonlyArray<ProxyOper
   return [...all.values()]
 }
 
+/** The clients see only the failures of some operations, so the counts of all failed responses replace theirs. */
+const trafficOf = (clients: ClusterClients, failures: ReadonlyArray<ProgramTraffic>): ProxyTraffic => {
+  const { hsms, programs } = trafficOfClients(clients.all())
+  return joinedTraffic([{ hsms, programs: [...programs.map((each) => ({ ...each, failed: 0 })), ...failures] }])
+}
+
 const certifyListener = async (
   selector: ClusterSelector,
   clients: ClusterClients,
@@ -167,6 +181,8 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
   const clients = openClusterClients({ ...env, callTracker, uses, hold, keySyncDelay: syncDelay, throttle })
   const selector = clusterSelector(env, options, clients)
   const admit = programAdmission(env, clients)
+  const programs = programList(env.clock)
+  const checkRestart = restartCheck({ env, selector, clients, strictness })
   const settings = { ...DEFAULT_SETTINGS, strictness }
 
   const findSlots = async ({ log, remote, own, isResumed }: StartingProgram): Promise<Slots> => {
@@ -183,6 +199,8 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
   }
 
   const cryptoki: ClientProxy['cryptoki'] = async (program) => {
+    const { programWatch: needs } = program
+    needs?.starts(programStart(env, program.own, program.remote))
     const { slots, ...outcome } = await findSlots(program)
     if (outcome.whyNone !== undefined) {
       program.log('warn', `the program finds no slot. ${outcome.whyNone.message}`)
@@ -191,10 +209,17 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
         call: 'C_GetSlotList',
         code: 'no slot',
         cause: outcome.whyNone.message,
+        ...needs?.failed({ call: 'C_GetSlotList', code: 'no slot' }),
       })
     }
     const ofClusters = slots.map(({ library }) => library)
-    return pkcs11.openConnection({ ...outcome, clients: slots.map(({ client }) => client), settings, ofClusters })
+    return pkcs11.openConnection({
+      ...outcome,
+      clients: slots.map(({ client }) => client),
+      settings,
+      ofClusters,
+      needs,
+    })
   }
 
   return {
@@ -206,12 +231,15 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
         env.logger.log(level === 'trace' ? 'debug' : level, `PKCS#11 client: ${text}`),
       ),
     serveCli: (connection, remote) => {
+      const programWatch = programs.watch('cloudhsm-cli')
+      const onStart = (own?: OwnSettings, wanted?: string): void =>
+        programWatch.starts(programStart(env, own, remote, wanted))
       const socket = {
-        clusters: cliClusters({ selector, admit, failsStart }, remote),
+        clusters: cliClusters({ selector, admit, failsStart, onStart }, remote),
         strictness,
         isRemote: remote !== undefined,
       }
-      return serveApplication(socket, connection, { tracer: env.tracer, callTracker, watch, throttle })
+      return serveApplication(socket, connection, { tracer: env.tracer, callTracker, watch, throttle, programWatch })
     },
     warmUp: async () => {
       const selected = await selector.select('pkcs11')
@@ -224,7 +252,11 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
         .flatMap((client) =>
           client.connections().flatMap(({ hsmId, connected, isRefused }) => (connected || isRefused ? [] : [hsmId])),
         ),
-    traffic: () => trafficOfClients(clients.all()),
+    traffic: async (isFollowing = false) => {
+      const named = await Promise.all(programs.rows().map((row) => checkRestart(row, isFollowing)))
+      return { ...trafficOf(clients, programs.failures()), named }
+    },
+    watchProgram: () => programs.watch('pkcs11'),
     operations: () => operationsOf(clients.all()),
     watch,
     resetId: options.resetId,

@@ -15,6 +15,8 @@ export interface ClusterClients {
   readonly clientFor: (settings: ClusterSettings) => ClusterClient
   readonly all: () => ReadonlyArray<ClusterClient>
   readonly isKnownActive: (client: ClusterClient) => boolean
+  /** True if the latest check found that the cluster was not activated. */
+  readonly wasUnactivated: (client: ClusterClient) => boolean
   /** Explains why the cluster cannot be used. Resolves to `undefined` if it is active. Waits for the HSMs up to `millis`. */
   readonly whyInactive: (client: ClusterClient, millis?: number) => Promise<string | undefined>
   /** Returns the TLS listener's certificates from this cluster, or the reason why they are unavailable. */
@@ -63,6 +65,7 @@ export const openClusterClients = (env: ClientEnv): ClusterClients => {
   const entries = new Map<string, Entry>()
   const programs = new Map<ClusterClient, number>()
   const active = new WeakSet<ClusterClient>()
+  const unactivated = new WeakMap<ClusterClient, boolean>()
   /** Cached, so that programs on the network can connect while no HSM responds, as local programs can. */
   const listenerIdentities = new WeakMap<ClusterClient, ListenerIdentity>()
   const all = (): ReadonlyArray<ClusterClient> => [...entries.values()].map(({ client }) => client)
@@ -104,10 +107,12 @@ export const openClusterClients = (env: ClientEnv): ClusterClients => {
     },
     all,
     isKnownActive: (client) => active.has(client),
+    wasUnactivated: (client) => !active.has(client) && unactivated.get(client) === true,
     whyInactive: async (client, millis = ACTIVE_WAIT_MILLIS) => {
       if (active.has(client)) return undefined
       const why = await checkActiveWithin(env, client, millis)
       if (why === undefined) active.add(client)
+      unactivated.set(client, why === notActivated(client.clusterId()))
       return why
     },
     listenerIdentity: async (client) => {

@@ -14,7 +14,7 @@ import {
 import { type KnownClusters, rememberClusters } from './known-clusters.ts'
 import { choiceProblem, namesInServerName } from './named-cluster.ts'
 import { dataFolderSettings, ownSettings, type OwnSettings, type RemoteProgram } from './settings-files.ts'
-import { type ConfigurationProblem, noCluster, notActivated } from './why-no-cluster.ts'
+import { type ConfigurationProblem, noCluster } from './why-no-cluster.ts'
 
 /** A cluster's shared client, with the settings of one program. `certificates` is that program's chain in PEM. */
 export type SelectedCluster = Omit<ConfiguredClient, 'settings'> &
@@ -34,6 +34,8 @@ type Preferences = Readonly<{
   own?: OwnSettings | undefined
   /** Set for a program on the network. It never gets the certificate or the addresses of this machine's settings. */
   remote?: RemoteProgram | undefined
+  /** The selection opens no session on an HSM, and waits only briefly for the controller. */
+  isDryRun?: boolean
 }>
 
 /** Decides which clusters a client tool uses. */
@@ -52,6 +54,7 @@ export interface ClusterSelector {
   readonly whyNoCluster: () => Promise<string>
 }
 
+const DRY_RUN_MILLIS = 200
 const NO_SETTINGS = utf8Bytes('{}')
 
 type Env = HasBus & HasClientFiles & HasClock & HasCryptoEngine & HasLogger
@@ -65,19 +68,25 @@ const plainClient = ({ clients, known, controllerKey }: Context, clusterId: stri
 }
 
 /** An unreachable cluster is not skipped, because its programs would silently switch clusters. */
-const firstActivated = async (context: Context): Promise<string | undefined> => {
+const firstActivated = async (context: Context, isDryRun = false): Promise<string | undefined> => {
   for (const id of context.known.ids) {
-    if ((await context.clients.whyInactive(plainClient(context, id))) !== notActivated(id)) return id
+    const client = plainClient(context, id)
+    if (!isDryRun) await context.clients.whyInactive(client)
+    if (!context.clients.wasUnactivated(client)) return id
   }
   return context.known.ids[0]
 }
 
 /** Programs without a configuration get the first activated cluster, and keep it when more clusters are created. */
-const instanceDefault = async (context: Context, tool: ClientTool, { note, wanted }: Preferences): FoundCluster => {
+const instanceDefault = async (
+  context: Context,
+  tool: ClientTool,
+  { note, wanted, isDryRun }: Preferences,
+): FoundCluster => {
   const { ids } = context.known
   if (ids.length < 2) return E.right(ids[0])
   if (wanted !== undefined && ids.includes(wanted)) return E.right(wanted)
-  const chosen = await firstActivated(context)
+  const chosen = await firstActivated(context, isDryRun)
   const how = `configure-${tool} --cluster-id ID`
   note?.(`There are several clusters (${ids.join(', ')}). Choose one with: ${how}. Until then ${chosen} is used.`)
   return E.right(chosen)
@@ -148,7 +157,8 @@ export const clusterSelector = (
       if (E.isLeft(file)) return file
       const needsController =
         own !== undefined || file.right.entries.some((one) => !isConfigured(one) || E.isLeft(one.ca))
-      const context = { ...shared, known: await knownClusters(needsController) }
+      const known = await knownClusters(needsController, preferences.isDryRun === true ? DRY_RUN_MILLIS : undefined)
+      const context = { ...shared, known }
       const defaultCluster = (): FoundCluster =>
         (own === undefined ? instanceDefault : dataFolderDefault)(context, tool, preferences)
       const configured = await configuredClients(env, { ...context, defaultCluster }, file.right)

@@ -28,7 +28,7 @@ const ADDRESSES_MAX = 4096
 export const rememberClusters = (
   { bus, clock, engine }: HasBus & HasCryptoEngine & HasClock,
   controllerKey: Uint8Array,
-): ((waits?: boolean) => Promise<KnownClusters>) => {
+): ((waits?: boolean, millis?: number) => Promise<KnownClusters>) => {
   const customerCas = new Map<string, string>()
   let named: ReadonlyArray<string> | undefined
   let addresses: ReadonlyArray<KnownAddress> = []
@@ -37,9 +37,9 @@ export const rememberClusters = (
   const isSigned = (message: Uint8Array, signature: Base64): boolean =>
     engine.ed25519.verify(controllerKey, message, fromBase64(signature))
 
-  const ask = async (): Promise<void> => {
+  const ask = async (millis: number): Promise<void> => {
     const question = JSON.stringify(TrustAnchorsRequest.encode({ trustAnchorsBut: [...customerCas.keys()] }))
-    const reply = await bus.request(subject(subjects.memberships), utf8Bytes(question), REQUEST_MILLIS)()
+    const reply = await bus.request(subject(subjects.memberships), utf8Bytes(question), millis)()
     const answer = ClusterMemberships.decode(E.isRight(reply) ? parseJsonBytes(reply.right) : undefined)
     if (E.isLeft(answer)) return
     for (const { clusterId, certificate, signature } of answer.right.trustAnchors ?? []) {
@@ -61,10 +61,10 @@ export const rememberClusters = (
     subnets = answer.right.subnets ?? []
   }
 
-  return async (waits = true) => {
+  return async (waits = true, millis = REQUEST_MILLIS) => {
     const begin = clock.monotonicMillis()
     for (;;) {
-      await ask()
+      await ask(millis)
       const hasAnswered = named !== undefined
       if (hasAnswered || !waits || clock.monotonicMillis() - begin > TIMEOUT_MILLIS)
         return { hasAnswered, ids: named ?? [], addresses, customerCas, subnets }

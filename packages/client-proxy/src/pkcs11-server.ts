@@ -18,15 +18,16 @@ export const pkcs11Server =
     const open = async (): Promise<void> => {
       const log = await proxy.programLog()
       if (closed) return
+      const programWatch = proxy.watchProgram()
       const own = {
         open: (settings: Uint8Array | undefined, isResumed: boolean) =>
-          proxy.cryptoki({ log, remote, own: settings, isResumed }),
+          proxy.cryptoki({ log, remote, own: settings, isResumed, programWatch }),
         logLine: errorLine,
       }
       receiver = servePkcs11(
         proxy.uninitialized,
         logger,
-        { tracer, callTracker: proxy.callTracker, watch: proxy.watch, resetId: proxy.resetId },
+        { tracer, callTracker: proxy.callTracker, watch: proxy.watch, resetId: proxy.resetId, programWatch },
         callLog(log),
         own,
       )(connection)

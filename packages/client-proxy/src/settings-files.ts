@@ -35,9 +35,9 @@ export type SettingsFile = Readonly<{ tool: ClientTool; source: Source; entries:
 /** The CA of the ready-made cluster, relative to the data folder. */
 export const DATA_FOLDER_CA = 'customerCA.crt'
 
-const TOOLS: ReadonlyArray<ClientTool> = ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider', 'ksp']
+export const TOOLS: ReadonlyArray<ClientTool> = ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider', 'ksp']
 
-const originOf = ({ own, tool }: Program): Origin => {
+export const originOf = ({ own, tool }: Program): Origin => {
   const second = own.lastIndexOf(0)
   const first = second < 1 ? -1 : own.lastIndexOf(0, second - 1)
   const path = readText(own.subarray(second + 1))

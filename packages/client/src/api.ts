@@ -26,6 +26,7 @@ import type {
 import type { Mtls } from './mtls-api.ts'
 import type { FactorChange, Quorum, SignedChallenge } from './quorum-api.ts'
 import type { AuditedRequest, CountMiss, EndUse, KeyFunction } from './use-counter.ts'
+import type { NeedsWatch } from './program-watch.ts'
 
 export type ClientResult<A> = Promise<Either<Rejection, A>>
 
@@ -260,6 +261,10 @@ export type HsmConnection = Readonly<{
   outstanding: number
   /** Dropped frames: forged, stale or garbled. */
   droppedFrames: number
+  /** The HSM counts for key availability. */
+  isReachable: boolean
+  /** Other HSMs respond, and this one has not had its time to connect yet. */
+  isConnecting: boolean
   /** Request statistics since the client learned of this HSM. */
   traffic: HsmTraffic
   /** The requests by operation. */
@@ -279,6 +284,7 @@ export type ApplicationSettings = Readonly<{
   countsItself?: boolean
   /** hsmlab makes these calls by itself, as for fixtures. The audit attributes them to nobody. */
   isOwn?: boolean
+  needs?: NeedsWatch | undefined
 }>
 
 /**

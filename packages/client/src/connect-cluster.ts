@@ -6,7 +6,7 @@ import { bootstrap, needsBootstrap } from './cluster/bootstrap.ts'
 import { lookForFullDisks } from './cluster/full-disks.ts'
 import { certifyListener, greetHsms } from './cluster/greet-hsms.ts'
 import { askMembership, type MemberEvents, startConnecting, applyMembership } from './cluster/members.ts'
-import { anyAlive } from './cluster/reach.ts'
+import { anyAlive, isReachable, mayConnect } from './cluster/reach.ts'
 import { notifyWaiters } from './cluster/waiters.ts'
 import { startTicker } from './cluster/ticker.ts'
 import type { ClusterClient, ClusterSettings, HsmConnection } from './api.ts'
@@ -81,10 +81,12 @@ const tick = (cluster: Cluster, events: MemberEvents, ticks: number): void => {
   notifyWaiters(cluster)
 }
 
-const connectionOf = (link: Link): HsmConnection => ({
+const connectionOf = (cluster: Cluster, link: Link): HsmConnection => ({
   hsmId: link.member.hsmId,
   availabilityZone: link.member.availabilityZone,
   connected: link.alive,
+  isReachable: isReachable(link),
+  isConnecting: anyAlive(cluster) && mayConnect(cluster, link),
   isRefused: link.refusal !== undefined,
   serving: link.alive && link.serving,
   silence: link.silence,
@@ -124,7 +126,7 @@ export const connectCluster = (env: ClientEnv, settings: ClusterSettings): Clust
 
   return {
     clusterId: () => cluster.clusterId,
-    connections: () => cluster.links.map(connectionOf),
+    connections: () => cluster.links.map((link) => connectionOf(cluster, link)),
     applications: () => countedApplications(cluster),
     openApplication: (name, options) => {
       ticker.wake()

@@ -28,8 +28,9 @@ const THROTTLED_FAILURE: Rejection = {
 
 const SESSION_KEY_HINT = 'A session key is on one HSM only. Make it again, or use a token key.'
 export const SEE_STATUS = 'To see the HSMs and the active faults: hsmlab status'
+/** The client proxy replaces the configure tool in a hint with that of the program's client SDK. */
 export const AVAILABILITY_HINT =
-  'Add or restore an HSM, or waive the rule: configure-cli --disable-key-availability-check. The configure tools of the other clients have the same option.'
+  'Add or restore an HSM, or waive the rule: configure-cli --disable-key-availability-check. Then restart the program.'
 
 export const closedFailure = rejection('CKR_SESSION_CLOSED', 'The application has been closed.')
 
@@ -51,7 +52,7 @@ const DISCONNECTED = rejectionFor(
   'no-hsm-reachable',
   'CKR_DEVICE_ERROR',
   `${UNREACHABLE.message} The HSMs enforce mTLS, and the program has no valid certificate from a registered trust anchor.`,
-  'Give the configure tool of the client a valid certificate with --client-cert-hsm-tls-file and --client-key-hsm-tls-file, and restart the program.',
+  'Name a valid one with: configure-pkcs11 --client-cert-hsm-tls-file FILE --client-key-hsm-tls-file FILE. Then restart the program.',
 )
 export const unreachableFailure = (cluster: Cluster): Rejection =>
   isRefused(cluster) ? DISCONNECTED : withFullDisks(cluster, UNREACHABLE)

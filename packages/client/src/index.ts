@@ -48,4 +48,6 @@ export {
   type UseCounter,
   type AuditedRequest,
 } from './use-counter.ts'
-export { connectionLostFailure, isRefusal } from './failure.ts'
+export { AVAILABILITY_HINT, connectionLostFailure, isRefusal } from './failure.ts'
+export { holdersNeeded } from './application/replicate.ts'
+export type { FailedCall, NeedsWatch, ProgramWatch } from './program-watch.ts'

@@ -24,6 +24,7 @@ import type { KeySyncDelay } from './key-sync-delay.ts'
 import type { ExcessCall, ThrottleFault } from './throttle-fault.ts'
 import type { TrafficCounter } from './link/traffic.ts'
 import type { UseCounter } from './use-counter.ts'
+import type { NeedsWatch } from './program-watch.ts'
 
 /** The ports that a client uses. */
 export type ClientEnv = HasClock &
@@ -204,6 +205,7 @@ export type ApplicationState = {
   /** See `ApplicationSettings.isOwn`. */
   readonly isOwn: boolean
   readonly keyAvailabilityCheck: boolean
+  readonly needs: NeedsWatch | undefined
   /** In strict mode, no request is sent again after its connection was lost. */
   readonly strictness: Strictness
   /** The login that was kept although all its connections were lost. */

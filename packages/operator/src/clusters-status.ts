@@ -4,16 +4,19 @@ import { fromBase64 } from '@hsmlab/event-sourcing'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { HsmDescription } from '@hsmlab/protocol'
 import {
+  type ActiveFault,
   type ClusterStatus,
   type ClusterSummary,
   type HsmStatus,
   type HsmTraffic,
   joinedTraffic,
   type LogProblem,
+  type NamedProgram,
   type ProgramTraffic,
   type UncheckedPart,
 } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
+import { namedPrograms } from './named-programs.ts'
 import type { HsmNodeHandle, HsmSummary, ServiceApis } from './services.ts'
 
 export type KilledTargets = Readonly<{ zones: ReadonlySet<AvailabilityZone>; hsms: ReadonlySet<HsmId> }>
@@ -81,6 +84,7 @@ const keysInOneZone = async (
 
 export type ClustersStatus = Readonly<{
   programs: ReadonlyArray<ProgramTraffic>
+  namedPrograms: ReadonlyArray<NamedProgram>
   controllerPosition: number
   keysInOneZone: number
   clusters: ReadonlyArray<ClusterStatus>
@@ -93,9 +97,12 @@ export type ClustersStatus = Readonly<{
 export const clustersStatus = async (
   { controller, hsmNodes, proxies }: Pick<ServiceApis, 'controller' | 'hsmNodes' | 'proxies'>,
   killed: KilledTargets,
+  faults: ReadonlyArray<ActiveFault>,
+  isFollowing: boolean,
 ): Promise<ClustersStatus> => {
   const listed = await controller.clusters()
-  const proxied = await callEach(proxies, (proxy) => proxy.traffic())
+  const proxied = await callEach(proxies, (proxy) => proxy.traffic({ isFollowing }))
+  const named = proxied.results.flatMap((result) => result.named ?? [])
   const { hsms, programs } = joinedTraffic(proxied.results)
   const unchecked = proxied.failures.map(({ target }) => ({
     service: target.title,
@@ -107,6 +114,7 @@ export const clustersStatus = async (
       controllerPosition: 0,
       controllerProblems: [],
       programs,
+      namedPrograms: await namedPrograms(named, faults),
       keysInOneZone: 0,
       clusters: [],
       unchecked: [{ service: 'controller', subject: 'the clusters and their keys' }, ...unchecked],
@@ -146,6 +154,7 @@ export const clustersStatus = async (
     controllerPosition: position,
     controllerProblems: problems,
     programs,
+    namedPrograms: await namedPrograms(named, faults, { clusters, running: all, hsmNodes }),
     keysInOneZone: inOneZone,
     clusters: clusters.map((cluster) => ({
       ...cluster,

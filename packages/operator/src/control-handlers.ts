@@ -82,8 +82,8 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     auditHeads: audit.auditHeads,
     auditRepairs: audit.auditRepairs,
     customerCa: controller.customerCa,
-    status,
-    watch: watchHandler(status, clock),
+    status: () => status(false),
+    watch: watchHandler(() => status(true), clock),
     env: async () => {
       const [listener, warning] = [facts.listener?.(), facts.warning?.()]
       return E.right({ variables: facts.variables(), ...(listener && { listener }), ...(warning && { warning }) })
@@ -144,7 +144,7 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
       const each = await callAny(proxies, (proxy) => proxy.calls())
       return E.isLeft(each) ? each : E.right({ calls: each.right.flatMap(({ calls }) => calls) })
     },
-    ...joinedRefusals(clock, deps),
+    ...joinedRefusals(clock, deps, chaos),
     ...joinedRecorder(() => [region, ...proxies]),
     ...joinedProfile(() => [region, ...proxies]),
     metrics: async () => {

@@ -25,9 +25,12 @@ export const hsmHandlers = (running: NodeGetter): HsmCalls => {
   }
   return {
     describe: async () => E.right({ hsms: running()?.describe() ?? [] }),
-    keyHandles: async ({ hsmId }) => {
+    keyHandles: async ({ hsmId, among }) => {
+      const wanted = among && new Set(among)
       const hsm = running()?.hsm(hsmId)
-      return hsm === undefined ? switchedOff(hsmId) : E.right({ handles: hsm.keyHandles() })
+      return hsm === undefined
+        ? switchedOff(hsmId)
+        : E.right({ handles: hsm.keyHandles().filter((handle) => wanted?.has(handle) !== false) })
     },
     quorumTokens: async ({ hsmId }) => {
       const hsm = running()?.hsm(hsmId)

@@ -4,10 +4,12 @@ import {
   type EarlierRefusals,
   type LatestRefusals,
   mergedCauses,
+  type Refusal,
   type RefusalCauses,
   type RefusalMethods,
   type ServiceApi,
 } from '@hsmlab/protocol/local'
+import type { Chaos } from './faults/fault-control.ts'
 import type { CallResult, ServiceApis } from './services.ts'
 
 type RefusalApi = ServiceApi<RefusalMethods>
@@ -36,10 +38,20 @@ const unanswered = (title: string): RefusalCauses => ({
   missing: [`The service ${title} did not answer, so its refusals are unknown.`],
 })
 
+const withFaults = (chaos: Chaos, refusal: Refusal): Refusal => {
+  const { atMicros } = refusal
+  const faults = [...chaos.ended().filter(({ endedMicros }) => endedMicros > atMicros), ...chaos.active()]
+    .filter(({ sinceMicros }) => sinceMicros <= atMicros)
+    .sort((a, b) => a.sinceMicros - b.sinceMicros)
+    .map(({ text }) => text)
+  return faults.length === 0 ? refusal : { ...refusal, faults }
+}
+
 /** Merges the refusals of the region and the client proxies, oldest first. The results name the unreachable services. */
 export const joinedRefusals = (
   clock: Clock,
   { region, proxies }: Pick<ServiceApis, 'region' | 'proxies'>,
+  chaos: Chaos,
 ): RefusalApi => {
   const askAll = <A>(ask: (service: RefusalApi) => CallResult<A>, ifSilent: (title: string) => A): Promise<A[]> =>
     Promise.all(
@@ -55,7 +67,9 @@ export const joinedRefusals = (
         (title) => ({ refusals: [], silent: [title] }),
       )
       return E.right({
-        refusals: results.flatMap(({ refusals }) => refusals).sort((a, b) => a.atMicros - b.atMicros),
+        refusals: results
+          .flatMap(({ refusals }) => refusals.map((each) => withFaults(chaos, each)))
+          .sort((a, b) => a.atMicros - b.atMicros),
         silent: results.flatMap(({ silent }) => silent),
       })
     },

@@ -38,15 +38,19 @@ export type StatusDeps = ServiceApis &
 const REGION_TIMEOUT_MILLIS = 1000
 
 /** Collects the status from all services. An unreachable service does not fail the call: it is listed in `unchecked`. */
-export const statusHandler = (deps: StatusDeps): (() => CallResult<InstanceStatus>) => {
+export const statusHandler = (deps: StatusDeps): ((isFollowing: boolean) => CallResult<InstanceStatus>) => {
   const { facts, chaos, hosts } = deps
   /** The region's last response. Its losses and problems are still reported while it is unreachable. */
   let region: LogStatus = { losses: [], repairs: [], problems: [] }
 
-  return async () => {
+  return async (isFollowing) => {
     const { version, pid, dataDirectory, startedAtMicros } = facts
     const url = facts.console()
-    const { controllerProblems, unchecked: ofClusters, ...clusters } = await clustersStatus(deps, chaos.killed())
+    const {
+      controllerProblems,
+      unchecked: ofClusters,
+      ...clusters
+    } = await clustersStatus(deps, chaos.killed(), chaos.active(), isFollowing)
     const unchecked: UncheckedPart[] = [...ofClusters]
 
     const audit = await deps.audit.auditRepairs()

@@ -11,6 +11,7 @@
 #include "log.h"
 #include "path.h"
 #include "reason.h"
+#include "script.h"
 
 typedef struct {
   /* Held while this cluster's link connects. Calls to other clusters are not blocked. */
@@ -45,6 +46,9 @@ static const char HANDSHAKE[] = "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1";
 /* The longest file name on Linux. */
 enum { NAME_LENGTH_MAX = 255 };
 
+/* A Java class path can be long. */
+enum { ARGUMENTS_MAX = 64 * 1024 };
+
 /* Larger than any real settings file. */
 enum { SETTINGS_MAX = 256 * 1024 };
 
@@ -69,17 +73,23 @@ static bool put_seed_and_settings(message_t *request, size_t cluster) {
   return is_complete;
 }
 
-/* Writes a frame header with the program's file name in its options. The server counts key uses under that name. */
+/* Writes a frame header with the program's file name, the component and the script. Key uses are counted under the file name. */
 static bool put_header_and_program(message_t *request, bool is_resumed) {
   const char *option = is_resumed ? "resumed program " : "program ";
   ON_HEAP(char, path, PATH_ROOM, false);
   const char *name = find_program(path) ? name_in(path) : "";
   size_t name_length = strlen(name) < NAME_LENGTH_MAX ? strlen(name) : NAME_LENGTH_MAX;
+  static const char whose[] = "\0" COMPONENT;
+  ON_HEAP(char, arguments, ARGUMENTS_MAX + 1, false);
+  const char *script = script_in(name, arguments, read_file("/proc/self/cmdline", (unsigned char *)arguments, ARGUMENTS_MAX));
+  size_t script_length = strlen(script) <= NAME_LENGTH_MAX ? strlen(script) : 0;
   put_u32(request, 0);
-  put_u32(request, (uint32_t)(strlen(option) + name_length));
+  put_u32(request, (uint32_t)(strlen(option) + name_length + sizeof whose + script_length));
   put_u32(request, 0);
   put_bytes(request, option, strlen(option));
   put_bytes(request, name, name_length);
+  put_bytes(request, whose, sizeof whose);
+  put_bytes(request, script, script_length);
   return true;
 }
 

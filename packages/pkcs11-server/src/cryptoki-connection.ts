@@ -1,3 +1,4 @@
+import type { KeyFunction } from '@hsmlab/client'
 import type { MechanismInfo } from '@hsmlab/crypto'
 import type { CallingProcess, ProgramLoss } from '@hsmlab/ports'
 import type { Reply } from './call-result.ts'
@@ -30,6 +31,8 @@ export interface CryptokiConnection {
   readonly state: CallingProcess['state']
   /** The last known state of a key that the program has a handle for. */
   readonly keyOf: (session: number, object: number) => KeyObject | undefined
+  /** The key of the session's latest operation of this kind. */
+  readonly latestKey: (session: number, operation: KeyFunction) => KeyObject | undefined
   /** `Strictness.refuses` for a client library, or `enforces` if the name is preceded by `?`. False for an unknown name. */
   readonly refusesLeniency: (name: string) => boolean
   /** A program that passes the `objectSeed` of its earlier connection keeps its object handles. Without a seed, it gets new handles. */

@@ -31,13 +31,14 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
   }
   return {
     lose: async (what) => (await Promise.all([...shared.programs].map((each) => lose(each, what)))).length,
-    openConnection: ({ clients, whyNone, refusal, release, settings, ofClusters = [] }) => {
+    openConnection: ({ clients, whyNone, refusal, release, needs, settings, ofClusters = [] }) => {
       const connection: Connection = {
         shared,
         clients,
         whyNone,
         refusal,
         release,
+        needs,
         settings,
         ofClusters,
         program: undefined,
@@ -67,6 +68,7 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
           return { program: connection.program, sessions: connection.sessions.size, sessionKeys }
         },
         keyOf: (session, object) => connection.sessions.get(session)?.token.objects.key(object),
+        latestKey: (session, operation) => connection.sessions.get(session)?.keys[operation],
         isInitialized: () => connection.initialized,
         isLaterPart: (handle) => connection.sessions.get(handle)?.isLaterPart === true,
         refusesLeniency: (name) => {

@@ -1,4 +1,4 @@
-import { type ClusterClient, librarySettings, type LibrarySettings } from '@hsmlab/client'
+import { type ClusterClient, librarySettings, type LibrarySettings, type NeedsWatch } from '@hsmlab/client'
 import type { CryptoEngine } from '@hsmlab/crypto'
 import type { Rejection } from '@hsmlab/pkcs11'
 import { LENIENT, type Logger, type Random, type Strictness } from '@hsmlab/ports'
@@ -44,6 +44,7 @@ export type CryptokiConfiguration = Readonly<{
   refusal?: Rejection | undefined
   /** Called when the program finalizes the library or disconnects, possibly more than once. */
   release?: () => void
+  needs?: NeedsWatch | undefined
 }>
 
 /** Sessions that one application may have open (CloudHSM User Guide, "Client SDK 5 PKCS #11 library"). */

@@ -16,8 +16,8 @@ export type LogInterval = 'never' | 'hourly' | 'daily'
 
 /** The clients' configuration files, and the files and logs that they refer to. */
 export interface ClientFiles {
-  /** The text of `cloudhsm-<tool>.cfg`, or `undefined` if the file does not exist. Left: why it cannot be read. */
-  readonly configuration: (tool: ClientTool) => Promise<Either<string, string | undefined>>
+  /** The text of `cloudhsm-<tool>.cfg` or of `path`, or `undefined` if the file does not exist. Left: why it cannot be read. */
+  readonly configuration: (tool: ClientTool, path?: string) => Promise<Either<string, string | undefined>>
   /** The certificates that a configuration names, as PEM. Left: why there are none. */
   readonly certificate: (path: string) => Promise<Either<string, string>>
   /** The certificate and key that a configuration names for mTLS. Left: why they cannot be read, or do not match. */

@@ -27,7 +27,8 @@ export const keyOfCertificate = (certificate: string, key: string): KeyObject | 
 export const clientFiles = (dataDirectory: string, configurationFile?: string): ClientFiles => {
   const pem = (path: string, content: PemContent) => readPemFile(namedPath(path, dataDirectory), content)
   return {
-    configuration: (tool) => readNamedFileIfAny(configurationFile ?? clientConfigurationPath(dataDirectory, tool)),
+    configuration: (tool, path = configurationFile) =>
+      readNamedFileIfAny(path ?? clientConfigurationPath(dataDirectory, tool)),
     certificate: (path) => pem(path, 'certificate'),
     credentials: async (certificatePath, keyPath) => {
       const certificates = await pem(certificatePath, 'certificate')

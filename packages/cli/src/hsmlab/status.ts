@@ -13,7 +13,7 @@ import {
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
 import { outdatedVolumes } from '@hsmlab/instance'
 import { type ClusterStatus, type HsmStatus, LOCAL_ERROR, type Problem, InstanceStatus } from '@hsmlab/protocol/local'
-import { awsCommand } from '@hsmlab/user-files'
+import { awsCommand, visible } from '@hsmlab/user-files'
 import type { WatchOutput } from './calls/calls.ts'
 import { activeFaultsText } from './chaos/faults.ts'
 import { type Colour, ownCode } from './colour.ts'
@@ -68,6 +68,25 @@ const clusterText = (cluster: ClusterStatus, colour: Colour): string => {
   return [title, table, ...(hsms.length === 0 ? [] : [`  ${agreement(cluster, colour)}`]), ...messages].join('\n')
 }
 
+const PROGRAM_HEADER = ['PROGRAM', 'CLIENT', 'USER', 'CONNECTED', 'CALLS', 'FAILED', 'WOULD START AGAIN']
+
+const programsText = ({ namedPrograms = [] }: InstanceStatus, colour: Colour): ReadonlyArray<string> => {
+  const verdicts = { yes: colour.good('yes'), no: colour.bad('no'), unknown: 'could not check' }
+  const rows = namedPrograms.map(({ name, client, users, connected, calls, failed, restart }) => [
+    name,
+    client,
+    users.join(', ') || '-',
+    ...[connected, calls, failed].map(cell),
+    verdicts[restart.verdict],
+  ])
+  const reasons = namedPrograms.flatMap(({ name, restart: { cause, fix } }) => [
+    ...(cause === undefined ? [] : [`  ${name}: ${cause}`]),
+    ...(fix === undefined ? [] : [`    Fix: ${fix}`]),
+  ])
+  const table = textTable([PROGRAM_HEADER.map(colour.faint), ...rows], '  ')
+  return rows.length === 0 ? [] : [[colour.strong('Programs'), table, ...reasons.map(visible)].join('\n')]
+}
+
 /** Lists the services that run on other hosts or do not respond. */
 const servicesText = ({ services = [] }: InstanceStatus, colour: Colour): ReadonlyArray<string> => {
   const rows = services
@@ -119,6 +138,7 @@ const statusText = (
   return [
     first,
     ...(clusters.length === 0 && !isControllerStopped(status) ? [none] : clusters),
+    ...programsText(status, colour),
     ...servicesText(status, colour),
     ...(status.outdatedVolumes ?? []).map((message) => colour.bad(message)),
     ...(status.forgottenProxies ?? [])
@@ -183,7 +203,11 @@ export const watchStatus = (
     const show = (dated: StatusOnClock): void => {
       if (json) return print(`${JSON.stringify(statusJson(dated))}\n`)
       // Compares the text at a fixed time, so that neither elapsed time nor traffic counts as a change.
-      const timeless = statusText(instance, dated, 0, colour)
+      // A terminal is redrawn in place, so it also follows the counts of calls.
+      const namedPrograms = (dated.status.namedPrograms ?? []).map((each) =>
+        isTerminal ? each : { ...each, calls: 0, failed: Math.sign(each.failed) },
+      )
+      const timeless = statusText(instance, { ...dated, status: { ...dated.status, namedPrograms } }, 0, colour)
       if (timeless === lastPrinted) return
       lastPrinted = timeless
       const text = statusText(instance, dated, Date.now(), colour)

@@ -19,9 +19,17 @@ const probesText = (probes: ReadonlyArray<Refusal>): string => {
 }
 
 const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string => {
-  const { atMicros, client, call, code, count, caller, resource, cause, cure } = refusal
-  const about = count === 1 ? client : `${client}, ${count} times`
-  const rows = Object.entries({ Caller: caller, About: resource, Cause: cause, Fix: cure })
+  const { atMicros, client, call, code, count, caller, resource, cause, cure, program, keyLabel, faults } = refusal
+  const who = program === undefined || program === client ? client : `${visible(program)}, ${client}`
+  const about = count === 1 ? who : `${who}, ${count} times`
+  const rows = Object.entries({
+    Caller: caller,
+    About: resource,
+    Key: keyLabel,
+    Cause: cause,
+    Faults: faults?.join('; '),
+    Fix: cure,
+  })
   return [
     `${timeText(atMicros)}  ${strong(visible(call))}  ${bad(visible(code))}  ${faint(`(${about})`)}`,
     ...rows.flatMap(([name, text]) => (text === undefined ? [] : `  ${faint(`${name}:`.padEnd(7))} ${visible(text)}`)),

@@ -103,12 +103,14 @@ const viewsOf = async (
   return missing.length > 0 && why !== undefined ? E.left(why) : E.right(views)
 }
 
+const needsCheck = ({ key }: ClusterKey): boolean => isTokenKey(key) && key.attributes.CKA_CLASS !== 'CKO_CERTIFICATE'
+
 /** Runs the availability check for a search that too few HSMs answered. The check waits for an HSM that is about to reconnect. */
 const checkFound = async (
   application: ApplicationState,
   keys: ReadonlyArray<ClusterKey>,
 ): Promise<Rejection | undefined> => {
-  const found = keys.find(({ key }) => isTokenKey(key) && key.attributes.CKA_CLASS !== 'CKO_CERTIFICATE')
+  const found = keys.find(needsCheck)
   const checked = found && (await checkKey(application, found.key.handle))
   if (checked === undefined || E.isRight(checked)) return undefined
   const { _tag, message, cure, reasonCode } = checked.left
@@ -154,6 +156,8 @@ export const findKeysIn = async (
       keys.push({ key, holders: holders.length, coverage: coverageOf(key, holders.length, allMatches.right.length) })
     }
   }
+  const needed = window.checksAvailability === true ? keys.find(needsCheck) : undefined
+  if (needed !== undefined) application.needs?.usesKey(cluster.clusterId, needed.key)
   const isChecked = window.checksAvailability === true && allMatches.right.length < holdersNeeded(application)
   const refused = isChecked ? await checkFound(application, keys) : undefined
   return refused === undefined ? E.right({ keys, total: handles.length }) : E.left(refused)

@@ -101,6 +101,7 @@ const loginEverywhere = async (
     isSigned: signed !== undefined,
   }
   application.calls = callCountOf(application.cluster, application.name, name.right)
+  application.needs?.loggedIn(name.right)
   for (const hsmSession of application.hsmSessions)
     if (!hsmSession.loggedIn) void restoreSession(application, hsmSession)
   return E.right({ username: name.right, role: accepted.right })

@@ -101,6 +101,7 @@ const newApplication = (
   {
     keyAvailabilityCheck,
     isOwn = false,
+    needs,
     strictness = LENIENT,
     warn = (text) => cluster.env.logger.log('warn', text),
   }: ApplicationSettings,
@@ -108,6 +109,7 @@ const newApplication = (
   cluster,
   name,
   isOwn,
+  needs,
   keyAvailabilityCheck,
   strictness,
   failsOver: !strictness.enforces('failover') && cluster.settings.retryMode !== 'off',

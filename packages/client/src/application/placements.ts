@@ -58,6 +58,7 @@ export const forgetKey = ({ placements, checkedKeys }: ApplicationState, handle:
 /** Records that the application has deleted a key. An HSM that was offline may still have the key. */
 export const noteDeletion = (application: ApplicationState, handle: number): void => {
   forgetKey(application, handle)
+  application.needs?.deletedKey(application.cluster.clusterId, handle)
   evictOldest(application.deletedKeys.set(handle, application.cluster.now))
 }
 

@@ -31,7 +31,7 @@ import { isReady } from './hsm-sessions.ts'
 import { awaitTasks } from './await-tasks.ts'
 
 /** The number of HSMs that must have a change before it is acknowledged. */
-export const holdersNeeded = ({ keyAvailabilityCheck }: ApplicationState): number =>
+export const holdersNeeded = ({ keyAvailabilityCheck }: Pick<ApplicationState, 'keyAvailabilityCheck'>): number =>
   keyAvailabilityCheck ? AVAILABILITY_HOLDERS : 1
 
 /** Records the highest stamp that this client has seen, so that its next change gets a higher stamp. */

@@ -15,13 +15,12 @@ export const tooFewForKeys = async (
   maker: HsmSession,
 ): Promise<Rejection | undefined> => {
   const { cluster, hsmSessions } = application
+  application.needs?.createsKey(cluster.clusterId)
   const needed = holdersNeeded(application)
   const count = (): number =>
     1 + othersThan(application, maker).filter((hsmSession) => !isExcluded(application, hsmSession)).length
   if (await waitUntil(cluster, () => count() >= needed, cluster.now + ABSENT_MILLIS)) return undefined
-  const message =
-    `${TOO_FEW_HSMS}, and ${count()} of ${hsmSessions.length} can be used now. Nothing was created. ` +
-    'configure-cli and configure-pkcs11 waive this with --disable-key-availability-check.'
+  const message = `${TOO_FEW_HSMS}, and ${count()} of ${hsmSessions.length} can be used now. Nothing was created.`
   return withFullDisks(
     cluster,
     rejectionFor('too-few-hsms', 'CKR_FUNCTION_FAILED', message, `${AVAILABILITY_HINT} ${SEE_STATUS}`),

@@ -2,6 +2,7 @@ import type { Rejection } from '@hsmlab/pkcs11'
 import type { TraceContext, Tracer } from '@hsmlab/ports'
 import type { RequestTimes } from '@hsmlab/protocol'
 import type { LatestRefusals } from '@hsmlab/protocol/local'
+import type { ProgramWatch, RefusedProgram } from '../program-watch.ts'
 
 /** One attempt of a call on one HSM. Times are monotonic milliseconds of this process, except `atHsm`, which uses the HSM's clock. */
 export type HsmAttempt = {
@@ -44,6 +45,7 @@ export type CallNotes = {
   /** When the program received the response to its previous call, if that was recorded. */
   readonly freeAt?: number
   subject?: CallSubject
+  refused?: RefusedProgram | undefined
   /** The call's span in the exported trace. */
   trace?: TraceContext | undefined
   attempts?: HsmAttempt[]
@@ -56,6 +58,7 @@ export type CallWatchers = Readonly<{
   /** Starts a trace for each call. */
   tracer?: Tracer | undefined
   callTracker?: CallTracker | undefined
+  programWatch?: ProgramWatch | undefined
 }>
 
 /** Records where calls spend their time. Only a few calls are sampled, to keep the overhead low. */

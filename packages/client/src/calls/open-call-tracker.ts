@@ -1,4 +1,3 @@
-import type { Rejection } from '@hsmlab/pkcs11'
 import type { HasClock, MayTrace } from '@hsmlab/ports'
 import { latestRefusals, type RecordedCall } from '@hsmlab/protocol/local'
 import type { CallTracker, CallNotes } from './call-notes.ts'
@@ -21,7 +20,7 @@ const WATCHED_MILLIS = 5000
 const TIMES_MILLIS = 200
 
 /** True for errors that programs provoke on purpose, to learn a buffer length or which attributes an object has. */
-export const isProbingError = (call: string | undefined, { _tag }: Rejection): boolean =>
+export const isProbingError = (call: string | undefined, { _tag }: Readonly<{ _tag: string }>): boolean =>
   _tag === 'CKR_BUFFER_TOO_SMALL' || (_tag === 'CKR_ATTRIBUTE_TYPE_INVALID' && call === 'C_GetAttributeValue')
 
 /** The samples of one kind of call, and their representative. */

@@ -55,12 +55,16 @@ export const recordOf = (call: EndedCall, kind: CallKind, samples = 1): Recorded
 export const CLI_CALL = 'cloudhsm-cli '
 
 /** A refused call as `hsmlab why` shows it. */
-export const refusalOf = ({ name = '', subject }: CallNotes, { _tag, message, cure }: Rejection): NewRefusal => ({
+export const refusalOf = (
+  { name = '', subject, refused }: CallNotes,
+  { _tag, message, cure }: Rejection,
+): NewRefusal => ({
   client: name.startsWith(CLI_CALL) ? 'cloudhsm-cli' : 'PKCS#11',
   call: name.replace(CLI_CALL, ''),
   code: _tag,
   cause: message,
   cure,
-  caller: subject?.username,
+  ...refused,
+  caller: subject?.username ?? refused?.caller,
   resource: subject === undefined || subject.keyHandle === 0 ? undefined : `key ${handleText(subject.keyHandle)}`,
 })

@@ -65,6 +65,6 @@ export const greetHsms = async (
     if (cluster.membership !== undefined && hsms.every((hsm) => hsm.isReachable)) return true
     return hsms.some((hsm) => hsm.isReachable) && isReachSettled(cluster) && !cluster.links.some(isAwaited)
   }
-  await waitUntil(cluster, isComplete, cluster.now + millis)
+  if (millis > 0) await waitUntil(cluster, isComplete, cluster.now + millis)
   return cluster.links.map(greeted)
 }

@@ -5,6 +5,7 @@ import type { Rejection } from '@hsmlab/pkcs11'
 import { LENIENT, type Strictness } from '@hsmlab/ports'
 import type { LocalError } from '@hsmlab/protocol/local'
 import type { Application, ClientResult, ClusterClient } from '../api.ts'
+import type { NeedsWatch } from '../program-watch.ts'
 
 /** A cluster in `cloudhsm-cli.cfg`, with the file's settings for the application. */
 export type ServedCluster = Readonly<{
@@ -70,7 +71,12 @@ const chosen = (
 }
 
 /** `warn` receives hints for the user. Hints about the choice of a cluster are sent only once. */
-export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: string) => void): Applications => {
+export const applicationsOf = (
+  socket: ClientSocket,
+  name: string,
+  warn: (text: string) => void,
+  needs?: NeedsWatch,
+): Applications => {
   /** By the cluster's id, and under `undefined` if the tool named none. A running tool keeps the settings with which it started. */
   const opened = new Map<ClusterId | undefined, Application>()
   const withWeakHash = new Set<Application>()
@@ -98,7 +104,7 @@ export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: 
       const admitted = await admit?.(strictness)
       if (admitted !== undefined && E.isLeft(admitted)) return admitted
       if (admitted !== undefined) releases.push(admitted.right)
-      application = client.openApplication(name, { keyAvailabilityCheck, strictness, warn, isOwn })
+      application = client.openApplication(name, { keyAvailabilityCheck, strictness, warn, isOwn, needs })
       if (cluster.right.ecdsaWithWeakHashFunction === true) withWeakHash.add(application)
     }
     opened.set(clusterId, application).set(wanted, application)

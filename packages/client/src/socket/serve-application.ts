@@ -121,31 +121,39 @@ type AnyHandler = (params: never, events: never) => Promise<HandlerResult>
 
 const isCkr = (code: string): code is CkrName => code in CKR
 
-/** Records the request if it is refused. */
+/** Counts the request, and records it if it is refused. */
 const noted = async (
   callTracker: CallTracker,
+  programWatch: Watchers['programWatch'],
   method: string,
+  { handle }: Readonly<{ handle?: number }>,
   run: () => Promise<HandlerResult>,
 ): Promise<HandlerResult> => {
   const notes = { name: CLI_CALL + method, startedAt: callTracker.now(), isSampled: false, hasWaited: true }
   const answer = await run()
-  if (E.isRight(answer)) return answer
-  const { code, message, cure, hsmReturn = 0 } = answer.left
-  if (isCkr(code)) callTracker.end(notes, { ...rejection(code, message, cure), hsmReturn })
-  else callTracker.latest.add({ client: 'cloudhsm-cli', call: method, code, cause: message, cure })
-  return answer
+  if (E.isRight(answer)) {
+    programWatch?.succeeded()
+    return answer
+  }
+  const error = programWatch?.withOwnFix(answer.left) ?? answer.left
+  const { code, message, cure, reasonCode, hsmReturn = 0 } = error
+  const refused = programWatch?.failed({ call: method, code, reasonCode, key: handle })
+  if (isCkr(code)) callTracker.end({ ...notes, refused }, { ...rejection(code, message, cure), hsmReturn })
+  else callTracker.latest.add({ client: 'cloudhsm-cli', call: method, code, cause: message, cure, ...refused })
+  return E.left(error)
 }
 
 /** Reports each request to the tracer and the call tracker, and after `announce` also to the watch. */
 const watched = (
   applications: Applications,
-  { tracer, callTracker, watch }: Watchers,
+  { tracer, callTracker, watch, programWatch }: Watchers,
   onSingleCommand: (uptimeMillis: number) => void,
 ): LocalHandlers<ClientMethods> => {
   let isAnnounced = false
   const announce: LocalHandlers<ClientMethods>['announce'] = async ({ uptimeMillis }) => {
     if (!isAnnounced && uptimeMillis !== undefined) onSingleCommand(uptimeMillis)
     isAnnounced = true
+    programWatch?.identify('cloudhsm-cli', 'cli')
     return E.right({})
   }
   const all = Object.entries<AnyHandler>(handlersOf(applications)).map(([method, handler]): [string, AnyHandler] => [
@@ -159,7 +167,7 @@ const watched = (
           : handle()
       const traced = (): Promise<HandlerResult> =>
         tracer?.run({ name }, run, (answer) => (E.isLeft(answer) ? answer.left.code : undefined)) ?? run()
-      return callTracker === undefined ? traced() : noted(callTracker, method, traced)
+      return callTracker === undefined ? traced() : noted(callTracker, programWatch, method, params, traced)
     },
   ])
   return { ...(Object.fromEntries(all) as unknown as Handlers), announce }
@@ -183,11 +191,14 @@ export const serveApplication = (
     warnings = []
     return taken
   }
-  const applications = applicationsOf(socket, 'cloudhsm-cli', warn)
+  const applications = applicationsOf(socket, 'cloudhsm-cli', warn, watchers.programWatch)
   let endProcess: (() => void) | undefined
   const handlers = watched(applications, watchers, (uptimeMillis) => {
     endProcess = watchers.throttle?.excludeProcess(uptimeMillis)
   })
-  const ended = (): void => void applications.close().finally(endProcess)
+  const ended = (): void => {
+    watchers.programWatch?.disconnected()
+    void applications.close().finally(endProcess)
+  }
   return serveLocal(CLIENT_METHODS, { handlers, ended, takeWarnings }, connection)
 }

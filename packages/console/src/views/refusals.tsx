@@ -20,14 +20,14 @@ type Row = Refusal & SearchableItem
 
 /** A repeated refusal keeps the same row. */
 const rowOf = (refusal: Refusal): Row => {
-  const { client, call, code, caller = '', resource = '', cause } = refusal
-  const id = [client, call, code, caller, resource, cause].join(' ')
+  const { client, call, code, caller = '', resource = '', cause, program = '', keyLabel = '' } = refusal
+  const id = [client, call, code, caller, resource, cause, program, keyLabel].join(' ')
   return { ...refusal, id, text: id.toLowerCase() }
 }
 
 const HEADS = [{ text: 'Time' }, { text: 'Call' }, { text: 'Client', isOptional: true }, { text: 'Answer' }]
 
-const Reason = ({ call, code, count, caller, resource, cause, cure }: Row): JSX.Element => (
+const Reason = ({ call, code, count, caller, resource, cause, cure, program, keyLabel, faults }: Row): JSX.Element => (
   <section class="card pane" aria-label="Reason">
     <h2>
       {call} <span class="f">{count === 1 ? code : `${code}, ${groupedCountText(count, 'time')}`}</span>
@@ -40,7 +40,9 @@ const Reason = ({ call, code, count, caller, resource, cause, cure }: Row): JSX.
         Fix: <WithKeyLinks text={cure} />
       </p>
     )}
-    {caller !== undefined && <p class="f">{`Caller: ${caller}`}</p>}
+    {Object.entries({ Program: program, Caller: caller, Key: keyLabel, Faults: faults?.join('; ') }).map(
+      ([name, text]) => text !== undefined && <p key={name} class="f">{`${name}: ${text}`}</p>,
+    )}
     {resource !== undefined && (
       <p class="f">
         About: <WithKeyLinks text={resource} />
@@ -89,7 +91,7 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
                 {row.call}
               </button>
             </td>
-            <td class="opt">{row.client}</td>
+            <td class="opt">{row.program ?? row.client}</td>
             <td class="answer cut">
               <span class="no">{row.code}</span>
             </td>

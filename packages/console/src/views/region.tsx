@@ -16,6 +16,7 @@ import { Happened } from './happened.tsx'
 import { HsmCard } from './hsm-card.tsx'
 import { KeyStore, storesOf } from './key-stores.tsx'
 import { ProxyLink, StoreLink } from './link.tsx'
+import { NamedPrograms } from './named-programs.tsx'
 import { Programs } from './programs.tsx'
 import { Summary } from './summary.tsx'
 
@@ -108,6 +109,7 @@ export const Region = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
       </Head>
       <div class="region">
         <div>
+          <NamedPrograms />
           {clusters?.length === 0 ? isLive.value && <NoCluster /> : <Programs />}
           {clusters?.map((cluster) => (
             <Cluster key={cluster.clusterId} cluster={cluster} call={call} />

@@ -20,6 +20,12 @@ const Outcome = (): JSX.Element => {
   return <b>{seconds.some(({ calls }) => calls > 0) ? 'No call fails.' : 'No calls at the moment.'}</b>
 }
 
+const Restarts = (): JSX.Element | null => {
+  const blocked = (status.value?.namedPrograms ?? []).filter(({ restart }) => restart.verdict === 'no')
+  const who = blocked.length === 1 ? blocked[0]?.name : groupedCountText(blocked.length, 'program')
+  return blocked.length === 0 ? null : <b class="bad">{`${who} would not start again. `}</b>
+}
+
 const answeringText = (clusters: ReadonlyArray<DrawnCluster>): string => {
   const hsms = clusters.flatMap((cluster) => cluster.hsms)
   if (hsms.length === 0) return 'There is no HSM.'
@@ -48,7 +54,7 @@ export const Summary = (): JSX.Element => {
   if (clusters?.length === 0) return <>There is no cluster yet.</>
   return (
     <>
-      <Outcome />{' '}
+      <Outcome /> <Restarts />
       {clusters === undefined
         ? 'The controller does not answer, so the clusters are unknown.'
         : answeringText(clusters)}

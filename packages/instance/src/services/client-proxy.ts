@@ -90,7 +90,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     ...profiler.api,
     clientSettings: async () => E.right(await clientSettingsIn(paths.root)),
     disconnectedHsms: async () => E.right({ hsmIds: proxy.disconnectedHsms() }),
-    traffic: async () => E.right(proxy.traffic()),
+    traffic: async ({ isFollowing }) => E.right(await proxy.traffic(isFollowing)),
     logProblems: async () => E.right({ problems: uses.problems() }),
     calls: async () => E.right({ calls: proxy.calls() }),
     holdCall: async ({ hsmIds }) => E.right({ isHeld: proxy.holdCall(hsmIds) }),

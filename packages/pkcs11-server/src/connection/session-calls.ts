@@ -137,6 +137,7 @@ export const sessionCalls = (connection: Connection): SessionCalls => {
       readWrite: (flags & CKF.CKF_RW_SESSION) !== 0,
       operations: noOperations(),
       uses: {},
+      keys: {},
       isLaterPart: false,
       madeSessionKeys: false,
       running: false,

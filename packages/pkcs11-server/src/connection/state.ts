@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ClusterClient } from '@hsmlab/client'
+import type { ClusterClient, NeedsWatch } from '@hsmlab/client'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { CallResult, Reply } from '../call-result.ts'
 import { type ListedSlot, SDK_5_SLOT_BASE } from '../infos.ts'
@@ -22,6 +22,7 @@ export type Connection = {
   /** The reason for a missing slot, for C_GetSlotInfo. */
   readonly whyNone: Pick<Rejection, 'message' | 'reasonCode'> | undefined
   readonly refusal: Rejection | undefined
+  readonly needs: NeedsWatch | undefined
   readonly release: (() => void) | undefined
   /** The settings of the whole library. Each slot also has its own. */
   readonly settings: CryptokiSettings
@@ -54,14 +55,21 @@ export const listedSlot = ({ hasWideSlots }: Connection, slotId: number): Listed
 export const openToken = (connection: Connection, slotId: number, client: ClusterClient): Token => {
   const known = connection.tokens.get(slotId)
   if (known !== undefined) return known
-  const { objectSeed, shared, program } = connection
+  const { objectSeed, shared, program, needs } = connection
   const settings = { ...connection.settings, ...connection.ofClusters[slotId - 1] }
   const { keyAvailabilityCheck, strictness } = settings
   const token: Token = {
     slotId,
     client,
+    needs,
     settings,
-    application: client.openApplication('pkcs11', { keyAvailabilityCheck, strictness, program, countsItself: true }),
+    application: client.openApplication('pkcs11', {
+      keyAvailabilityCheck,
+      strictness,
+      program,
+      needs,
+      countsItself: true,
+    }),
     objects: createObjectTable(firstObject(shared.engine, objectSeed, client.clusterId() ?? '')),
     sessions: new Map(),
     loginTurn: Promise.resolve(),

@@ -149,9 +149,11 @@ export const withCheckedKey = <A>(
 ): Reply<A> => {
   // The operation itself reports the lost login, and counts that refusal.
   if (session.token.hasLostLogin) return run()
-  const { objects, application } = session.token
-  const key = objects.needsCheck(object) ? objects.key(object) : undefined
-  if (key === undefined) return withCurrentUsage(session, keyFunction, object, run)
+  const { objects, application, needs, client } = session.token
+  const key = objects.key(object)
+  session.keys[keyFunction] = key
+  if (key !== undefined) needs?.usesKey(client.clusterId(), key)
+  if (key === undefined || !objects.needsCheck(object)) return withCurrentUsage(session, keyFunction, object, run)
   return application.checkKey(key.handle).then((checked) => {
     if (E.isRight(checked)) objects.markChecked(object)
     // The operation itself reports a missing key, with the return value of its function.

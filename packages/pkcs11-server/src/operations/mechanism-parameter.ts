@@ -112,7 +112,7 @@ type ParameterContext = Readonly<{
 /** CKD_NULL makes the shared secret itself the key. */
 const ECDH_WITHOUT_KDF = badParameter(
   'The cluster is in FIPS mode, and does not derive by ECDH without a KDF (CKD_NULL).',
-  `Use a KDF such as CKD_CLOUDHSM_X963_SHA256_KDF, or run: configure-pkcs11 --enable-ecdh-without-kdf. Then restart the program. configure-jce has the same option. ${NON_FIPS_HINT}`,
+  `Use a KDF such as CKD_CLOUDHSM_X963_SHA256_KDF, or run: configure-pkcs11 --enable-ecdh-without-kdf. Then restart the program. ${NON_FIPS_HINT}`,
 )
 
 /** Only the HSM checks the parameters of derivations and key wraps, because these have no separate Init call. */

@@ -11,7 +11,7 @@ import type { CryptokiSettings } from '../settings.ts'
 type Context = Readonly<{ logger: Logger; settings: CryptokiSettings; mode: ClusterMode }>
 
 const MECHANISM_HINT =
-  'FIPS mode forbids that. Use a longer hash, or run: configure-pkcs11 --enable-ecdsa-with-weak-hash-function. Then restart the program. configure-jce has the same option.'
+  'FIPS mode forbids that. Use a longer hash, or run: configure-pkcs11 --enable-ecdsa-with-weak-hash-function. Then restart the program.'
 const DIGEST_HINT =
   'FIPS mode forbids that. Use a longer hash, or run: configure-dyn --enable-ecdsa-with-weak-hash-function. Then restart the program. configure-openssl-provider has the same option.'
 

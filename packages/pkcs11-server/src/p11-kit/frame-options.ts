@@ -1,7 +1,14 @@
 import { utf8Text } from '@hsmlab/event-sourcing'
 
 /** The frame options that our module and the JCE provider send. Older releases ignore them. */
-export type FrameOptions = Readonly<{ program?: string; isLaterPart?: true; isResumed?: true; isReplayed?: true }>
+export type FrameOptions = Readonly<{
+  program?: string
+  script?: string
+  tool?: string
+  isLaterPart?: true
+  isResumed?: true
+  isReplayed?: true
+}>
 
 const PROGRAM = 'program '
 /** Precedes the program's name if a running program connects again. */
@@ -12,15 +19,22 @@ const REPLAYED = 'replayed'
 const NAME_LENGTH_MAX = 64
 
 /** Control characters are removed from the program name, because it is displayed to users. */
+const printable = (name: string): string =>
+  Array.from(name.replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, '?'))
+    .slice(0, NAME_LENGTH_MAX)
+    .join('')
+    .trim()
+
+/** The executable may be followed by the client SDK and by the script that it runs, each after a zero byte. */
 const programIn = (text: string): FrameOptions => {
   if (!text.startsWith(PROGRAM)) return {}
-  const characters = Array.from(text.slice(PROGRAM.length).replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, '?'))
-  const program = characters.slice(0, NAME_LENGTH_MAX).join('').trim()
-  return program === '' ? {} : { program }
+  const [program, tool, script] = text.slice(PROGRAM.length).split('\0', 3).map(printable)
+  return { ...(program && { program }), ...(tool && { tool }), ...(script && { script }) }
 }
 
 export const readFrameOptions = (bytes: Uint8Array): FrameOptions => {
-  const text = utf8Text(bytes) ?? ''
+  // The name of a script may have another encoding.
+  const text = utf8Text(bytes) ?? utf8Text(bytes.subarray(0, Math.max(bytes.lastIndexOf(0), 0))) ?? ''
   if (text === LATER_PART) return { isLaterPart: true }
   if (text === REPLAYED) return { isReplayed: true }
   return text.startsWith(RESUMED) ? { ...programIn(text.slice(RESUMED.length)), isResumed: true } : programIn(text)

@@ -21,12 +21,13 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallWatchers } from '@hsmlab/client'
+import type { CallNotes, CallWatchers } from '@hsmlab/client'
 import { invariant } from '@hsmlab/event-sourcing'
 import { rejection } from '@hsmlab/pkcs11'
 import type { ByteConnection, ByteReceiver, ByteServer, CallWatch, Logger } from '@hsmlab/ports'
 import type { CallResult, Reply } from '../call-result.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
+import { keyOfCall } from './call-key.ts'
 import type { CallName, ResponseOf } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation, generationOf } from './dialect.ts'
 import { readFrameOptions } from './frame-options.ts'
@@ -98,7 +99,7 @@ const createResponder = (
   peer: ByteConnection,
   state: Readonly<ConnectionState>,
   library: ProgramLibrary,
-  { callTracker, watch, listener, own }: Observers,
+  { callTracker, watch, listener, own, programWatch }: Observers,
 ) => {
   const program = callTracker && programNotes(callTracker)
   const writer = createWireWriter()
@@ -111,6 +112,13 @@ const createResponder = (
     return library.hasOwnSettings() ? own?.logLine(name, outcome) : undefined
   }
 
+  const count = (request: Request, outcome: CallResult<unknown>, notes: CallNotes | undefined): void => {
+    if (E.isRight(outcome)) return programWatch?.succeeded()
+    const key = keyOfCall(library.current(), request)
+    const refused = programWatch?.failed({ call: request.served.name, code: outcome.left._tag, key })
+    if (notes !== undefined) notes.refused = refused
+  }
+
   /** Refuses a call that never reached a handler. */
   const refuseBeforeHandler = (code: number, { name, refusal }: RefusedRequest): void => {
     if (name === LENIENCY_REPORT) {
@@ -120,7 +128,8 @@ const createResponder = (
     }
     const logLine = report(name, E.left(refusal))
     if (state.isOpen) peer.send(errorFrame(writer, code, state.dialect, refusal, logLine))
-    program?.end(program.begin(name), E.left(refusal))
+    const refused = programWatch?.failed({ call: name, code: refusal._tag })
+    program?.end({ ...program.begin(name), refused }, E.left(refusal))
   }
 
   const run = (code: number, request: Request): void => {
@@ -128,10 +137,13 @@ const createResponder = (
     const isInitialize = served.name === 'C_Initialize'
     // The second argument of C_Initialize says whether the module understands the flag that turns off its cache of Init calls.
     if (isInitialize) acceptsWatchedFlag = state.dialect.ofModule && request.values[1] === ACCEPTS_WATCHED
+    if (isInitialize) programWatch?.identify(undefined, undefined)
     const isWatched = acceptsWatchedFlag && !isInitialize && watch?.isOn() === true
     const notes = program?.begin(served.name)
-    const answer = (result: CallResult<unknown>): void => {
+    const answer = (given: CallResult<unknown>): void => {
+      const result = E.isLeft(given) && programWatch !== undefined ? E.left(programWatch.withOwnFix(given.left)) : given
       const outcome = outcomeOf(served.name, result)
+      if (state.isOpen) count(request, outcome, notes)
       const logLine = report(served.name, outcome)
       if (state.isOpen) peer.send(responseFrame(writer, code, state.dialect, served, result, logLine, isWatched))
       if (notes !== undefined) program?.end(notes, outcome)
@@ -193,6 +205,7 @@ const serveClient = (
   const applyFrameOptions: FrameSink = (_, source, from, to, length) => {
     const options = readFrameOptions(source.subarray(from - length, from))
     library.nameProgram(options.program)
+    if (options.program !== undefined) observers.programWatch?.identify(options.script ?? options.program, options.tool)
     state.isResumed ||= options.isResumed === true
     state.isReplayed = options.isResumed === true || options.isReplayed === true
     const step = options.isLaterPart && beginningOf(reader, source, from, to, state.dialect)
@@ -230,6 +243,7 @@ const serveClient = (
     if (!state.isOpen) return
     state.isOpen = false
     if (malformedCount > 1) logger.log('warn', 'PKCS#11 requests could not be decoded', { requests: malformedCount })
+    observers.programWatch?.disconnected()
     library.close()
   }
 

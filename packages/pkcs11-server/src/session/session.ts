@@ -1,4 +1,4 @@
-import type { ClusterClient, ClusterKey, Application } from '@hsmlab/client'
+import type { ClusterClient, ClusterKey, Application, KeyFunction, NeedsWatch } from '@hsmlab/client'
 import type { CallResult } from '../call-result.ts'
 import type {
   CipherOperation,
@@ -8,7 +8,7 @@ import type {
   VerifyOperation,
 } from '../operations/operation.ts'
 import type { CryptokiSettings } from '../settings.ts'
-import type { KnownObject, ObjectTable } from './object-table.ts'
+import type { KeyObject, KnownObject, ObjectTable } from './object-table.ts'
 
 /**
  * An active search: the matches of the HSMs, and the number already returned. An object gets its handle when it is
@@ -51,6 +51,8 @@ export type Session = {
   operations: Operations
   /** The use counter of the most recently started operation of each kind. */
   readonly uses: Partial<Record<keyof Operations, KeyUse>>
+  /** The key of the most recently started operation of each kind. */
+  readonly keys: Partial<Record<KeyFunction, KeyObject | undefined>>
   /** The next operation continues a message whose use is counted already. */
   isLaterPart: boolean
   madeSessionKeys: boolean
@@ -66,6 +68,7 @@ export type Token = {
   /** The settings for this cluster. */
   readonly settings: CryptokiSettings
   readonly application: Application
+  readonly needs: NeedsWatch | undefined
   readonly objects: ObjectTable
   readonly sessions: Map<number, Session>
   /** The queue that serializes the logins and logouts of all the token's sessions. */

@@ -25,6 +25,7 @@ import { HsmTraffic, ProgramTraffic } from './traffic.ts'
 import { SignedAuditHead } from './signed-audit-head.ts'
 import { ClientSettings, FILE_METHODS, STORED_LOG_METHODS } from './stored-methods.ts'
 import { VOLUME_METHODS } from './volume-methods.ts'
+import { NamedProgram } from './named-programs.ts'
 
 const Nothing = t.strict({})
 const optional = <Members extends t.Props>(members: Members) => t.exact(t.partial(members))
@@ -126,6 +127,8 @@ export const ApiStatus = t.intersection([
     lastEndedFault: t.string,
     /** The programs connected to the client proxy. */
     programs: t.readonlyArray(ProgramTraffic),
+    /** The programs that are connected or were refused recently, and whether each would start again. */
+    namedPrograms: t.readonlyArray(NamedProgram),
     /** The URL of the console, with its token. */
     console: t.string,
     /** Lost audit records, if there are any. */

@@ -158,6 +158,7 @@ export {
   ProxyTraffic,
   SigningTime,
 } from './traffic.ts'
+export type { ClusterAtStart, NamedProgram, ProxyProgram, Restart } from './named-programs.ts'
 export { type VolumeMethods } from './volume-methods.ts'
 export { unknownAction } from './unknown-action.ts'
 export {

@@ -17,7 +17,15 @@ export const Refusal = struct(
     code: t.string,
     cause: t.string,
   },
-  { cure: t.string, caller: t.string, resource: t.string },
+  {
+    cure: t.string,
+    caller: t.string,
+    resource: t.string,
+    program: t.string,
+    keyLabel: t.string,
+    /** The faults that were active at the latest occurrence. */
+    faults: t.readonlyArray(t.string),
+  },
 )
 export type Refusal = t.TypeOf<typeof Refusal>
 
@@ -40,8 +48,8 @@ const REFUSALS_MAX = 200
 /** The maximum length of a text, in characters. Messages can quote a caller's input. */
 const TEXT_LENGTH_MAX = 1500
 
-type Optional = 'cure' | 'caller' | 'resource'
-export type NewRefusal = Omit<Refusal, 'atMicros' | 'count' | Optional> &
+type Optional = 'cure' | 'caller' | 'resource' | 'program' | 'keyLabel'
+export type NewRefusal = Omit<Refusal, 'atMicros' | 'count' | 'faults' | Optional> &
   Readonly<{ [Name in Optional]?: string | undefined }>
 
 /** The latest refusals of one service, in memory. */

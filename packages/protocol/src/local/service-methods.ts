@@ -104,7 +104,10 @@ export const HSM_NODE_METHODS = {
   ...LOG_METHODS,
   ...STORED_LOG_METHODS,
   describe: { params: Nothing, result: t.strict({ hsms: t.readonlyArray(HsmDescription) }) },
-  keyHandles: { params: OneHsm, result: t.strict({ handles: t.readonlyArray(t.number) }) },
+  keyHandles: {
+    params: struct({ hsmId: HsmIdCodec }, { among: t.readonlyArray(t.number) }),
+    result: t.strict({ handles: t.readonlyArray(t.number) }),
+  },
   quorumTokens: { params: OneHsm, result: t.strict({ tokens: t.readonlyArray(HeldToken) }) },
   /** Checks a password without a login. This is safe, because only the operator can call it. */
   loginState: {
@@ -141,7 +144,8 @@ export const PROXY_METHODS = {
   ...HOLD_METHODS,
   ...LOG_METHODS,
   ...CLIENT_SETTINGS_METHODS,
-  traffic: { params: Nothing, result: ProxyTraffic },
+  /** `isFollowing`: the caller polls, and accepts checks of programs that are a second old. */
+  traffic: { params: t.partial({ isFollowing: t.boolean }), result: ProxyTraffic },
   /** The HSMs to which the proxy has no working connection. */
   disconnectedHsms: { params: Nothing, result: t.strict({ hsmIds: t.readonlyArray(HsmIdCodec) }) },
   /** The problems of the key usage log. */

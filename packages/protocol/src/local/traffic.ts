@@ -1,6 +1,7 @@
 import * as t from 'io-ts'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { struct } from '@hsmlab/event-sourcing'
+import { ProxyProgram } from './named-programs.ts'
 
 const BINS_PER_DOUBLING = 4
 /** All lower latencies share the first bin. */
@@ -59,10 +60,13 @@ export const ProgramTraffic = struct(
 export type ProgramTraffic = t.TypeOf<typeof ProgramTraffic>
 
 /** The traffic of all HSMs, and of the programs that cause it. */
-export const ProxyTraffic = t.strict({
-  hsms: t.readonlyArray(t.strict({ hsmId: HsmIdCodec, traffic: HsmTraffic })),
-  programs: t.readonlyArray(ProgramTraffic),
-})
+export const ProxyTraffic = struct(
+  {
+    hsms: t.readonlyArray(t.strict({ hsmId: HsmIdCodec, traffic: HsmTraffic })),
+    programs: t.readonlyArray(ProgramTraffic),
+  },
+  { named: t.readonlyArray(ProxyProgram) },
+)
 export type ProxyTraffic = t.TypeOf<typeof ProxyTraffic>
 
 /** The sum of two observations of one HSM. */

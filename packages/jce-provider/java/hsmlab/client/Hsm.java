@@ -116,7 +116,9 @@ public final class Hsm {
     byte[] settings = place.settings().forInstance();
     byte[] hello = Arrays.copyOf(seed, SEED_SIZE + settings.length);
     System.arraycopy(settings, 0, hello, SEED_SIZE, settings.length);
-    next.exchange(new Request(Call.INITIALIZE).fromProgram(programName(), connection != null).data(HANDSHAKE).u8(0).data(hello));
+    String launcher = programName();
+    String names = launcher + "\0jce\0" + (launcher.matches("javaw?(\\.exe)?") ? mainName() : "");
+    next.exchange(new Request(Call.INITIALIZE).fromProgram(names, connection != null).data(HANDSHAKE).u8(0).data(hello));
   }
 
   /** The name of the launcher's file: java, keytool, jarsigner. */
@@ -125,6 +127,20 @@ public final class Hsm {
       return ProcessHandle.current().info().command().orElse("java").replaceFirst("(?s)^.*[/\\\\]", "");
     } catch (SecurityException | UnsupportedOperationException unknown) {
       return "java";
+    }
+  }
+
+  /** The jar, main class or source file. The arguments that follow it in the command may be secrets. */
+  private static String mainName() {
+    try {
+      String command = System.getProperty("sun.java.command", "").replaceFirst("^jdk\\.compiler/\\S+\\.launcher\\.\\w+ ", "");
+      String path = System.getProperty("java.class.path", "");
+      // The path of a jar may contain spaces.
+      String main = path.endsWith(".jar") && command.startsWith(path) ? path : command.split(" ", 2)[0];
+      String name = main.replaceFirst("(?s)^.*[/\\\\]", "");
+      return name.length() > 255 ? "" : name;
+    } catch (SecurityException unknown) {
+      return "";
     }
   }
 
