@@ -60,10 +60,10 @@ const servedCluster = async (needs: Needs, cluster: SelectedCluster): Promise<E.
 /** Lists the clusters that one `cloudhsm-cli` can use. Fails with the first cluster's reason if none is usable. */
 export const cliClusters =
   (needs: Needs, remote?: RemoteProgram): ClientSocket['clusters'] =>
-  async (note, wanted, own) => {
+  async (note, wanted, own, path) => {
     const { selector, onStart } = needs
     const bytes = own === undefined ? undefined : utf8Bytes(own)
-    onStart(bytes, wanted)
+    onStart(path === undefined ? bytes : utf8Bytes(`${own}\0cli\0${path}`), wanted)
     const selected = await selector.select('cli', {
       note,
       wanted,

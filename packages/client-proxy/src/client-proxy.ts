@@ -253,7 +253,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
           client.connections().flatMap(({ hsmId, connected, isRefused }) => (connected || isRefused ? [] : [hsmId])),
         ),
     traffic: async (isFollowing = false) => {
-      const named = await Promise.all(programs.rows().map((row) => checkRestart(row, isFollowing)))
+      const named = await Promise.all(programs.rows(isFollowing).map((row) => checkRestart(row, isFollowing)))
       return { ...trafficOf(clients, programs.failures()), named }
     },
     watchProgram: () => programs.watch('pkcs11'),

@@ -9,7 +9,9 @@ const TOOLS_OF: Readonly<Record<string, ReadonlyArray<ClientTool>>> = {
 }
 
 /** The rules that refuse a call do not know its client SDK. This puts that client's configure tool into their hint. */
-export const ownFix = (fix: string, tool: ClientTool): string =>
-  fix.replaceAll(/configure-(?:cli|pkcs11) (--[\w-]+)/g, (command, option: string) =>
-    TOOLS_OF[option]?.includes(tool) === false ? command : `configure-${tool} ${option}`,
-  )
+export const ownFix = (fix: string, tool: ClientTool, isInCode = false): string =>
+  fix.replaceAll(/configure-(?:cli|pkcs11) (--[\w-]+)/g, (command, option: string) => {
+    if (isInCode && option === '--disable-key-availability-check')
+      return 'withOptions(OptionalParameters.KEY_AVAILABILITY_CHECK, false)'
+    return TOOLS_OF[option]?.includes(tool) === false ? command : `configure-${tool} ${option}`
+  })

@@ -11,6 +11,8 @@ export type ProgramStart = Readonly<{
   id: string
   current: (tool: ClientTool) => Promise<OwnSettings | undefined>
   remote: RemoteProgram | undefined
+  /** A Java program has built its settings, and reads no file. */
+  isInCode: boolean
   wanted?: string | undefined
 }>
 
@@ -39,12 +41,13 @@ type Kind = 'pkcs11' | 'cloudhsm-cli'
 /** The programs of one client proxy. */
 export interface ProgramList {
   readonly watch: (kind: Kind) => WatchedProgram
-  /** The programs that are connected, or had a failure recently. */
-  readonly rows: () => ReadonlyArray<ProgramRow>
+  /** The programs that are connected, or had a failure recently. `lingers` adds those that have just exited, so that a view does not flicker. */
+  readonly rows: (lingers: boolean) => ReadonlyArray<ProgramRow>
   /** The failed calls by kind and user since the start. */
   readonly failures: () => ReadonlyArray<ProgramTraffic>
 }
 
+const LINGER_MILLIS = 10_000
 const RECENT_MILLIS = 5 * 60_000
 /** Above this number, the oldest rows without a process are dropped. */
 const ROWS_MAX = 64
@@ -115,7 +118,7 @@ const needsWatch = (own: Process): NeedsWatch => {
 }
 
 const keyLabelOf = ({ row, lastKey }: Process, { key, reasonCode }: FailedCall): string | undefined => {
-  // The search of `cloudhsm-cli` fails for the key that it has just found.
+  // A search of `cloudhsm-cli` or Java fails for the key that it has just found.
   if (key === undefined && reasonCode === 'key-unavailable') return lastKey && labelOf(lastKey)
   if (typeof key !== 'number') return key && labelOf(key)
   return [...row.needs.values()].find(({ keys }) => keys.has(key))?.keys.get(key)
@@ -124,7 +127,7 @@ const keyLabelOf = ({ row, lastKey }: Process, { key, reasonCode }: FailedCall):
 export const programList = (clock: Clock): ProgramList => {
   const rows = new Map<string, ProgramRow>()
   const failures = new Map<string, ProgramTraffic>()
-  const isRecent = (millis: number): boolean => clock.monotonicMillis() - millis < RECENT_MILLIS
+  const isRecent = (at: number, millis = RECENT_MILLIS): boolean => clock.monotonicMillis() - at < millis
 
   const rowOf = (name: string, client: ClientTool): ProgramRow => {
     for (const [key, { processes, leftAt }] of rows)
@@ -167,7 +170,9 @@ export const programList = (clock: Clock): ProgramList => {
         }
       },
       withOwnFix: (refusal) =>
-        refusal.cure === undefined ? refusal : { ...refusal, cure: ownFix(refusal.cure, own.row.client) },
+        refusal.cure === undefined
+          ? refusal
+          : { ...refusal, cure: ownFix(refusal.cure, own.row.client, own.start?.isInCode) },
       disconnected: () => {
         own.row.processes.delete(own)
         own.row.leftAt = clock.monotonicMillis()
@@ -177,7 +182,11 @@ export const programList = (clock: Clock): ProgramList => {
 
   return {
     watch,
-    rows: () => [...rows.values()].filter(({ processes, failedAt }) => processes.size > 0 || isRecent(failedAt)),
+    rows: (lingers) =>
+      [...rows.values()].filter(
+        ({ processes, failedAt, leftAt }) =>
+          processes.size > 0 || isRecent(failedAt) || (lingers && isRecent(leftAt, LINGER_MILLIS)),
+      ),
     failures: () => [...failures.values()],
   }
 }

@@ -30,29 +30,35 @@ export const programStart = (
     const text = await clientFiles.configuration(tool, path)
     return E.isRight(text) ? text.right : undefined
   }
-  const path = remote === undefined && /^(?:[/\\]|[a-z]:)/i.test(origin?.name ?? '') ? origin?.name : undefined
-  const atStart = path === undefined ? undefined : read('pkcs11', path)
+  const path = remote === undefined && /^(?:[/\\]|[a-z]:).*\.cfg$/i.test(origin?.name ?? '') ? origin?.name : undefined
+  const atStart = origin && path !== undefined ? Promise.all([read(origin.tool, path), read(origin.tool)]) : []
+
+  /** The file that a configure tool has written into the data folder since the start. hsmlab reads two of these files by itself. */
+  const ofDataFolder = async (tool: ClientTool): Promise<OwnSettings | undefined> => {
+    const text = remote === undefined ? await read(tool) : undefined
+    if (text === undefined) return own
+    return tool === 'pkcs11' || tool === 'cli' ? undefined : utf8Bytes(`${text}\0${tool}\0etc/cloudhsm-${tool}.cfg`)
+  }
 
   const ofFile = async (tool: ClientTool): Promise<OwnSettings | undefined> => {
-    const before = await atStart
+    const [before, inDataBefore] = await atStart
     // A program in a container may have another file at the same path.
     if (before === undefined || !clustersIn(sent).every((cluster) => clustersIn(before).includes(cluster))) return own
     const text = await read(tool, path)
-    return text === undefined ? own : utf8Bytes(`${text}\0${tool}\0${path}`)
+    if (text === undefined) return own
+    // An installed client that was never configured prefers the data folder's file.
+    const asInstalled = path?.replace(/[^/\\]+[/\\][^/\\]+$/, 'lib/hsmlab/unconfigured.cfg')
+    const isUnconfigured = inDataBefore === undefined && text === (await read(tool, asInstalled))
+    return isUnconfigured ? ofDataFolder(tool) : utf8Bytes(`${text}\0${tool}\0${path}`)
   }
 
-  /** A library that found no file would now find the one that its configure tool has written into the data folder. */
-  const ofDataFolder = async (tool: ClientTool): Promise<OwnSettings | undefined> => {
-    const text = remote !== undefined || tool === 'pkcs11' || tool === 'cli' ? undefined : await read(tool)
-    return text === undefined ? own : utf8Bytes(`${text}\0${tool}\0etc/cloudhsm-${tool}.cfg`)
-  }
-
-  const foundNoFile = origin === undefined || (origin.name === NO_FILE && !sent.includes('hsm_ca_fingerprints'))
+  const isInCode = sent.includes('hsm_ca_fingerprints')
+  const foundNoFile = origin === undefined || (origin.name === NO_FILE && !isInCode)
   const id = JSON.stringify([
     sent,
     origin?.name,
     wanted,
     remote && [remote.serverName, remote.credentials?.certificates],
   ])
-  return { id, remote, wanted, current: foundNoFile ? ofDataFolder : ofFile }
+  return { id, remote, wanted, isInCode, current: foundNoFile ? ofDataFolder : ofFile }
 }

@@ -86,7 +86,7 @@ const admitted = async (
     holdersNeeded: holdersNeeded(library),
     createsKeys,
     keys: [...keys].map(([handle, label]) => ({ handle, label })),
-    availabilityFix: ownFix(AVAILABILITY_HINT, row.client),
+    availabilityFix: ownFix(AVAILABILITY_HINT, row.client, row.lastStart?.isInCode),
   })
 }
 

@@ -30,6 +30,7 @@ export type ClientSocket = Readonly<{
     note: (text: string) => void,
     wanted?: ClusterId,
     own?: string,
+    ownPath?: string,
   ) => Promise<E.Either<LocalError, ReadonlyArray<ServedCluster>>>
 }>
 
@@ -41,7 +42,7 @@ const refusal = (code: string, message: string): E.Either<LocalError, never> => 
 /** The applications of one connection. Each cluster has one, opened on first use. */
 export type Applications = Readonly<{
   /** Sets the text of the tool's settings file. It applies to clusters that are opened later. */
-  configure: (own: string) => void
+  configure: (own: string, path?: string) => void
   /** Marks the applications that are opened later as hsmlab's own. Strict mode does not apply to them. */
   relax: () => void
   strictness: () => Strictness
@@ -86,6 +87,7 @@ export const applicationsOf = (
   let isOwn = false
   const noted = new Set<string>()
   let own: string | undefined
+  let ownPath: string | undefined
   let { strictness = LENIENT } = socket
 
   const noteOnce = (text: string): void => {
@@ -95,7 +97,7 @@ export const applicationsOf = (
 
   const open: Applications['of'] = async (wanted) => {
     if (isClosed) return refusal('CKR_SESSION_CLOSED', 'The connection has ended.')
-    const clusters = await socket.clusters(noteOnce, wanted, own)
+    const clusters = await socket.clusters(noteOnce, wanted, own, ownPath)
     const cluster = E.isLeft(clusters) ? clusters : chosen(clusters.right, wanted)
     if (E.isLeft(cluster)) return cluster
     const { clusterId, client, keyAvailabilityCheck, admit } = cluster.right
@@ -118,10 +120,11 @@ export const applicationsOf = (
       strictness = LENIENT
       isOwn = socket.isRemote !== true
     },
-    configure: (text) => {
+    configure: (text, path) => {
       own = text
+      ownPath = path
     },
-    clusters: () => socket.clusters(() => undefined, undefined, own),
+    clusters: () => socket.clusters(() => undefined, undefined, own, ownPath),
     isOpen: (clusterId) => opened.has(clusterId),
     of: async (clusterId) => {
       const running = opened.get(clusterId)

@@ -59,8 +59,8 @@ const checkLoggedOut = async (
 const handlersOf = (applications: Applications): Handlers => {
   const ask = applicationCaller(applications)
   return {
-    configure: async ({ settings }) => {
-      applications.configure(settings)
+    configure: async ({ settings, path }) => {
+      applications.configure(settings, path)
       return E.right({})
     },
     relax: async () => {

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import {
   connectToInstance,
@@ -94,8 +95,8 @@ const overNetwork = async (
 }
 
 /** Sends the settings. An hsmlab instance older than this tool lacks the method, which is not an error. */
-const configured = async (client: LocalClient<ClientMethods>, settings: string): ConnectResult => {
-  const answer = await client.call('configure', { settings })
+const configured = async (client: LocalClient<ClientMethods>, path: string, settings: string): ConnectResult => {
+  const answer = await client.call('configure', { settings, path: resolve(path) })
   return E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.unknownMethod ? answer : E.right(client)
 }
 
@@ -190,5 +191,5 @@ export const connectToProxy = async (
   if (E.isRight(client)) void client.right.call('announce', isSingle ? { uptimeMillis: process.uptime() * 1000 } : {})
   return E.isLeft(client) || own === undefined
     ? client
-    : configured(client.right, await settingsText(own, chosen.right?.clusters))
+    : configured(client.right, own.path, await settingsText(own, chosen.right?.clusters))
 }

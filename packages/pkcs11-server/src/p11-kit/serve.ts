@@ -115,7 +115,8 @@ const createResponder = (
   const count = (request: Request, outcome: CallResult<unknown>, notes: CallNotes | undefined): void => {
     if (E.isRight(outcome)) return programWatch?.succeeded()
     const key = keyOfCall(library.current(), request)
-    const refused = programWatch?.failed({ call: request.served.name, code: outcome.left._tag, key })
+    const { _tag: code, reasonCode } = outcome.left
+    const refused = programWatch?.failed({ call: request.served.name, code, reasonCode, key })
     if (notes !== undefined) notes.refused = refused
   }
 

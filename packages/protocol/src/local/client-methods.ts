@@ -71,7 +71,7 @@ export const CLIENT_METHODS = {
    */
   announce: { params: t.exact(t.partial({ uptimeMillis: t.number })), result: Nothing },
   /** Sends the text of a `cloudhsm-cli.cfg` from outside the data folder, to be used instead of the data folder's file. */
-  configure: { params: t.strict({ settings: t.string }), result: Nothing },
+  configure: { params: struct({ settings: t.string }, { path: t.string }), result: Nothing },
   /** Exempts this connection from `--strict`, if it is the first call. hsmlab uses it to set up its own cluster. */
   relax: { params: Nothing, result: Nothing },
   /** A configure tool needs a leniency. Strict mode refuses it, and otherwise a running profile counts it. */
