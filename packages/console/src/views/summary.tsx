@@ -17,6 +17,8 @@ const Outcome = (): JSX.Element => {
   const failed = seconds.reduce((sum, second) => sum + second.failed, 0)
   if (failed > 0)
     return <b class="bad">{`${groupedCountText(failed, 'call')} failed in the last ${seconds.length} s.`}</b>
+  if (status.value?.unchecked?.some(({ service }) => service.startsWith('client-proxy')) === true)
+    return <b class="bad">A client proxy does not answer, so its programs are unknown.</b>
   return <b>{seconds.some(({ calls }) => calls > 0) ? 'No call fails.' : 'No calls at the moment.'}</b>
 }
 
