@@ -57,8 +57,8 @@ export const forgetKey = ({ placements, checkedKeys }: ApplicationState, handle:
 
 /** Records that the application has deleted a key. An HSM that was offline may still have the key. */
 export const noteDeletion = (application: ApplicationState, handle: number): void => {
-  forgetKey(application, handle)
   application.needs?.deletedKey(application.cluster.clusterId, handle)
+  forgetKey(application, handle)
   evictOldest(application.deletedKeys.set(handle, application.cluster.now))
 }
 

@@ -26,7 +26,7 @@ final class Addresses {
 
   private static final int ANSWER_MILLIS_MAX = 3_000;
   private static final int ANSWER_SIZE_MAX = 64 * 1024;
-  private static final long DEFAULT_VPC = 0x0a000000L;
+  private static final long DEFAULT_VPC = ipv4("10.0.0.0");
 
   /** The EniIpV6 of the HSM at 10.0.1.10 is fd00:0:0:1::a. */
   private static final Pattern ENI_IPV6 = Pattern.compile("fd00:0:0:(1?\\d?\\d|2[0-4]\\d|25[0-5]):(?:0:0:0)?:(\\p{XDigit}{1,2})");
@@ -96,7 +96,7 @@ final class Addresses {
   /** AWS reserves the first four addresses of a subnet, and the last one. An EniIpV6 contains only two octets. */
   private static boolean isInSubnet(String address, long base, int prefixLength) {
     Matcher ipv6 = ENI_IPV6.matcher(address);
-    long host = ipv6.matches() ? (ipv4("0.0." + ipv6.group(1) + ".0x" + ipv6.group(2)) - base) & 0xffff : ipv4(address) - base;
+    long host = ipv6.matches() ? Math.floorMod(ipv4("0.0." + ipv6.group(1) + ".0x" + ipv6.group(2)) - base, 1 << 16) : ipv4(address) - base;
     return host >= 4 && host + 2 <= 1L << (32 - prefixLength);
   }
 
