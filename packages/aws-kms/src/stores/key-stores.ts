@@ -46,6 +46,8 @@ export interface KeyStores extends StoreConnections {
 
 /** The HSM client retries for ten seconds, which is too long for many HTTP clients. KMS fails earlier, so that callers can retry. */
 const TIMEOUT_MILLIS = 5000
+/** HSMs return one after the other, and each one ends the calls in flight. */
+const SET_UP_ATTEMPTS_MAX = 5
 
 export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
   const { callAws, openClient } = env
@@ -67,10 +69,12 @@ export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
 
   /** A call that fails while `kmsuser` reaches further HSMs is repeated with them. */
   const duringSetUp: typeof inSession = async (store, run) => {
-    const before = user.renewals()
-    const done = await inSession(store, run)
-    if (E.isLeft(done)) await user.complete()
-    return E.isRight(done) || user.renewals() === before ? done : inSession(store, run)
+    for (let attempt = 1; ; attempt += 1) {
+      const before = user.renewals()
+      const done = await inSession(store, run)
+      if (E.isLeft(done)) await user.complete()
+      if (E.isRight(done) || user.renewals() === before || attempt === SET_UP_ATTEMPTS_MAX) return done
+    }
   }
   const inStore: typeof inSession = (store, run) => (store?.isBeingSetUp ? duringSetUp : inSession)(store, run)
 

@@ -244,6 +244,8 @@ const afterLookUp = (request: Call, found: LookUpResult): void => {
 /** Queues the call for a retry at the next tick or later. */
 const park = (request: Call): void => {
   invariant(request.requestId === 0, 'a call leaves its link before it is parked')
+  // A look-up can outlast its client, whose timer has then stopped.
+  if (request.application.closed) return settle(request, E.left(closedFailure))
   request.hsmSession = undefined
   request.application.cluster.parked.push(request)
 }
