@@ -56,7 +56,7 @@ const KEYS_MAX = 32
 const USERS_MAX = 16
 const FAILURE_COUNTS_MAX = 256
 /** p11-kit's client library sends no name. */
-const UNNAMED = 'unnamed (p11-kit)'
+const UNNAMED = 'unnamed program'
 
 const limit = <Key>(entries: Map<Key, unknown> | Set<Key>, max: number): void => {
   const [oldest] = entries.keys()
