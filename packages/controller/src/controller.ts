@@ -127,6 +127,8 @@ export interface Controller extends BackupRequests {
   /** The controller's log, read-only. */
   readonly store: Pick<EventStore, 'durableHead' | 'read'>
   readonly sighting: (hsmId: HsmId) => HsmSighting | undefined
+  /** Updates the sightings of restarted HSMs, which usually serve long before the next poll. */
+  readonly refreshJoining: () => Promise<void>
   /** The newest signed membership of a cluster. */
   readonly membership: (clusterId: ClusterId) => SignedMembership | undefined
   /** Polls a zone's hsm-node immediately. */

@@ -130,6 +130,7 @@ const runController = (
         .map(viewOf)
     },
     viewOf,
+    refreshJoining: watch.refreshJoining,
     showsTransitions: settings.showsTransitions,
     dueWork: controllerDueWork(env, { log, settings, plan: planNow, planAgain: runner.planAgain, onChange }),
     setFaults: (faults) => {

@@ -1,12 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { allClusters, type Cluster, type ClusterReport, type Hsm, hsmsOf } from '@hsmlab/domain/cluster'
 import type { AvailabilityZone, ClusterId } from '@hsmlab/domain'
+import { inTime } from '@hsmlab/ports'
 import type { HsmCondition, HsmDescription } from '@hsmlab/protocol'
 import type { ControllerEnv, ControllerSettings } from './controller-env.ts'
 import type { ControllerLog } from './controller-log.ts'
 import type { HsmNodes } from './hsm-nodes.ts'
 import type { Sighting, Sightings } from './sightings.ts'
 
+const REFRESH_MILLIS_MAX = 250
 const SILENT = 'The HSM does not answer.'
 
 /** Conditions of a healthy HSM. Only the first HSM of a cluster has the first two. */
@@ -45,6 +47,8 @@ const reportsOn = (
 export interface Watch {
   /** Polls a zone's hsm-node immediately. */
   readonly look: (zone: AvailabilityZone) => void
+  /** Polls the ACTIVE HSMs that were last seen joining, as after a restart, and waits briefly for the answers. */
+  readonly refreshJoining: () => Promise<void>
   readonly stop: () => void
 }
 
@@ -125,6 +129,14 @@ export const watchHsmNodes = (
   for (const zone of hsmNodes.zones()) look(zone)
   return {
     look,
+    refreshJoining: async () => {
+      const zones = allClusters(log.durable().plane)
+        .flatMap(hsmsOf)
+        .filter(({ hsmId, state }) => state === 'ACTIVE' && sightings.of(hsmId).description?.condition === 'joining')
+        .map(({ place }) => place.availabilityZone)
+      if (zones.length > 0 && !isStopped)
+        await inTime(clock, REFRESH_MILLIS_MAX, Promise.all([...new Set(zones)].map(ask)))
+    },
     stop: () => {
       isStopped = true
       for (const cancel of timers.values()) cancel()

@@ -80,6 +80,18 @@ for (const deletesFirst of [false, true]) {
   })
 }
 
+test('a restarted HSM that has joined is seen serving before the next poll', async (t) => {
+  const lab = await virtualLab()
+  const { first } = await activeCluster(lab)
+  const seen = () => lab.controller().sighting(first)?.description?.condition
+  for (const hsm of lab.hsmNode(zoneA).hsms.values()) hsm.condition = 'joining'
+  await lab.until(() => seen() === 'joining')
+  for (const hsm of lab.hsmNode(zoneA).hsms.values()) hsm.condition = 'serving'
+  await Promise.all([lab.controller().refreshJoining(), lab.clock.advance(1)])
+  t.is(seen(), 'serving')
+  await lab.close()
+})
+
 test('slow-join restores every new HSM, and neither enrols nor fails it until the fault ends', async (t) => {
   const lab = await virtualLab()
   const { clusterId, first } = await activeCluster(lab)

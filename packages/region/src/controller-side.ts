@@ -49,7 +49,10 @@ export type ControllerSide = Readonly<{
 /** For a controller in the same process. */
 export const controllerSide = (env: ControllerServicesEnv): ControllerSide => ({
   services: controllerServices(env),
-  view: async () => E.right(controlPlaneView(env.controller)),
+  view: async () => {
+    await env.controller.refreshJoining()
+    return E.right(controlPlaneView(env.controller))
+  },
   metrics: () => controllerMetrics(env.controller),
   causes: async () => env.controller.causes(),
 })
