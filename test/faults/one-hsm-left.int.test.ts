@@ -34,6 +34,7 @@ test.serial('with one HSM left, a kept handle signs, and new look-ups, programs 
   const late = await start()
   const found = await late.find()
   t.is(await late.sign(found), 'CKR_FUNCTION_FAILED')
+  t.regex((await instance.hsmlab('status')).text, /hsmlab chaos run.* user1 /)
   t.like(JSON.parse((await instance.cloudhsmCli(USER1, 'key', 'list')).stdout.toString()), {
     error_code: 1,
     data: TOO_FEW,

@@ -5,6 +5,7 @@ import type { CallResult } from '../call-result.ts'
 import { EMPTY } from '../output.ts'
 import { type Call, CALLS, type CallName, ERROR_CALL, HANDSHAKE, type RequestOf, type ResponseOf } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation } from './dialect.ts'
+import { PROGRAM } from './frame-options.ts'
 import { createFrameReader, FRAME_HEADER_SIZE } from './frames.ts'
 import { ckrName } from './return-value.ts'
 import { createWireReader } from './wire-reader.ts'
@@ -20,8 +21,8 @@ const FIRST_CODE = 16
  */
 export interface P11KitClient {
   readonly call: <N extends CallName>(name: N, values: RequestOf<N>) => Promise<CallResult<ResponseOf<N>>>
-  /** Sends C_Initialize like the library, without a reserved string. */
-  readonly initialize: () => Promise<CallResult<void>>
+  /** Sends C_Initialize like the library, without a reserved string. `hsmlab status` lists the client as `program`. */
+  readonly initialize: (program?: string) => Promise<CallResult<void>>
   readonly receive: (chunk: Uint8Array) => void
   readonly closed: () => void
   /** The server's version byte; `undefined` until it arrives. */
@@ -71,19 +72,23 @@ export const createP11KitClient = (
     pending.clear()
   }
 
-  const call = <N extends CallName>(name: N, values: RequestOf<N>): Promise<CallResult<ResponseOf<N>>> => {
+  const call = <N extends CallName>(
+    name: N,
+    values: RequestOf<N>,
+    options = MODULE_NAME,
+  ): Promise<CallResult<ResponseOf<N>>> => {
     if (!open) return Promise.resolve(CLOSED)
     const known = CALLS[name] as Call
     const code = nextCode++
     writer.begin(dialect)
     writer.u32(code)
-    writer.u32(MODULE_NAME.length)
+    writer.u32(options.length)
     writer.u32(0)
-    writer.raw(MODULE_NAME)
+    writer.raw(options)
     writer.u32(known.number)
     if (!dialect.ofModule) writer.string(known.requestText)
     known.writeRequest(writer, values)
-    writer.patchU32(8, writer.length() - FRAME_HEADER_SIZE - MODULE_NAME.length)
+    writer.patchU32(8, writer.length() - FRAME_HEADER_SIZE - options.length)
     const answer = new Promise<CallResult<ResponseOf<N>>>((resolve) => {
       pending.set(code, { call: known, settle: (settled) => resolve(settled as CallResult<ResponseOf<N>>) })
     })
@@ -94,7 +99,8 @@ export const createP11KitClient = (
   send(Uint8Array.of(generation))
   return {
     call,
-    initialize: () => call('C_Initialize', [HANDSHAKE, 0, Uint8Array.of(0)]),
+    initialize: (program) =>
+      call('C_Initialize', [HANDSHAKE, 0, Uint8Array.of(0)], program ? utf8Bytes(PROGRAM + program) : MODULE_NAME),
     receive: (chunk) => {
       if (!open || chunk.length === 0) return
       const rest = negotiated === undefined ? chunk.subarray(1) : chunk

@@ -10,7 +10,7 @@ export type FrameOptions = Readonly<{
   isReplayed?: true
 }>
 
-const PROGRAM = 'program '
+export const PROGRAM = 'program '
 /** Precedes the program's name if a running program connects again. */
 export const RESUMED = 'resumed '
 const LATER_PART = 'later part'

@@ -217,9 +217,11 @@ const serveClient = (
     if (!state.isOpen) return
     state.isReplayed = false
     if (options > 0 && state.dialect.ofModule) applyFrameOptions(code, source, from, to, options)
-    // p11-kit's library sends options of its own. Only the C_Initialize that `serverSwitch` repeats has ours.
+    // p11-kit's library sends options of its own. Only a C_Initialize from `serverSwitch` or from our own client has ours.
     else if (options > 0 && !library.current().isInitialized()) {
-      state.isResumed = readFrameOptions(source.subarray(from - options, from)).isResumed === true
+      const { program, isResumed } = readFrameOptions(source.subarray(from - options, from))
+      if (program !== undefined) observers.programWatch?.identify(program, undefined)
+      state.isResumed = isResumed === true
       state.isReplayed = state.isResumed
     }
     const request = decodeInSomeDialect(reader, source, from, to, generation ?? 0, state.dialect)

@@ -19,7 +19,7 @@ export const connectProgram = async (path: string, generation: Generation = 1): 
     closed = true
     client.closed()
   })
-  const initialized = await client.initialize()
+  const initialized = await client.initialize('hsmlab chaos run')
   // If the connection is lost during the handshake, the program's first call reports that.
   if (E.isLeft(initialized) && !closed) {
     socket.destroy()
