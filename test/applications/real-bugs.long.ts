@@ -39,7 +39,8 @@ const repeats = test.macro(async (t, { program, tools, parts, options, finding, 
   const functions = parts.flatMap((part) => [`--${part}`, `sh '${script}' ${part}`])
   const found = await runExplore(home, ...functions, ...options, '--', 'sh', script, 'job')
   t.true(prefixesOf(found).includes(finding), idsOf(found).join())
-  const setup = parts.includes('setup') ? '$P setup' : ':'
+  // The setup prints its new keys, which `prints` must not match.
+  const setup = parts.includes('setup') ? '$P setup >/dev/null' : ':'
   const lines = `export PORT=${(await freePorts(1))[0]}; P='sh ${script}'; ${setup}; ${byHand}`
   const strict = options.includes('--no-strict') ? [] : ['--strict']
   const { text } = await (await privateHome(t, variables)).hsmlab('run', ...strict, '--', 'sh', '-c', lines)
