@@ -65,7 +65,7 @@ for (const [modeIndex, [mode, optionsOf]] of Object.entries(MODES).entries()) {
     // Services in separate processes keep their logs locked until they detect the kill.
     const { status, text } = await until(
       () => instance.hsmlab('audit', 'verify'),
-      (result) => !/NOT CHECKED|in use/.test(result.text),
+      (result) => !/NOT CHECKED|is open in another process/.test(result.text),
     )
     t.is(status, 0, text)
   })
