@@ -39,14 +39,20 @@ timeline:
 
   - { at: 12s, do: create-user, user: alice }
   - { at: 12s, do: create-user, user: bob }
-  - { at: 12s, name: users, do: create-user, user: carol }
-  - { at: 13s, name: fewer-users, do: delete-user, user: carol }
+  - { at: 12s, do: create-user, user: carol }
+  - { at: 12s, do: create-user, user: erin }
+  - { at: 12s, name: users, do: create-user, user: frank }
+  - { at: 13s, name: fewer-users, do: delete-user, user: frank }
 
-  # The program that created the keys has the third connection.
-  - { at: 14s, do: log-in, user: alice }
-  - { at: 14s, name: logins, do: log-in, user: bob }
+  # The program that created the keys has the fifth connection. In strict mode, AWS's monitoring has two more.
+  - { at: 14s, name: logins, do: log-in, user: alice }
+  - { at: 14s, do: log-in, user: bob }
+  - { at: 14s, do: log-in, user: carol }
+  - { at: 14s, do: log-in, user: erin }
   - { at: 15s, do: log-out, user: alice }
-  - { at: 15s, name: logouts, do: log-out, user: bob }
+  - { at: 15s, do: log-out, user: bob }
+  - { at: 15s, do: log-out, user: carol }
+  - { at: 15s, name: logouts, do: log-out, user: erin }
 
   - { at: 16s, name: wrong-passwords, do: lock-out, user: bob }
 

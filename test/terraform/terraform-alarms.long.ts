@@ -10,12 +10,15 @@ import { withProvider } from '../support/terraform.ts'
 
 const RUN_MILLIS_MAX = 600_000
 
-for (const version of [5, 6] as const) {
+for (const [version, isStrict] of [
+  [5, false],
+  [6, true],
+] as const) {
   test.serial(
     `provider ${version} applies the recommended alarms without drift, and each alarm fires only for its own fault`,
     async (t) => {
       t.timeout(2 * RUN_MILLIS_MAX)
-      const ready = await withProvider(t, version, '--strict')
+      const ready = await withProvider(t, version, ...(isStrict ? ['--strict'] : []))
       if (ready === undefined) return
       const { terraform, instance, surroundings } = ready
       const cwd = instance.file('alarms')
@@ -38,7 +41,15 @@ for (const version of [5, 6] as const) {
       await does(/No changes\./, 'plan')
       t.notRegex((await instance.hsmlab('audit', 'findings')).text, /alarm/)
 
-      const args = ['chaos', 'run', 'alarms.yaml', '--data', instance.data, '--move-time']
+      const args = [
+        'chaos',
+        'run',
+        'alarms.yaml',
+        '--data',
+        instance.data,
+        '--move-time',
+        ...(isStrict ? [] : ['--no-strict']),
+      ]
       const result = await run(NODE, [bin('hsmlab'), ...args], options)
       t.log(result.text)
       t.is(result.status, 0)

@@ -8,8 +8,8 @@ module "alarms" {
   source        = "./.."
   cluster_id    = var.cluster_id
   keys          = 3
-  sessions      = 3
-  users_left    = 1018
+  sessions      = 5
+  users_left    = 1016
   failed_logins = 5
   tags          = { stage = "lab" }
 }
