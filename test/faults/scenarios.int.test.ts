@@ -115,3 +115,19 @@ test.serial('scenarios with the same name get reports and JUnit suites of their 
   t.deepEqual(pages.toSorted(), ['Outage-2.html', 'outage.html'])
   t.regex(await readFile(home.file('junit.xml'), 'utf8'), /<testsuite name="outage"[^]*<testsuite name="Outage-2"/)
 })
+
+const LOGINS = `name: logins
+duration: 1s
+timeline:
+  - { at: 0s, do: log-in, user: user1 }
+  - { at: 0s, do: log-in, user: admin, role: admin }
+  - { at: 0s, do: log-in, user: nobody, expect: CKR_PIN_INCORRECT }
+assertions:
+  - audit: complete
+`
+
+test.serial('a step logs in as a ready-made user, and says when the run has no password', async (t) => {
+  const { status, text } = await runScenario(t, await makeHome(t), LOGINS, '--fresh')
+  t.is(status, 0, text)
+  t.regex(text, /log-in nobody: CKR_PIN_INCORRECT: the run has no password for this user/)
+})

@@ -46,10 +46,11 @@ type PlannedHeal = Readonly<{ planned: number; done: Promise<number> }>
 /** Smaller delays do not shift the timeline, so that the usual few milliseconds of each step do not add up. */
 const LATE_MILLIS = 250
 
+/** A colon and an explanation may follow the code. */
 const meets = (expected: ExpectedResult, code: string): boolean => {
   if (expected === 'anything') return true
   if (expected === 'failure') return code !== OK
-  return expected === 'ok' ? code === OK : code === expected
+  return expected === 'ok' ? code === OK : code.split(': ')[0] === expected
 }
 
 const expectedOf = (action: Action): ExpectedResult => ('expect' in action ? (action.expect ?? 'ok') : 'ok')

@@ -20,13 +20,19 @@ export type UserActions = Readonly<{
 
 /** Five wrong passwords lock a user out. More are needed if an HSM did not receive all attempts. */
 const WRONG_PASSWORDS_MAX = 20
-const UNKNOWN_PASSWORD = 'CKR_PIN_INCORRECT'
+const UNKNOWN_PASSWORD =
+  'CKR_PIN_INCORRECT: the run has no password for this user. Add create-user or set-password first'
+
+const firstPasswordOf = ({ admin, pin }: LoadTarget, username: string): string | undefined => {
+  if (username === admin.username) return admin.password
+  return pin.startsWith(`${username}:`) ? pin.slice(username.length + 1) : undefined
+}
 
 export const userActions = (target: LoadTarget): UserActions => {
   const stays = new Map<string, UserTool>()
 
   const open = async (username: string, role: Role): Promise<E.Either<string, UserTool>> => {
-    const password = target.passwords.get(username)
+    const password = target.passwords.get(username) ?? firstPasswordOf(target, username)
     return password === undefined ? E.left(UNKNOWN_PASSWORD) : openUserTool(target, { username, password, role })
   }
 
