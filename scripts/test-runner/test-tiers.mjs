@@ -11,6 +11,7 @@ export const ALWAYS_IN_CI = [
   'kits/vitest',
   'chaos/',
   'terraform-kms',
+  'terraform-s3',
   'compose-start',
 ]
 

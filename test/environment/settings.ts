@@ -26,7 +26,7 @@ export const SETTINGS: Readonly<Record<string, Setting>> = {
     },
     isHarmless: true,
   },
-  FIPS: { variables: { AWS_USE_FIPS_ENDPOINT: 'true' }, profile: 'use_fips_endpoint = true' },
+  FIPS: { profile: 'use_fips_endpoint = true' },
   'dual-stack': {
     variables: { AWS_USE_DUALSTACK_ENDPOINT: 'true' },
     profile: 'use_dualstack_endpoint = true\ns3 =\n  use_dualstack_endpoint = true',

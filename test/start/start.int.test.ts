@@ -46,7 +46,7 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
   t.deepEqual(
     [...exports.toString().matchAll(/^export (\w+)=\S+$/gm)]
       .map(([, name]) => name)
-      .filter((name) => !/^(AWS_CA_BUNDLE|no_proxy)$/i.test(name ?? '')),
+      .filter((name) => !/^(AWS_CA_BUNDLE|AWS_USE_\w+|no_proxy)$/i.test(name ?? '')),
     [
       'HSMLAB_DATA',
       'AWS_ENDPOINT_URL',
@@ -62,8 +62,6 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
       'HSMLAB_ENDPOINT_CA',
       'SSL_CERT_DIR',
       'AWS_IGNORE_CONFIGURED_ENDPOINT_URLS',
-      'AWS_USE_FIPS_ENDPOINT',
-      'AWS_USE_DUALSTACK_ENDPOINT',
     ],
   )
   const rows = ['us-east-1a', 'us-east-1b', 'us-east-1c'].map(

@@ -75,8 +75,11 @@ test('Terraform stores a state of more than 10 MB with a multipart upload', asyn
   const client = clientOf(t, instance.ready.endpoint)
   await client.send(new s3.CreateBucketCommand({ Bucket: 'states' }))
 
-  for (const args of [['init'], ['apply', '-auto-approve'], ['plan', '-detailed-exitcode']]) {
-    const { status, text } = await run(terraform, args, { cwd, env: { ...instance.env, ...surroundings } })
+  // A user of FIPS and dual-stack endpoints gets these variables, and the manual names these two settings.
+  const env = { ...instance.env, ...surroundings, AWS_USE_FIPS_ENDPOINT: 'false', AWS_USE_DUALSTACK_ENDPOINT: 'false' }
+  const init = ['init', '-backend-config=use_fips_endpoint=false', '-backend-config=use_dualstack_endpoint=false']
+  for (const args of [init, ['apply', '-auto-approve'], ['plan', '-detailed-exitcode']]) {
+    const { status, text } = await run(terraform, args, { cwd, env })
     t.is(status, 0, text.slice(-2000))
   }
   const { ContentLength = 0, ETag = '' } = await client.send(

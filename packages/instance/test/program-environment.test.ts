@@ -1,3 +1,6 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import test from 'ava'
 import { byName, programEnvironment, programVariables } from '../src/variables/program-environment.ts'
 import { routingNotice } from '../src/variables/service-endpoints.ts'
@@ -51,4 +54,26 @@ test("the proxy stays for other hosts, and its exceptions gain the instance's ho
   t.deepEqual(programEnvironment(OWN, first), first)
   t.like(programEnvironment(OWN, { HTTP_PROXY: 'http://proxy.test', no_proxy: '*' }), { NO_PROXY: '*', no_proxy: '*' })
   t.false('NO_PROXY' in programEnvironment(OWN, {}))
+})
+
+test('FIPS and dual-stack are switched off only if the shell or a profile in use has them', async (t) => {
+  const HOME = await mkdtemp(join(tmpdir(), 'hsmlab-aws-'))
+  t.teardown(() => rm(HOME, { recursive: true }))
+  const variants = (shell: Record<string, string> = {}) => {
+    const result = programEnvironment(OWN, { HOME, ...shell })
+    return [result['AWS_USE_FIPS_ENDPOINT'], result['AWS_USE_DUALSTACK_ENDPOINT']]
+  }
+  t.deepEqual(variants(), [undefined, undefined])
+  t.deepEqual(variants({ AWS_USE_FIPS_ENDPOINT: 'true' }), ['false', undefined])
+
+  await mkdir(join(HOME, '.aws'))
+  const config =
+    '[default]\n# use_fips_endpoint = true\nuse_dualstack_endpoint = false\n[profile gov]\nuse_fips_endpoint = true'
+  await writeFile(join(HOME, '.aws/config'), config)
+  t.deepEqual(variants(), [undefined, undefined])
+  t.deepEqual(variants({ AWS_PROFILE: 'gov' }), ['false', undefined])
+
+  await writeFile(join(HOME, 'other'), '\uFEFF[ default ] ; mine\r\ns3 =\r\n  use_dualstack_endpoint=True\r\n')
+  for (const name of ['AWS_CONFIG_FILE', 'AWS_SHARED_CREDENTIALS_FILE'])
+    t.deepEqual(variants({ [name]: '~/other' }), [undefined, 'false'])
 })

@@ -87,8 +87,6 @@ test('with --json, results and errors are printed as JSON', async (t) => {
     A: 'plain',
     B: "it's $here",
     AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: 'false',
-    AWS_USE_DUALSTACK_ENDPOINT: 'false',
-    AWS_USE_FIPS_ENDPOINT: 'false',
     ...module,
   })
   t.deepEqual((await hsmlab(data, 'chaos list --json')).json, { active: [KILLED] })

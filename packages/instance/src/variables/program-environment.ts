@@ -4,6 +4,7 @@
  * in the clear. Every command and test kit therefore builds a program's environment here.
  */
 import type { Environment } from '@hsmlab/adapter-node/local'
+import { endpointVariantsInUse } from './endpoint-variants.ts'
 import type { Variable } from './remote-variables.ts'
 import { GLOBAL_ENDPOINT, ignoredEndpoints, onlyServices, type Routing } from './service-endpoints.ts'
 
@@ -24,8 +25,11 @@ const OF_AN_ACCOUNT = [
 /** These variables take precedence over HSMLAB_DATA. */
 const BEFORE_THE_FOLDER = ['HSMLAB_URL', 'HSMLAB_PKCS11_SOCKET']
 
-/** They are always set, because ~/.aws/config can have these settings too, and a variable overrides that file. */
-const SWITCHED_OFF = ['AWS_IGNORE_CONFIGURED_ENDPOINT_URLS', 'AWS_USE_FIPS_ENDPOINT', 'AWS_USE_DUALSTACK_ENDPOINT']
+/** Removing these variables is not enough, because ~/.aws/config can have the settings too. A variable overrides that file. */
+const switchedOff = (inherited: Environment): ReadonlyArray<string> => [
+  'AWS_IGNORE_CONFIGURED_ENDPOINT_URLS',
+  ...endpointVariantsInUse(inherited, ['default', ...PROFILE_VARIABLES.flatMap((name) => inherited[name] || [])]),
+]
 
 /** Clients differ in the spelling that they read first. */
 const NO_PROXY = ['NO_PROXY', 'no_proxy']
@@ -63,7 +67,7 @@ export const programVariables = (
   ]
   return [
     ...own,
-    ...SWITCHED_OFF.map((name) => ({ name, value: 'false' })),
+    ...switchedOff(inherited).map((name) => ({ name, value: 'false' })),
     ...proxyExceptions(own, inherited),
     ...overriding.filter((name) => inherited[name] !== undefined && !has(name)).map((name) => ({ name, value: '' })),
   ]

@@ -159,8 +159,8 @@ final class Instance {
       setProperty("aws.endpointUrl" + service.replace(" ", ""), isCommon ? "AWS_ENDPOINT_URL" : variable);
     }
     setProperty("aws.ignoreConfiguredEndpointUrls", "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS");
-    setProperty("aws.useFipsEndpoint", "AWS_USE_FIPS_ENDPOINT");
-    setProperty("aws.useDualstackEndpoint", "AWS_USE_DUALSTACK_ENDPOINT");
+    System.setProperty("aws.useFipsEndpoint", "false");
+    System.setProperty("aws.useDualstackEndpoint", "false");
     bypassProxy();
     setProperty("aws.region", "AWS_REGION");
     setProperty("aws.accessKeyId", "AWS_ACCESS_KEY_ID");

@@ -1,0 +1,41 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import type { Environment } from '@hsmlab/adapter-node/local'
+
+const SETTINGS = ['use_fips_endpoint', 'use_dualstack_endpoint']
+
+/** The sections of AWS's two shared files. The SDKs also take an unreadable file as empty. */
+const sharedSections = (inherited: Environment): ReadonlyArray<string> => {
+  const home = inherited['HOME'] || inherited['USERPROFILE'] || '~'
+  return [
+    inherited['AWS_CONFIG_FILE'] || '~/.aws/config',
+    inherited['AWS_SHARED_CREDENTIALS_FILE'] || '~/.aws/credentials',
+  ].flatMap((path) => {
+    const text = E.tryCatch(() => readFileSync(/^~[\\/]/.test(path) ? join(home, path.slice(2)) : path, 'utf8'), String)
+    return E.isLeft(text) ? [] : text.right.split(/^[^\S\r\n]*\[/m)
+  })
+}
+
+const profileOf = (section: string): string =>
+  section
+    .slice(0, section.indexOf(']'))
+    .trim()
+    .replace(/^profile\s+/, '')
+    .replaceAll(/["']/g, '')
+
+/**
+ * The variables for FIPS and dual-stack endpoints that must be `false`, because the shell or one of `profiles` has that setting.
+ * The others must stay unset: Terraform's S3 backend takes any value as true, even `false`.
+ */
+export const endpointVariantsInUse = (
+  inherited: Environment,
+  profiles: ReadonlyArray<string>,
+): ReadonlyArray<string> => {
+  const sections = sharedSections(inherited).filter((section) => profiles.includes(profileOf(section)))
+  return SETTINGS.flatMap((setting) => {
+    const variable = `AWS_${setting.toUpperCase()}`
+    const switchedOn = new RegExp(`^[ \\t]*${setting}\\s*[=:]\\s*["']?true`, 'im')
+    return inherited[variable] || sections.some((section) => switchedOn.test(section)) ? [variable] : []
+  })
+}
