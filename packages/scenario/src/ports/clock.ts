@@ -1,14 +1,42 @@
 import { setTimeout as after } from 'node:timers/promises'
 
-/** `now` returns the milliseconds since the load began, and 0 until then. */
-export type RunClock = Readonly<{ now: () => number; begin: () => void }>
+export type RunClock = Readonly<{
+  /** The milliseconds since the load began, and 0 until then. */
+  now: () => number
+  begin: () => void
+  /** Converts a past time of the system clock to that of `now`, also if the machine has slept or its clock was set meanwhile. */
+  fromWall: (wallMillis: number) => number
+}>
 
-export const runClock = (): RunClock => {
+/** A smaller difference between the two clocks may be a pause between reading them. */
+const CLOCK_STEP_MILLIS_MIN = 250
+
+/** From the run's time `from` on, the system clock was ahead by `offset` milliseconds. */
+type WallOffset = Readonly<{ from: number; offset: number }>
+
+export const runClock = (wall: () => number = Date.now, monotonic = (): number => performance.now()): RunClock => {
   let begun: number | undefined
+  let latest = 0
+  const offsets: WallOffset[] = []
+  const now = (): number => {
+    if (begun === undefined) return 0
+    const from = latest
+    latest = monotonic() - begun
+    const offset = wall() - latest
+    if (Math.abs(offset - (offsets.at(-1)?.offset ?? Infinity)) > CLOCK_STEP_MILLIS_MIN) offsets.push({ from, offset })
+    return latest
+  }
   return {
-    now: () => (begun === undefined ? 0 : performance.now() - begun),
+    now,
     begin: () => {
-      begun = performance.now()
+      begun = monotonic()
+      now()
+    },
+    fromWall: (wallMillis) => {
+      const end = now() + CLOCK_STEP_MILLIS_MIN
+      const fits = ({ from, offset }: WallOffset): boolean => wallMillis - offset >= from && wallMillis - offset <= end
+      const found = offsets.findLast(fits) ?? offsets[0]
+      return found === undefined ? 0 : Math.max(0, wallMillis - found.offset)
     },
   }
 }

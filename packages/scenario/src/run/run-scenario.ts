@@ -15,7 +15,7 @@ import { keyStore } from '../load/key-store.ts'
 import { ledger } from '../load/ledger.ts'
 import { OK, recorder } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
-import { poll, runClock } from '../ports/clock.ts'
+import { poll, type RunClock, runClock } from '../ports/clock.ts'
 import type { RunEvent } from '../ports/events.ts'
 import type { RunningInstance, CheckResult } from '../ports/instance.ts'
 import { makeReport } from '../report/make-report.ts'
@@ -56,15 +56,15 @@ export type RunOptions = Readonly<{
 /** The audit sink collects records twice per second. */
 const AUDIT_MILLIS_MAX = 10_000
 
-/** Converts the times of a recording to milliseconds since `beganMillis`. */
+/** Converts the times of a recording to milliseconds since the load began. */
 const recordedCalls = (
   recording: E.Either<Problem, Recording>,
-  beganMillis: number,
+  clock: RunClock,
 ): Pick<Evidence, 'calls' | 'unrecorded' | 'recordingFailure'> => {
   if (E.isLeft(recording)) return { calls: [], unrecorded: 0, recordingFailure: recording.left.message }
   const calls = recording.right.calls.map((call) => ({
     ...call,
-    at: Math.max(0, call.atMicros / 1000 - beganMillis),
+    at: clock.fromWall(call.atMicros / 1000),
     millis: (call.micros ?? 0) / 1000,
   }))
   return { calls, unrecorded: recording.right.dropped }
@@ -230,7 +230,6 @@ export const runScenario = async (
   }
 
   const stopRecording = await instance.record()
-  const beganMillis = Date.now()
   clock.begin()
   phase('load')
   const watchEnd = new AbortController()
@@ -286,7 +285,7 @@ export const runScenario = async (
     scenario,
     samples: record.samples(),
     missed: record.missed(),
-    ...recordedCalls(recording, beganMillis),
+    ...recordedCalls(recording, clock),
     output: commands.output(),
     isStrict: first.right.strict === true,
     isInterrupted: signal.aborted,
