@@ -72,6 +72,8 @@ const prepared = async (t: ExecutionContext, instance: Instance): Promise<Prepar
   kms.destroy()
   await prepareKeys(t, instance)
   if (approvers !== undefined) await prepareTokens(t, instance, approvers)
+  // A key that only one HSM has at `fromMicros` would count as added once that HSM's log is damaged.
+  await agreement(instance, HSM_COUNT)
   return { ...instance, fromMicros: Date.now() * 1000, clusterId: instance.ready.clusters[0]?.clusterId ?? '' }
 }
 
