@@ -21,7 +21,8 @@ export type PreparedInstance = Instance & Readonly<{ fromMicros: number; cluster
 /** One run of the cases. `check` compares the audit with that of the calm run. `caused` matches the lines that the test itself adds. */
 export type Round = Readonly<{
   instance: PreparedInstance
-  run: (groups?: ReadonlyArray<Group>) => Promise<void>
+  /** `awaitsAgreement`: the cases end only when all HSMs have their keys, so that one HSM's log can be lost afterwards. */
+  run: (groups?: ReadonlyArray<Group>, options?: Readonly<{ awaitsAgreement: boolean }>) => Promise<void>
   check: (options?: Readonly<{ mayLose?: boolean; data?: string; caused?: RegExp }>) => Promise<void>
 }>
 
@@ -96,8 +97,9 @@ const roundOn = (t: ExecutionContext, instance: PreparedInstance, calm: Verdicts
   let toMicros = fromMicros
   return {
     instance,
-    run: async (groups = GROUPS) => {
+    run: async (groups = GROUPS, options) => {
       for (const group of groups) await RUNS[group](t, instance)
+      if (options?.awaitsAgreement === true) await agreement(instance, HSM_COUNT)
       toMicros = Date.now() * 1000
     },
     check: async ({ mayLose = false, data = instance.data, caused } = {}) => {
@@ -164,7 +166,10 @@ export const checkUnder = async (
   await inject(instance, name)
   if (needsNewHsm) await succeeds(t, instance, 'chaos', 'replace-hsm', (await hsmsOf(instance))[0]?.hsmId ?? '')
   if (failsExport) t.deepEqual(await withCli(instance, REQUEST_CASES.wrapKey.cli?.slice(0, 1) ?? []), ['refused'])
-  await run(GROUPS.filter((group) => !blocks.includes(group)))
+  await run(
+    GROUPS.filter((group) => !blocks.includes(group)),
+    { awaitsAgreement: FAULTS[name].atOnce && loses },
+  )
   if (FAULTS[name].atOnce) await inject(instance, name)
   else {
     await check({ mayLose: true, ...attempt })
