@@ -61,7 +61,7 @@ test.serial('a restore of a cluster that has no HSM left changes no verdict of t
 test.serial('an HSM that loses its last record keeps its earlier actions in the audit', async (t) => {
   const round = await startRound(t)
   if (round === undefined) return
-  await round.run(undefined, { awaitsAgreement: true })
+  await round.run()
   // This session becomes the end of each log.
   t.like(await round.instance.cloudhsmCli(undefined, 'cluster', 'hsm-info'), { status: 0 })
   await inject(round.instance, 'roll-back')

@@ -147,6 +147,8 @@ export type Link = {
   silence: number
   /** The HSM serves keys, according to its heartbeats. */
   serving: boolean
+  /** The channel is new and has had no heartbeat, so the HSM may serve although `serving` is false. */
+  awaitsBeat: boolean
   asksMembership: boolean
   connecting: boolean
   /** The first connection attempt has succeeded or failed. */

@@ -21,8 +21,7 @@ export type PreparedInstance = Instance & Readonly<{ fromMicros: number; cluster
 /** One run of the cases. `check` compares the audit with that of the calm run. `caused` matches the lines that the test itself adds. */
 export type Round = Readonly<{
   instance: PreparedInstance
-  /** `awaitsAgreement`: the cases end only when all HSMs have their keys, so that one HSM's log can be lost afterwards. */
-  run: (groups?: ReadonlyArray<Group>, options?: Readonly<{ awaitsAgreement: boolean }>) => Promise<void>
+  run: (groups?: ReadonlyArray<Group>) => Promise<void>
   check: (options?: Readonly<{ mayLose?: boolean; data?: string; caused?: RegExp }>) => Promise<void>
 }>
 
@@ -73,8 +72,6 @@ const prepared = async (t: ExecutionContext, instance: Instance): Promise<Prepar
   kms.destroy()
   await prepareKeys(t, instance)
   if (approvers !== undefined) await prepareTokens(t, instance, approvers)
-  // A key that only one HSM has at `fromMicros` would count as added once that HSM's log is damaged.
-  await agreement(instance, HSM_COUNT)
   return { ...instance, fromMicros: Date.now() * 1000, clusterId: instance.ready.clusters[0]?.clusterId ?? '' }
 }
 
@@ -97,9 +94,8 @@ const roundOn = (t: ExecutionContext, instance: PreparedInstance, calm: Verdicts
   let toMicros = fromMicros
   return {
     instance,
-    run: async (groups = GROUPS, options) => {
+    run: async (groups = GROUPS) => {
       for (const group of groups) await RUNS[group](t, instance)
-      if (options?.awaitsAgreement === true) await agreement(instance, HSM_COUNT)
       toMicros = Date.now() * 1000
     },
     check: async ({ mayLose = false, data = instance.data, caused } = {}) => {
@@ -166,10 +162,7 @@ export const checkUnder = async (
   await inject(instance, name)
   if (needsNewHsm) await succeeds(t, instance, 'chaos', 'replace-hsm', (await hsmsOf(instance))[0]?.hsmId ?? '')
   if (failsExport) t.deepEqual(await withCli(instance, REQUEST_CASES.wrapKey.cli?.slice(0, 1) ?? []), ['refused'])
-  await run(
-    GROUPS.filter((group) => !blocks.includes(group)),
-    { awaitsAgreement: FAULTS[name].atOnce && loses },
-  )
+  await run(GROUPS.filter((group) => !blocks.includes(group)))
   if (FAULTS[name].atOnce) await inject(instance, name)
   else {
     await check({ mayLose: true, ...attempt })

@@ -46,10 +46,10 @@ export const noteStampsOf = (cluster: Cluster, { stamps, shares, seen }: KeyReco
   for (const name in shares) if (shares[name] !== undefined) noteStamp(cluster, shares[name].stamp)
 }
 
-/** The other reachable HSMs. HSMs of other Availability Zones come first. */
+/** The other reachable HSMs, unless they have reported that they do not serve. HSMs of other Availability Zones come first. */
 export const othersThan = (application: ApplicationState, first: HsmSession): ReadonlyArray<HsmSession> => {
   const others = application.hsmSessions.filter(
-    (hsmSession) => hsmSession !== first && hsmSession.link.serving && isReachable(hsmSession.link),
+    ({ link }) => link !== first.link && (link.serving || link.awaitsBeat) && isReachable(link),
   )
   const isInSameZone = ({ link }: HsmSession): boolean =>
     link.member.availabilityZone === first.link.member.availabilityZone

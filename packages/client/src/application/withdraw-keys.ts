@@ -17,8 +17,8 @@ export const tooFewForKeys = async (
   const { cluster, hsmSessions } = application
   application.needs?.createsKey(cluster.clusterId)
   const needed = holdersNeeded(application)
-  const count = (): number =>
-    1 + othersThan(application, maker).filter((hsmSession) => !isExcluded(application, hsmSession)).length
+  const isUsable = (hsmSession: HsmSession): boolean => hsmSession.link.serving && !isExcluded(application, hsmSession)
+  const count = (): number => 1 + othersThan(application, maker).filter(isUsable).length
   if (await waitUntil(cluster, () => count() >= needed, cluster.now + ABSENT_MILLIS)) return undefined
   const message = `${TOO_FEW_HSMS}, and ${count()} of ${hsmSessions.length} can be used now. Nothing was created.`
   return withFullDisks(

@@ -83,6 +83,7 @@ export const createLink = (cluster: Cluster, member: Member, events: LinkEvents)
     heard: false,
     silence: Infinity,
     serving: false,
+    awaitsBeat: false,
     asksMembership: false,
     connecting: false,
     attempted: false,
@@ -255,6 +256,7 @@ const handleBeat = (cluster: Cluster, link: Link, events: LinkEvents, body: Uint
   const beat = decodeBeat(body)
   if (beat === undefined) return
   link.serving = beat.serving
+  link.awaitsBeat = false
   if (beat.membershipVersion > membershipVersion(cluster)) events.membershipChanged(link)
 }
 
@@ -289,6 +291,7 @@ export const installChannel = (cluster: Cluster, link: Link, channel: FrameChann
   link.heard = true
   link.silence = 0
   link.serving = false
+  link.awaitsBeat = true
   link.connectWait = RECONNECT_BACKOFF.first
   for (const request of orphans) reportLoss(link, request, 'channel', events)
   beat(cluster, link)

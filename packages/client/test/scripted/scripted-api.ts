@@ -59,6 +59,7 @@ export interface ScriptedHsm {
   membership: SignedMembership
   membershipVersion: number
   serving: boolean
+  sendsHeartbeats: boolean
   /** At the level `cluster`, the HSM refuses a handshake unless the client certificate contains the text of an anchor. */
   mtls: MtlsPolicy
   staticKeySigner: (statement: Uint8Array) => Uint8Array

@@ -84,6 +84,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
     membership,
     membershipVersion: 1,
     serving: true,
+    sendsHeartbeats: true,
     mtls: { level: 'none', anchors: [] },
     staticKeySigner: shared.signByCluster,
     cut: false,
@@ -198,7 +199,8 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
   const beat = (): void => {
     if (stopped) return
     for (const [channelId, { lastReceivedAt, isIdle }] of channels) {
-      if (!isIdle && clock.monotonicMillis() - lastReceivedAt <= UNHEARD_MILLIS) send(channelId, [heartbeat()])
+      if (isIdle || !hsm.sendsHeartbeats) continue
+      if (clock.monotonicMillis() - lastReceivedAt <= UNHEARD_MILLIS) send(channelId, [heartbeat()])
     }
     clock.after(50, beat)
   }
