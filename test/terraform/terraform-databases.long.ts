@@ -7,6 +7,9 @@ import { run } from '../support/run.ts'
 import { withTerraform } from '../support/terraform.ts'
 import { requireTool } from '../support/tools.ts'
 
+/** The provider waits about two minutes for a database and its snapshot, and a busy machine needs another to start it. */
+const APPLY_MILLIS_MAX = 600_000
+
 test('Terraform creates RDS and Redshift databases with subnet groups and snapshots, finds no drift, and destroys them', async (t) => {
   if (requireTool(t, 'postgres') === undefined) return
   const ready = await withTerraform(t, '--empty')
@@ -19,7 +22,7 @@ test('Terraform creates RDS and Redshift databases with subnet groups and snapsh
   const variables = { TF_VAR_endpoint: instance.ready.endpoint, TF_VAR_port: String(port) }
   const env = { ...instance.env, ...surroundings, ...variables }
   const does = async (wanted: number, shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
-    const { status, text } = await run(terraform, args, { cwd, env })
+    const { status, text } = await run(terraform, args, { cwd, env, millisMax: APPLY_MILLIS_MAX })
     t.is(status, wanted, text)
     t.regex(text, shows)
   }
