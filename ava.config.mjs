@@ -1,10 +1,10 @@
-/** scripts/test-runner/test.mjs and scripts/test-runner/test-long.mjs name the files to run, in the order in which they should start. */
+/** scripts/test-runner/test.mjs starts ava once for each job, and names its file. */
 export default {
-  files: ['dist/tests/**/*.test.js'],
-  sortTestFiles: (a, b) => process.argv.indexOf(a) - process.argv.indexOf(b),
+  // A narrow pattern keeps ava from searching the repository at each start.
+  files: ['dist/tests/*.test.js'],
   require: ['./scripts/test-runner/fail-on-bugs.mjs', './scripts/test-runner/seed-tests.mjs'],
   timeout: '5m',
   workerThreads: false,
-  // More than there are cores, because tests also wait for timers and for the processes that they started.
-  concurrency: 5,
+  // The runner has its own --shard.
+  utilizeParallelBuilds: false,
 }

@@ -139,7 +139,7 @@ test('a test that cannot run reports that through leaveOut', (t) => {
 
 /** These variables set paths, or the size or seed of a long test. None of them selects tests. */
 const VARIABLES =
-  /^(PATH|CC|CI|AWS_\w+|NODE_EXTRA_CA_CERTS|NODE_V8_COVERAGE|HSMLAB_(TOOLS|VECTORS|FINDINGS|KEYS|POWER_CUTS|SEED|REGISTRY_CA_CERTS))$/
+  /^(PATH|CC|CI|AWS_\w+|NODE_EXTRA_CA_CERTS|NODE_V8_COVERAGE|HSMLAB_(TOOLS|VECTORS|KEYS|POWER_CUTS|SEED|REGISTRY_CA_CERTS))$/
 
 test('no environment variable switches tests on or off', (t) => {
   const found = testSources.flatMap((path) =>

@@ -29,4 +29,4 @@ jobs:
         if: always()
         with:
           name: test-long
-          path: dist/test-long
+          path: dist/test-results

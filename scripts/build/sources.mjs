@@ -11,6 +11,7 @@ const FOLDERS = ['packages', 'services', 'test', 'scripts']
 const SETTINGS = ['tsconfig.json', 'tsconfig.base.json', 'package-lock.json']
 const NOT_SOURCES = new Set(['node_modules', 'dist', '.turbo', '__pycache__'])
 
+/** @type {(folder: string) => string[]} */
 export const sourcesIn = (folder) =>
   readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     if (NOT_SOURCES.has(entry.name)) return []

@@ -1,12 +1,11 @@
 import ava from 'ava'
-import { chargeTo } from './processor-time.mjs'
 
 /**
  * Replaces ava inside a pack, which runs the tests of several files in one process (scripts/test-runner/bundle-tests.mjs).
  *
- * The tests run serially, file by file, and each title is prefixed with its file's name. The `before` hooks of a file run with its first
- * test, and its `after.always` hooks before the first test of the next file. So a file has stopped its instances before the next file needs
- * their hosts.
+ * The tests run serially, file by file, and each title is prefixed with its file's path. The `before` hooks of a file run with its first
+ * test, and its `after.always` hooks with its last. So a file has stopped its instances before the next file needs their hosts. A line
+ * `== PATH` tells the runner whose time follows.
  */
 
 export { registerCompletionHandler } from 'ava'
@@ -14,7 +13,6 @@ export { registerCompletionHandler } from 'ava'
 /** The files whose `after.always` hooks have not run. */
 const open = new Set()
 let loading
-let running
 
 const addTo =
   (list) =>
@@ -33,40 +31,33 @@ const runHooks = async (hooks, t) => {
 }
 
 const close = async (file, t) => {
-  if (!open.delete(file)) return
-  await runHooks(file.after, t)
-  chargeTo(file.source)
+  if (open.delete(file)) await runHooks(file.after, t)
 }
 
-/** If a `before` hook fails, all tests of its file fail. */
-const enter = async (file, t) => {
-  const previous = running
-  running = file
-  if (previous !== file) await close(previous, t)
-  await (file.prepared ??= runHooks(file.before, t))
-}
-
-/** `files`: the name and source of each file, and a function that imports it. */
+/** `files`: the path of each file, and a function that imports it. */
 export const runPack = async (files) => {
   // ava accepts no tests after it has started, so all files are imported first.
-  for (const { name, source, load } of files) {
-    loading = { name, source, serial: [], concurrent: [], before: [], after: [], afterEach: [] }
-    open.add(loading)
-    await load()
-    chargeTo(source)
+  for (const [source, load] of files) {
+    open.add((loading = { source, serial: [], concurrent: [], before: [], after: [], afterEach: [] }))
+    console.error(`== ${source}`)
+    await load().catch((error) => loading.serial.push(['the file can be imported', () => Promise.reject(error)]))
   }
   for (const file of open) {
     // As in ava, serial tests run first.
-    for (const [title, run, ...args] of [...file.serial, ...file.concurrent]) {
-      ava.serial(`${file.name} › ${title}`, async (t) => {
+    const tests = [...file.serial, ...file.concurrent]
+    for (const [index, [title, run, ...args]] of tests.entries()) {
+      ava.serial(`${file.source} › ${title}`, async (t) => {
+        if (index === tests.length - 1) t.teardown(() => close(file, t))
         t.teardown(() => runHooks(file.afterEach, t))
-        await enter(file, t)
+        if (file.prepared === undefined) console.error(`== ${file.source}`)
+        // If a `before` hook fails, all tests of its file fail.
+        await (file.prepared ??= runHooks(file.before, t))
         return run(t, ...args)
       })
     }
   }
   ava.after.always(async (t) => {
-    // With --match, some files have run no test, but may have started something on import.
-    for (const file of [running, ...open]) await close(file, t)
+    // With --match, the last test of a file may not have run.
+    for (const file of open) await close(file, t)
   })
 }

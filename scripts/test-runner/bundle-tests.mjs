@@ -1,52 +1,45 @@
-import { readFileSync, rmSync } from 'node:fs'
+// @ts-check
+/** @import { Job } from './types.d.ts' */
+import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
+import { compile, exitAfterErrors } from '../build/compile.mjs'
 import { withDirectImports } from '../build/direct-imports.mjs'
-import { compiledOf, root, sourcesIn } from '../build/sources.mjs'
+import { compiledOf, root } from '../build/sources.mjs'
+import { SOURCES } from './test-files.mjs'
 
 /**
- * Bundles compiled tests into dist/tests, one file for each process. ava starts a process for each file, which costs a second of processor
- * time, plus another second to load hundreds of small modules. Source maps let a failure show its line in the TypeScript source.
+ * Usage: bundle-tests.mjs FOLDER. Compiles the tests, and writes a bundle for each job in FOLDER/jobs.json. Without it, each process needs
+ * a second to load hundreds of small modules. Source maps let a failure show its line in the TypeScript source.
  */
 
-const OUT = 'dist/tests'
+const OUT = String(process.argv[2])
+const jobs = /** @type {Job[]} */ (JSON.parse(readFileSync(join(root, OUT, 'jobs.json'), 'utf8')))
 
-/** Scripts are not bundled, so that a process has one copy of their state. */
-const scriptUrl = (name) => pathToFileURL(join(root, 'scripts/test-runner', name)).href
-
-const importOf = (source) => `import('./${compiledOf(source)}')`
-
-const packMember = (owner) => (source) => {
-  const name = relative(owner, source).replaceAll(/^test\/|\.test\.ts$/g, '')
-  return `{ name: '${name}', source: '${source}', load: () => ${importOf(source)} }`
+/** @param {Job} job */
+const entryText = ({ isPack, files }) => {
+  const loaders = files.map(({ source }) => `['${source}', () => import('./${compiledOf(source)}')]`)
+  return isPack
+    ? `import { runPack } from 'ava'\nawait runPack([${loaders.join()}])`
+    : `await import('./${compiledOf(files[0].source)}')`
 }
 
-const entryText = ({ name, isPack, members }) =>
-  [
-    `import { chargeAtExit } from '${scriptUrl('processor-time.mjs')}'`,
-    `chargeAtExit('${members.at(-1)}')`,
-    isPack
-      ? `import { runPack } from 'ava'\nawait runPack([${members.map(packMember(name)).join()}])`
-      : `await ${importOf(members[0])}`,
-  ].join('\n')
-
-/** Generates the entry file of each process. `ava`: the module that tests get when they import ava. */
-const entries = (processes, ava) => ({
+/** Generates the entry file of each job. `ava` is the module that tests get for ava. @type {(ava: string) => import('esbuild').Plugin} */
+const entries = (ava) => ({
   name: 'entries',
   setup: (bundler) => {
     bundler.onResolve({ filter: /^ava$/ }, () => ({ path: ava, external: true }))
-    bundler.onResolve({ filter: /^file:/ }, () => ({ external: true }))
     bundler.onResolve({ filter: /^entry:/ }, ({ path }) => ({ path: path.slice('entry:'.length), namespace: 'entry' }))
-    bundler.onLoad({ filter: /./, namespace: 'entry' }, ({ path }) => ({
-      contents: entryText(processes.find(({ name }) => name === path)),
-      resolveDir: root,
-    }))
+    bundler.onLoad({ filter: /./, namespace: 'entry' }, ({ path }) => {
+      const job = jobs.find(({ name }) => name === path)
+      return job && { contents: entryText(job), resolveDir: root }
+    })
   },
 })
 
 /** Tests and sources locate neighbouring files by their own URL, so that URL is preserved. Only child programs run from the bundle. */
-const keepAddresses = {
+const keepAddresses = /** @type {import('esbuild').Plugin} */ ({
   name: 'keep-addresses',
   setup: (bundler) =>
     bundler.onLoad({ filter: /\/dist\/.*\.js$/ }, ({ path }) => {
@@ -62,8 +55,9 @@ const keepAddresses = {
         .replaceAll('import.meta.dirname', JSON.stringify(dirname(path)))
       return { contents, loader: 'js' }
     }),
-}
+})
 
+/** @type {import('esbuild').BuildOptions} */
 const common = {
   absWorkingDir: root,
   outdir: OUT,
@@ -85,34 +79,24 @@ const common = {
 /** These packages are native, or read their own files. */
 const OUTSIDE = ['fast-check', 'classic-level', 'playwright-core', 'axe-core', 'typescript', 'esbuild']
 
-const entryPointOf = ({ name }) => ({ in: `entry:${name}`, out: `${name}.test` })
+/** @param {boolean} isPack */
+const entryPointsOf = (isPack) =>
+  jobs.filter((job) => job.isPack === isPack).map(({ name }) => ({ in: `entry:${name}`, out: `${name}.test` }))
 
 /** Programs that the tests in test/ start, often many times. */
-const childPrograms = () =>
-  sourcesIn('test')
-    .filter((source) => source.endsWith('-child.ts'))
-    .map((source) => ({ in: compiledOf(source), out: compiledOf(source).replace(/\.js$/, '') }))
+const children = SOURCES.filter(
+  (source) => /^test\/.*-child\.ts$/.test(source) && jobs.some(({ name }) => name.startsWith('test')),
+).map((source) => ({ in: compiledOf(source), out: compiledOf(source).replace(/\.js$/, '') }))
 
-/** `processes`: as from `processesFor` of scripts/test-runner/test-files.mjs. Resolves to the path of each bundle. */
-export const bundleTests = async (processes) => {
-  const packs = processes.filter(({ isPack }) => isPack)
-  const others = processes.filter(({ isPack }) => !isPack)
-  const hasEndToEnd = packs.some(({ name }) => name.startsWith('test'))
-  rmSync(join(root, OUT), { recursive: true, force: true })
-  await Promise.all([
-    build({
-      ...common,
-      entryPoints: packs.map(entryPointOf),
-      external: OUTSIDE,
-      plugins: [entries(packs, scriptUrl('ava-in-packs.mjs')), keepAddresses],
-    }),
-    build({
-      ...common,
-      entryPoints: [...others.map(entryPointOf), ...(hasEndToEnd ? childPrograms() : [])],
-      // ava registers tests only through its own module instance.
-      external: [...OUTSIDE, '@fast-check/ava'],
-      plugins: [entries(others, 'ava'), keepAddresses],
-    }),
-  ])
-  return processes.map(({ name }) => join(root, OUT, `${name}.test.js`))
-}
+await compile(SOURCES).catch(exitAfterErrors)
+const inPacks = entries(import.meta.resolve('./ava-in-packs.mjs'))
+await Promise.all([
+  build({ ...common, entryPoints: entryPointsOf(true), external: OUTSIDE, plugins: [inPacks, keepAddresses] }),
+  build({
+    ...common,
+    entryPoints: [...entryPointsOf(false), ...children],
+    // ava registers tests only through its own module instance.
+    external: [...OUTSIDE, '@fast-check/ava'],
+    plugins: [entries('ava'), keepAddresses],
+  }),
+]).catch(exitAfterErrors)

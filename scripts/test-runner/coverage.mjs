@@ -50,7 +50,7 @@ const printPackages = () => {
   }
 }
 
-rmSync(OUT, { recursive: true, force: true })
+for (const folder of [OUT, join(root, 'dist/tests')]) rmSync(folder, { recursive: true, force: true })
 mkdirSync(MAPPED, { recursive: true })
 process.exitCode = await measure()
 const report = ['report', '--temp-directory', MAPPED, '--reports-dir', OUT, '-r', 'html', '-r', 'json-summary']

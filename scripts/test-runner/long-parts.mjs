@@ -1,121 +1,78 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+// @ts-check
+/** @import { Result, TestFile } from './types.d.ts' */
+import { readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { AVA } from './run-ava.mjs'
-import { SEED } from './seed.mjs'
-import { TEST_FILES } from './test-files.mjs'
-import { ALWAYS_IN_CI, CI_PART_SECONDS_MAX, NEVER_IN_CI } from './test-tiers.mjs'
-import { compiledOf, root, sources } from '../build/sources.mjs'
+import { root, sourcesIn } from '../build/sources.mjs'
+import { SOURCES, TEST_FILES } from './test-files.mjs'
 
-/**
- * The parts that `npm run test:long` can run. A part has an `id` (`subject/name`) and the `args` of a Node process. `findings` extracts the
- * summary lines from its output.
- */
+/** The long parts: `.long.ts` files, scenarios, and the searches of the simulation. */
 
-export const OUTPUT = 'dist/test-long'
+export const OUTPUT = 'dist/test-results'
 
 const HSMLAB = 'packages/cli/bin/hsmlab.mjs'
 
+/** @param {string} path */
+const read = (path) => readFileSync(join(root, path), 'utf8')
+
 /** The usual time of each part, on two cores that other parts keep busy. */
-const SECONDS_FILE = join(import.meta.dirname, 'long-seconds.json')
-const SECONDS = JSON.parse(readFileSync(SECONDS_FILE, 'utf8'))
+const SECONDS_FILE = 'scripts/test-runner/long-seconds.json'
+const SECONDS = JSON.parse(read(SECONDS_FILE))
 const SECONDS_OF_A_NEW_PART = 600
 /** The time of a shorter part depends mostly on the parts beside it. */
 const SECONDS_MIN = 30
+const SECONDS_PER_FIND = 300
+const { HSMLAB_LONG_SECONDS: SIMULATED_SECONDS = '1800', HSMLAB_BUG_FINDS: FINDS = '2' } = process.env
 
-/** Each `.long.ts` file. Its subject is its folder in test/, or its package. */
-const fileParts = () =>
-  sources()
-    .filter((source) => source.endsWith('.long.ts'))
-    .map((source) => ({
-      id: `${source.split('/')[1]}/${basename(source, '.long.ts')}`,
-      args: [AVA, '--serial', '--timeout', '2h', compiledOf(source)],
-      isAva: true,
-      usesDocker: readFileSync(join(root, source), 'utf8').includes('/support/compose/'),
-    }))
-
-const scenarioParts = () =>
-  readdirSync(join(root, 'chaos'))
-    .filter((file) => file.endsWith('.yaml'))
-    .map((file) => ({
-      id: `chaos/${basename(file, '.yaml')}`,
-      args: [HSMLAB, 'chaos', 'run', join('chaos', file), '--fresh', '--report', join(OUTPUT, 'chaos')],
-    }))
-
-const whole = (value) => Math.round(value).toLocaleString('en-US')
-
-/** The simulation uses only one core while other parts run. */
-const simulation = (isAlone, seed) => {
-  const seconds = process.env.HSMLAB_LONG_SECONDS ?? '1800'
+/** @type {(id: string, source: string, more: Partial<TestFile>) => TestFile} */
+const part = (id, source, more) => {
   return {
-    id: 'simulation/batch',
-    usualSeconds: Number(seconds) + SECONDS_MIN,
-    args: [
-      HSMLAB,
-      'simulate',
-      '--seed',
-      `${seed}`,
-      '--seconds',
-      seconds,
-      '--json',
-      ...(isAlone ? [] : ['--jobs', '1']),
-    ],
-    findings: (stdout) => {
-      const { runs, commands, faults, failures } = JSON.parse(stdout)
-      const seeds = failures.map((failure) => failure.seed).join(', ')
-      return [
-        `simulation: ${whole(runs)} histories from seed ${seed}, ${whole(commands)} commands, ${whole(faults)} faults; ` +
-          (failures.length === 0 ? 'no violation' : `violations with the seeds ${seeds}`),
-      ]
-    },
+    id,
+    source,
+    tier: 'long',
+    usualSeconds: Math.max(SECONDS[id] ?? SECONDS_OF_A_NEW_PART, SECONDS_MIN),
+    ...more,
   }
 }
 
-const SECONDS_PER_FIND = 300
+/** In `args`, $SEED stands for the seed of the run. */
+export const LONG_PARTS = [
+  ...SOURCES.filter((source) => source.endsWith('.long.ts')).map((source) => {
+    const group = read(source).includes('/support/compose/') ? 'docker' : undefined
+    return part(`${source.split('/')[1]}/${basename(source, '.long.ts')}`, source, { group })
+  }),
+  ...sourcesIn('chaos').flatMap((source) => {
+    const args = [HSMLAB, 'chaos', 'run', source, '--fresh', '--report', `${OUTPUT}/reports`]
+    return /^chaos\/[^/]+\.yaml$/.test(source)
+      ? part(source.replace('.yaml', ''), source, { args, group: 'scenario' })
+      : []
+  }),
+  part('simulation/batch', 'packages/simulation/', {
+    usualSeconds: Number(SIMULATED_SECONDS) + SECONDS_MIN,
+    args: [HSMLAB, 'simulate', '--seed', '$SEED', '--seconds', SIMULATED_SECONDS, '--json', '--jobs', '1'],
+    findings: (stdout) => {
+      const { runs, commands, faults } = JSON.parse(stdout)
+      return [`simulation: ${runs} histories, ${commands} commands, ${faults} faults; no violation`]
+    },
+  }),
+  part('simulation/planted-bugs', 'packages/simulation/', {
+    usualSeconds: Number(FINDS) * SECONDS_PER_FIND,
+    args: ['packages/simulation/dist/test/mutants/averages.js', FINDS],
+    findings: (stdout) => [`average seeds until a planted bug is noticed: ${stdout.trim().replaceAll('\n', ', ')}`],
+  }),
+  part('properties/new-seed', 'test/', {
+    args: ['scripts/test-runner/test.mjs', '--no-build'].concat(
+      TEST_FILES.map(({ source }) => source).filter((source) => /fast-check|ports\/seed'/.test(read(source))),
+    ),
+    findings: (stdout) => [`generated tests with the new seed: ${stdout.trim().split('\n').at(-1)}`],
+  }),
+]
 
-const plantedBugs = (finds = process.env.HSMLAB_BUG_FINDS ?? '2') => ({
-  id: 'simulation/planted-bugs',
-  args: ['packages/simulation/dist/test/mutants/averages.js', finds],
-  usualSeconds: Number(finds) * SECONDS_PER_FIND,
-  findings: (stdout) => [`average seeds until a planted bug is noticed: ${stdout.trim().replaceAll('\n', ', ')}`],
-})
-
-/** The generated tests of the other tiers again, with the seed of this run. */
-const properties = () => ({
-  id: 'properties/new-seed',
-  args: [
-    'scripts/test-runner/test.mjs',
-    '--no-build',
-    ...TEST_FILES.filter((source) => /fast-check|ports\/seed'/.test(readFileSync(join(root, source), 'utf8'))),
-  ],
-  isAva: true,
-})
-
-/** A name selects a part by its full id or by the name after the slash. `subject/` selects all parts of a subject. */
+/** A name is the id of a part, the name after its slash, or `subject/`. @type {(file: TestFile, name: string) => boolean} */
 export const isNamed = ({ id }, name) =>
   name === id || name === basename(id) || (name.endsWith('/') && id.startsWith(name))
 
-/** A part whose time is not recorded counts as expensive. */
-export const isInCi = (part) => {
-  const isIn = (names) => names.some((name) => isNamed(part, name))
-  return isIn(ALWAYS_IN_CI) || (SECONDS[part.id] <= CI_PART_SECONDS_MAX && !isIn(NEVER_IN_CI))
-}
-
-/** All parts. The longest come first, so that no job is left with a long part at the end. */
-export const longParts = ({ jobs = 1, seed = SEED } = {}) =>
-  [simulation(jobs === 1, seed), plantedBugs(), properties(), ...fileParts(), ...scenarioParts()]
-    .map((part) => ({ usualSeconds: Math.max(SECONDS[part.id] ?? SECONDS_OF_A_NEW_PART, SECONDS_MIN), ...part }))
-    .sort((a, b) => b.usualSeconds - a.usualSeconds)
-
-/** Stores the times of `results` as the usual ones, and forgets the parts that are gone. */
+/** Stores the times of `results` as the usual ones, and forgets the parts that are gone. @param {Result[]} results */
 export const recordSeconds = (results) => {
   const seconds = { ...SECONDS, ...Object.fromEntries(results.map((each) => [each.id, Math.ceil(each.seconds)])) }
-  const ids = longParts().map(({ id }) => id)
-  writeFileSync(
-    SECONDS_FILE,
-    `${JSON.stringify(
-      seconds,
-      ids.sort((a, b) => (a < b ? -1 : 1)),
-      2,
-    )}\n`,
-  )
+  writeFileSync(join(root, SECONDS_FILE), `${JSON.stringify(seconds, LONG_PARTS.map(({ id }) => id).sort(), 2)}\n`)
 }

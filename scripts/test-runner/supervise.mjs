@@ -1,48 +1,64 @@
-/**
- * Runs a program so that none of its processes outlives it.
- *
- * A process group does not hold them all, because tests start daemons. An environment variable does not either, because tests clear the
- * environment. Every descendant inherits resource limits, so a random value of RLIMIT_LOCKS serves as a tag. Linux has not enforced that
- * limit since 2.4 (getrlimit(2)). A separate process stops the tagged processes, so that this also happens after kill -9 of the runner.
- */
-
+// @ts-check
 import { spawn } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { once } from 'node:events'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { root } from '../build/sources.mjs'
+import { processorSecondsOf, stopTagged } from './tagged-processes.mjs'
 
-const TAGGED = `ulimit -S -x "$0" && TIMEFORMAT='Processor time: %1U s user, %1S s system' && time "$@"`
-const LOOPBACK_ONLY = ['unshare', '--map-root-user', '--net', 'sh', '-c', 'busybox ip link set lo up && exec "$0" "$@"']
-/** A longer delay would fire immediately. */
-const TIMER_MILLIS_MAX = 2 ** 31 - 1
+/** Runs a program, measures all its processes, and lets none of them outlive it. Without Linux and bash, it only runs the program. */
+
+export const CAN_SUPERVISE = process.platform === 'linux' && existsSync('/bin/bash')
+
+/** The shell reports the program's exit and then waits, so that its last figures can be read. */
+const TAGGED = 'ulimit -S -x "$0" && "$@" </dev/null 3>&-; status=$?; echo >&3; read -r; exit $status'
+const RUN_TAG = String(randomInt(10_000, 100_000)) + String(process.pid).padStart(7, '0')
+const SAMPLE_MILLIS = 200
+let programCount = 0
 
 /**
- * Runs Node with `args`, on Linux, and stops it after `secondsMax`. `log` receives all output. `isGood` means that the program exited with 0
- * in time, and that no process is left.
+ * `onLine` receives all output. `onTime` receives the time since its last call, also before each line that starts with `== `. `isGood`
+ * means that the program exited with 0 within `secondsMax`.
+ * @param {string[]} command
+ * @param {{ env?: NodeJS.ProcessEnv, secondsMax?: number, onLine: (line: string, isStdout: boolean) => void,
+ *   onTime: (seconds: number, processorSeconds: number) => void }} options
  */
-export const supervise = async (args, { cwd, env, secondsMax, log, isOffline }) => {
-  const tag = String(randomInt(2 ** 30, 2 ** 31))
-  const reaper = spawn(process.execPath, [join(import.meta.dirname, 'reaper.mjs'), tag], { env, detached: true })
-  const stdio = ['ignore', 'pipe', 'pipe']
-  const command = [...(isOffline ? LOOPBACK_ONLY : []), process.execPath, ...args]
-  const child = spawn('bash', ['-c', TAGGED, tag, ...command], { cwd, env, stdio, detached: true })
-  let stdout = ''
-  child.stdout.setEncoding('utf8').on('data', (text) => (stdout += text))
-  for (const stream of [child.stdout, child.stderr, reaper.stdout, reaper.stderr]) stream.on('data', log)
-
-  let isLate = false
-  const stop = () => {
-    isLate = true
-    reaper.stdin.end()
+export const supervise = async (command, { env, secondsMax = Infinity, onLine, onTime }) => {
+  const tag = RUN_TAG + String(++programCount).padStart(4, '0')
+  if (CAN_SUPERVISE && programCount === 1) {
+    const reaper = [join(import.meta.dirname, 'reaper.mjs'), RUN_TAG]
+    spawn(process.execPath, reaper, { detached: true, stdio: ['pipe', 'ignore', 'ignore'] }).unref()
   }
-  const timer = setTimeout(stop, Math.min(secondsMax * 1000, TIMER_MILLIS_MAX))
-  child.once('exit', () => {
-    clearTimeout(timer)
-    reaper.stdin.end()
+  const [program = '', ...args] = CAN_SUPERVISE ? ['/bin/bash', '--norc', '-c', TAGGED, tag, ...command] : command
+  const child = spawn(program, args, {
+    cwd: root,
+    env,
+    stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
+    detached: CAN_SUPERVISE,
   })
+  const start = process.uptime()
+  let [lastAt, lastUsed, isLate] = [start, 0, false]
+  const sample = () => {
+    const [at, used] = [process.uptime(), CAN_SUPERVISE ? processorSecondsOf(tag, child.pid) : 0]
+    onTime(at - lastAt, Math.max(used - lastUsed, 0))
+    ;[lastAt, lastUsed] = [at, used]
+    if (at - start > secondsMax) isLate ||= child.kill('SIGKILL')
+  }
+  const timer = setInterval(sample, SAMPLE_MILLIS)
+  for (const stream of [child.stdout, child.stderr]) {
+    createInterface(stream).on('line', (line) => {
+      if (line.startsWith('== ')) sample()
+      onLine(line, stream === child.stdout)
+    })
+  }
+  child.stdio[3]?.on('data', sample).on('data', () => child.stdin.destroy())
   const closed = once(child, 'close')
-  const [reaperStatus] = await once(reaper, 'close')
-  // A surviving process would keep the pipes open.
-  const [status] = reaperStatus === 0 ? await closed : []
-  return { isGood: status === 0 && !isLate, isLate, stdout }
+  const [status] = await once(child, 'exit')
+  clearInterval(timer)
+  const stopped = CAN_SUPERVISE ? await stopTagged(tag) : []
+  await closed
+  if (stopped.length > 0) onLine(`Stopped the remaining processes: ${stopped.join(' ')}`, false)
+  return { isGood: status === 0, isLate }
 }

@@ -1,58 +1,47 @@
-import { execFileSync } from 'node:child_process'
-import { join } from 'node:path'
-import { root, sources } from '../build/sources.mjs'
+// @ts-check
+/** @import { Job, TestFile } from './types.d.ts' */
+import { basename } from 'node:path'
+import { sources } from '../build/sources.mjs'
 import { MAIN_END_TO_END, SLOW_PACKAGE_TESTS } from './test-tiers.mjs'
 
-/** Selects test files, and groups them into processes. A file is named by the path of its source, relative to the root. */
+/** Lists the `.test.ts` files, and groups files into jobs. */
 
-export const TEST_FILES = sources().filter((path) => path.endsWith('.test.ts'))
+export const SOURCES = sources()
 
-const isEndToEnd = (source) => source.startsWith('test/')
+/** A pack takes further packages until it has this estimated time. */
+const PACK_SECONDS = 60
 
-/** The package of a file, or the subject of an end-to-end file. */
-export const ownerOf = (source) => /^[^/]+(\/[^/]+(?=\/))?/.exec(source)[0]
+/** @type {TestFile[]} */
+export const TEST_FILES = SOURCES.filter((path) => path.endsWith('.test.ts')).map((source) => {
+  const isSlow = source.startsWith('test/') || source.endsWith('.sim.test.ts') || SLOW_PACKAGE_TESTS.includes(source)
+  const tier = !isSlow || MAIN_END_TO_END.includes(source) ? 'quick' : 'rest'
+  return { id: source, source, tier, usualSeconds: isSlow ? 30 : 1 }
+})
 
-/** Whether `npm test` runs the file. */
-export const isQuick = (source) =>
-  isEndToEnd(source)
-    ? MAIN_END_TO_END.includes(source)
-    : !source.endsWith('.sim.test.ts') && !SLOW_PACKAGE_TESTS.includes(source)
+/** The package of a file, or its subject. @param {string} source */
+export const ownerOf = (source) => source.split('/').slice(0, -1).slice(0, 2).join('/')
 
-/** Whether the file needs bundled programs and native libraries, and not only the compiler's output. */
-export const needsPrograms = (source) => isEndToEnd(source) || source.endsWith('.int.test.ts')
-
-/** The folders of the packages that differ from the branch `main` or from `TURBO_SCM_BASE`, and of those that depend on them. */
-export const affectedPackages = () => {
-  const args = [join(root, 'node_modules/turbo/bin/turbo'), 'ls', '--affected', '--output=json', '--no-update-notifier']
-  const env = { ...process.env, TURBO_TELEMETRY_DISABLED: '1' }
-  const { packages } = JSON.parse(execFileSync(process.execPath, args, { cwd: root, env, encoding: 'utf8' }))
-  return packages.items.map(({ path }) => path)
-}
-
-/** An estimate, by which long processes start first and shards get equal shares. */
-const weightOf = (source) => (isEndToEnd(source) || !isQuick(source) ? 10 : 1)
+/** @param {Job} job */
+const secondsOf = ({ files }) => files.reduce((sum, { usualSeconds }) => sum + usualSeconds, 0)
 
 /**
- * Groups files into processes, heaviest first. The files of a package or subject form a pack, which shares one process. The `.int` and
- * `.sim` files of a package each keep their own.
+ * Groups files into jobs, longest first. The files of a subject form a pack, and so do those of a few packages. Long parts, and the slow
+ * `.int` and `.sim` files of packages, each have their own process.
+ * @param {TestFile[]} files
  */
-export const processesFor = (files) => {
-  const processes = new Map()
-  for (const source of files) {
-    const isPack = isEndToEnd(source) || !/\.(int|sim)\.test\.ts$/.test(source)
-    const name = isPack ? ownerOf(source) : source.replace('/test/', '/').replace(/\.test\.ts$/, '')
-    const { members = [], weight = 0 } = processes.get(name) ?? {}
-    processes.set(name, { name, isPack, members: [...members, source], weight: weight + weightOf(source) })
+export const jobsFor = (files) => {
+  const jobs = /** @type {Map<string, Job>} */ (new Map())
+  /** The pack that the next package may join. @type {Job | undefined} */
+  let open
+  for (const file of files) {
+    const [owner, isOfPackage] = [ownerOf(file.source), !file.source.startsWith('test/')]
+    const isPack = file.tier !== 'long' && !(isOfPackage && file.tier === 'rest' && /\.(int|sim)\./.test(file.id))
+    const name = isPack ? owner : file.id.replace('.test.ts', '')
+    if (isPack && isOfPackage && !jobs.has(name) && open && secondsOf(open) < PACK_SECONDS) {
+      jobs.set(name, Object.assign(open, { name: `${ownerOf(open.files[0].source)}..${basename(owner)}` }))
+    }
+    if (!jobs.get(name)?.files.push(file)) jobs.set(name, { name, isPack, files: [file] })
+    if (isPack && isOfPackage) open = jobs.get(name)
   }
-  return [...processes.values()].sort((a, b) => b.weight - a.weight || (a.name < b.name ? -1 : 1))
-}
-
-/** Share number `index` of `count`, from 1. Each process goes to the shard that is lightest so far. */
-export const shardOf = (processes, index, count) => {
-  const weights = Array.from({ length: count }, () => 0)
-  return processes.filter(({ weight }) => {
-    const lightest = weights.indexOf(Math.min(...weights))
-    weights[lightest] += weight
-    return lightest === index - 1
-  })
+  return [...new Set(jobs.values())].sort((a, b) => secondsOf(b) - secondsOf(a))
 }

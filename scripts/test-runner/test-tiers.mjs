@@ -1,39 +1,27 @@
+// @ts-check
 /** What `npm test` and CI run (docs/decisions/0034-tests-run-in-tiers.md). `npm run test:rest` runs all other `.test.ts` files. */
 
 /** The budget of `npm test` with the test tools installed. Each run reports its time against it. */
 export const BUDGET_PROCESSOR_SECONDS = 300
 
-/** The long parts that CI runs at any cost: the README, the start pages, the scenarios, and one part each of Terraform and Compose. */
-export const ALWAYS_IN_CI = [
-  'start-pages',
-  'from-git',
-  'install/release',
-  'kits/vitest',
-  'chaos/',
-  'terraform-kms',
-  'terraform-s3',
-  'compose-start',
-]
+/** The long parts that CI runs: the README and the start pages, the shipped scenarios, and one installation. */
+export const LONG_IN_CI = ['start-pages', 'kits/vitest', 'compose-start', 'chaos/', 'install/release']
 
-/** CI also runs every long part whose time in long-seconds.json is at most this. Choose it so that `.ci/run` takes under 50 minutes. */
-export const CI_PART_SECONDS_MAX = 90
+/** CI runs only these tests of the other parts that guard a promise. @type {Record<string, string[]>} */
+export const CASES_IN_CI = {
+  'install/package': ['every example of hsmlab/testing in the manual*'],
+  'released/clients': ['*installed client of release 0.6.0*'],
+  'released/data-folder': ['*of 0.6.0 opens*'],
+  'own-program/same-findings': ['*replaces_key.py*slowed*', '*buggy.mjs under race*unrelated*', '*hides_error is*'],
+  'own-program/same-incidents': ['*no_retry.py*slowed*', '*server_careless.py*unrelated*', '*signer in hsm-restarts*'],
+  'audit/under-faults': ['kill-az changes*', 'clock-skew changes*', 'the audit of a killed instance*'],
+}
 
-/** These parts need `install-test-tools --long`, depend on a registry's newest packages, or exist to try new seeds. */
-export const NEVER_IN_CI = [
-  'applications/',
-  'windows/',
-  'compose/docker-run',
-  'hosts/hosts',
-  'kits/junit',
-  'terraform-alarms',
-  'terraform-client-instance',
-  'terraform-iam',
-  'terraform-provider-6',
-  'newest-sdk',
-  'simulation/batch',
-  'simulation/planted-bugs',
-  'new-seed',
-]
+/** These parts give clients the addresses of simulated HSMs, so they run in a network namespace without a route. */
+export const OFFLINE = ['hints/hints', 'aws-api/backups']
+
+/** This part keeps all cores busy on purpose, so other parts would exceed their time beside it. */
+export const RUNS_ALONE = 'compose/busy-machine'
 
 /** The files of test/ that `npm test` runs: the main job with real clients, and the checks of the repository. */
 export const MAIN_END_TO_END = [

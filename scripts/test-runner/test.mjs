@@ -1,144 +1,139 @@
-import { spawn, spawnSync } from 'node:child_process'
-import { once } from 'node:events'
-import { existsSync } from 'node:fs'
-import { relative, resolve } from 'node:path'
-import { parseArgs } from 'node:util'
-import { longParts } from './long-parts.mjs'
-import { processorTimes } from './processor-time.mjs'
-import { AVA, readAvaOutput, reasonLines, testEnvironment } from './run-ava.mjs'
-import { compile, exitAfterErrors } from '../build/compile.mjs'
-import { root, sources } from '../build/sources.mjs'
-import { affectedPackages, isQuick, needsPrograms, ownerOf, processesFor, shardOf, TEST_FILES } from './test-files.mjs'
-import { BUDGET_PROCESSOR_SECONDS } from './test-tiers.mjs'
+// @ts-check
+/** @import { Figure, Job, Result } from './types.d.ts' */
+import { randomInt } from 'node:crypto'
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { root } from '../build/sources.mjs'
+import { OUTPUT, recordSeconds } from './long-parts.mjs'
+import { ALL_FILES, exit, readOptions } from './options.mjs'
+import { earlierPassOf, storedFor, storeResult } from './results.mjs'
+import { AVA, BUNDLES, runJob } from './run-job.mjs'
+import { SEED, SEED_MAX } from './seed.mjs'
+import { CAN_SUPERVISE, supervise } from './supervise.mjs'
+import { jobsFor } from './test-files.mjs'
+import { BUDGET_PROCESSOR_SECONDS, RUNS_ALONE } from './test-tiers.mjs'
 
-const HELP = `Usage: npm test -- [PATH ...] [OPTIONS]
+/** The test runner: builds, runs the selected files of all tiers in one queue, and prints a summary. */
 
-Builds, runs tests, and prints their processor time and what was left out.
-
-  PATH           a .test.ts file, or a folder such as test/kms or packages/aws-kms
-  --tier TIER    quick, rest or all (default: all with a PATH, else quick)
-  --changed      only the packages that differ from the branch main or from TURBO_SCM_BASE, and their dependents
-  --shard I/N    only share I of N, such as 1/3
-  --match TITLE  only the tests with this title, in which * matches any text; may be repeated
-  --no-build     use the programs and libraries of the last build
-
-Exits with 1 if a test failed, and with 2 if the arguments are wrong.`
-
-const OPTIONS = {
-  tier: { type: 'string' },
-  changed: { type: 'boolean' },
-  shard: { type: 'string' },
-  match: { type: 'string', multiple: true, default: [] },
-  'no-build': { type: 'boolean' },
-  help: { type: 'boolean', short: 'h' },
-}
-const TIERS = { quick: isQuick, rest: (source) => !isQuick(source), all: () => true }
 const EXPENSIVE_FILES_SHOWN = 10
 
-const exit = (code, message) => {
-  if (code === 0) console.log(message)
-  else console.error(message)
-  process.exit(code)
+/** @type {(results: Result[], figure: Figure) => number} */
+const sum = (results, figure) => results.reduce((total, result) => total + result[figure], 0)
+
+/** @param {number} seconds */
+const clock = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`
+
+const options = readOptions()
+
+/** A run of long parts draws a new seed. A resumed one keeps its seed, because another could hide the failure. */
+const chooseSeed = () => {
+  if (options.ci || process.env.HSMLAB_SEED || options.files.some(({ tier }) => tier !== 'long')) return SEED
+  const stored = options.resume ? options.files.map(storedFor).filter(({ seed }) => seed !== undefined) : []
+  return (stored.find(({ result }) => result?.failed !== 0) ?? stored[0])?.seed ?? randomInt(SEED_MAX)
 }
 
-const readArguments = () => {
-  try {
-    const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true })
-    // `npm test -w` runs this script in the folder of a package.
-    const paths = positionals.length === 0 && process.cwd() !== root ? [relative(root, process.cwd())] : positionals
-    return { tier: paths.length > 0 ? 'all' : 'quick', ...values, paths }
-  } catch (error) {
-    return exit(2, `${error.message.split('. ')[0]}. See: npm test -- --help`)
-  }
-}
+const settings = { ...options, seed: chooseSeed(), isVerbose: false }
+const earlier = options.resume ? options.files.flatMap((file) => earlierPassOf(file, settings) ?? []) : []
+const files = options.files.filter((file) => !earlier.some(({ id }) => id === file.id))
+const jobs = jobsFor(files)
+const results = /** @type {Result[]} */ ([])
+let [buildSeconds, finishedCount] = [0, 0]
 
-/** A path starts at the package of `npm test -w`, at the folder where npm was started, or at the root. */
-const filesAt = (path) => {
-  for (const from of [process.cwd(), process.env.INIT_CWD ?? root, root]) {
-    const name = relative(root, resolve(from, path))
-    const files = TEST_FILES.filter((source) => source === name || source.startsWith(`${name}/`))
-    if (files.length > 0) return files
-  }
-  return exit(2, `There is no .test.ts file at ${path}.`)
-}
-
-/** The files that the paths or `--changed` select, in all tiers. */
-const candidatesFor = ({ paths, changed }) => {
-  const named = paths.length > 0 ? [...new Set(paths.flatMap(filesAt))] : TEST_FILES
-  if (!changed) return named
-  const packages = affectedPackages()
-  console.log(`Affected packages: ${packages.join(' ') || 'none'}`)
-  return named.filter((source) => packages.includes(ownerOf(source)))
-}
-
-const processesOf = (candidates, { tier, shard = '1/1' }) => {
-  if (!Object.hasOwn(TIERS, tier)) exit(2, `--tier takes quick, rest or all, not "${tier}".`)
-  const [, index, count] = (/^([1-9]\d*)\/([1-9]\d*)$/.exec(shard) ?? []).map(Number)
-  if (!(index <= count)) exit(2, `--shard takes a share such as 1/3, not "${shard}".`)
-  return shardOf(processesFor(candidates.filter(TIERS[tier])), index, count)
-}
-
-const buildPrograms = () => {
-  const { status } = spawnSync(process.execPath, ['scripts/build/build.mjs'], { cwd: root, stdio: 'inherit' })
-  if (status !== 0) process.exit(status ?? 1)
-}
-
-const runAva = async (bundles, titles) => {
-  // ava writes into a pipe, and would print no colours.
-  const colour = process.stdout.isTTY && process.stdout.hasColors() ? ['--color'] : []
-  const args = [AVA, ...colour, ...bundles, ...titles.map((title) => `--match=${title}`)]
-  const ava = spawn(process.execPath, args, {
-    cwd: root,
-    env: testEnvironment(),
-    stdio: ['inherit', 'pipe', 'inherit'],
+/** @param {string[]} args */
+const build = async (...args) => {
+  const { isGood } = await supervise([process.execPath, ...args], {
+    onLine: (line) => console.error(line),
+    onTime: (_, processorSeconds) => (buildSeconds += processorSeconds),
   })
-  let output = ''
-  ava.stdout.setEncoding('utf8').on('data', (text) => {
-    output += text
-    process.stdout.write(text)
-  })
-  const [status] = await once(ava, 'close')
-  return { status: status ?? 1, ...readAvaOutput(output) }
+  if (!isGood) exit(1, 'The build failed, so no test has run.')
 }
 
-const printTimes = (hasBudget) => {
-  const { totalSeconds, files } = processorTimes()
-  if (totalSeconds === 0) return console.log('\nProcessor time is measured only on Linux.')
-  const seconds = Math.round(totalSeconds)
-  const verdict = seconds > BUDGET_PROCESSOR_SECONDS ? 'OVER' : 'within'
-  const budget = hasBudget ? `, ${verdict} the budget of ${BUDGET_PROCESSOR_SECONDS} s` : ''
-  console.log(`\nProcessor time, with the build: ${seconds} s${budget}. The most expensive files:`)
-  for (const [source, cost] of files.slice(0, EXPENSIVE_FILES_SHOWN)) {
-    console.log(`${cost.toFixed(1).padStart(8)} s  ${source}`)
+/** @param {Job[]} queue */
+const drain = async (queue) => {
+  for (let job; (job = queue.shift());) {
+    const { verdict, report, results: own } = await runJob(job, { ...settings, isVerbose: jobs.length === 1 })
+    job.files.forEach((file, index) => storeResult(file, settings, own[index]))
+    results.push(...own)
+    const progress = `${++finishedCount}/${jobs.length}`.padStart(7)
+    console.log(`${progress}  ${verdict.padEnd(8)} ${clock(sum(own, 'seconds')).padStart(6)}  ${job.name}${report}`)
   }
 }
 
-const printLeftOut = (otherFileCount, leftOut) => {
+/**
+ * Two Docker daemons starve each other, so the first worker runs all parts that need one. The second begins with the scenarios, which mostly
+ * wait while the other workers compute.
+ */
+const runQueue = async () => {
+  /** @param {string} [group] */
+  const jobsOf = (group) => jobs.filter(({ name, files: [file] }) => name !== RUNS_ALONE && file.group === group)
+  const [docker, scenarios, others] = [jobsOf('docker'), jobsOf('scenario'), jobsOf()]
+  const workers = Array.from({ length: options.jobs }, async (_, index) => {
+    for (const queue of [[docker, scenarios][index] ?? [], others, scenarios]) await drain(queue)
+  })
+  await Promise.all(workers)
+  await drain(jobs.filter(({ name }) => name === RUNS_ALONE))
+}
+
+const printTimes = () => {
+  if (!CAN_SUPERVISE) return console.log('\nProcessor time is measured only on Linux, with bash.')
+  const { user, system } = process.cpuUsage()
+  const total = Math.round(buildSeconds + sum(results, 'processorSeconds') + (user + system) / 1e6)
+  const hasBudget = ALL_FILES.every((file) => files.includes(file) === (file.tier === 'quick'))
+  const budget = `, ${total > BUDGET_PROCESSOR_SECONDS ? 'OVER' : 'within'} the budget of ${BUDGET_PROCESSOR_SECONDS} s`
+  console.log(
+    `\nTime: ${clock(process.uptime())}. Processor time, with the build: ${total} s${hasBudget ? budget : ''}.`,
+  )
+  const expensive = results.toSorted((a, b) => b.processorSeconds - a.processorSeconds).slice(0, EXPENSIVE_FILES_SHOWN)
+  for (const { id, processorSeconds } of expensive) console.log(`${processorSeconds.toFixed(1).padStart(8)} s  ${id}`)
+}
+
+/** @param {string[]} reasons */
+const printLeftOut = (reasons) => {
+  const others = ALL_FILES.filter((file) => !options.files.some(({ id, cases }) => id === file.id && !cases))
+  const long = others.filter(({ tier }) => tier === 'long')
+  const related = long.filter((part) => options.named.includes(part)).map(({ id }) => id)
+  const rows = /** @type {[{ length: number }, string][]} */ ([
+    [earlier, 'files that passed earlier, and whose package or subject is unchanged'],
+    [
+      earlier.filter(({ isOutdated }) => isOutdated),
+      'of these passed before a change elsewhere, which may affect them',
+    ],
+    [others.filter(({ tier }) => tier !== 'long'), 'other test files. Run all with: npm run test:all'],
+    [long, 'long parts, wholly or in part. Run all with: npm run test:long'],
+    [related, `of these belong to the named folders: npm run test:long -- ${related.join(' ')}`],
+    ...[...new Set(reasons)].map((reason) => [reasons.filter((each) => each === reason), `× ${reason}`]),
+  ])
   console.log('\nLeft out:')
-  if (otherFileCount > 0) console.log(`  ${otherFileCount} other test files. Run all files with: npm run test:all`)
-  console.log(`  ${longParts().length} long test files, scenarios and simulations. Run them with: npm run test:long`)
-  if (leftOut.length === 0) return
-  console.log(`  ${leftOut.length} tests that cannot run here, wholly or in part. ava counts them as passed.`)
-  console.log(reasonLines(leftOut).join('\n'))
+  for (const [{ length }, text] of rows) if (length > 0) console.log(`${String(length).padStart(6)} ${text}`)
 }
 
-const options = readArguments()
-if (options.help) exit(0, HELP)
-const processes = processesOf(candidatesFor(options), options)
-const files = processes.flatMap(({ members }) => members)
-if (files.length === 0) exit(0, 'No test file is selected.')
+if (options.list) exit(0, files.map(({ id }) => id).join('\n'))
+if (!existsSync(join(root, AVA))) exit(1, 'The test runner is not installed. Type: npm ci')
+if (!CAN_SUPERVISE && files.some(({ tier }) => tier === 'long')) exit(2, 'The long tests need Linux and bash.')
+console.log(`Files to run: ${files.length}, with HSMLAB_SEED=${settings.seed}. Their output is in ${OUTPUT}/.`)
+for (const file of files) storeResult(file, settings)
+const needsPrograms = files.some(({ tier, source }) => tier === 'long' || /^test\/|\.int\.test/.test(source))
+if (needsPrograms && !options['no-build']) await build('scripts/build/build.mjs')
+// `npm run coverage` reads the source maps of the bundles afterwards.
+if (!process.env.NODE_V8_COVERAGE) process.on('exit', () => rmSync(join(root, BUNDLES), { recursive: true }))
+process.on('SIGINT', () => exit(130, '\nInterrupted. Continue with --resume.'))
+mkdirSync(join(root, BUNDLES), { recursive: true })
+writeFileSync(join(root, BUNDLES, 'jobs.json'), JSON.stringify(jobs.filter(({ files: [{ tier }] }) => tier !== 'long')))
+await build('scripts/test-runner/bundle-tests.mjs', BUNDLES)
+await runQueue()
 
-if (!existsSync(resolve(root, AVA))) exit(1, 'The test runner is not installed. Type: npm ci')
-if (!options['no-build'] && files.some(needsPrograms)) buildPrograms()
-await compile(sources()).catch(exitAfterErrors)
-const { bundleTests } = await import('./bundle-tests.mjs')
-const { status, passed, failed, leftOut } = await runAva(
-  await bundleTests(processes).catch(exitAfterErrors),
-  options.match,
-)
-
-printTimes(options.tier === 'quick' && files.length === TEST_FILES.filter(isQuick).length)
-printLeftOut(TEST_FILES.length - files.length, leftOut)
+const [failures, reasons] = [results.filter(({ failed }) => failed > 0), results.flatMap(({ leftOut }) => leftOut)]
+if (options.record) recordSeconds(results.filter(({ failed, leftOut }) => failed + leftOut.length === 0))
+printTimes()
+for (const finding of [...earlier, ...results].flatMap(({ findings }) => findings)) console.log(`- ${finding}`)
+printLeftOut(reasons)
+if (failures.length > 0) {
+  console.log(
+    `\nRun the failed files again: HSMLAB_SEED=${settings.seed} npm test -- ${failures.map(({ id }) => id).join(' ')}`,
+  )
+  console.log('To include the files that your fix changes, add --resume to the first command instead.')
+}
 // .ci/run reads this line.
-console.log(`${passed} passed, ${failed} failed, ${leftOut.length} left out`)
-process.exitCode = status
+console.log(`${sum(results, 'passed')} passed, ${sum(results, 'failed')} failed, ${reasons.length} left out`)
+if (failures.length > 0) process.exitCode = 1
+else if (sum([...earlier, ...results], 'passed') + reasons.length === 0) exit(1, 'No test has run. Check --match.')

@@ -13,7 +13,7 @@ type PackedTarball = Readonly<{ filename: string; size: number; files: ReadonlyA
 /** The packed npm package. */
 export type Tarball = Readonly<{ path: string; size: number; files: ReadonlyArray<string> }>
 
-/** npm may need CA certificates for its registry, which scripts/test-runner/run-ava.mjs hides from other programs. */
+/** npm may need CA certificates for its registry, which scripts/test-runner/run-job.mjs hides from other programs. */
 export const NODE_EXTRA_CA_CERTS = process.env['HSMLAB_REGISTRY_CA_CERTS'] ?? process.env['NODE_EXTRA_CA_CERTS']
 
 /** The first `npm pack` in a clone builds the libraries for other machines, and the types. */

@@ -55,7 +55,7 @@ export type Reporter = Pick<ExecutionContext, 'pass' | 'fail' | 'log'>
 
 /**
  * Logs why the test is skipped; the test then returns. In CI (`CI=true`) the test fails instead, unless `isOptional` is set.
- * scripts/test-runner/run-ava.mjs counts the tests that logged this line.
+ * scripts/test-runner/run-job.mjs counts the tests that logged this line.
  */
 export const leaveOut = (t: Reporter, reason: string, isOptional = false): undefined => {
   t.log(`left out: ${reason}`)
