@@ -257,7 +257,7 @@ services:
       HSMLAB_ENDPOINT: http://127.0.0.1:${HSMLAB_PORT:-4580}
       HSMLAB_CONSOLE_URL: http://127.0.0.1:${HSMLAB_CONSOLE_PORT:-4581}
       HSMLAB_STRICT: ${HSMLAB_STRICT:-false}
-      HSMLAB_VERSION: 0.6.0 # Only images up to 0.5.0 read it.
+      HSMLAB_VERSION: 0.7.0 # Only images up to 0.5.0 read it.
       HSMLAB_MODE: ${HSMLAB_MODE:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
     volumes:
