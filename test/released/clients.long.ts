@@ -1,8 +1,9 @@
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { leaveOut, NODE, type Program } from '@hsmlab/ports/programs'
+import { leaveOut, NODE, ownProgram, type Program } from '@hsmlab/ports/programs'
+import { npm } from '../install/installed.ts'
 import { ownAddress } from '../support/network.ts'
 import { type Home, makeHome, PIN, startInstance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
@@ -30,13 +31,40 @@ const typeIn =
     return text
   }
 
-const signWithClientsOf = async (t: ExecutionContext, commit: string): Promise<void> => {
-  if (!hasTools(t, 'git', 'tar', 'cc', 'javac', 'keytool', 'pkcs11-tool', 'openssl')) return
+const sourcesOf = async (t: ExecutionContext, commit: string): Promise<Home | undefined> => {
+  if (!hasTools(t, 'git', 'tar', 'cc', 'javac', 'keytool', 'pkcs11-tool', 'openssl')) return undefined
   const sources = await makeHome(t)
-  const args = ['archive', '--output', sources.file('sources.tar'), commit, 'packages']
+  const args = ['archive', '--output', sources.file('sources.tar'), commit]
   const archived = await run(toolOf(t, 'git'), args, { cwd: root })
   if (archived.status !== 0) return leaveOut(t, `this checkout lacks commit ${commit}: git fetch --unshallow`)
   await typeIn(t, sources)(toolOf(t, 'tar'), '-xf sources.tar')
+  return sources
+}
+
+type Libraries = Readonly<{ module: string; jar: string }>
+
+/** Creates keys with the number `index`, and signs through both libraries with the settings in `home`. */
+const signWith = async (t: ExecutionContext, { module, jar }: Libraries, home: Home, index: number): Promise<void> => {
+  const type = typeIn(t, home, { HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' })
+  const p11 = (line: string) =>
+    type(toolOf(t, 'pkcs11-tool'), `--module ${module} --login --pin ${PIN} --id 0${index} ${line}`)
+  await writeFile(home.file('message'), 'of an earlier release')
+  await p11('--keypairgen --key-type rsa:2048 --private')
+  await p11('--sign --mechanism SHA256-RSA-PKCS -i message -o signature')
+  await p11('--read-object --type pubkey -o public.der')
+  const verify = 'dgst -sha256 -verify public.der -keyform DER -signature signature message'
+  t.regex(await type(toolOf(t, 'openssl'), verify), /Verified OK/)
+
+  const store = `-keystore keys -storetype CLOUDHSM -storepass changeit -providerClass ${PROVIDER} -J-classpath -J${jar}`
+  const keytool = (line: string) => type(toolOf(t, 'keytool'), line)
+  await keytool(`-genkeypair ${store} -keypass changeit -alias java${index} -keyalg EC -keysize 256 -dname CN=old`)
+  await keytool(`-certreq ${store} -alias java${index} -file request`)
+  t.regex(await keytool('-printcertreq -file request'), /CN=old/)
+}
+
+const signWithClientsOf = async (t: ExecutionContext, commit: string): Promise<void> => {
+  const sources = await sourcesOf(t, commit)
+  if (sources === undefined) return
   const CC = sources.file('module-cc')
   await writeFile(CC, MODULE_COMPILER, { mode: 0o755 })
   for (const each of PACKAGES) await typeIn(t, sources, { CC })(NODE, `${each}/build.mjs`)
@@ -52,26 +80,35 @@ const signWithClientsOf = async (t: ExecutionContext, commit: string): Promise<v
     t.is((await remote.configure(tool, '-a', address, '--hsm-ca-cert', ca)).status, 0)
   }
 
-  for (const [index, home] of [instance, remote].entries()) {
-    const type = typeIn(t, home, { HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' })
-    const p11 = (line: string) =>
-      type(toolOf(t, 'pkcs11-tool'), `--module ${module} --login --pin ${PIN} --id 0${index} ${line}`)
-    await writeFile(home.file('message'), 'of an earlier release')
-    await p11('--keypairgen --key-type rsa:2048 --private')
-    await p11('--sign --mechanism SHA256-RSA-PKCS -i message -o signature')
-    await p11('--read-object --type pubkey -o public.der')
-    const verify = 'dgst -sha256 -verify public.der -keyform DER -signature signature message'
-    t.regex(await type(toolOf(t, 'openssl'), verify), /Verified OK/)
-
-    const store = `-keystore keys -storetype CLOUDHSM -storepass changeit -providerClass ${PROVIDER} -J-classpath -J${jar}`
-    const keytool = (line: string) => type(toolOf(t, 'keytool'), line)
-    await keytool(`-genkeypair ${store} -keypass changeit -alias java${index} -keyalg EC -keysize 256 -dname CN=old`)
-    await keytool(`-certreq ${store} -alias java${index} -file request`)
-    t.regex(await keytool('-printcertreq -file request'), /CN=old/)
-  }
+  for (const [index, home] of [instance, remote].entries()) await signWith(t, { module, jar }, home, index)
 }
 
 for (const [release, commit] of Object.entries(COMMITS)) {
   test(`the module and the jar of release ${release} sign over the socket and over the network`, (t) =>
     signWithClientsOf(t, commit))
 }
+
+test('the installed client of release 0.6.0 signs and lists keys over the socket and over the network', async (t) => {
+  const sources = await sourcesOf(t, '807b934')
+  if (sources === undefined) return
+  await npm(['ci', '--prefer-offline'], sources.folder)
+  const remote = await makeHome(t)
+  const prefix = remote.file('cloudhsm')
+  await typeIn(t, sources)(NODE, `packages/cli/bin/hsmlab.mjs install-client --prefix ${prefix}`)
+  const [jar = ''] = readdirSync(join(prefix, 'java')).filter((name) => name.startsWith('cloudhsm-jce'))
+  const libraries = { module: join(prefix, 'lib/libcloudhsm_pkcs11.so'), jar: join(prefix, 'java', jar) }
+  const command = (name: string): Program => ownProgram(join(prefix, 'bin', name))
+
+  const address = ownAddress()
+  const instance = await startInstance(t, { args: ['--strict', '--listen', address] })
+  const works = async (home: Home, index: number): Promise<void> => {
+    await signWith(t, libraries, home, index)
+    const type = typeIn(t, home, { HSMLAB_DATA: home.data, CLOUDHSM_ROLE: 'crypto-user', CLOUDHSM_PIN: PIN })
+    t.regex(await type(command('cloudhsm-cli'), 'key list'), new RegExp(`"label": "java${index}`))
+  }
+  await works(instance, 0)
+  const ca = join(instance.data, 'customerCA.crt')
+  for (const tool of ['pkcs11', 'jce', 'cli'])
+    await typeIn(t, remote)(command(`configure-${tool}`), `-a ${address} --hsm-ca-cert ${ca}`)
+  await works(remote, 1)
+})

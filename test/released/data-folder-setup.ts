@@ -7,7 +7,16 @@ import { actsIn, historyOf } from '../support/audit/key-history.ts'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
 import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { dataOf, type Home, makeHome, type Instance, up, USER1, type Arguments } from '../support/instance.ts'
+import {
+  dataOf,
+  type Home,
+  makeHome,
+  type Instance,
+  up,
+  upOnWarmHost,
+  USER1,
+  type Arguments,
+} from '../support/instance.ts'
 import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
@@ -19,15 +28,20 @@ const EC_PUBLIC_KEY =
 /** AES-CBC of 32 zero bytes with a zero IV, under `released-aes`. */
 const ENCRYPTED_ZEROS = '55111846895b256d841d22f632eb36ff2cd7d7d32d7f2242c2ca94642dde600b'
 const DELETED_KEY = '0x000042e3f2000006'
-const LABELS = ['away', 'released-aes', 'released-ec', 'released-ec', 'released-rsa', 'released-rsa']
-const LABELS_SINCE_4 = ['released-4-ec', 'released-4-ec', 'released-4-rsa', 'released-4-rsa']
-const LABELS_SINCE_5 = ['released-5-ec', 'released-5-ec', 'released-5-kek', 'released-5-read']
+/** The keys that each release added. */
+const LABELS = {
+  '0.1.0': ['away', 'released-aes', 'released-ec', 'released-ec', 'released-rsa', 'released-rsa'],
+  '0.4.0': ['released-4-ec', 'released-4-ec', 'released-4-rsa', 'released-4-rsa'],
+  '0.5.0': ['released-5-ec', 'released-5-ec', 'released-5-kek', 'released-5-read'],
+  '0.6.0': ['released-6-ec', 'released-6-ec', 'released-6-read', 'released-6-shared'],
+}
 export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.1.0': ['admin', 'app_user', 'auditor2', 'user1'],
   '0.2.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
   '0.3.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
   '0.4.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
   '0.5.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'user1'],
+  '0.6.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'user1'],
 }
 
 type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
@@ -36,7 +50,9 @@ type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
 type Pair = Readonly<{ id: string; mechanism: string; publicKey: string }>
 
 const labelsIn = (release: string): ReadonlyArray<string> =>
-  [...LABELS, ...(release < '0.4.0' ? [] : LABELS_SINCE_4), ...(release < '0.5.0' ? [] : LABELS_SINCE_5)].toSorted()
+  Object.entries(LABELS)
+    .flatMap(([since, labels]) => (release < since ? [] : labels))
+    .toSorted()
 
 export const unpacked = async (t: ExecutionContext, release: string): Promise<Home> => {
   const home = await makeHome(t)
@@ -78,7 +94,12 @@ const keysWork = async (t: ExecutionContext, { file }: Home, programs: Programs)
 }
 
 /** Asserts that each pair in `<release>.json` signs, and that the public key of that time verifies the signature. */
-const pairsSign = async (t: ExecutionContext, { file }: Home, programs: Programs, release: string): Promise<void> => {
+export const pairsSign = async (
+  t: ExecutionContext,
+  { file }: Home,
+  programs: Programs,
+  release: string,
+): Promise<void> => {
   const { pairs } = JSON.parse(read(`test/released/${release}.json`)) as Readonly<{ pairs: ReadonlyArray<Pair> }>
   const message = Buffer.from('signed by a later release')
   await writeFile(file('message'), message)
@@ -139,7 +160,9 @@ export const hasAllData = async (t: ExecutionContext, instance: Instance, releas
   const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs !== undefined) await keysWork(t, instance, programs)
   if (programs !== undefined && release >= '0.4.0') await pairsSign(t, instance, programs, release)
-  t.regex((await instance.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
+  // 0.6.0 was killed once.
+  const verdict = release < '0.6.0' ? 'complete and unaltered' : 'unaltered, with 1 gap'
+  t.is(/^key-uses {2}\d+ records: (.*)$/m.exec((await instance.hsmlab('audit', 'verify')).text)?.[1], verdict)
   t.regex((await instance.hsmlab('audit', 'key', 'released-ec')).text, /^Uses by PKCS#11 are counted since 20/m)
   if (release !== '0.1.0') await regionDataIsIntact(t, instance, release)
 }
@@ -154,7 +177,8 @@ export const opensWhole = async (t: ExecutionContext, release: string, args: Arg
 
   await makeKey(t, home, 'later')
   await instance.kill()
-  await up(t, home, ...args)
+  // Services over NATS need processes of their own.
+  await (args.length === 0 ? upOnWarmHost : up)(t, home, ...args)
   t.deepEqual((await labelsOf(home)).toSorted(), [...labelsIn(release), 'later'].toSorted())
   // 0.5.0 replaced three HSMs, whose logs remain.
   await replayGivesTheLiveState(t, home, release < '0.5.0' ? 3 : 6)

@@ -1,10 +1,13 @@
 import { join } from 'node:path'
+import { KMS } from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
 import { privateHome } from '../own-program/private-home.ts'
 import { succeeds } from '../support/cluster.ts'
-import { bin, type Instance, makeHome, startInstance } from '../support/instance.ts'
+import { bin, type Instance, makeHome, startInstance, up, upOnWarmHost } from '../support/instance.ts'
+import { systemPrograms } from '../support/pkcs11.ts'
 import { read, root } from '../support/repository.ts'
-import { hasAllData, opensWhole, USERS } from './data-folder-setup.ts'
+import { hasTools } from '../support/tools.ts'
+import { hasAllData, opensWhole, pairsSign, unpacked, USERS } from './data-folder-setup.ts'
 
 /**
  * Each archive is a data folder that a release wrote on top of the previous release's folder. Every later release must open it and find all
@@ -15,6 +18,26 @@ for (const release of Object.keys(USERS)) {
   test.serial(`the data folder of ${release} opens with all its data and history`, (t) => opensWhole(t, release, []))
 }
 
+test.serial('a data folder of 0.6.0 in eu-west-1 starts there without --region, and its keys work', async (t) => {
+  if (!hasTools(t, 'tar')) return
+  const name = '0.6.0-eu-west-1'
+  const stored = JSON.parse(read(`test/released/${name}.json`)) as Record<
+    'region' | 'key' | 'blob' | 'plaintext',
+    string
+  >
+  const home = await unpacked(t, name)
+  const instance = { ...home, ...(await up(t, home)) }
+  t.is(instance.env['AWS_DEFAULT_REGION'], stored.region)
+  const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
+  const kms = new KMS({ endpoint: new URL(instance.ready.endpoint).origin, region: stored.region, credentials })
+  const { KeyId, Plaintext = [] } = await kms.decrypt({ CiphertextBlob: Buffer.from(stored.blob, 'base64') })
+  t.deepEqual([KeyId, Buffer.from(Plaintext).toString()], [stored.key, stored.plaintext])
+  const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
+  if (programs !== undefined) await pairsSign(t, instance, programs, name)
+  await succeeds(t, instance, 'replay', '--verify')
+  await succeeds(t, instance, 'audit', 'verify')
+})
+
 const savedState = (release: string): string => join(root, `test/released/${release}.hsmlab`)
 
 const startsWhole = async (t: ExecutionContext, instance: Instance, release: string): Promise<void> => {
@@ -23,11 +46,11 @@ const startsWhole = async (t: ExecutionContext, instance: Instance, release: str
   await succeeds(t, instance, 'audit', 'verify')
 }
 
-for (const release of ['0.3.0', '0.4.0', '0.5.0']) {
+for (const release of ['0.3.0', '0.4.0', '0.5.0', '0.6.0']) {
   const args = ['--from', savedState(release)]
 
   test.serial(`the saved state of ${release} starts in a permanent folder with all its data and history`, async (t) => {
-    await startsWhole(t, await startInstance(t, { permanent: true, args }), release)
+    await startsWhole(t, await upOnWarmHost(t, await makeHome(t), ...args), release)
   })
 
   test.serial(
