@@ -1,0 +1,36 @@
+import { createHash } from 'node:crypto'
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import type { AvailabilityZone, BackupId, HsmId } from '@hsmlab/domain'
+import { toBase64 } from '@hsmlab/event-sourcing'
+import { takeBackup } from '../src/backups.ts'
+
+const BACKUP = Uint8Array.of(1, 2, 3, 4, 5)
+const sha256 = (bytes: Uint8Array): Uint8Array => createHash('sha256').update(bytes).digest()
+
+/** Takes a backup from an HSM node that announces `BACKUP`, and delivers `delivered` in chunks of two bytes. */
+const transfer = async (delivered: Uint8Array) => {
+  const stored: Uint8Array[] = []
+  const ask = async (_zone: string, method: string, { offset = 0 }) =>
+    method === 'takeBackup'
+      ? E.right({ size: BACKUP.length, digest: toBase64(sha256(BACKUP)), position: 7 })
+      : E.right({ bytes: toBase64(delivered.subarray(offset, offset + 2)) })
+  const put = (_id: BackupId, bytes: Uint8Array) => async () => E.right(void stored.push(bytes))
+  const result = await takeBackup(
+    { engine: { sha256 }, hsmNodes: { ask }, vault: { put } } as never,
+    { hsmId: 'hsm-aaaaaaaaaaa' as HsmId, zone: 'us-east-1a' as AvailabilityZone },
+    'backup-aaaaaaaaaaa' as BackupId,
+  )
+  return [E.isLeft(result) ? result.left._tag : 'taken', stored]
+}
+
+test('a backup that arrives intact is stored', async (t) => {
+  t.deepEqual(await transfer(BACKUP), ['taken', [BACKUP]])
+})
+
+test('a backup with a changed, missing or extra byte is not stored', async (t) => {
+  const changed = [...BACKUP.keys()].map((at) => BACKUP.with(at, 0))
+  for (const delivered of [...changed, BACKUP.slice(0, -1), Uint8Array.of(...BACKUP, 6)]) {
+    t.deepEqual(await transfer(delivered), ['BackupTransferFailed', []])
+  }
+})
