@@ -17,9 +17,10 @@ import { type HandshakeRounds, measureHandshakes } from './measure-handshakes.ts
 import { measureIdle } from './measure-idle.ts'
 import { byChaos, measureStarts, measureZoneLoss } from './measure-instance.ts'
 import { measureKeyHistory } from './measure-key-history.ts'
+import { measureKeyMemory } from './measure-key-memory.ts'
 import { measureKms } from './measure-kms.ts'
 import { measureLargeCluster } from './measure-large.ts'
-import { type ClusterSize, measureManyKeys, memoryPerThousandKeys } from './measure-many-keys.ts'
+import { type ClusterSize, measureManyKeys } from './measure-many-keys.ts'
 import { measureNetwork } from './measure-network.ts'
 import { measureOwnProgram } from './measure-own-program.ts'
 import { measurePublish } from './measure-publish.ts'
@@ -29,6 +30,7 @@ import { type KeyHolder, keysInModule, missingForTls } from './nginx.ts'
 import { replaySpeed } from './replay-speed.ts'
 import { BenchFailure } from './run-tool.ts'
 import { type BenchInstance, startInstance, startSoftHsm, startTemporary } from './targets.ts'
+import { warmUp } from './warm-up.ts'
 
 export type BenchOptions = Readonly<{
   /** Duration of each measurement. */
@@ -49,8 +51,7 @@ const STARTS = 5
 const REPLAYED_KEYS = 2000
 const RESET_KEYS = 1000
 const IDLE_SECONDS = { quick: 5, full: 60 }
-/** `chaos explore` starts several instances in its first seconds, so a short run measures mostly those starts. */
-const EXPLORE_SECONDS = { quick: 5, full: 20 }
+const MEMORY_KEYS = { quick: 1000, full: 4000 }
 const ZONE_LOSSES = 6
 const FEW_KEYS: ClusterSize = { keys: 1600, records: 0 }
 /** The last size is CloudHSM's quota of keys, with a long history. */
@@ -113,7 +114,6 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   say('start to ready …\n')
   const { instance, readyMillis } = await measureStarts(folder, times(STARTS))
   const embedded = stopAtEnd(instance)
-  const withoutKeys = { keys: 0, residentBytes: await embedded.residentBytes() }
   say('an idle instance …\n')
   const idle = await measureIdle(embedded, quick ? IDLE_SECONDS.quick : IDLE_SECONDS.full)
   const softHsm = stopAtEnd(await startSoftHsm(join(folder, 'softhsm')))
@@ -145,9 +145,14 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const handshakes = await handshakesOf(join(folder, 'tls'), embedded, holder, softHsm?.inProcess, tlsRounds, say)
 
   say('zones die …\n')
-  const zoneLoss = await measureZoneLoss(load, embedded, byChaos('kill-az'), times(ZONE_LOSSES))
+  // A returning HSM replays its records since the last snapshot, and their number would depend on the earlier measurements.
+  const fresh = stopAtEnd(await startInstance(join(folder, 'zones')))
+  await load.makeKeys(fresh)
+  await warmUp(async (step) => (await load.run(fresh, 'ecdsa', 'threads', 1, step)).perSecond)
+  const zoneLoss = await measureZoneLoss(load, fresh, byChaos('kill-az'), times(ZONE_LOSSES))
   say('zones are cut off …\n')
-  const zoneCut = await measureZoneLoss(load, embedded, byChaos('cut'), times(ZONE_LOSSES))
+  const zoneCut = await measureZoneLoss(load, fresh, byChaos('cut'), times(ZONE_LOSSES))
+  await fresh.stop()
   say('KMS …\n')
   const kms = await measureKms(embedded, { rounds: rounds.rounds, millis: rounds.millis / 2 })
   say('S3 …\n')
@@ -164,6 +169,9 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const story = await measureKeyHistory(join(folder, 'story'), quick ? HISTORY_EVENTS / 10 : HISTORY_EVENTS)
   say('a cluster full of keys …\n')
   const manyKeys = await measureManyKeys(load, join(folder, 'many-keys'), quick ? [FEW_KEYS] : MANY_KEYS)
+  say('the memory of keys …\n')
+  const memoryKeys = quick ? MEMORY_KEYS.quick : MEMORY_KEYS.full
+  const memoryPerThousandKeysBytes = await measureKeyMemory(load, join(folder, 'memory'), memoryKeys)
   if (servers !== undefined) say('events that are published …\n')
   const publish = servers && (await measurePublish(servers.access, rounds.millis))
   say('a cluster of many HSMs …\n')
@@ -172,7 +180,6 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const ownProgram = await measureOwnProgram(load, join(folder, 'own'), {
     starts: times(STARTS),
     resetKeys: RESET_KEYS,
-    exploreSeconds: quick ? EXPLORE_SECONDS.quick : EXPLORE_SECONDS.full,
   })
   const { rounds: roundsRun } = rounds
   return {
@@ -198,7 +205,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
     manyKeys,
     ...(publish === undefined ? {} : { publish }),
     largeCluster,
-    memoryPerThousandKeysBytes: memoryPerThousandKeys([withoutKeys, ...manyKeys]),
+    memoryPerThousandKeysBytes,
   }
 }
 

@@ -244,6 +244,7 @@ export type Figures = Readonly<{
   replay: ReplaySpeed
   story: KeyHistorySpeed
   counting: CountingCost
+  /** Live objects and buffers, after a garbage collection. */
   memoryPerThousandKeysBytes: number
 }>
 

@@ -8,6 +8,7 @@ import type { BenchNats } from './bench-nats.ts'
 import { processorMicros, servicePids } from './processor-time.ts'
 import { startServer, stopServer } from './run-tool.ts'
 import { HSMLAB, type BenchInstance } from './targets.ts'
+import { warmUp } from './warm-up.ts'
 
 /** Both instances hold the load generator's keys. */
 export type InstancePair = Readonly<{ embedded: BenchInstance; overNats: BenchInstance }>
@@ -20,7 +21,6 @@ const MESSAGE = new Uint8Array(112)
 const THREADS = 8
 /** Each of the three HSM nodes has its own JIT compiler, and receives only a third of the calls. */
 const WARM_UP_CALLS = 30_000
-const WARM_UP_STEPS_MAX = 10
 const STEP_MILLIS = 1000
 /** A proxy becomes idle two seconds after its last program disconnects. */
 const UNTIL_IDLE_MILLIS = 3000
@@ -35,10 +35,6 @@ const roundTrips = async (client: BareClient, subject: string, millis: number): 
     micros.push((performance.now() - begun) * 1000)
   }
   return micros
-}
-
-const warmUp = async (step: () => Promise<number>): Promise<void> => {
-  for (let calls = 0, steps = 0; calls < WARM_UP_CALLS && steps < WARM_UP_STEPS_MAX; steps += 1) calls += await step()
 }
 
 const eachOf = (figure: (name: keyof ProcessorTimes) => number): ProcessorTimes => ({
@@ -126,7 +122,7 @@ export const measureDistributed = async (
 
   const measure = async (threads: number): Promise<ReadonlyArray<Round>> => {
     for (const instance of [instances.embedded, instances.overNats]) {
-      await warmUp(async () => (await sign(instance, threads, STEP_MILLIS)).done)
+      await warmUp(async (step) => (await sign(instance, threads, step)).perSecond, WARM_UP_CALLS)
     }
     const done: Round[] = []
     while (done.length < rounds) {
@@ -147,7 +143,7 @@ export const measureDistributed = async (
 
   try {
     const many = await measure(THREADS)
-    await warmUp(async () => (await roundTrips(client, subject, STEP_MILLIS)).length)
+    await warmUp(async (step) => ((await roundTrips(client, subject, step)).length * 1000) / step, WARM_UP_CALLS)
     const one = await measure(1)
     const [withProgram] = await Promise.all([
       after(STEP_MILLIS).then(upkeep),

@@ -2,10 +2,9 @@ import { type KmsRate, median } from './figures.ts'
 import { askKms, type KmsCall, kmsRate } from './kms-load.ts'
 import { startServer, stopServer } from './run-tool.ts'
 import type { BenchInstance } from './targets.ts'
+import { warmUp } from './warm-up.ts'
 
 const CALLERS = [1, 8]
-/** Long enough for Node to JIT-compile both servers. */
-const WARM_UP_MILLIS = 3000
 const PLAINTEXT = Buffer.alloc(32, 'plain').toString('base64')
 
 /** A baseline server that only parses and returns JSON. It prints its port. */
@@ -59,9 +58,9 @@ export const measureKms = async (
   try {
     const barePort = Number(bare.output)
     const rows = await callsOf(port)
-    const [first] = rows
-    if (first !== undefined) await kmsRate(barePort, first.call, 1, WARM_UP_MILLIS)
-    for (const { call } of rows) await kmsRate(port, call, Math.max(...CALLERS), WARM_UP_MILLIS / rows.length)
+    for (const { call } of rows) {
+      for (const each of [port, barePort]) await warmUp((step) => kmsRate(each, call, Math.max(...CALLERS), step))
+    }
     const rates: KmsRate[] = []
     for (const callers of CALLERS) {
       for (const { keys, call } of rows) {

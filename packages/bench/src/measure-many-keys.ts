@@ -4,7 +4,7 @@ import { findAbove, withControl } from '@hsmlab/adapter-node/local'
 import type { ManyKeys } from './figures.ts'
 import { got, untilHealed } from './heal.ts'
 import type { LoadGenerator } from './load.ts'
-import { BenchFailure, runTool } from './run-tool.ts'
+import { runTool } from './run-tool.ts'
 import { type BenchInstance, startInstance } from './targets.ts'
 
 const BIN = findAbove(import.meta.url, 'packages/cli/bin/hsmlab.mjs')
@@ -27,7 +27,7 @@ const sizeOf = (instance: BenchInstance): Promise<ClusterSize> =>
   }).then((size) => got('status', size))
 
 /** Distributes `count` jobs among the key-creating programs. */
-const byMakers = async (count: number, make: (share: number) => Promise<void>): Promise<void> => {
+export const byMakers = async (count: number, make: (share: number) => Promise<void>): Promise<void> => {
   const shares = Array.from({ length: MAKERS }, (_, maker) => Math.floor((count + maker) / MAKERS))
   await Promise.all(shares.filter((share) => share > 0).map(make))
 }
@@ -93,15 +93,4 @@ export const measureManyKeys = async (
   } finally {
     await instance.stop()
   }
-}
-
-/**
- * The bytes that 1,000 keys add, between the last of these clusters and the last with at most half as many keys. Their memory must be
- * measured right after a start, because a running instance has more garbage than keys.
- */
-export const memoryPerThousandKeys = (clusters: ReadonlyArray<Pick<ManyKeys, 'keys' | 'residentBytes'>>): number => {
-  const [largest] = clusters.slice(-1)
-  const smaller = clusters.findLast(({ keys }) => 2 * keys <= (largest?.keys ?? 0))
-  if (largest === undefined || smaller === undefined) throw new BenchFailure('two sizes of cluster are needed')
-  return ((largest.residentBytes - smaller.residentBytes) / (largest.keys - smaller.keys)) * 1000
 }

@@ -4,10 +4,11 @@ import { freePort } from '@hsmlab/adapter-nats/testing'
 import { median, type NetworkCost } from './figures.ts'
 import type { LoadGenerator, Target } from './load.ts'
 import { startInstance } from './targets.ts'
+import { warmUp } from './warm-up.ts'
 
 const HOST = '127.0.0.1'
 /** The instance is new, so none of its code has been optimized yet. */
-const WARM_UP_MILLIS = 2000
+const WARM_UP_CALLS = 10_000
 
 /** Creates a folder with only the configuration that a client on another host would have. */
 const remoteFolder = async (folder: string, data: string, port: number): Promise<string> => {
@@ -55,7 +56,9 @@ export const measureNetwork = async (
     const socket = { module, pin: instance.pin, socket: instance.socket }
     const network = { module, pin: instance.pin, env }
     await load.makeKeys(socket)
-    for (const target of [socket, network]) await load.run(target, 'ecdsa', 'threads', 1, WARM_UP_MILLIS)
+    for (const target of [socket, network]) {
+      await warmUp(async (step) => (await load.run(target, 'ecdsa', 'threads', 1, step)).perSecond, WARM_UP_CALLS)
+    }
     return await compareWays(load, { socket, network }, rounds)
   } finally {
     await instance.stop()

@@ -55,7 +55,7 @@ const measureResets = async ({ data, stop }: Pick<BenchInstance, 'data' | 'stop'
 export const measureOwnProgram = async (
   load: LoadGenerator,
   folder: string,
-  { starts, resetKeys, exploreSeconds }: Readonly<{ starts: number; resetKeys: number; exploreSeconds: number }>,
+  { starts, resetKeys }: Readonly<{ starts: number; resetKeys: number }>,
 ): Promise<OwnProgram> => ({
   ...(await measureRuns(starts)),
   fromStateMillis: await measureStarts(folder, starts),
@@ -63,5 +63,5 @@ export const measureOwnProgram = async (
   temporaryResetMillis: await measureResets(await startTemporary()),
   kitResets: await measureKitResets(load, resetKeys),
   exploreJobs: EXPLORE_JOBS,
-  exploreRunsPerMinute: await measureExplore(load, folder, exploreSeconds),
+  exploreRunsPerMinute: await measureExplore(load, folder),
 })

@@ -1,5 +1,6 @@
 import { type Rate, median, type TargetRate } from './figures.ts'
 import { type Load, type LoadGenerator, type Mode, NAMES, type Operation, type Target } from './load.ts'
+import { warmUp } from './warm-up.ts'
 
 const TARGETS = ['embedded', 'ownModule', 'temporary', 'softHsm', 'softHsmInProcess', 'overNats'] as const
 type TargetName = (typeof TARGETS)[number]
@@ -39,6 +40,9 @@ export const QUICK_ROWS: ReadonlyArray<Row> = [
 /** The targets whose code a just-in-time compiler must see before it runs at full speed. */
 const WARMED_UP: ReadonlyArray<TargetName> = ['embedded', 'ownModule', 'temporary', 'overNats']
 
+/** Fewer calls suffice if all three HSMs run each of them, or if OpenSSL takes most of their time. */
+const WARM_UP_CALLS: Partial<Record<Operation, number>> = { rsa: 500, 'token-pair': 500, login: 1000 }
+
 const middle = (loads: ReadonlyArray<Load>): TargetRate => ({
   perSecond: median(loads.map(({ perSecond }) => perSecond)),
   p50Micros: median(loads.map(({ p50Micros }) => p50Micros)),
@@ -61,8 +65,11 @@ const measureRow = async (
     const target = targets[name]
     return target !== undefined && passes(operation, target) ? [{ name, target, loads: [] as Load[] }] : []
   })
-  const run = (target: Target): Promise<Load> => load.run(target, operation, mode, workers, millis)
-  for (const { name, target } of measured) if (WARMED_UP.includes(name)) await run(target)
+  const run = (target: Target, length = millis): Promise<Load> => load.run(target, operation, mode, workers, length)
+  for (const { name, target } of measured) {
+    if (WARMED_UP.includes(name))
+      await warmUp(async (step) => (await run(target, step)).perSecond, WARM_UP_CALLS[operation])
+  }
   for (let round = 0; round < rounds; round += 1) {
     // The targets take turns in short rounds, so that changes of the machine's speed affect all of them.
     for (const { target, loads } of measured) loads.push(await run(target))
@@ -84,7 +91,7 @@ const measureRow = async (
   }
 }
 
-/** Creates the keys on every target, then measures row by row. Each row begins with a round that is not counted. */
+/** Creates the keys on every target, then measures row by row. Each row begins with a warm-up. */
 export const measureRates = async (
   load: LoadGenerator,
   targets: Targets,

@@ -6,10 +6,11 @@ import { askKms } from './kms-load.ts'
 import { startServer, stopServer } from './run-tool.ts'
 import { askS3, type S3Call, s3Rate } from './s3-load.ts'
 import type { BenchInstance } from './targets.ts'
+import { warmUp } from './warm-up.ts'
 
 const SIZES = [1024, 64 * 1024 ** 2]
-/** Long enough for Node to JIT-compile both servers. */
-const WARM_UP_MILLIS = 1000
+/** A large object runs the same code for each of its chunks. */
+const LARGE_WARM_UP_CALLS = 2
 
 /** A server that writes bodies to files, syncs them, and reads them again. It works in its folder and prints its port. */
 const BARE_SERVER = `
@@ -63,7 +64,8 @@ export const measureS3 = async (
     agent.destroy()
     const rates: S3Rate[] = []
     for (const { encryption, size, call } of rows) {
-      for (const each of [port, barePort]) await s3Rate(each, call, WARM_UP_MILLIS)
+      const calls = size === Math.max(...SIZES) ? LARGE_WARM_UP_CALLS : undefined
+      for (const each of [port, barePort]) await warmUp((step) => s3Rate(each, call, step), calls)
       const measured: Array<Readonly<{ own: number; bare: number }>> = []
       for (let round = 0; round < rounds; round += 1) {
         const own = await s3Rate(port, call, millis)

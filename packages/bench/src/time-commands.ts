@@ -9,12 +9,16 @@ export const EXPLORE_JOBS = 2
 const RESETS = 9
 /** The time of a short test between two resets. */
 const TEST_MILLIS = 100
-/** Waits 0.1 s and creates keys. This gives enough calls to inject faults for the whole measurement. */
+/** Waits 0.1 s and creates keys. */
 const PROGRAM = 'sleep 0.1 && "$0" "$HSMLAB_PKCS11_MODULE" "$1" fill 10'
 
+/** The list of runs is fixed, because kinds of fault differ in cost: a crash starts the program twice. */
+const FAULTS = 'C_GenerateKey,error,lost-answer,persistent,crash'
+
+/** The time of a Node process, without extra CA certificates. Reading them takes longer than the start of an empty Node. */
 export const nodeMillis = async (...args: ReadonlyArray<string>): Promise<number> => {
   const begin = performance.now()
-  await runTool(process.execPath, args)
+  await runTool(process.execPath, args, { NODE_EXTRA_CA_CERTS: undefined })
   return performance.now() - begin
 }
 
@@ -37,18 +41,13 @@ export const timeResets = async (
   return millis.slice(1)
 }
 
-/** Runs `chaos explore` for `seconds`, with its reports in `folder`. Returns its runs a minute. */
-export const measureExplore = async (
-  { program }: LoadGenerator,
-  folder: string,
-  seconds: number,
-  hsmlab = HSMLAB,
-): Promise<number> => {
-  const options = ['--json', '--seconds', String(seconds), '--jobs', String(EXPLORE_JOBS), '--report', folder]
+/** Runs `chaos explore` on a fixed list of faults, with its reports in `folder`. Returns its runs a minute. */
+export const measureExplore = async ({ program }: LoadGenerator, folder: string, hsmlab = HSMLAB): Promise<number> => {
+  const options = ['--json', '--only', FAULTS, '--jobs', String(EXPLORE_JOBS), '--report', folder]
   const command = ['/bin/sh', '-c', PROGRAM, program, readyMadePin()]
   const explore = [process.execPath, hsmlab, 'chaos', 'explore', ...options, '--', ...command]
-  // Findings (exit code 1) and an unfinished list of runs (5) are expected.
-  const report = await runTool('/bin/sh', ['-c', '"$@" || case $? in 1 | 5) ;; *) exit 1 ;; esac', 'sh', ...explore])
+  // Findings (exit code 1) are expected.
+  const report = await runTool('/bin/sh', ['-c', '"$@" || [ $? = 1 ]', 'sh', ...explore])
   const { runs, millis } = JSON.parse(report) as { runs: number; millis: number }
   return (60_000 * runs) / millis
 }

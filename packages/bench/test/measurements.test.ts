@@ -3,9 +3,9 @@ import type { Rate } from '../src/figures.ts'
 import type { Load, LoadGenerator } from '../src/load.ts'
 import { fullLoad, measureHalfLoad } from '../src/measure-half-load.ts'
 import { connectionsIn } from '../src/measure-handshakes.ts'
-import { memoryPerThousandKeys } from '../src/measure-many-keys.ts'
 import { compareWays } from '../src/measure-network.ts'
 import { measureRates } from '../src/measure-rates.ts'
+import { warmUp } from '../src/warm-up.ts'
 
 const generatorOf = (run: LoadGenerator['run']): LoadGenerator => ({
   program: 'p11-bench',
@@ -100,13 +100,14 @@ test('the connection count is parsed from openssl s_time, and other output is an
   t.throws(() => connectionsIn('ERROR'), { message: /s_time printed ERROR/ })
 })
 
-test('the memory of keys is the growth between two clusters of clearly different sizes', (t) => {
-  const clusters = [
-    { keys: 0, residentBytes: 100 },
-    { keys: 2000, residentBytes: 120 },
-    { keys: 16_000, residentBytes: 190 },
-    { keys: 17_000, residentBytes: 180 },
-  ]
-  t.is(memoryPerThousandKeys(clusters), 4)
-  t.is(memoryPerThousandKeys(clusters.slice(0, 2)), 10)
+test('a warm-up makes the same number of calls on a slow and on a fast machine, and ends if no call succeeds', async (t) => {
+  const callsAt = async (perSecond: number): Promise<number> => {
+    let calls = 0
+    await warmUp(async (millis) => {
+      calls += (perSecond * millis) / 1000
+      return perSecond
+    })
+    return calls
+  }
+  t.deepEqual(await Promise.all([200, 4000, 0].map(callsAt)), [3000, 3000, 0])
 })

@@ -276,7 +276,7 @@ export const figuresText = (figures: Figures): string => {
       `${whole(replay.mixed)} events/s, one in ten with a key; ${whole(replay.sessions)} of sessions alone, ${whole(replay.keys)} of keys alone (logs of ${whole(replay.events)})`,
     ],
     idleRow(idle),
-    ['Resident memory', `${mebibytes(memoryPerThousandKeysBytes)} per 1,000 keys on three HSMs`],
+    ['Live memory', `${mebibytes(memoryPerThousandKeysBytes)} per 1,000 keys on three HSMs`],
     ...(publish === undefined
       ? []
       : [
