@@ -24,6 +24,7 @@ const LIBRARIES = [
 ]
 const BUNDLES = [
   'packages/cli/dist/bundle/main.bundle.js',
+  'packages/cli/dist/bundle/light.bundle.js',
   'packages/testing/dist/bundle/index.cjs',
   ...readdirSync(join(root, 'services')).map((name) => `services/${name}/dist/bundle/main.js`),
 ]

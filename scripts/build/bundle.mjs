@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import * as native from 'node:path'
 import { dirname, join, relative } from 'node:path/posix'
 import { build } from 'esbuild'
-import { bundleOf } from '../../packages/cli/bin/start.mjs'
-import { directImports } from './direct-imports.mjs'
+import { bundleOf, LIGHT_BUNDLE, OF_MAIN_BUNDLE } from '../../packages/cli/bin/start.mjs'
+import { directImports, ourFile } from './direct-imports.mjs'
 import { root } from './sources.mjs'
 
 /**
@@ -66,21 +66,32 @@ const nativeOutside = {
     ),
 }
 
-/** An object with a function for each program. A module is evaluated only when a program imports it. */
-const indexOf = (file) => {
-  const members = Object.entries(programs)
-    .filter(([program]) => bundleOf(program) === file)
-    .map(([program, source]) => `'${program}': () => import('./${source}')`)
-  return `export default { ${members.join(', ')} }`
-}
+/** The lazily imported modules that light commands need in ordinary use. */
+const LIGHT_MODULES = /\/(hsmlab|program\/run|settings-file|settings-problems|from-code|why|connect-to-url)\.js$/
 
-/** The text of a bundle is a function that returns the object of `indexOf`. */
-const bundlePrograms = (file, sourceMaps) =>
+/** Leaves the other lazily imported modules to the main bundle, and adds their paths to the set `deferred`. */
+const deferTo = (deferred) => ({
+  name: 'defer',
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^(\.|@hsmlab\/)/ }, ({ kind, path, importer }) => {
+      if (kind !== 'dynamic-import' || LIGHT_MODULES.test(path)) return undefined
+      const name = nameOf(ourFile(path, importer))
+      deferred.add(name)
+      return { path: OF_MAIN_BUNDLE + name, external: true }
+    }),
+})
+
+/** A module is evaluated only when a program imports it. */
+const programMember = (program) => `'${program}': () => import('./${programs[program]}')`
+const deferredMember = (name) => `'${OF_MAIN_BUNDLE}${name}': () => require('./${name}')`
+
+/** The text of a bundle is a function that returns an object with `members`. */
+const bundlePrograms = (file, members, sourceMaps, plugins = []) =>
   build({
     ...common,
-    stdin: { contents: indexOf(file), resolveDir: root },
+    stdin: { contents: `export default { ${members.join(', ')} }`, resolveDir: root },
     outfile: join(BUNDLE, file),
-    plugins: [nativeOutside, directImports],
+    plugins: [nativeOutside, directImports, ...plugins],
     // No comment links to the source maps, or Node would copy them into the coverage file of every process.
     sourcemap: sourceMaps && 'external',
     sourcesContent: false,
@@ -176,13 +187,21 @@ const replaceFiles = (files) => {
 /** Writes all bundles. `sourceMaps` is for coverage. Rejects after esbuild has printed its errors. */
 export const bundle = async ({ sourceMaps = false } = {}) => {
   const files = [...new Set(Object.keys(programs).map(bundleOf))]
+  const deferred = new Set()
+  const light = await bundlePrograms(LIGHT_BUNDLE, [programMember('hsmlab')], sourceMaps, [deferTo(deferred)])
+  const membersOf = (file) => [
+    ...Object.keys(programs)
+      .filter((program) => bundleOf(program) === file)
+      .map(programMember),
+    ...(file === bundleOf('hsmlab') ? [...deferred].map(deferredMember).sort() : []),
+  ]
   const [ofPrograms, others] = await Promise.all([
-    Promise.all(files.map((file) => bundlePrograms(file, sourceMaps))),
+    Promise.all(files.map((file) => bundlePrograms(file, membersOf(file), sourceMaps))),
     Promise.all([...bundleTesting(), bundleConsole()]),
   ])
   replaceFiles(
     new Map([
-      ...ofPrograms
+      ...[light, ...ofPrograms]
         .flatMap(({ outputFiles }) => outputFiles)
         // Source maps need the original columns.
         .map(({ path, text }) => [nameOf(path), asAscii(sourceMaps ? text : withoutModuleNames(text))]),

@@ -12,7 +12,7 @@ import { init, parse } from 'es-module-lexer'
 await init()
 
 /** The compiled file that `specifier` resolves to in `file`, or `undefined` for third-party code. */
-const ourFile = (specifier, file) => {
+export const ourFile = (specifier, file) => {
   if (specifier.startsWith('@hsmlab/')) return fileURLToPath(import.meta.resolve(specifier))
   return specifier.startsWith('.') ? join(dirname(file), specifier) : undefined
 }

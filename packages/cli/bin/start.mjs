@@ -37,12 +37,19 @@ export const bundleOf = (program) => {
   return program === 'heavy-worker' || program === 'checksum-worker' ? 'threads.bundle.js' : 'main.bundle.js'
 }
 
+/** These commands of `hsmlab` only call an instance or start its host, so they start from a small bundle. */
+const LIGHT_COMMANDS = 'checkpoint clock down env open run status temporary why --help -h --version -V'.split(' ')
+export const LIGHT_BUNDLE = 'light.bundle.js'
+/** The light bundle requires the modules that it lacks with this prefix, and the main bundle provides them. */
+export const OF_MAIN_BUNDLE = 'main:'
+
 /**
  * Runs a bundled program: a command, a service, a host or a worker. A program runs when it is imported. A bundle cannot have a top-level
  * `await`, so a program may export a promise as `exitCode`. Exits with 1 and a message when the program cannot start.
  */
 export const start = async (program) => {
-  const bundle = join(home, 'dist/bundle', bundleOf(program))
+  const isLight = program === 'hsmlab' && LIGHT_COMMANDS.includes(process.argv[2])
+  const bundle = join(home, 'dist/bundle', isLight ? LIGHT_BUNDLE : bundleOf(program))
   const why = obstacle(bundle)
   if (why !== undefined) {
     console.error(`${program}: ${why}`)
@@ -53,8 +60,12 @@ export const start = async (program) => {
   // Imported after the check, because it needs a supported Node.
   const { compileCached } = await import('./code-cache.mjs')
   const subcommand = /^[a-z-]+$/.exec(process.argv[2] ?? '')?.[0]
-  const evaluate = compileCached(bundle, program, subcommand).runInThisContext()
-  const programs = evaluate(createRequire(bundle), pathToFileURL(bundle).href)
-  const { exitCode } = await programs[program]()
+  const evaluate = (path, require) =>
+    compileCached(path, program, subcommand).runInThisContext()(require, pathToFileURL(path).href)
+  const require = createRequire(bundle)
+  let main
+  const ofMain = (name) => (main ??= evaluate(join(dirname(bundle), bundleOf(program)), require))[name]()
+  const requireInLight = (name) => (name.startsWith(OF_MAIN_BUNDLE) ? ofMain(name) : require(name))
+  const { exitCode } = await evaluate(bundle, isLight ? requireInLight : require)[program]()
   if (exitCode !== undefined) process.exitCode = await exitCode
 }

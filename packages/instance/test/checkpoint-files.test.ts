@@ -3,12 +3,12 @@ import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { readResetRecord } from '@hsmlab/adapter-node/local'
-import { CHECKPOINT_FOLDER, isResetState } from '../src/data-folder/data-contents.ts'
+import { CHECKPOINT_FOLDER, isResetUnfinished } from '../src/data-folder/checkpoint-stages.ts'
+import { isResetState } from '../src/data-folder/data-contents.ts'
 import {
   applyRecord,
   applyReset,
   dropCheckpoint,
-  isResetUnfinished,
   prepareRecord,
   prepareReset,
   writeCheckpoint,

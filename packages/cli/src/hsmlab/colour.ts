@@ -8,8 +8,11 @@ export type Colour = Readonly<{
   strong: (text: string) => string
 }>
 
+/** A light command may load a second copy of this module with the main bundle, so the copies share the value. */
+const shared = globalThis as { hsmlabIntroducer?: string }
+
 /** Stands for `ESC [` until the text is written. It is random, so that a label cannot imitate hsmlab's own terminal codes. */
-const INTRODUCER = `<code${Math.random().toString(36).slice(2)}>`
+const INTRODUCER = (shared.hsmlabIntroducer ??= `<code${Math.random().toString(36).slice(2)}>`)
 
 /** A terminal code that `writeText` lets through. `code` is the part after `ESC [`. */
 export const ownCode = (code: string): string => INTRODUCER + code

@@ -2,7 +2,6 @@ import { createHash, X509Certificate } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
 import { delimiter, dirname, join } from 'node:path'
-import { rootCertificates } from 'node:tls'
 import type { Environment } from '@hsmlab/adapter-node/local'
 import type { Variable } from '@hsmlab/instance'
 
@@ -40,6 +39,9 @@ const keep = async (path: string, text: string): Promise<string> => {
 const firstOf = (paths: ReadonlyArray<string | undefined>): string | undefined =>
   paths.find((path) => path !== undefined && path !== '' && existsSync(path))
 
+/** Loaded on demand, because few commands need TLS. */
+const builtInCas = (): string => process.getBuiltinModule('node:tls').rootCertificates.join('\n')
+
 export type TrustOptions = Readonly<{
   /** The CA certificate of the AWS endpoint, in PEM format. */
   ca: string
@@ -75,7 +77,7 @@ export const trustVariables = async ({
   const values = {
     HSMLAB_ENDPOINT_CA: own,
     SSL_CERT_DIR: [...new Set([dirname(own), ...others])].join(delimiter),
-    ...((isForAll || Boolean(AWS_CA_BUNDLE)) && { AWS_CA_BUNDLE: await bundle(forAws, rootCertificates.join('\n')) }),
+    ...((isForAll || Boolean(AWS_CA_BUNDLE)) && { AWS_CA_BUNDLE: await bundle(forAws, builtInCas()) }),
     ...(isForAll && { NODE_EXTRA_CA_CERTS: await bundle(firstOf([NODE_EXTRA_CA_CERTS])) }),
   }
   return Object.entries(values).map(([name, value]) => ({ name, value }))

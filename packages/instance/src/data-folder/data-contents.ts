@@ -3,11 +3,10 @@ import { readdir, rm, rmdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GIT_IGNORE, isOfContainers, runMarkerName } from '@hsmlab/adapter-node/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
+import { CHECKPOINT_FOLDER } from './checkpoint-stages.ts'
 
 /** `--from` unpacks a saved state here, and then moves it up. */
 export const RESTORE_DRAFT = 'restore.draft'
-/** The state to which a test instance can be reset. */
-export const CHECKPOINT_FOLDER = 'reset-checkpoint'
 
 /** The folders that hsmlab creates in a data folder. */
 const FOLDERS: ReadonlySet<string> = new Set([

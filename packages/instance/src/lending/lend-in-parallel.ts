@@ -6,7 +6,6 @@ import type { Loan } from '../private/borrow.ts'
 import type { Host, PrivateOptions } from '../private/host.ts'
 import { differences, furtherOptions, hasOwnState, type OwnOptions } from '../private/own-options.ts'
 import type { Lend } from '../private/serve-loans.ts'
-import { saveState } from '../saved-state/save.ts'
 import { loanOf, startLoan } from './start-loan.ts'
 
 /** A run: its instance, the options of that instance, and what it does with each further instance. */
@@ -46,6 +45,8 @@ export const lendInParallel = ({ host, options, openHost, watch }: LendingRun): 
     if (stateBeforeLoan !== undefined) return E.right(stateBeforeLoan)
     const file = join(host.folder, `state-${(saves += 1)}`)
     const checkpoint = isLent || (await takeCheckpoint()) ? CHECKPOINT.name : undefined
+    // Imported lazily, because most runs lend no second instance.
+    const { saveState } = await import('../saved-state/save.ts')
     const saved = await saveState({ dataDirectory: host.dataDirectory, file, checkpoint })
     if (E.isLeft(saved)) return saved
     if (isLent) stateBeforeLoan = file

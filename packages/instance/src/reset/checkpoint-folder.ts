@@ -3,7 +3,8 @@ import { mkdir, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { instancePaths, system, writeWholeFile } from '@hsmlab/adapter-node/local'
 import type { ResetRecord } from '@hsmlab/protocol/local'
-import { CHECKPOINT_FOLDER, isResetState } from '../data-folder/data-contents.ts'
+import { CHECKPOINT_FOLDER, pathOf } from '../data-folder/checkpoint-stages.ts'
+import { isResetState } from '../data-folder/data-contents.ts'
 import { mirrorOf, passesWhile } from '../saved-state/mirror.ts'
 import { hasSameFiles } from './same-files.ts'
 import { addSignedSizes, keepSigningKey } from './signed-checkpoints.ts'
@@ -13,10 +14,6 @@ import { addSignedSizes, keepSigningKey } from './signed-checkpoints.ts'
  * the current state to `old`, and to `filling` while it moves the copy into place. A start can therefore finish a reset that was killed.
  * All functions reject with the system's error.
  */
-
-type Stage = `saved-${number}` | 'draft' | 'clearing' | 'filling' | 'old' | 'record' | 'copy'
-
-const pathOf = (root: string, stage: Stage): string => join(root, CHECKPOINT_FOLDER, stage)
 
 const remove = (path: string): Promise<void> => rm(path, { recursive: true, force: true, maxRetries: 5 })
 
@@ -112,10 +109,6 @@ export const applyReset = async (root: string): Promise<void> => {
   await system.files.rename(pathOf(root, 'draft'), pathOf(root, 'clearing'))
   await finishReset(root)
 }
-
-/** True while a reset replaces the files, and after it was killed at that stage. */
-export const isResetUnfinished = (root: string): boolean =>
-  existsSync(pathOf(root, 'clearing')) || existsSync(pathOf(root, 'filling'))
 
 /** While the logs are in memory, most tests change no file. */
 export const hasCheckpointFiles = (root: string, id: number): boolean =>

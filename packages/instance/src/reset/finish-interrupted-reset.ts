@@ -2,7 +2,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, systemErrorMessage, takePidFile, withControl } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
-import { dropCheckpoint, isResetUnfinished } from './checkpoint-folder.ts'
+import { isResetUnfinished } from '../data-folder/checkpoint-stages.ts'
 
 /** Another command that has found the same reset needs milliseconds for it. */
 const HOLDER_MILLIS_MAX = 5000
@@ -20,6 +20,8 @@ export const finishInterruptedReset = async (root: string): Promise<Problem | un
     const held = await takePidFile(instancePaths(root).pid)
     if (E.isRight(held)) {
       try {
+        // Imported lazily, because it loads the definitions of all services.
+        const { dropCheckpoint } = await import('./checkpoint-folder.ts')
         await dropCheckpoint(root)
         return undefined
       } catch (cause) {

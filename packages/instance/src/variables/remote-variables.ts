@@ -1,5 +1,4 @@
 import { once } from 'node:events'
-import { get } from 'node:http'
 import { connect, isIP } from 'node:net'
 import { hostname } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
@@ -66,6 +65,8 @@ const apiUrlAt = async ({ origin, protocol, hostname: host, port }: URL): Promis
   if (protocol === 'http:' || !isLoopback(host)) return origin
   const plain = `http://${host}:${port || 443}`
   return new Promise((resolve) => {
+    // Loaded on demand, because few commands need HTTP.
+    const { get } = process.getBuiltinModule('node:http')
     get(plain, { agent: false, signal: AbortSignal.timeout(PLAIN_MILLIS_MAX) }, (response) => {
       resolve(response.statusCode === 200 ? plain : origin)
       response.destroy()
