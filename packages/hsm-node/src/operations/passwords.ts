@@ -6,7 +6,7 @@ import {
   type PasswordVerifier,
 } from '@hsmlab/crypto'
 import { isLocked, type SealedVerifier, type UserRecord } from '@hsmlab/domain/hsm'
-import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { byteReader, byteWriter, type Role } from '@hsmlab/protocol'
 import type { LoginState } from '@hsmlab/protocol/local'
 import type { HsmCore } from '../device/hsm-core.ts'
@@ -31,6 +31,10 @@ const decodeVerifier = (bytes: Uint8Array): PasswordVerifier | undefined => {
   return reader.finished() ? verifier : undefined
 }
 
+/** The passwords of a new HSM and of the ready-made cluster. The manual prints them, so a slow hash would only delay every start. */
+const PUBLISHED_PASSWORDS: ReadonlyArray<string | undefined> = ['password', 'password1']
+const PUBLISHED_ITERATIONS = 1
+
 type Needs = Pick<HsmCore, 'engine' | 'passwordCache' | 'random' | 'sealer' | 'settings'>
 
 /** Hashes with a fresh salt, asynchronously, and seals the result for this user. */
@@ -40,14 +44,16 @@ export const hashPassword = async (
   password: Uint8Array,
 ): Promise<SealedVerifier> => {
   const salt = random.bytes(PASSWORD_SALT_BYTES)
-  const verifier = encodeVerifier(await passwordVerifier(engine, password, salt, settings.passwordIterations))
+  const isPublished = PUBLISHED_PASSWORDS.includes(utf8Text(password))
+  const iterations = isPublished ? PUBLISHED_ITERATIONS : settings.passwordIterations
+  const verifier = encodeVerifier(await passwordVerifier(engine, password, salt, iterations))
   passwordCache.add(verifier, password)
   return sealer.seal(PURPOSE.verifier(username), verifier)
 }
 
 /** Also false for a verifier of another HSM or another user. A password that has matched before is not hashed again. */
 export const checkPassword = async (
-  { engine, passwordCache, sealer }: Needs,
+  { engine, passwordCache, sealer, settings }: Needs,
   { username, verifier }: UserRecord,
   password: Uint8Array,
 ): Promise<boolean> => {
@@ -57,6 +63,8 @@ export const checkPassword = async (
   const decoded = decodeVerifier(encoded)
   const matches = decoded !== undefined && (await isPassword(engine, decoded, password))
   if (matches) passwordCache.add(encoded, password)
+  else if (decoded !== undefined && decoded.iterations < settings.passwordIterations)
+    await pretendToCheck({ engine, settings }, password)
   return matches
 }
 
@@ -91,6 +99,9 @@ export const loginState = async (
 }
 
 /** Takes as long as the check of a wrong password, so that the time does not reveal why a login was refused. */
-export const pretendToCheck = async ({ engine, settings }: Needs, password: Uint8Array): Promise<void> => {
+export const pretendToCheck = async (
+  { engine, settings }: Pick<Needs, 'engine' | 'settings'>,
+  password: Uint8Array,
+): Promise<void> => {
   await isPassword(engine, noOnesVerifier(settings.passwordIterations), password)
 }
