@@ -60,7 +60,15 @@ const startOn = async (
     return E.left<AuditSinkOpenFailure>({ _tag: 'AuditLogUnreadable' })
   }
   store.right.onStopped(onStopped)
-  const sinkOptions = { store: store.right, folded, covered: fold.covered(), controllerKey, periodMillis, wasRepaired }
+  const sinkOptions = {
+    store: store.right,
+    folded,
+    covered: fold.covered(),
+    replayedBytes: fold.replayedBytes(),
+    controllerKey,
+    periodMillis,
+    wasRepaired,
+  }
   return E.right(startAuditSink(env, sinkOptions))
 }
 

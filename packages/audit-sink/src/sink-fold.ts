@@ -59,11 +59,14 @@ export interface SinkFold {
   readonly result: () => FoldedSink | undefined
   /** The number of records covered by the snapshot from which the fold started. */
   readonly covered: () => number
+  /** The size of the records that were folded after it. */
+  readonly replayedBytes: () => number
 }
 
 export const auditSinkFold = (): SinkFold => {
   let folded: FoldedSink = { state: emptyAuditSink(), catalogue: auditCatalogue() }
   let covered = 0
+  let replayedBytes = 0
   let isReadable = true
   return {
     replay: {
@@ -75,6 +78,7 @@ export const auditSinkFold = (): SinkFold => {
         return true
       },
       record: (position, record) => {
+        replayedBytes += record.length
         const event = decodeAuditSinkEvent(payloadOf(record))
         if (E.isLeft(event)) isReadable = false
         if (E.isLeft(event) || !isReadable) return
@@ -84,5 +88,6 @@ export const auditSinkFold = (): SinkFold => {
     },
     result: () => (isReadable ? folded : undefined),
     covered: () => covered,
+    replayedBytes: () => replayedBytes,
   }
 }

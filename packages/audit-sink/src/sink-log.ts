@@ -14,6 +14,8 @@ export type SinkLogOptions = Readonly<{
   folded: FoldedSink
   /** The number of records that the newest snapshot covers. */
   covered: number
+  /** The size of the records after that snapshot. */
+  replayedBytes: number
 }>
 
 /** The write side of the audit sink's own log. */
@@ -25,19 +27,22 @@ export interface SinkLog {
   readonly snapshots: ReturnType<typeof keepSnapshots>
 }
 
-/** A start replays at most this many records, plus the records that arrived while the last snapshot was written. */
+/** A start replays at most this many records or kilobytes, plus the records that arrived while the last snapshot was written. */
 const SNAPSHOT_AFTER_RECORDS = 5000
 
-export const sinkLog = (logger: Logger, { store, folded, covered }: SinkLogOptions): SinkLog => {
+export const sinkLog = (logger: Logger, { store, folded, covered, replayedBytes }: SinkLogOptions): SinkLog => {
   const { state, catalogue } = folded
   const listeners = new Set<RecordsListener>()
   /** The number of log records that have been applied to `state` and `catalogue`. */
   let applied = store.durableHead().revision
+  /** One record holds up to hundreds of audit records, so their number says little about the time of a replay. */
+  let newBytes = replayedBytes
   return {
     state,
     append: async (events) => {
       const first = store.speculativeHead().revision
-      const appended = store.append(first, events.map(encodeAuditSinkEvent))
+      const payloads = events.map(encodeAuditSinkEvent)
+      const appended = store.append(first, payloads)
       if (E.isLeft(appended)) return false
       if (E.isLeft(await appended.right.durable())) return false
       for (const [i, event] of events.entries()) {
@@ -45,6 +50,7 @@ export const sinkLog = (logger: Logger, { store, folded, covered }: SinkLogOptio
         catalogue.add(first + i, event)
       }
       applied = first + events.length
+      for (const { length } of payloads) newBytes += length
       const records = events.flatMap((event) => (event.type === 'LogTaken' ? event.audit : []))
       if (records.length > 0) for (const listener of listeners) listener(records)
       return true
@@ -56,7 +62,11 @@ export const sinkLog = (logger: Logger, { store, folded, covered }: SinkLogOptio
     snapshots: keepSnapshots(store, {
       covered,
       everyRecords: () => SNAPSHOT_AFTER_RECORDS,
-      take: async () => ({ revision: applied, state: encodeSinkSnapshot({ state, catalogue }) }),
+      newBytes: () => newBytes,
+      take: async () => {
+        newBytes = 0
+        return { revision: applied, state: encodeSinkSnapshot({ state, catalogue }) }
+      },
       failed: ({ _tag: why }) => logger.log('warn', 'a snapshot of the audit sink could not be kept', { why }),
     }),
   }

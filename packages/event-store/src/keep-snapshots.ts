@@ -10,6 +10,8 @@ export type SnapshotPlan = Readonly<{
   covered: number
   /** The number of new records after which a snapshot is taken. */
   everyRecords: () => number
+  /** For a log with large records: their bytes since the last `take`. Each kilobyte then counts like a record. */
+  newBytes?: () => number
   /** Returns `undefined` to skip this snapshot. */
   take: () => Promise<TakenSnapshot | undefined>
   failed: (why: ReadFailure) => void
@@ -26,11 +28,12 @@ export interface SnapshotKeeper {
 const LAST_SNAPSHOT_AFTER_RECORDS = 1000
 /** A requested snapshot serves many starts, so it pays off sooner. */
 const REQUESTED_SNAPSHOT_AFTER_RECORDS = 200
+const BYTES_PER_RECORD = 1000
 
 /** Takes snapshots while the log grows, one at a time, so that no start has to fold a long history. */
 export const keepSnapshots = (
   store: Pick<EventStore, 'durableHead' | 'onCommitted' | 'saveSnapshot' | 'onSnapshotRequest'>,
-  { covered, everyRecords, take, failed }: SnapshotPlan,
+  { covered, everyRecords, newBytes = () => 0, take, failed }: SnapshotPlan,
 ): SnapshotKeeper => {
   let newest = covered
   let taking: Promise<void> | undefined
@@ -47,7 +50,7 @@ export const keepSnapshots = (
   }
 
   const takeAfter = (records: number): void => {
-    if (closed || store.durableHead().revision - newest < records) return
+    if (closed || Math.max(store.durableHead().revision - newest, newBytes() / BYTES_PER_RECORD) < records) return
     taking ??= save()
       // The owner handles a log that stops meanwhile. Here it only causes a failed snapshot.
       .catch((cause: unknown) => failed({ _tag: 'StoreUnavailable', cause }))
