@@ -11,8 +11,24 @@ const FOREIGN = Uint8Array.from(VALUES, (_, code) => Number(!ALPHABET.includes(S
 /** The unused bits of the last character before the padding must be zero, so that the encoding is canonical (RFC 4648 §3.5). */
 const LAST_GROUP = /^(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/][AQgw]==|[A-Za-z0-9+/]{2}[AEIMQUYcgkosw048]=)?$/
 
+type NodeBuffer = Readonly<{
+  toString: (encoding: 'base64') => string
+  write: (text: string, encoding: 'base64') => number
+}>
+interface NodeBuffers {
+  from(text: string, encoding: 'base64'): NodeBuffer
+  from(memory: ArrayBufferLike, offset?: number, length?: number): NodeBuffer
+}
+
+/** Browsers lack it. */
+const { Buffer: buffers } = globalThis as Readonly<{ Buffer?: NodeBuffers }>
+/** From this length on, Node's base64 is faster than the loops below. */
+const NATIVE_LENGTH_MIN = 256
+
 const isBase64 = (u: unknown): u is Base64 => {
   if (typeof u !== 'string' || u.length % 4 !== 0) return false
+  // Node's decoder skips foreign characters, so only the round trip shows that the text is canonical.
+  if (buffers && u.length >= NATIVE_LENGTH_MIN) return buffers.from(u, 'base64').toString('base64') === u
   // On random characters, a lookup table is four times as fast as a regular expression.
   let foreign = 0
   for (let at = 0; at < u.length - 4; at += 1) foreign |= FOREIGN[u.charCodeAt(at)] ?? 1
@@ -28,6 +44,9 @@ const PADDING = '='.charCodeAt(0)
 /** Base64 text of `bytes`, with padding. */
 export const toBase64 = (bytes: Uint8Array): Base64 => {
   const { length } = bytes
+  if (buffers && length >= NATIVE_LENGTH_MIN) {
+    return buffers.from(bytes.buffer, bytes.byteOffset, length).toString('base64') as Base64
+  }
   // Logs can be hundreds of megabytes. Building the string once at the end is four times as fast as appending characters.
   const codes = new Uint8Array(Math.ceil(length / 3) * 4)
   for (let i = 0, o = 0; i < length; i += 3, o += 4) {
@@ -44,6 +63,10 @@ export const toBase64 = (bytes: Uint8Array): Base64 => {
 export const fromBase64 = (text: Base64): Uint8Array => {
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0
   const bytes = new Uint8Array((text.length / 4) * 3 - padding)
+  if (buffers && text.length >= NATIVE_LENGTH_MIN) {
+    buffers.from(bytes.buffer).write(text, 'base64')
+    return bytes
+  }
   const valueAt = (place: number): number => VALUES[text.charCodeAt(place)] ?? 0
   // Writes past the end of a byte array are ignored, which discards the padding.
   for (let i = 0, o = 0; i < text.length; i += 4, o += 3) {

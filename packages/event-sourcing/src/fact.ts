@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { canonicalJson, type Json } from './canonical-json.ts'
 import { Cause } from './cause.ts'
+import { struct } from './codecs.ts'
 import { parseJsonBytes } from './parse-json.ts'
 import { quickDecoder } from './quick-decoder.ts'
 import { utf8Bytes } from './utf8.ts'
@@ -20,16 +21,13 @@ export type FactCodec<Event> = Readonly<{
   decode: (record: Uint8Array) => E.Either<DecodeError, Fact<Event>>
 }>
 
-const decodeStored = quickDecoder(
-  t.strict({
-    at: t.number,
-    cause: t.union([t.undefined, Cause]),
-    clockAt: t.union([t.undefined, t.number]),
-    type: t.string,
-    version: t.number,
-    data: t.unknown,
-  }),
+/** The record around an event. */
+export const StoredFact = struct(
+  { at: t.number, type: t.string, version: t.number, data: t.unknown },
+  { cause: Cause, clockAt: t.number },
 )
+
+const decodeStored = quickDecoder(StoredFact)
 
 /** The codec of the facts in a log. `name` appears in the errors for malformed records. */
 export const factCodec = <Event>(name: string, events: EventCodec<Event>): FactCodec<Event> => ({

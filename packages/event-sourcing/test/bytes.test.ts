@@ -22,7 +22,8 @@ test('decoding matches the RFC 4648 test vectors', (t) => {
   for (const [text, encoded] of VECTORS) t.deepEqual(fromBase64(encoded as never), utf8Bytes(text))
 })
 
-testProp('every byte string survives a round trip', [fc.uint8Array()], (t, bytes) => {
+testProp('every byte string survives a round trip', [fc.uint8Array({ maxLength: 600, size: 'max' })], (t, whole) => {
+  const bytes = whole.subarray(1, -1)
   const text = toBase64(bytes)
   t.is<string, string>(text, Buffer.from(bytes).toString('base64'))
   t.true(Base64Codec.is(text))
@@ -53,8 +54,10 @@ test('missing or misplaced padding, and nonzero padding bits, are refused', (t) 
     'Zm 9v',
     'Zm9v\n',
     'Zm-_',
+    'Zm9Ŷ',
   ]) {
     t.false(Base64Codec.is(text))
+    t.false(Base64Codec.is('Zm9v'.repeat(100) + text))
     t.true(E.isLeft(Base64Codec.decode(text)))
   }
 })

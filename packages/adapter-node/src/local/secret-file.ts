@@ -1,4 +1,5 @@
-import { mkdir, readFile } from 'node:fs/promises'
+import { readFileSync } from 'node:fs'
+import { mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { writeWholeFile } from './whole-file.ts'
 
@@ -17,7 +18,8 @@ export const writeCertificate = async (path: string, pem: string): Promise<void>
 /** Reads a text file. Returns `undefined` if it does not exist, and rejects if it is unreadable. */
 export const readFileIfAny = async (path: string): Promise<string | undefined> => {
   try {
-    return await readFile(path, 'utf8')
+    // These files are small, and an asynchronous read takes four trips through the thread pool.
+    return readFileSync(path, 'utf8')
   } catch (cause) {
     if (cause instanceof Error && 'code' in cause && cause.code === 'ENOENT') return undefined
     throw cause

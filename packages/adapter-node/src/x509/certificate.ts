@@ -82,9 +82,9 @@ export const parseCertificate = (der: Uint8Array): ParsedCertificate | undefined
   return parsed
 }
 
-/** Extracts the public key without validating the rest of the certificate. Returns `undefined` if `der` is not a certificate. */
+/** Extracts the public key even if the rest of the certificate is invalid. Returns `undefined` if `der` is not a certificate. */
 export const publicKeyOfCertificate = (der: Uint8Array): KeyObject | undefined =>
-  unlessThrown(() => new X509Certificate(der).publicKey)
+  unlessThrown(() => (parseCertificate(der)?.x509 ?? new X509Certificate(der)).publicKey)
 
 /** Extracts the public key of a certificate request (RFC 2986). Returns `undefined` if `der` is not a request. */
 export const publicKeyOfRequest = (der: Uint8Array): KeyObject | undefined => {

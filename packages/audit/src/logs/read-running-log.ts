@@ -14,11 +14,17 @@ const damaged = (log: LogName, position: number, what: string): E.Either<Problem
   E.left({ code: 'LogDamaged', message: `The log of ${log} is damaged at record ${position} (${what}).` })
 
 /** Streams a log from its service, and verifies each record. */
-export const readRunningLog =
-  (control: Control, env: HasSha256, { log, length: cut, is }: LogOffer): LogSource['read'] =>
-  async (length = is === undefined ? cut : Infinity, visit, from = 0) => {
-    const key = await control.call('logKey', { log })
+export const readRunningLog = (
+  control: Control,
+  env: HasSha256,
+  { log, length: cut, is }: LogOffer,
+): LogSource['read'] => {
+  let knownKey: E.Right<Readonly<{ macKey: Base64 }>> | undefined
+  return async (length = is === undefined ? cut : Infinity, visit, from = 0) => {
+    if (length === 0 && is === undefined) return E.right(undefined)
+    const key = knownKey ?? (await control.call('logKey', { log }))
     if (E.isLeft(key)) return key
+    knownKey = key
     const start = from === 0 ? emptyLog(env, identityOf(log)) : { revision: from }
     const verifier = recordVerifier(env, macUnder(env, fromBase64(key.right.macKey)), start)
     const to = Math.min(length, Number.MAX_SAFE_INTEGER)
@@ -50,6 +56,7 @@ export const readRunningLog =
     const missing = is === undefined && wanted && verifier.revision() < (length === Infinity ? cut : length)
     return missing ? damaged(log, verifier.revision(), 'gap') : E.right(undefined)
   }
+}
 
 /** The controller's log of a running instance, without a cut, so that no other service has to respond. */
 export const runningControllerLog = (control: Control, env: HasSha256): LogSource => {
