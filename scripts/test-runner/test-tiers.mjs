@@ -9,7 +9,6 @@ export const LONG_IN_CI = ['start-pages', 'kits/vitest', 'compose-start', 'chaos
 
 /** CI runs only these tests of the other parts that guard a promise. @type {Record<string, string[]>} */
 export const CASES_IN_CI = {
-  'install/package': ['every example of hsmlab/testing in the manual*'],
   'released/clients': ['*installed client of release 0.6.0*'],
   'released/data-folder': ['*of 0.6.0 opens*'],
   'own-program/same-findings': ['*replaces_key.py*slowed*', '*buggy.mjs under race*unrelated*', '*hides_error is*'],
@@ -27,6 +26,7 @@ export const RUNS_ALONE = 'compose/busy-machine'
 export const MAIN_END_TO_END = [
   'test/aws-api/aws-sdk.int.test.ts',
   'test/cloudhsm-cli/key-walk-through.int.test.ts',
+  'test/costs/costs.int.test.ts',
   'test/faults/chaos.int.test.ts',
   'test/own-program/run.int.test.ts',
   'test/pkcs11/pkcs11-tool.int.test.ts',
