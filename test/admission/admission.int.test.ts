@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { hsmsOf, succeeds } from '../support/cluster.ts'
-import { ADMIN, type Instance, makeHome, PIN, startInstance, up } from '../support/instance.ts'
+import { ADMIN, type Instance, makeHome, PIN, startInstance, up, upOnWarmHost } from '../support/instance.ts'
 import { ownAddress } from '../support/network.ts'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
@@ -33,7 +33,7 @@ test.serial('with --strict, only running programs survive the replacement of the
   if (!hasProgramTools(t)) return
   const listener = ownAddress()
   const home = await makeHome(t)
-  const first = await up(t, home, '--strict', '--listen', listener)
+  const first = await upOnWarmHost(t, home, '--strict', '--listen', listener)
   const instance = { ...home, ...first }
   const { eniIp, replace } = await configureOneAddress(t, instance)
   const program = await running(t, instance)
@@ -118,7 +118,7 @@ test.serial('a client with a certificate connects after a restart of an instance
     t.is((await runAsAdmin(instance, { certificate: 'own' }, `cluster mtls ${command}`)).status, 0)
   }
   await instance.stop()
-  await up(t, instance, '--listen', listener)
+  await upOnWarmHost(t, instance, '--listen', listener)
   t.regex(await startOnce(t, instance, { listener, certificate: 'own' }), CLUSTER_ID)
   t.is(await startOnce(t, instance, { listener }), REFUSED)
   await issue(t, instance, 'next', 'root')

@@ -10,7 +10,7 @@ import { historyOf } from '../support/audit/key-history.ts'
 import { makeKey } from '../support/make-key.ts'
 import { ownAddress, remotePrograms } from '../support/network.ts'
 import { files, systemPrograms } from '../support/pkcs11.ts'
-import { type Home, makeHome, PIN, up, USER1 } from '../support/instance.ts'
+import { type Home, makeHome, PIN, upOnWarmHost, USER1 } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { shareInstance } from '../support/shared-instance.ts'
@@ -189,7 +189,7 @@ test.serial(
     )()
     await instance.hsmlab('save', 'state.tgz')
     const home = await makeHome(t)
-    const restored = await up(t, home, '--from', instance.file('state.tgz'))
+    const restored = await upOnWarmHost(t, home, '--from', instance.file('state.tgz'))
     t.deepEqual(await usesIn(home), await usesIn(instance))
     const there = ownModule(t, { ...home, ...restored })
     if (there === undefined) return
@@ -210,7 +210,7 @@ test.serial(
     t.true(before.every((use, index) => after[index]?.operation === 'lost' || after[index]?.handle === use.handle))
 
     await rm(join(home.data, 'key-uses'), { recursive: true })
-    const damaged = await up(t, home)
+    const damaged = await upOnWarmHost(t, home)
     t.regex((await home.hsmlab('status')).text, /Uses of keys before \S+ may be missing/)
     const verified = await home.hsmlab('audit', 'verify')
     t.regex(verified.text, /^key-uses {2}NOT INTACT\n.*\n.*references from key-uses\/0 on name other records/m)

@@ -1,9 +1,8 @@
-import type { ExecutionContext, TestFn } from 'ava'
+import { type ExecutionContext, registerCompletionHandler, type TestFn } from 'ava'
 import { chromium, type Browser, type Page } from 'playwright-core'
 import axe from 'axe-core'
 import { TIMEOUT_MILLIS } from '../support/until.ts'
 import type { Owner } from '../support/instance.ts'
-import { sharedOwner } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
 /** Disables the browser's startup requests to its vendor, which the test network cannot reach. */
@@ -26,14 +25,15 @@ const closePages = async (browser: Browser | undefined): Promise<void> => {
   await Promise.all((browser?.contexts() ?? []).map((context) => context.close()))
 }
 
-/** Shares one browser among the tests of a file. The returned function gives the browser, or `undefined` if Chromium is missing. */
-export const shareBrowser = (test: Pick<TestFn, 'after' | 'afterEach'>) => {
-  const owner = sharedOwner(test)
-  let opened: Promise<Browser> | undefined
+const PROCESS: Owner = { teardown: (end) => registerCompletionHandler(() => void end()) }
+let opened: Promise<Browser> | undefined
+
+/** Shares one browser among the tests of a process. The returned function gives the browser, or `undefined` if Chromium is missing. */
+export const shareBrowser = (test: Pick<TestFn, 'afterEach'>) => {
   test.afterEach.always(async () => closePages(await opened))
   return async (t: ExecutionContext): Promise<Browser | undefined> => {
     const path = requireTool(t, 'chromium')
-    return path === undefined ? undefined : (opened ??= openBrowser(owner, path))
+    return path === undefined ? undefined : (opened ??= openBrowser(PROCESS, path))
   }
 }
 

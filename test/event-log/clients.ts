@@ -2,7 +2,7 @@ import { clientsOf } from '../policies/lab.ts'
 import type { Running } from '../support/instance.ts'
 
 /** AWS SDK clients without retries, and a reader for the endpoint's own HTTP pages. */
-export const clientsAt = ({ ready: { endpoint } }: Running) => {
+export const clientsAt = ({ ready: { endpoint } }: Pick<Running, 'ready'>) => {
   const clients = clientsOf(endpoint, { accessKeyId: '000000000000', secretAccessKey: 'any' })
   return {
     ...clients,

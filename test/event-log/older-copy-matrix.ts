@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path'
 import type { ExecutionContext, TestFn } from 'ava'
 import { servicesIn } from '@hsmlab/instance'
 import type { InstanceStatus } from '@hsmlab/protocol/local'
-import { type Home, makeHome, up } from '../support/instance.ts'
+import { type Home, makeHome, up, upOnWarmHost } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 import { valuesOf } from './damage-oracle.ts'
 import { reportedLoss, useEveryService } from './repair-matrix.ts'
@@ -34,7 +34,7 @@ const copyFolder = (from: string, to: string): Promise<void> =>
 const makeCopies = async (t: ExecutionContext, teardown: (end: () => unknown) => void): Promise<Copies> => {
   const home = await makeHome({ teardown })
   const copies = { stopped: home.file('stopped'), running: home.file('running'), killed: home.data }
-  const first = await up({ teardown }, home)
+  const first = await upOnWarmHost({ teardown }, home)
   await useEveryService(t, home, first, 'first')
   await first.stop()
   await copyFolder(home.data, copies.stopped)
@@ -93,7 +93,7 @@ const raisesNoAlarm = async (t: ExecutionContext, copy: string): Promise<void> =
   await copyFolder(copy, home.data)
   const stopped = await home.hsmlab('audit', 'verify')
   t.is(stopped.status, 0, stopped.text)
-  await up(t, home)
+  await upOnWarmHost(t, home)
   t.deepEqual(reportedLogs(await home.status()), [])
 }
 
@@ -101,7 +101,7 @@ const hsmsRecover = async (t: ExecutionContext, copies: Copies, each: Case): Pro
   const home = await makeHome(t)
   await copyFolder(copies.killed, home.data)
   await replace(home, copies, ZONE_FOLDER, each)
-  await up(t, home)
+  await upOnWarmHost(t, home)
   const status = await until(home.status, hasEqualHsms)
   t.is(status.clusters[0]?.hsms[0]?.keys, 2 * MOMENTS.length)
   t.deepEqual(reportedLogs(status), [])
@@ -141,7 +141,7 @@ const isNoticed = async (t: ExecutionContext, copies: Copies, logs: ReadonlyArra
 
   const repaired = await home.hsmlab('repair', '--yes')
   t.is(repaired.status, 0, repaired.text)
-  const second = await up(t, home)
+  const second = await upOnWarmHost(t, home)
   // Without the controller's log there is no cluster.
   const hasCluster = each.from !== 'nowhere' || !logs.includes('controller')
   const status = await until(home.status, (now) => !hasCluster || hasEqualHsms(now))
@@ -196,13 +196,13 @@ export const olderCopyMatrix = (test: TestFn, cases: ReadonlyArray<Case>): void 
       await replace(home, copies, 's3', { folders: ['s3'], from: 'stopped', keepsFiles: true })
       await rm(join(home.data, 'heads'), { recursive: true })
       const before = await objectFiles(home.data)
-      for (let start = 0; start < 2; start++) await (await up(t, home)).stop()
+      for (let start = 0; start < 2; start++) await (await upOnWarmHost(t, home)).stop()
       t.deepEqual([...(await objectFiles(home.data))].toSorted(), [...before].toSorted())
 
       const unknown = join(home.data, 's3', 'objects.unknown')
       await cp(unknown, join(home.data, 's3', 'objects'), { recursive: true })
       await rm(unknown, { recursive: true })
-      await (await up(t, home)).stop()
+      await (await upOnWarmHost(t, home)).stop()
       t.true((await objectFiles(home.data)).size <= before.size - 4, 'the objects of two runs are gone')
     },
   )

@@ -8,7 +8,7 @@ import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { policy } from '@hsmlab/aws-front/testing'
 import { SEED } from '@hsmlab/ports/seed'
-import { dataOf, type Home, makeHome, type Running, up, USER1 } from '../support/instance.ts'
+import { dataOf, type Home, makeHome, type Instance, up, upOnWarmHost, USER1 } from '../support/instance.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { until } from '../support/until.ts'
 import { clientsAt } from './clients.ts'
@@ -37,7 +37,7 @@ const cli = async (t: ExecutionContext, home: Home, line: string) => {
 export const useEveryService = async (
   t: ExecutionContext,
   home: Home,
-  running: Running,
+  running: Pick<Instance, 'ready'>,
   name: string,
 ): Promise<void> => {
   const { kms, s3, ec2, iam, redshift, cloudtrail } = clientsAt(running)
@@ -96,7 +96,7 @@ const makeTemplate = async (t: ExecutionContext, teardown: (end: () => unknown) 
   const home = await makeHome({ teardown })
   let audit = ''
   for (const name of RUNS) {
-    const running = await up({ teardown }, home)
+    const running = await upOnWarmHost({ teardown }, home)
     await useEveryService(t, home, running, name)
     if (name === RUNS.at(-1)) audit = (await home.hsmlab('audit', 'show', '--json')).text
     await running.stop()
@@ -189,7 +189,7 @@ const runCase = async (t: ExecutionContext, template: Template, each: Case): Pro
   const gapped = await startAndRepair(t, home)
   const hasGaps = (log: string): boolean => gapped.some((report) => report.log === log)
 
-  const running = await up(t, home)
+  const running = await upOnWarmHost(t, home)
   const status = await until(home.status, ({ clusters }) => {
     const hsms = clusters[0]?.hsms ?? []
     return hsms.length === 3 && hsms.every(({ state, keys }) => state === 'ACTIVE' && keys === 2 * RUNS.length)

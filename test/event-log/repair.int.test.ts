@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { levelDisk } from '@hsmlab/adapter-leveldb'
 import { REGION_LOGS } from '@hsmlab/region/services'
-import { type Home, makeHome, startInstance, up, USER1 } from '../support/instance.ts'
+import { type Home, makeHome, startInstance, up, upOnWarmHost, USER1 } from '../support/instance.ts'
 import { clientsAt } from './clients.ts'
 import { servesOrExplains, withoutRecord } from './controller-gaps.ts'
 import { alterRecord, valuesOf } from './damage-oracle.ts'
@@ -64,7 +64,7 @@ test.serial('a flipped bit stops only S3, and repair keeps its intact records', 
   const { repaired } = await home.asked<{ repaired: Array<{ keptIn: string }> }>('repair', '--yes')
   t.like(repaired, [{ log: 's3', lost: 1, dropped: 1, kept: 3 }])
 
-  const after = clientsAt(await up(t, home))
+  const after = clientsAt(await upOnWarmHost(t, home))
   t.deepEqual([await after.read('a'), await after.read('c')], ['first', 'third'])
   await t.throwsAsync(after.read('b', 'drafts'), { name: 'NoSuchBucket' })
   t.is(await filesBelow(join(repaired[0]!.keptIn, 'objects')), 3)
@@ -99,7 +99,7 @@ test.serial('repair --reset empties one service, and the others keep their data'
   await rm(join(home.data, 's3'), { recursive: true })
   t.regex((await home.hsmlab('repair', 's3', '--reset', '--yes')).text, /^Reset s3/)
   t.regex((await home.hsmlab('repair', 'cloudtrail', '--reset', '--yes')).text, /^Reset cloudtrail/)
-  const { s3, kms } = clientsAt(await up(t, home))
+  const { s3, kms } = clientsAt(await upOnWarmHost(t, home))
   t.deepEqual((await s3.listBuckets({})).Buckets ?? [], [])
   t.like(await kms.describeKey({ KeyId }), { KeyMetadata: { Enabled: true } })
   t.like((await home.status()).logRepairs, [
@@ -112,7 +112,7 @@ test.serial('tagging networks and reading other objects still work while EBS and
   const home = await copyOfIntact(t)
   for (const log of ['ebs', 'kms']) await flipBit(home, log, 0)
   await writeFile(home.file('fixtures.yaml'), 'kms:\n  - id: 1234abcd-12ab-34cd-56ef-1234567890ab\n')
-  const { ec2, read } = clientsAt(await up(t, home, '--fixtures', home.file('fixtures.yaml')))
+  const { ec2, read } = clientsAt(await upOnWarmHost(t, home, '--fixtures', home.file('fixtures.yaml')))
   const [, vpcId = ''] = /<vpcId>([^<]+)/.exec(await ec2('DescribeVpcs', {})) ?? []
   await ec2('CreateTags', { 'ResourceId.1': vpcId, 'Tag.1.Key': 'a', 'Tag.1.Value': 'b' })
   await t.throwsAsync(ec2('DescribeVolumes', {}), { message: /EBS is stopped/ })
@@ -134,7 +134,7 @@ test.serial('hsmlab starts when every log has lost its head file, and one repair
   t.regex((await home.hsmlab('audit', 'verify')).text, /^controller {2}NOT INTACT$/m)
   const repaired = await home.hsmlab('repair', '--stop', '--yes')
   t.is(repaired.status, 0, repaired.text)
-  const after = clientsAt(await up(t, home))
+  const after = clientsAt(await upOnWarmHost(t, home))
   t.is(await after.read('a'), 'first')
   t.true(await listsKeys(home))
   t.is((await home.status()).logProblems, undefined)
@@ -149,7 +149,7 @@ test.serial(
     t.is(await clientsAt(await up(t, home)).read('a'), 'first')
     t.regex((await home.hsmlab('status')).text, /The controller is stopped\. The store of its backups is damaged/)
     t.regex((await home.hsmlab('repair', '--stop', '--yes')).text, /^Repaired controller\. No record is lost/)
-    await up(t, home)
+    await upOnWarmHost(t, home)
     t.true(await listsKeys(home))
   },
 )
@@ -157,6 +157,6 @@ test.serial(
 test.serial('status lists the backups that are missing from the backup store', async (t) => {
   const home = await copyOfIntact(t)
   await rm(join(home.data, 'controller/backups'), { recursive: true })
-  await up(t, home)
+  await upOnWarmHost(t, home)
   t.regex((await home.hsmlab('status')).text, /These backups are damaged or missing on the disk.*: backup-\w+/)
 })

@@ -1,6 +1,7 @@
 import test from 'ava'
 import { startInstance } from '../support/instance.ts'
-import { startOverNats } from '../support/nats.ts'
+import { shareOverNats, startOverNats } from '../support/nats.ts'
+import { sharedOwner, shareInstance } from '../support/shared-instance.ts'
 import { failsCallsDuringBackup, missesUsersWhileJoining, replacesHsms, staysInitialized } from './cluster-incidents.ts'
 
 const INCIDENTS = {
@@ -10,10 +11,14 @@ const INCIDENTS = {
   'slow-activation keeps an activated cluster INITIALIZED, so that CreateHsm fails': staysInitialized,
 }
 
+const [embedded, overNats] = [shareInstance(test), shareOverNats(sharedOwner(test))]
+
 for (const [title, check] of Object.entries(INCIDENTS)) {
-  test.serial(title, async (t) => check(t, await startInstance(t)))
+  // This check leaves only one HSM.
+  const needsOwn = check === replacesHsms
+  test.serial(title, async (t) => check(t, await (needsOwn ? startInstance(t) : embedded())))
   test.serial(`over NATS, ${title}`, async (t) => {
-    const instance = await startOverNats(t)
+    const instance = await (needsOwn ? startOverNats : overNats)(t)
     if (instance !== undefined) await check(t, instance)
   })
 }

@@ -17,7 +17,7 @@ import { systemPrograms } from '../support/pkcs11.ts'
 import { wireSigners } from '../support/signers.ts'
 import { until } from '../support/until.ts'
 
-/** The incidents of a cluster as real clients see them. Each check takes a new instance, embedded or over NATS. */
+/** The incidents of a cluster as real clients see them. Each check takes an instance with one cluster of three HSMs, embedded or over NATS. */
 
 type UserList = Readonly<{ users: ReadonlyArray<Readonly<{ username: string; 'cluster-coverage': string }>> }>
 

@@ -8,7 +8,7 @@ import { startJoined } from '@hsmlab/instance/join'
 import { agreement, hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
 import { type NatsInstance, overNats, startNats } from '../support/nats.ts'
 import { labelsOf } from '../support/nats-services.ts'
-import { type Home, makeHome, startInstance, up } from '../support/instance.ts'
+import { type Home, makeHome, startInstance, up, upOnWarmHost } from '../support/instance.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 import { allConnected, otherHost, expectRefusal, tokenFor } from './folder-hosts.ts'
@@ -129,6 +129,6 @@ step('the history can be replayed after a proxy is forgotten', async (t, { insta
 test('a single-process instance refuses to invite, and explains how to start for several hosts', async (t) => {
   const home = await makeHome(t)
   await expectRefusal(t, home, 'NatsNeeded', 'up', '--join-at', '127.0.0.1')
-  await up(t, home, '--empty')
+  await upOnWarmHost(t, home, '--empty')
   t.regex((await home.hsmlab('invite', 'proxy')).text, /start with: hsmlab up --nats URL --join-at ADDRESS/)
 })

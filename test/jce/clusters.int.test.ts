@@ -11,6 +11,7 @@ import { ownAddress } from '../support/network.ts'
 import { makeNonFipsCluster } from '../support/non-fips-cluster.ts'
 import { root } from '../support/repository.ts'
 import { killGroup, launch, run } from '../support/run.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
 type ClusterList = Readonly<{
@@ -19,7 +20,11 @@ type ClusterList = Readonly<{
 /** The argument of CloudHsmClusters.java, and the line that it must print. */
 type Case = readonly [provider: string, line: RegExp]
 
+const shared = shareInstance(test)
+
 const javaArguments = (t: ExecutionContext, name: string): ReadonlyArray<string> => [
+  // These programs end before the optimizing compiler pays off.
+  '-XX:TieredStopAtLevel=1',
   '-cp',
   toolOf(t, 'cloudhsm-jce.jar'),
   join(root, 'test/jce', `${name}.java`),
@@ -91,7 +96,7 @@ test.serial('each Java provider reaches the cluster that its configuration names
 
 test.serial('the jar never dials the address of a simulated HSM', async (t) => {
   if (!hasTools(t, 'cloudhsm-jce.jar', 'unshare')) return
-  const { data } = await startInstance(t)
+  const { data } = await shared()
   const { folder: cwd, file } = await makeHome(t)
   const ca = join(data, 'customerCA.crt')
   const cluster = { hsm_ca_file: ca, servers: [{ hostname: '10.0.1.10' }] }
@@ -109,7 +114,7 @@ test.serial('the jar never dials the address of a simulated HSM', async (t) => {
 
 test.serial('with one HSM left, a Java program uses the key that it has kept, and cannot look it up', async (t) => {
   if (requireTool(t, 'cloudhsm-jce.jar') === undefined) return
-  const instance = await startInstance(t)
+  const instance = await shared()
   const generate = 'key generate-symmetric aes --label kept --key-length-bytes 32 --attributes encrypt=true'
   t.is((await instance.cloudhsmCli(USER1, ...generate.split(' '))).status, 0)
   const env = { ...LOGIN, HSMLAB_DATA: instance.data }

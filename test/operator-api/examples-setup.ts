@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { Program } from '@hsmlab/ports/programs'
-import { type Arguments, startInstance } from '../support/instance.ts'
+import { type Arguments, makeHome, upOnWarmHost } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run, type RunOptions } from '../support/run.ts'
 
@@ -11,7 +11,7 @@ export const NODE_TEST = ['--test', '--test-reporter', 'tap']
 
 /** Runs a suite twice on one instance. In between, it leaves the faults of an interrupted test. Returns the output of both runs. */
 export const twice = async (t: ExecutionContext, { cwd, env }: RunOptions, program: Program, ...args: Arguments) => {
-  const instance = await startInstance(t, { permanent: true, args: ['--allow-reset'] })
+  const instance = await upOnWarmHost(t, await makeHome(t), '--allow-reset')
   const options = { cwd: cwd ?? instance.folder, env: { ...instance.env, ...env } }
   const first = await run(program, args, options)
   for (const fault of [

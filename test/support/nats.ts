@@ -21,10 +21,19 @@ export const overNats = ({ url, monitor }: NatsServer): Arguments => ['--nats', 
 
 export type NatsInstance = PermanentInstance & Readonly<{ server: NatsServer }>
 
+const startFor = async (owner: Owner, t: ExecutionContext, args: Arguments): Promise<NatsInstance | undefined> => {
+  const server = await startNats(t, 'always', owner)
+  return (
+    server && { ...(await startInstance(owner, { permanent: true, args: [...overNats(server), ...args] })), server }
+  )
+}
+
 /** Starts an instance with its own NATS server. */
-export const startOverNats = async (t: ExecutionContext, ...args: Arguments): Promise<NatsInstance | undefined> => {
-  const server = await startNats(t)
-  return server === undefined
-    ? undefined
-    : { ...(await startInstance(t, { permanent: true, args: [...overNats(server), ...args] })), server }
+export const startOverNats = (t: ExecutionContext, ...args: Arguments): Promise<NatsInstance | undefined> =>
+  startFor(t, t, args)
+
+/** Like `startOverNats`, once for all serial tests of `owner`. */
+export const shareOverNats = (owner: Owner): ((t: ExecutionContext) => Promise<NatsInstance | undefined>) => {
+  let instance: NatsInstance | undefined
+  return async (t) => (instance ??= await startFor(owner, t, []))
 }

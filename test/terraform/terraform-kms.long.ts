@@ -6,7 +6,7 @@ import { run } from '../support/run.ts'
 import { withTerraform } from '../support/terraform.ts'
 import { requireTool } from '../support/tools.ts'
 
-/** The short Terraform test, which `.ci/run` runs. */
+/** The short Terraform test. */
 
 const KMS = `
 provider "aws" {}

@@ -31,10 +31,16 @@ const PARTS = {
 }
 
 /** A test file that notes each of its runs. */
-const testFile = (name: string, body = '', top = ''): string => `import fs from 'node:fs'; import test from 'ava'; ${top}
+const testFile = (
+  name: string,
+  body = '',
+  top = '',
+): string => `import fs from 'node:fs'; import test from 'ava'; ${top}
   test('${name} works', async (t) => { fs.appendFileSync('runs', '${name}\\n'); t.true(fs.existsSync('runs')); ${body} })`
 
-const tiers = (cases = {}): string => `export const BUDGET_PROCESSOR_SECONDS = 1, RUNS_ALONE = '', OFFLINE = [], MAIN_END_TO_END = [],
+const tiers = (
+  cases = {},
+): string => `export const BUDGET_PROCESSOR_SECONDS = 1, RUNS_ALONE = '', OFFLINE = [], MAIN_END_TO_END = [],
   SLOW_PACKAGE_TESTS = [], LONG_IN_CI = ['passes'], CASES_IN_CI = ${JSON.stringify(cases)}`
 
 const makeRepository = async (t: ExecutionContext, files: Readonly<Record<string, string>> = {}) => {
@@ -132,7 +138,8 @@ test('the processor time includes a process that nobody waits for', async (t) =>
 })
 
 test('.ci/run runs no test after a failed check, and all tests after a failed test', async (t) => {
-  const npm = (failing: string): string => `#!/bin/sh\necho "$*" >>runs\necho 1 passed, 0 failed, 0 left out\n[ "$*" != '${failing}' ]`
+  const npm = (failing: string): string =>
+    `#!/bin/sh\necho "$*" >>runs\necho 1 passed, 0 failed, 0 left out\n[ "$*" != '${failing}' ]`
   const files = { 'scripts/install-test-tools': '', 'packages/cli/bin/hsmlab.mjs': '', 'bin/npm': npm('run check') }
   const { ci, runs, write } = await makeRepository(t, files)
   const { status, text } = await ci()
