@@ -9,12 +9,10 @@ import { root } from '../build/sources.mjs'
 
 const STEPS = [
   ['turbo boundaries --no-update-notifier'],
-  // The later steps read the declarations that this step writes.
-  ['npm run check:types'],
-  ['node scripts/check/check-words.mjs', 'node scripts/check/check-results.mjs'],
-  ['npm run check:native'],
-  ['npm run unused'],
-  ['npm run format:check', 'npm run lint'],
+  // The later steps read the declarations that the type check writes.
+  ['npm run check:types', 'npm run format:check', 'node scripts/check/check-words.mjs'],
+  ['npm run lint', 'node scripts/check/check-results.mjs'],
+  ['npm run check:native', 'npm run unused'],
 ]
 
 const env = { ...process.env, TURBO_TELEMETRY_DISABLED: '1' }

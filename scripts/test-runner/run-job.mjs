@@ -62,7 +62,7 @@ export const runJob = async (job, settings) => {
   mkdirSync(dirname(join(root, log)), { recursive: true })
   writeFileSync(join(root, log), `$ HSMLAB_SEED=${settings.seed} node ${args.join(' ')}\n`)
   const command = [...(OFFLINE.includes(file.id) ? LOOPBACK_ONLY : []), process.execPath, ...args]
-  let { isGood, isLate } = await supervise(command, {
+  let { isGood, isLate, stopped } = await supervise(command, {
     // With CI=true a missing tool fails its test.
     env: { ...ENVIRONMENT, HSMLAB_SEED: String(settings.seed), ...(file.tier === 'long' && { CI: 'true' }) },
     // ava stops the other jobs after five minutes without a result.
@@ -81,6 +81,7 @@ export const runJob = async (job, settings) => {
       else if (!/^ {2}[✔√]|^\s*$/.test(line)) report = [...report.slice(-REPORT_LINES_MAX), line]
     },
   })
+  if (stopped.length > 0) appendFileSync(join(root, log), `Stopped the remaining processes: ${stopped.join(' ')}\n`)
   if (settings.match.length > 0 && /^\s*[✘×] Couldn’t find any matching tests\s*$/.test(stdout))
     [isGood, stdout] = [true, '']
   const isExplained = file.args === undefined && countTests(stdout, results)

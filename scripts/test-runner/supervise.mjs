@@ -20,7 +20,7 @@ let programCount = 0
 
 /**
  * `onLine` receives all output. `onTime` receives the time since its last call, also before each line that starts with `== `. `isGood`
- * means that the program exited with 0 within `secondsMax`.
+ * means that the program exited with 0 within `secondsMax`. `stopped` names the processes that it left behind.
  * @param {string[]} command
  * @param {{ env?: NodeJS.ProcessEnv, secondsMax?: number, onLine: (line: string, isStdout: boolean) => void,
  *   onTime: (seconds: number, processorSeconds: number) => void }} options
@@ -59,6 +59,5 @@ export const supervise = async (command, { env, secondsMax = Infinity, onLine, o
   clearInterval(timer)
   const stopped = CAN_SUPERVISE ? await stopTagged(tag) : []
   await closed
-  if (stopped.length > 0) onLine(`Stopped the remaining processes: ${stopped.join(' ')}`, false)
-  return { isGood: status === 0, isLate }
+  return { isGood: status === 0, isLate, stopped }
 }
