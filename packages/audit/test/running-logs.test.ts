@@ -58,3 +58,14 @@ test('a log that is shorter than at the cut is damaged', async (t) => {
 test('if an HSM stops during a read, the rest of its log is read from its disk', async (t) => {
   t.deepEqual(await read({ stopsAfter: 2 }), [0, 1, 2])
 })
+
+test('a damaged log that offers no records is not read as an empty one', async (t) => {
+  const damage = E.left({ code: 'LogDamaged', message: 'its head file is missing' })
+  const answers = {
+    logs: E.right({ logs: [{ log: 'kms', length: 0 }] }),
+    logKey: E.right({ macKey: toBase64(macKey) }),
+  }
+  const call = async (method: string) => (method === 'logs' || method === 'logKey' ? answers[method] : damage)
+  const { sources } = right(await runningLogs({ call } as ControlClient, HASHES))
+  t.deepEqual(await sources.find(({ log }) => log === 'kms')?.read(undefined, () => true), damage)
+})

@@ -21,7 +21,6 @@ export const readRunningLog = (
 ): LogSource['read'] => {
   let knownKey: E.Right<Readonly<{ macKey: Base64 }>> | undefined
   return async (length = is === undefined ? cut : Infinity, visit, from = 0) => {
-    if (length === 0 && is === undefined) return E.right(undefined)
     const key = knownKey ?? (await control.call('logKey', { log }))
     if (E.isLeft(key)) return key
     knownKey = key
