@@ -38,8 +38,11 @@ const entries = (ava) => ({
   },
 })
 
-/** Tests and sources locate neighbouring files by their own URL, so that URL is preserved. Only child programs run from the bundle. */
-const keepAddresses = /** @type {import('esbuild').Plugin} */ ({
+/**
+ * Tests and sources locate neighbouring files by their own URL, so that URL is preserved. Only child programs run from the bundle.
+ * @type {import('esbuild').Plugin}
+ */
+const keepAddresses = {
   name: 'keep-addresses',
   setup: (bundler) =>
     bundler.onLoad({ filter: /\/dist\/.*\.js$/ }, ({ path }) => {
@@ -55,7 +58,7 @@ const keepAddresses = /** @type {import('esbuild').Plugin} */ ({
         .replaceAll('import.meta.dirname', JSON.stringify(dirname(path)))
       return { contents, loader: 'js' }
     }),
-})
+}
 
 /** @type {import('esbuild').BuildOptions} */
 const common = {

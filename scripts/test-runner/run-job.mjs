@@ -57,7 +57,8 @@ const countTests = (stdout, results) => {
 export const runJob = async (job, settings) => {
   const [[file], log, args] = [job.files, `${OUTPUT}/${job.name}.log`, argumentsOf(job, settings)]
   const zero = { passed: 0, failed: 0, seconds: 0, processorSeconds: 0 }
-  const results = job.files.map(({ id }) => /** @type {Result} */ ({ id, ...zero, leftOut: [], findings: [] }))
+  /** @type {Result[]} */
+  const results = job.files.map(({ id }) => ({ id, ...zero, leftOut: [], findings: [] }))
   let [current, stdout, report] = [/** @type {Result} */ (results[0]), '', /** @type {string[]} */ ([])]
   mkdirSync(dirname(join(root, log)), { recursive: true })
   writeFileSync(join(root, log), `$ HSMLAB_SEED=${settings.seed} node ${args.join(' ')}\n`)

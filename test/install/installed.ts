@@ -19,8 +19,9 @@ export const NODE_EXTRA_CA_CERTS = process.env['HSMLAB_REGISTRY_CA_CERTS'] ?? pr
 /** The first `npm pack` in a clone builds the libraries for other machines, and the types. */
 const NPM_MILLIS_MAX = 900_000
 
-export const npm = async (args: Arguments, cwd: string): Promise<CommandResult> => {
-  const result = await run(NPM, args, { cwd, env: { ...process.env, NODE_EXTRA_CA_CERTS }, millisMax: NPM_MILLIS_MAX })
+export const npm = async (args: Arguments, cwd: string, variables: NodeJS.ProcessEnv = {}): Promise<CommandResult> => {
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS, ...variables }
+  const result = await run(NPM, args, { cwd, env, millisMax: NPM_MILLIS_MAX })
   if (result.status !== 0) throw new Error(`npm ${args.join(' ')}: ${result.text}`)
   return result
 }

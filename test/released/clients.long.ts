@@ -38,14 +38,21 @@ const sourcesOf = async (t: ExecutionContext, commit: string): Promise<Home | un
   const archived = await run(toolOf(t, 'git'), args, { cwd: root })
   if (archived.status !== 0) return leaveOut(t, `this checkout lacks commit ${commit}: git fetch --unshallow`)
   await typeIn(t, sources)(toolOf(t, 'tar'), '-xf sources.tar')
+  await writeFile(sources.file('module-cc'), MODULE_COMPILER, { mode: 0o755 })
   return sources
 }
 
 type Libraries = Readonly<{ module: string; jar: string }>
 
-/** Creates keys with the number `index`, and signs through both libraries with the settings in `home`. */
-const signWith = async (t: ExecutionContext, { module, jar }: Libraries, home: Home, index: number): Promise<void> => {
-  const type = typeIn(t, home, { HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' })
+/** Creates keys with the number `index`, and signs through both libraries. Without `HSMLAB_DATA`, they read their installed settings. */
+const signWith = async (
+  t: ExecutionContext,
+  { module, jar }: Libraries,
+  home: Home,
+  index: number,
+  HSMLAB_DATA?: string,
+): Promise<void> => {
+  const type = typeIn(t, home, { HSMLAB_DATA, HSM_USER: 'user1', HSM_PASSWORD: 'password1' })
   const p11 = (line: string) =>
     type(toolOf(t, 'pkcs11-tool'), `--module ${module} --login --pin ${PIN} --id 0${index} ${line}`)
   await writeFile(home.file('message'), 'of an earlier release')
@@ -66,7 +73,6 @@ const signWithClientsOf = async (t: ExecutionContext, commit: string): Promise<v
   const sources = await sourcesOf(t, commit)
   if (sources === undefined) return
   const CC = sources.file('module-cc')
-  await writeFile(CC, MODULE_COMPILER, { mode: 0o755 })
   for (const each of PACKAGES) await typeIn(t, sources, { CC })(NODE, `${each}/build.mjs`)
   const module = sources.file('packages/pkcs11-module/dist/libhsmlab_pkcs11.so')
   const jar = sources.file('packages/jce-provider/dist/cloudhsm-jce.jar')
@@ -80,7 +86,7 @@ const signWithClientsOf = async (t: ExecutionContext, commit: string): Promise<v
     t.is((await remote.configure(tool, '-a', address, '--hsm-ca-cert', ca)).status, 0)
   }
 
-  for (const [index, home] of [instance, remote].entries()) await signWith(t, { module, jar }, home, index)
+  for (const [index, home] of [instance, remote].entries()) await signWith(t, { module, jar }, home, index, home.data)
 }
 
 for (const [release, commit] of Object.entries(COMMITS)) {
@@ -91,7 +97,7 @@ for (const [release, commit] of Object.entries(COMMITS)) {
 test('the installed client of release 0.6.0 signs and lists keys over the socket and over the network', async (t) => {
   const sources = await sourcesOf(t, '807b934')
   if (sources === undefined) return
-  await npm(['ci', '--prefer-offline'], sources.folder)
+  await npm(['ci', '--prefer-offline'], sources.folder, { CC: sources.file('module-cc') })
   const remote = await makeHome(t)
   const prefix = remote.file('cloudhsm')
   await typeIn(t, sources)(NODE, `packages/cli/bin/hsmlab.mjs install-client --prefix ${prefix}`)
@@ -101,12 +107,12 @@ test('the installed client of release 0.6.0 signs and lists keys over the socket
 
   const address = ownAddress()
   const instance = await startInstance(t, { args: ['--strict', '--listen', address] })
-  const works = async (home: Home, index: number): Promise<void> => {
-    await signWith(t, libraries, home, index)
-    const type = typeIn(t, home, { HSMLAB_DATA: home.data, CLOUDHSM_ROLE: 'crypto-user', CLOUDHSM_PIN: PIN })
+  const works = async (home: Home, index: number, HSMLAB_DATA?: string): Promise<void> => {
+    await signWith(t, libraries, home, index, HSMLAB_DATA)
+    const type = typeIn(t, home, { HSMLAB_DATA, CLOUDHSM_ROLE: 'crypto-user', CLOUDHSM_PIN: PIN })
     t.regex(await type(command('cloudhsm-cli'), 'key list'), new RegExp(`"label": "java${index}`))
   }
-  await works(instance, 0)
+  await works(instance, 0, instance.data)
   const ca = join(instance.data, 'customerCA.crt')
   for (const tool of ['pkcs11', 'jce', 'cli'])
     await typeIn(t, remote)(command(`configure-${tool}`), `-a ${address} --hsm-ca-cert ${ca}`)

@@ -66,6 +66,6 @@ test('a damaged log that offers no records is not read as an empty one', async (
     logKey: E.right({ macKey: toBase64(macKey) }),
   }
   const call = async (method: string) => (method === 'logs' || method === 'logKey' ? answers[method] : damage)
-  const { sources } = right(await runningLogs({ call } as ControlClient, HASHES))
+  const { sources } = right(await runningLogs({ call } as never, HASHES))
   t.deepEqual(await sources.find(({ log }) => log === 'kms')?.read(undefined, () => true), damage)
 })

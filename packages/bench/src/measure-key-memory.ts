@@ -22,7 +22,11 @@ const BASE_KEYS = 1200
 /** Adds keys to a data folder, and measures a new process on it. */
 const liveBytesWith = async (load: LoadGenerator, data: string, keys: number): Promise<number> => {
   const instance = await startInstance(data)
-  await byMakers(keys, (share) => load.fill(instance, share)).finally(instance.stop)
+  try {
+    await byMakers(keys, (share) => load.fill(instance, share))
+  } finally {
+    await instance.stop()
+  }
   const probe = `--import=data:text/javascript,${encodeURIComponent(PROBE)}`
   const args = [probe, HSMLAB, 'up', '--no-config', '--json', '--data', data, '--port', '0']
   // Cached code would differ between the two measurements.
