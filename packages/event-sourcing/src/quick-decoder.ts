@@ -99,15 +99,11 @@ export const quickDecoder = <A>(codec: t.Type<A, unknown>): ((value: unknown) =>
   return (value) => (fits(value) ? E.right(value as A) : codec.decode(value))
 }
 
-const fits = new WeakMap<t.Any, Fit>()
-
-/** Whether `value` has exactly the members of `codec`, so that it needs no conversion. False also for kinds of codec that are unknown. */
-export const fitsExactly = (codec: t.Any, value: unknown): boolean => {
-  let fit = fits.get(codec)
-  if (fit === undefined) fits.set(codec, (fit = exactFit(codec)))
-  return fit(value)
-}
+const decoders = new WeakMap<t.Any, (value: unknown) => E.Either<t.Errors, unknown>>()
 
 /** `quickDecoder` with a cache, for a codec that is known only at the call site. */
-export const decodeQuickly = <A>(codec: t.Type<A, unknown>, value: unknown): E.Either<t.Errors, A> =>
-  fitsExactly(codec, value) ? E.right(value as A) : codec.decode(value)
+export const decodeQuickly = <A>(codec: t.Type<A, unknown>, value: unknown): E.Either<t.Errors, A> => {
+  const decode = decoders.get(codec) ?? quickDecoder(codec)
+  decoders.set(codec, decode)
+  return decode(value) as E.Either<t.Errors, A>
+}

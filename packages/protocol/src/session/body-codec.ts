@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type * as t from 'io-ts'
-import { decodeQuickly, fitsExactly, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
+import { canonicalJson, decodeQuickly, type Json, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 
 /** Turns a value into the body of a request or reply, and back. `decode` gives `undefined` for a malformed body. */
 export type BodyCodec<A> = Readonly<{
@@ -11,9 +11,9 @@ export type BodyCodec<A> = Readonly<{
 /** The request and reply codecs of one operation. */
 export type Bodies<Request, Reply> = Readonly<{ request: BodyCodec<Request>; reply: BodyCodec<Reply> }>
 
-/** JSON, with its members in any order. An empty body stands for `{}`. Unknown members are dropped. */
+/** Canonical JSON, because clients compare the replies of HSMs. An empty body stands for `{}`. Unknown members are dropped. */
 export const json = <A>(codec: t.Type<A, unknown>): BodyCodec<A> => ({
-  encode: (value) => utf8Bytes(JSON.stringify(fitsExactly(codec, value) ? value : codec.encode(value))),
+  encode: (value) => utf8Bytes(canonicalJson(codec.encode(value) as Json)),
   decode: (body) => {
     const decoded = decodeQuickly(codec, body.length === 0 ? {} : parseJsonBytes(body))
     return E.isRight(decoded) ? decoded.right : undefined
@@ -21,7 +21,7 @@ export const json = <A>(codec: t.Type<A, unknown>): BodyCodec<A> => ({
 })
 
 /**
- * JSON for a large value whose members are exactly those of the codec. It is serialized without a check, and
+ * JSON for a large value whose members are exactly those of the codec. It is serialized directly, which takes a fifth of the time, and
  * decoded like `json`.
  */
 export const jsonAsItIs = <A>(codec: t.Type<A, unknown>): BodyCodec<A> => ({

@@ -66,7 +66,7 @@ test('a body of the wrong shape is rejected, and an empty body decodes as an emp
   const { request } = bodiesOf('deleteUser')
   for (const text of ['', '[]', 'null', '{"username":1}', 'no JSON']) t.is(request.decode(utf8Bytes(text)), undefined)
   const wanted = { commandId: 'a' as CommandId, username: 'alice' as Username, role: 'admin' } as const
-  t.is(utf8Text(request.encode(wanted)), '{"commandId":"a","username":"alice","role":"admin"}')
+  t.is(utf8Text(request.encode(wanted)), '{"commandId":"a","role":"admin","username":"alice"}')
   t.deepEqual(bodiesOf('userChange').reply.decode(new Uint8Array(0)), {})
 })
 
