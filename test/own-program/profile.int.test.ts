@@ -9,7 +9,8 @@ import { privateHome } from './private-home.ts'
 test('planted habits get warnings and exceed a limit, and no output has the PIN', async (t) => {
   if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
   const home = await privateHome(t, HABITS_VARIABLES)
-  const script = `export CLOUDHSM_PIN=${PIN}; hsmlab chaos call C_Sign --error CKR_DEVICE_ERROR --times 50 >&2
+  // In a short series, two pauses of a busy machine look like backoff.
+  const script = `export CLOUDHSM_PIN=${PIN}; hsmlab chaos call C_Sign --error CKR_DEVICE_ERROR --times 1000 >&2
     ${HABITS} retry sessions keys lenient && ${HABITS} login`
   const result = await home.hsmlab('run', '--profile', '--json', '--max', 'warnings=0', '--', 'sh', '-c', script)
   t.deepEqual([result.status, result.stdout.toString()], [123, 'signed\nsigned\n'], result.text)
