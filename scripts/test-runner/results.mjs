@@ -27,14 +27,17 @@ const stateOfOwner = (owner) => {
 const pathOf = ({ id }) => join(root, OUTPUT, `${id}.json`)
 
 /** Without a result, the file is stored as unfinished. @type {(file: TestFile, settings: Settings, result?: Result) => void} */
-export const storeResult = (file, { seed, match }, result) => {
+export const storeResult = (file, { seed, match, 'no-build': isUnbuilt }, result) => {
   const [draft, state] = [`${pathOf(file)}.${process.pid}`, stateOfOwner(ownerOf(file.source))]
   mkdirSync(dirname(draft), { recursive: true })
-  writeFileSync(draft, JSON.stringify({ result, seed, titles: file.cases ?? match, state, wholeState: WHOLE_STATE }))
+  writeFileSync(
+    draft,
+    JSON.stringify({ result, seed, isUnbuilt, titles: file.cases ?? match, state, wholeState: WHOLE_STATE }),
+  )
   renameSync(draft, pathOf(file))
 }
 
-/** @type {(file: TestFile) => { result?: Result, seed?: number, titles?: string[], state?: string, wholeState?: string }} */
+/** @type {(file: TestFile) => { result?: Result, seed?: number, isUnbuilt?: true, titles?: string[], state?: string, wholeState?: string }} */
 export const storedFor = (file) => JSON.parse((existsSync(pathOf(file)) && readFileSync(pathOf(file), 'utf8')) || '{}')
 
 /**
@@ -43,7 +46,9 @@ export const storedFor = (file) => JSON.parse((existsSync(pathOf(file)) && readF
  * @type {(file: TestFile, settings: Settings) => (Result & { isOutdated: boolean }) | undefined}
  */
 export const earlierPassOf = (file, settings) => {
-  const { result, seed, titles, state, wholeState } = storedFor(file)
+  const { result, seed, isUnbuilt, titles, state, wholeState } = storedFor(file)
+  // A run with --no-build may have tested older programs.
+  if (isUnbuilt && !settings['no-build']) return undefined
   const isSameRun = seed === settings.seed && ['', String(file.cases ?? settings.match)].includes(String(titles))
   const hasPassed = result?.failed === 0 && result.leftOut.length === 0 && state === stateOfOwner(ownerOf(file.source))
   return isSameRun && hasPassed ? { ...result, isOutdated: wholeState !== WHOLE_STATE } : undefined

@@ -128,9 +128,8 @@ printTimes()
 for (const finding of [...earlier, ...results].flatMap(({ findings }) => findings)) console.log(`- ${finding}`)
 printLeftOut(reasons)
 if (failures.length > 0) {
-  console.log(
-    `\nRun the failed files again: HSMLAB_SEED=${settings.seed} npm test -- ${failures.map(({ id }) => id).join(' ')}`,
-  )
+  const names = [...(options.ci ? ['--ci'] : []), ...failures.map(({ id }) => id)]
+  console.log(`\nRun the failed files again: HSMLAB_SEED=${settings.seed} npm test -- ${names.join(' ')}`)
   console.log('To include the files that your fix changes, add --resume to the first command instead.')
 }
 // .ci/run reads this line.

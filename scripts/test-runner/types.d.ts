@@ -18,7 +18,13 @@ export type TestFile = {
 /** One process of the queue. A pack runs several files. */
 export type Job = { name: string; isPack: boolean; files: [TestFile, ...TestFile[]] }
 
-export type Settings = { seed: number; match: string[]; timeoutFactor: number; isVerbose: boolean }
+export type Settings = {
+  seed: number
+  match: string[]
+  timeoutFactor: number
+  isVerbose: boolean
+  'no-build'?: boolean
+}
 
 /** `leftOut` has the reason of each test that could not run. */
 export type Result = { id: string; leftOut: string[]; findings: string[] } & Record<Figure, number>
