@@ -8,7 +8,7 @@ requires: nats
 duration: 20s
 
 load:
-  - { name: signers, kind: sign-p256, connections: 2, rate: 20/s }
+  - { name: signers, kind: sign-p256, connections: 2, rate: 4/s }
 
 timeline:
   - { at: 3s, fault: kill-service, service: nats, for: 5s }

@@ -21,6 +21,9 @@ export const OFFLINE = ['hints/hints', 'aws-api/backups']
 /** This part keeps all cores busy on purpose, so other parts would exceed their time beside it. */
 export const RUNS_ALONE = 'compose/busy-machine'
 
+/** These scenarios expect real servers to recover within seconds, so they run together after the parts that compute. */
+export const RUN_LAST = ['chaos/nats-restart', 'chaos/nats-leader-loss', 'chaos/rds-key-store-disconnected']
+
 /** The files of test/ that `npm test` runs: the main job with real clients, and the checks of the repository. */
 export const MAIN_END_TO_END = [
   'test/aws-api/aws-sdk.int.test.ts',

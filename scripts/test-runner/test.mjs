@@ -11,7 +11,7 @@ import { AVA, BUNDLES, runJob } from './run-job.mjs'
 import { SEED, SEED_MAX } from './seed.mjs'
 import { CAN_SUPERVISE, supervise } from './supervise.mjs'
 import { jobsFor } from './test-files.mjs'
-import { BUDGET_PROCESSOR_SECONDS, RUNS_ALONE } from './test-tiers.mjs'
+import { BUDGET_PROCESSOR_SECONDS, RUN_LAST, RUNS_ALONE } from './test-tiers.mjs'
 
 /** The test runner: builds, runs the selected files of all tiers in one queue, and prints a summary. */
 
@@ -65,12 +65,14 @@ const drain = async (queue) => {
  */
 const runQueue = async () => {
   /** @param {string} [group] */
-  const jobsOf = (group) => jobs.filter(({ name, files: [file] }) => name !== RUNS_ALONE && file.group === group)
+  const jobsOf = (group) => jobs.filter(({ name, files: [file] }) => ![RUNS_ALONE, ...RUN_LAST].includes(name) && file.group === group)
   const [docker, scenarios, others] = [jobsOf('docker'), jobsOf('scenario'), jobsOf()]
   const workers = Array.from({ length: options.jobs }, async (_, index) => {
     for (const queue of [[docker, scenarios][index] ?? [], others, scenarios]) await drain(queue)
   })
   await Promise.all(workers)
+  const last = jobs.filter(({ name }) => RUN_LAST.includes(name))
+  await Promise.all(workers.map(() => drain(last)))
   await drain(jobs.filter(({ name }) => name === RUNS_ALONE))
 }
 

@@ -1,4 +1,4 @@
-import { mkdir, readdir, rename } from 'node:fs/promises'
+import { cp, mkdir, readdir, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { KMS } from '@aws-sdk/client-kms'
 import { S3 } from '@aws-sdk/client-s3'
@@ -56,7 +56,10 @@ test('a reset returns keys, users, KMS, S3, faults and the clock to the checkpoi
   await makeKey(t, instance, 'discarded')
   await instance.kill()
   const folder = join(instance.data, 'reset-checkpoint')
-  await rename(join(folder, 'draft'), join(folder, 'clearing'))
+  // The kill may have interrupted the copy for the next reset, so the test completes that copy.
+  for (const stage of ['draft', 'old']) await rm(join(folder, stage), { recursive: true, force: true })
+  await cp(join(folder, 'saved-1'), join(folder, 'clearing'), { recursive: true })
+  await mkdir(join(folder, 'old'))
   await rename(join(instance.data, 'keys'), join(folder, 'old', 'keys'))
   // Any command completes the reset. A tool has created a folder of the state again meanwhile.
   await mkdir(join(instance.data, 'keys', 'stray'), { recursive: true })
