@@ -1,5 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs'
-import { join, relative, resolve } from 'node:path'
+import { join, relative, resolve, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { DeviceStorage, DiskReplacement, DiskSpace, StoreFailure } from '@hsmlab/ports'
@@ -40,6 +40,9 @@ export interface MemoryFolders extends LogFolders {
    * system's error.
    */
   readonly restore: (snapshot: LogsSnapshot) => Promise<void>
+  /** Returns only the logs in and below these folders to a snapshot. Their stores must be closed, and none of them may be on the disk. */
+  readonly restoreFolders: (snapshot: LogsSnapshot, folders: ReadonlyArray<string>) => void
+  readonly isAllInMemory: () => boolean
 }
 
 export type MemoryFoldersOptions = Readonly<{ markerPath: string; bytesMax?: number }>
@@ -176,6 +179,14 @@ export const memoryFolders = ({ markerPath, bytesMax = MEMORY_LOG_BYTES_MAX }: M
       if (writing !== undefined || [...logs.values()].some((log) => log.isMoving())) return undefined
       const images = [...logs].map(([directory, log]) => [directory, copyOf(log.image())] as const)
       return { images: new Map(images), isWritten }
+    },
+    isAllInMemory: () => !isWriting && [...logs.values()].every((log) => log.image() !== undefined && !log.isMoving()),
+    restoreFolders: ({ images }, folders) => {
+      const starts = folders.map((folder) => resolve(folder) + sep)
+      const isMeant = (directory: string): boolean => starts.some((start) => (directory + sep).startsWith(start))
+      for (const directory of logs.keys()) if (isMeant(directory)) logs.delete(directory)
+      for (const [directory, image] of images)
+        if (isMeant(directory)) logs.set(directory, new MovableLog(directory, copyOf(image), makeRoom))
     },
     restore: async (snapshot) => {
       await Promise.all([writing, ...[...logs.values()].map((log) => log.idle())])

@@ -29,6 +29,7 @@ export { type RateLimit, strictRateLimit, withRates } from './rate-limit.ts'
 export { errorOfException } from './last-catch.ts'
 export {
   actionsIn,
+  errorsIn,
   type Member,
   membersOf,
   type Micros,

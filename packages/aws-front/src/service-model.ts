@@ -110,6 +110,12 @@ export const actionOf = ({ signingName, actionPrefix = signingName }: ServiceMod
 export const actionsIn = (model: ServiceModel): ReadonlyArray<string> =>
   Object.keys(model.operations).map((operation) => actionOf(model, operation))
 
+/** The error codes of a service's operations. */
+export const errorsIn = ({ operations, shapes }: ServiceModel): ReadonlyArray<string> =>
+  [...new Set(Object.values(operations).flatMap(({ errors = [] }) => errors))].map(
+    (name) => shapes[name]?.error?.code ?? name,
+  )
+
 type Shapes = Pick<ServiceModel, 'shapes'>
 
 export const shapeOf = ({ shapes }: Shapes, name: string): Shape => {

@@ -170,6 +170,9 @@ export type LargeCluster = Readonly<{
 export type KitResets = Readonly<{
   keys: number
   emptyMillis: ReadonlyArray<number>
+  /** These two follow a test without calls, and one that creates only a standard KMS key. The others follow a use of the HSMs. */
+  afterNoCallMillis: ReadonlyArray<number>
+  afterKmsMillis: ReadonlyArray<number>
   hsmKeysMillis: ReadonlyArray<number>
   kmsKeysMillis: ReadonlyArray<number>
 }>

@@ -11,7 +11,12 @@ type Variables = Readonly<
 >
 
 /** Does what a test kit does under `hsmlab run`: it borrows the instance, and resets it over HTTP after each test. */
-const timeSuite = async ({ fill }: LoadGenerator, hsmKeys: number, kmsKeys: number): Promise<ReadonlyArray<number>> => {
+const timeSuite = async (
+  { fill }: LoadGenerator,
+  hsmKeys: number,
+  kmsKeys: number,
+  ofTest = { inHsms: 1, inKms: 1 },
+): Promise<ReadonlyArray<number>> => {
   const args = [HSMLAB, 'run', '--no-config', '--', process.execPath, HSMLAB, 'temporary']
   // `hsmlab temporary` stops when its input ends.
   const { child, output } = await startServer(process.execPath, args, {}, (text) => text.endsWith('}\n'), 'pipe')
@@ -22,7 +27,7 @@ const timeSuite = async ({ fill }: LoadGenerator, hsmKeys: number, kmsKeys: numb
     const target = { socket, pin: readyMadePin(), ...(module !== undefined && { module }) }
     const port = Number(new URL(env.AWS_ENDPOINT_URL).port)
     const createKeys = async (inHsms: number, inKms: number): Promise<void> => {
-      await fill(target, inHsms)
+      if (inHsms > 0) await fill(target, inHsms)
       for (let key = 0; key < inKms; key += 1) await askKms(port, { operation: 'CreateKey', input: {} })
     }
     const post = async (path: string): Promise<void> => {
@@ -32,7 +37,7 @@ const timeSuite = async ({ fill }: LoadGenerator, hsmKeys: number, kmsKeys: numb
       if (!response.ok) throw new BenchFailure(`${path}: ${body}`)
     }
     await createKeys(hsmKeys, kmsKeys)
-    return await timeResets(post, () => createKeys(1, 1))
+    return await timeResets(post, () => createKeys(ofTest.inHsms, ofTest.inKms))
   } finally {
     await stopServer(child)
   }
@@ -42,6 +47,8 @@ const timeSuite = async ({ fill }: LoadGenerator, hsmKeys: number, kmsKeys: numb
 export const measureKitResets = async (load: LoadGenerator, keys: number): Promise<KitResets> => ({
   keys,
   emptyMillis: await timeSuite(load, 0, 0),
+  afterNoCallMillis: await timeSuite(load, 0, 0, { inHsms: 0, inKms: 0 }),
+  afterKmsMillis: await timeSuite(load, 0, 0, { inHsms: 0, inKms: 1 }),
   hsmKeysMillis: await timeSuite(load, keys, 0),
   kmsKeysMillis: await timeSuite(load, 0, keys),
 })

@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { withControl } from '@hsmlab/adapter-node/local'
 import type { OwnProgram } from './figures.ts'
@@ -37,13 +38,25 @@ const measureStarts = async (folder: string, starts: number): Promise<ReadonlyAr
   return millis
 }
 
+/** The time of a short test between two resets. */
+const TEST_MILLIS = 100
+
 /** Times the resets of an instance, and stops it. */
 const measureResets = async ({ data, stop }: Pick<BenchInstance, 'data' | 'stop'>): Promise<ReadonlyArray<number>> => {
   try {
     return got(
       'connect',
       await withControl(data, async (control) =>
-        E.right(await timeResets(async (method) => got(method, await control.call(method, {})))),
+        E.right(
+          await timeResets(
+            async (method) => got(method, await control.call(method, {})),
+            async () => {
+              // An untouched instance would skip the restart.
+              got('chaosInject', await control.call('chaosInject', { fault: { fault: 'lose-login' }, by: 'bench' }))
+              await after(TEST_MILLIS)
+            },
+          ),
+        ),
       ),
     )
   } finally {

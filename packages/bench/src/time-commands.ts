@@ -1,4 +1,3 @@
-import { setTimeout as after } from 'node:timers/promises'
 import type { LoadGenerator } from './load.ts'
 import { runTool } from './run-tool.ts'
 import { HSMLAB, readyMadePin } from './targets.ts'
@@ -7,8 +6,6 @@ import { HSMLAB, readyMadePin } from './targets.ts'
 
 export const EXPLORE_JOBS = 2
 const RESETS = 9
-/** The time of a short test between two resets. */
-const TEST_MILLIS = 100
 /** Waits 0.1 s and creates keys. */
 const PROGRAM = 'sleep 0.1 && "$0" "$HSMLAB_PKCS11_MODULE" "$1" fill 10'
 
@@ -28,7 +25,7 @@ export const timeRun = (hsmlab = HSMLAB): Promise<number> => nodeMillis(hsmlab, 
 /** Creates a checkpoint, and times resets to it. The first reset is a warm-up, and is left out. */
 export const timeResets = async (
   call: (method: 'checkpoint' | 'reset') => Promise<unknown>,
-  test = (): Promise<void> => after(TEST_MILLIS),
+  test: () => Promise<unknown>,
 ): Promise<ReadonlyArray<number>> => {
   await call('checkpoint')
   const millis: number[] = []

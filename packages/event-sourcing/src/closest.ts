@@ -13,11 +13,15 @@ const distance = (a: string, b: string): number => {
 }
 
 /** The candidate of which `word` is probably a misspelling, or `undefined` if none is close. */
-export const closest = (word: string, candidates: ReadonlyArray<string>): string | undefined => {
+export const closest = (
+  word: string,
+  candidates: ReadonlyArray<string>,
+  distanceMax = Math.max(2, Math.floor(word.length / 3)),
+): string | undefined => {
   const begun = candidates.filter((candidate) => candidate.startsWith(word))
   if (begun.length === 1) return begun[0]
   let best: string | undefined
-  let least = Math.max(2, Math.floor(word.length / 3)) + 1
+  let least = distanceMax + 1
   for (const candidate of candidates) {
     const here = distance(word, candidate)
     if (here < least) [best, least] = [candidate, here]

@@ -120,6 +120,7 @@ export const callFaults = (
   api: Api,
   { clock, random }: HasClock & HasRandom,
   counts = new Map<string, FaultCount>(),
+  onStrike?: (faultText: string) => void,
 ): CallFaults => {
   const rng = rngOf(random)
   let rules: ReadonlyMap<string, Rule> = new Map()
@@ -182,6 +183,8 @@ export const callFaults = (
     },
     strikes: (name, isDirect, onHeld) => {
       const due = [...rules.values()].filter((rule) => isDue(rule, name, isDirect))
+      for (const [text, rule] of due.length === 0 ? [] : rules)
+        if (due.includes(rule) && (affectsResponse(rule) || STALE_ACTIONS.includes(name))) onStrike?.(text)
       const striking = due.filter(affectsResponse)
       return {
         staleness: stalenessOf(due, name),

@@ -1,6 +1,7 @@
 import type { Clock } from '@hsmlab/ports'
 import type { Api, FaultCount } from './call-faults.ts'
 import { type CallRecorder, callRecorder } from './call-recorder.ts'
+import type { FaultHits } from './fault-hits.ts'
 
 /** What hsmlab remembers about the calls of one API. It outlives the service, which a reset replaces. */
 export interface CallMemory {
@@ -9,10 +10,18 @@ export interface CallMemory {
   readonly isStarting: () => boolean
   /** The counts that the faults of a closed service had reached, by their arguments. The next service continues from those that are left. */
   readonly counts: Map<string, FaultCount>
+  /** Set if the instance reports the faults that hit no call. */
+  readonly hits: FaultHits | undefined
 }
 
-export const callMemory = (api: Api, clock: Clock, isStarting = (): boolean => false): CallMemory => ({
+export const callMemory = (
+  api: Api,
+  clock: Clock,
+  isStarting = (): boolean => false,
+  hits?: FaultHits,
+): CallMemory => ({
   recorder: callRecorder(api, clock),
   isStarting,
+  hits,
   counts: new Map(),
 })

@@ -32,15 +32,15 @@ export const watchCalls = (
   api: Api,
   env: HasClock & HasRandom,
   profiler?: Readonly<{ counter: () => CallCounter | undefined }>,
-  { recorder, counts, isStarting }: CallMemory = callMemory(api, env.clock),
+  { recorder, counts, isStarting, hits }: CallMemory = callMemory(api, env.clock),
 ): WatchedCalls => {
   const delays = faultDelays(env.clock)
-  const faults = callFaults(api, { random: env.random, clock: delays }, counts)
+  const faults = callFaults(api, { random: env.random, clock: delays }, counts, hits?.noteStrike)
   const staleAccess = hiddenChanges(env.clock)
   let isClosed = false
   return {
     watch: {
-      isOn: () => faults.isAny() || recorder.isOn() || profiler?.counter() !== undefined,
+      isOn: () => faults.isAny() || recorder.isOn() || hits?.isOn() === true || profiler?.counter() !== undefined,
       begin: (name, details = {}) => {
         const { before, after, staleness } = faults.strikes(name, true, (isHeld) => note?.setHeld(isHeld))
         const isStruck = before !== undefined || after !== undefined || staleness !== undefined
@@ -48,11 +48,16 @@ export const watchCalls = (
           recorder.isOn() && !isStarting() ? recorder.note(name, isStruck, details) : undefined
         const isProfiled = details.isReplayed !== true
         const count = isProfiled ? profiler?.counter()?.begin(name, isStruck, details) : undefined
+        hits?.noteCall(name, details)
+        const noteForHits: WatchedCall['note'] = (facts) => {
+          note?.note?.(facts)
+          if (facts.usesHsm) hits?.note('hsm')
+        }
         return {
           before,
           after,
           stale: staleAccess(staleness, note?.setStruck ?? unrecorded),
-          note: note?.note,
+          note: hits?.isOn() === true ? noteForHits : note?.note,
           end: (error) => {
             note?.end(error)
             count?.(error)

@@ -6,7 +6,7 @@ import type { AvailabilityZone } from '@hsmlab/domain'
 import { faultHandlers, type HsmNodeHandle } from '@hsmlab/operator'
 import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
 import type { InstanceFile } from '@hsmlab/protocol/local'
-import type { Closers } from './closers.ts'
+import { closeAll, type Closers } from './closers.ts'
 import { instanceFileOf } from './data-folder/instance-file.ts'
 import { clearUnfinished, keepInstance, openInstance } from './data-folder/instance-folder.ts'
 import { instanceSockets, type SocketFolders } from './data-folder/instance-sockets.ts'
@@ -19,7 +19,8 @@ import { type SharedHostState, openServices } from './runtime/open-services.ts'
 import { allApis } from './services/all-apis.ts'
 import { drawOwnKey } from './services/open-iam.ts'
 import type { OpenService, ServiceOptions } from './services/open-service.ts'
-import { titleOf } from './services/service.ts'
+import { region } from './services/region.ts'
+import { type Service, titleOf } from './services/service.ts'
 import { type SetUp, setUp } from './set-up.ts'
 import type { StartFailure } from './start-failure.ts'
 import { reportMissingHsms } from './watermarks/report-missing-hsms.ts'
@@ -39,6 +40,8 @@ export type EmbeddedOptions = Omit<ServiceOptions, 'ownKey' | 'isShared' | 'home
     version: string
     /** Allows checkpoints, and resets that discard the history since then. */
     allowReset?: boolean | undefined
+    /** A test fails if one of its faults hits no call. */
+    requireHit?: boolean | undefined
     /** The data is thrown away at the end, so the logs are kept in memory. */
     isTemporary?: boolean | undefined
     /** The zones whose HSM nodes start immediately, from `chooseZones`. Zones from earlier starts are kept. */
@@ -49,7 +52,11 @@ export type EmbeddedOptions = Omit<ServiceOptions, 'ownKey' | 'isShared' | 'home
 export type EmbeddedServices = Readonly<{
   root: string
   file: InstanceFile
-  controlled: ControlledServices
+  controlled: () => ControlledServices
+  /** Closes the Region and its endpoint, and leaves the other services running. */
+  closeRegion: () => Promise<void>
+  /** Opens them again, at the same address. */
+  openRegion: () => Promise<E.Either<StartFailure, unknown>>
   /** Returns one client for each cluster that PKCS#11 programs see. */
   clients: () => Promise<ReadonlyArray<ClusterClient>>
   /** Resolves when the resources that start in the background, such as databases, can be used. */
@@ -104,30 +111,52 @@ export const openEmbeddedServices = async (
     closers,
   )
   if (E.isLeft(open)) return open
-  const all = [...open.right.values()]
-  for (const service of all) register(service)
+  const { running } = open.right
+  const all = (): ReadonlyArray<OpenService> => [...running.values()]
+  for (const service of all()) register(service)
   await keepInstance(instance)
 
   let endpoint = ''
-  for (const service of all) {
-    const served = await service.serve?.()
-    if (served === undefined) continue
-    if (E.isLeft(served)) return served
-    closers.push(served.right.close)
+  const ofEndpoint: Closers = []
+  const serve = async (service: Service): Promise<E.Either<StartFailure, unknown>> => {
+    const served = await running.get(service)?.serve?.()
+    if (served === undefined || E.isLeft(served)) return served ?? E.right(undefined)
+    const list = service === region ? ofEndpoint : closers
+    list.push(served.right.close)
     endpoint = served.right.endpoint ?? endpoint
+    return served
+  }
+  for (const service of instance.services) {
+    if (service === region) closers.push(() => closeAll(ofEndpoint))
+    const served = await serve(service)
+    if (E.isLeft(served)) return served
   }
   const release = (): void => {
-    for (const service of open.right.values()) service.release()
+    for (const service of all()) service.release()
   }
   closers.push(async () => release())
   const file = instanceFileOf(socket, endpoint, options.listen, instance.region)
 
-  const apis = { ...allApis(all.map((service) => service.apis)), hsmNodes }
+  const controlled = (): ControlledServices => ({
+    apis: { ...allApis(all().map((service) => service.apis)), hsmNodes },
+    services: [...running].flatMap(([{ place }, { setFaults }]) =>
+      place === undefined ? [] : [{ name: place, ...faultHandlers(setFaults) }],
+    ),
+    metrics,
+  })
+  const closeRegion = async (): Promise<void> => {
+    running.get(region)?.release()
+    await closeAll(ofEndpoint)
+    await open.right.close(region)
+  }
+  const openRegion: EmbeddedServices['openRegion'] = async () => {
+    const reopened = await open.right.reopen(region, { port: options.port || Number(new URL(endpoint).port) })
+    metrics.splice(0, Infinity, ...all().map((service) => service.metrics))
+    return E.isLeft(reopened) ? reopened : serve(region)
+  }
+  const { apis } = controlled()
   const reported = await reportMissingHsms(instance.paths, apis).then(E.right, E.left)
   if (E.isLeft(reported)) return E.left({ _tag: 'FolderUnavailable', path: root, cause: reported.left })
-  const services = [...open.right].flatMap(([{ place }, { setFaults }]) =>
-    place === undefined ? [] : [{ name: place, ...faultHandlers(setFaults) }],
-  )
   const deps = {
     clock: systemClock,
     dataDirectory: root,
@@ -135,10 +164,10 @@ export const openEmbeddedServices = async (
     clientSocket: file.clientSocket,
     region: instance.region,
     key: ownKey,
-    onChange: all.find(({ onChange }) => onChange !== undefined)?.onChange,
+    onChange: all().find(({ onChange }) => onChange !== undefined)?.onChange,
   }
   const clients = async (): Promise<ReadonlyArray<ClusterClient>> =>
-    (await Promise.all(all.map(async (service) => (await service.clients?.()) ?? []))).flat()
+    (await Promise.all(all().map(async (service) => (await service.clients?.()) ?? []))).flat()
   const makeReady: EmbeddedServices['makeReady'] = async (wanted) => {
     const created = await setUp(wanted, deps, apis)
     if (E.isLeft(created)) return created
@@ -147,6 +176,6 @@ export const openEmbeddedServices = async (
     if (E.isRight(listed) && !listed.right.problems.some(({ kind }) => kind === 'damaged')) await clients()
     return created
   }
-  const ready = () => Promise.all(all.map(async (service) => service.ready?.()))
-  return E.right({ root, file, controlled: { apis, services, metrics }, clients, ready, release, makeReady })
+  const ready = () => Promise.all(all().map(async (service) => service.ready?.()))
+  return E.right({ root, file, controlled, closeRegion, openRegion, clients, ready, release, makeReady })
 }

@@ -14,6 +14,7 @@ export type SetUp = Readonly<{
   empty: boolean
   /** The mode of the ready-made cluster. Without it a new cluster uses FIPS mode, and an existing cluster is accepted in any mode. */
   mode?: ClusterMode | undefined
+  hsms?: ReadyMadeDeps['hsms']
   switches?: ClientSwitches | undefined
   /** Users, keys and buckets to create. */
   fixtures?: Fixtures | undefined
@@ -21,13 +22,13 @@ export type SetUp = Readonly<{
 
 /** Creates the cluster, the clients' settings and the fixtures, after the services have started. */
 export const setUp = async (
-  { empty, mode, switches, fixtures }: SetUp,
+  { empty, mode, hsms, switches, fixtures }: SetUp,
   deps: ReadyMadeDeps,
   apis: ServiceApis,
 ): Promise<E.Either<StartFailure, ReadyMade | undefined>> => {
   // A request that fails is repeated with the next poll of the cluster.
   const hurry: ReadyMadeDeps['hurry'] = (clusterId) => apis.controller.hurry({ clusterId })
-  const created = empty ? E.right(undefined) : await makeReadyMade({ ...deps, hurry }, mode)
+  const created = empty ? E.right(undefined) : await makeReadyMade({ ...deps, hurry, hsms }, mode)
   if (E.isLeft(created)) return created
   const switched = await writeSwitches(deps.dataDirectory, switches)
   if (E.isLeft(switched)) return switched

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { removeInstanceFile, serveUnixSocket, writeInstanceFile } from '@hsmlab/adapter-node/local'
-import { callMemory } from '@hsmlab/faults'
+import { callMemory, faultHits, KIT_CALL } from '@hsmlab/faults'
 import { callProfiler } from '@hsmlab/profile'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from './closers.ts'
@@ -15,6 +15,7 @@ import { dropCheckpoint } from './reset/checkpoint-folder.ts'
 import { lastingSocket } from './reset/lasting-socket.ts'
 import { resetControl } from './reset/reset-control.ts'
 import { snapshotRequests } from './reset/snapshot-requests.ts'
+import { openActivity } from './services/activity.ts'
 import type { StartFailure } from './start-failure.ts'
 
 /** The size that our module and the JCE provider expect. */
@@ -35,6 +36,8 @@ export type EmbeddedHere = EmbeddedInstance &
   Readonly<{
     /** Adds a listener for resets, which close the clients. */
     onReset: (listener: () => void) => void
+    /** Runs a call of one of these clients, which passes no listener, and reports it like a request. */
+    runClientCall: <A>(method: string, run: () => Promise<A>) => Promise<A>
   }>
 
 /** Starts all services in this process. Data that cannot be opened is reported and left unchanged. */
@@ -57,7 +60,11 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   let resetId: Uint8Array | undefined
   const profiler = () => callProfiler(systemClock, () => isStarting)
   const { logs, takeSnapshots } = snapshotRequests(memory ?? levelFolders)
+  // Counting slows the calls until a fault is hit, so only instances for tests do it.
+  const hits = options.allowReset === true || options.requireHit === true ? faultHits(() => isStarting) : undefined
+  const activity = openActivity((event) => hits?.note(event))
   const lasting = {
+    activity,
     logs,
     isStarting: () => isStarting,
     isDiscarding: () => isDiscarding,
@@ -65,8 +72,8 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     servePrograms: options.allowReset === true ? programs.serve : serveUnixSocket,
     profilers: { pkcs11: profiler(), aws: profiler() },
     callMemories: {
-      pkcs11: callMemory('pkcs11', systemClock, () => isStarting),
-      aws: callMemory('aws', systemClock, () => isStarting),
+      pkcs11: callMemory('pkcs11', systemClock, () => isStarting, hits),
+      aws: callMemory('aws', systemClock, () => isStarting, hits),
     },
   }
   const opened = await openEmbeddedServices(options, lasting, ofServices)
@@ -88,9 +95,11 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     const written = isDiscarding ? undefined : await writeLogs?.()
     if (written !== undefined && E.isLeft(written)) options.logger.log('error', written.left.message)
   })
-  const resets = resetControl(options.allowReset === true)
+  const resets = resetControl(options.allowReset === true, options.requireHit === true)
   const operator = await openOperatorServer({
-    ...current.controlled,
+    ...current.controlled(),
+    onCall: activity.noteOperatorCall,
+    onUserFault: hits?.add,
     logger: options.logger,
     runMode: 'embedded',
     root,
@@ -118,16 +127,22 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     requestStop,
     memory,
     takeSnapshots,
-    release: () => current.release(),
-    closeServices: async (continued) => {
+    activity,
+    hits,
+    release: () => {
+      activity.noteChange()
+      current.release()
+    },
+    closeServices: async (scope, continued) => {
       isDiscarding = true
-      await closeServices()
+      await (scope === 'all' ? closeServices() : current.closeRegion())
       isDiscarding = false
       for (const { counts } of Object.values(lasting.callMemories)) {
         for (const text of counts.keys()) if (!continued.includes(text)) counts.delete(text)
       }
     },
-    openServices: async () => {
+    openServices: async (scope) => {
+      if (scope === 'region') return E.map(current.controlled)(await current.openRegion())
       isStarting = true
       resetId = systemRandom.bytes(RESET_ID_BYTES)
       for (const listener of resetListeners) listener()
@@ -136,8 +151,9 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
       if (E.isLeft(next)) return next
       current = next.right
       // Fixtures and switches are part of the checkpoint.
-      const remade = await current.makeReady({ empty: options.empty })
-      return E.isLeft(remade) ? remade : E.right(current.controlled)
+      const check = () => current.makeReady({ empty: options.empty })
+      const remade = await (options.empty ? check() : activity.ignoringOwn(check))
+      return E.isLeft(remade) ? remade : E.right(current.controlled())
     },
     untilReady: (wait) => wait(current.ready()).finally(() => (isStarting = false)),
   })
@@ -152,6 +168,12 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     stopRequested,
     clients: () => current.clients(),
     onReset: (listener) => void resetListeners.push(listener),
+    runClientCall: (method, run) => {
+      activity.noteChange()
+      hits?.noteCall(KIT_CALL + method)
+      // A fault may have begun during the call.
+      return run().finally(() => hits?.note('hsm'))
+    },
     stop: () => (stopping ??= closeAll(closers)),
   })
 }

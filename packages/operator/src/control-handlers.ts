@@ -109,6 +109,12 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     releaseWaits: notEmbedded,
     recordInstance: notEmbedded,
     beginTest: async () => E.right({}),
+    takeMissedFaults: async () =>
+      E.left({
+        code: 'NotPossibleHere',
+        message: 'The hits of faults are counted only if all services share one process.',
+      }),
+    requestCount: notEmbedded,
     followSuite: notEmbedded,
     continueSuite: notEmbedded,
     chaosInject: async ({ fault, forMillis, whileConnected, by }, { onGone }) => {

@@ -38,7 +38,7 @@ export type WatchedCall = Readonly<{
   before: Strike | undefined
   after: Strike | undefined
   stale?: StaleAccess | undefined
-  /** Set only if the call is recorded. */
+  /** Set only if the call is recorded, or may hit a fault of the HSMs. */
   note?: ((facts: CallFacts) => void) | undefined
   /** Call it once, with the error that the program gets. */
   end: (error: CallError | undefined) => void

@@ -263,6 +263,10 @@ export const figuresText = (figures: Figures): string => {
     ],
     ['Reset between two tests', millis(ownProgram.kitResets.emptyMillis)],
     [
+      'Reset after a test without HSMs',
+      `no call ${millis(ownProgram.kitResets.afterNoCallMillis)}; standard KMS keys ${millis(ownProgram.kitResets.afterKmsMillis)}`,
+    ],
+    [
       `Reset with ${whole(ownProgram.kitResets.keys)} keys`,
       `HSM keys ${millis(ownProgram.kitResets.hsmKeysMillis)}; KMS keys ${millis(ownProgram.kitResets.kmsKeysMillis)}`,
     ],

@@ -141,6 +141,8 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   verifyFiles: notHere,
   readObject: notHere,
   beginTest: notHere,
+  takeMissedFaults: notHere,
+  requestCount: notHere,
   followSuite: notHere,
   continueSuite: notHere,
   clientSettings: notHere,

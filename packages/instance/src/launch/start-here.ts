@@ -10,7 +10,7 @@ import {
   withBackupDay,
 } from '@hsmlab/controller'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import type { ClientPlace, ClusterMode } from '@hsmlab/domain/cluster'
+import { type ClientPlace, type ClusterMode, DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
 import { invariant } from '@hsmlab/event-sourcing'
 import { inTime, type LogLevel } from '@hsmlab/ports'
 import type { NatsAccess, Problem } from '@hsmlab/protocol/local'
@@ -39,6 +39,9 @@ import type { EmbeddedInstance, startEmbedded } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { prepareSharedFolder } from './shared-folder.ts'
 
+/** The settings file that a command has read. A project file also applies in subfolders. */
+export type SettingsOrigin = Readonly<{ file: string; isProject: boolean }>
+
 export type UpOptions = Readonly<{
   dataDirectory: string
   /** Address of the AWS endpoint. The default is `HSMLAB_HOST`, else 127.0.0.1. */
@@ -55,6 +58,10 @@ export type UpOptions = Readonly<{
   empty: boolean
   /** The mode of the ready-made cluster. The default is `HSMLAB_MODE`, else FIPS for a new cluster. */
   mode?: ClusterMode | undefined
+  /** The number of HSMs in a new ready-made cluster. The default is one for each of three zones. */
+  hsms?: number | undefined
+  /** A test kit fails a test if one of its faults hits no call. */
+  requireHit?: boolean | undefined
   /** Switches to write into the clients' settings. */
   switches?: ClientSwitches
   /** Follows AWS's behaviour where hsmlab is more lenient by default. The default is `HSMLAB_STRICT`. */
@@ -92,6 +99,7 @@ export type UpOptions = Readonly<{
   fixturesFile?: string | undefined
   /** Subnet, security groups and account of the programs that use keys. Without it they reach all HSMs. */
   clientPlace?: ClientPlace | undefined
+  origin?: SettingsOrigin | undefined
   environment: Environment
 }>
 
@@ -219,7 +227,14 @@ const failureText = (failure: StartFailure, { dataDirectory, clientPlace, stateF
 /** Starts an instance. Its services run in this process, or as child processes if NATS servers are given. */
 export const startHere = async (options: UpOptions): Promise<E.Either<Problem, EmbeddedInstance>> => {
   const { dataDirectory, port, empty, realTime, environment } = options
-  const { capacity, hsmQuota, allowHsm1, metricsPort, otlpUrl, logLevel, iamFile, clientPlace, backupDay } = options
+  // AWS raises its quota of HSMs on request.
+  const { hsms, hsmQuota = (hsms ?? 0) > DEFAULT_LIMITS.hsmsPerRegion ? hsms : undefined } = options
+  if ((hsms ?? 0) > (hsmQuota ?? Infinity))
+    return E.left({
+      code: 'InvalidArgument',
+      message: `${hsms} HSMs exceed the quota of ${hsmQuota}. Raise --hsm-quota, or lower --hsms.`,
+    })
+  const { capacity, allowHsm1, metricsPort, otlpUrl, logLevel, iamFile, clientPlace, backupDay } = options
   const folder = await dataFolderProblem(dataDirectory)
   if (folder !== undefined) return E.left(folder)
   if (options.joinAt !== undefined && (options.nats?.nats ?? []).length === 0) {
@@ -265,6 +280,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     console: consolePort(options),
     empty,
     mode,
+    hsms,
     switches: options.switches,
     strict: options.strict ?? strict === 'true',
     capacity,
@@ -299,6 +315,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
             iam: iam.right?.iam,
             allowReset: options.allowReset === true || options.isTemporary,
             isTemporary: options.isTemporary,
+            requireHit: options.requireHit,
             isRealTime: realTime,
             controllerSettings: withBackupDay(withAllowances(settings, { hsmQuota, allowHsm1 }), backupDay),
           },

@@ -20,7 +20,11 @@ export interface HandlerSwitch<Methods extends LocalMethods> {
 
 const ENDED = E.left({ code: LOCAL_ERROR.connectionClosed, message: 'hsmlab was reset during this call.' })
 
-export const handlerSwitch = <Methods extends LocalMethods>(first: LocalHandlers<Methods>): HandlerSwitch<Methods> => {
+/** `onCall` gets each call when it begins to run. */
+export const handlerSwitch = <Methods extends LocalMethods>(
+  first: LocalHandlers<Methods>,
+  onCall?: (method: string, params: unknown) => void,
+): HandlerSwitch<Methods> => {
   let current: LocalHandlers<Methods> | undefined = first
   const waiting: Array<() => void> = []
   const cancels = new Set<() => void>()
@@ -49,7 +53,10 @@ export const handlerSwitch = <Methods extends LocalMethods>(first: LocalHandlers
     })
 
   const forward = async (name: string, params: unknown, events: EventSink<unknown>): Promise<Result> => {
-    if (current !== undefined) return run(current[name] as AnyHandler, params, events)
+    if (current !== undefined) {
+      onCall?.(name, params)
+      return run(current[name] as AnyHandler, params, events)
+    }
     await new Promise<void>((resume) => waiting.push(resume))
     return forward(name, params, events)
   }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { listenOnUnixSocket, readHostLosses, readResetRecord, COMPOSE_BACKUP_HINT } from '@hsmlab/adapter-node/local'
 import { serviceMacKey } from '@hsmlab/audit'
-import { actionsIn } from '@hsmlab/aws-front'
+import { actionsIn, errorsIn } from '@hsmlab/aws-front'
 import {
   type Chaos,
   clusterLogins,
@@ -17,6 +17,7 @@ import type { Logger, MetricSource } from '@hsmlab/ports'
 import {
   CONTROL_METHODS,
   type ControlMethods,
+  type Fault,
   type InstanceFile,
   type LocalHandlers,
   type SuiteMethods,
@@ -71,6 +72,9 @@ export type OperatorServerOptions = Readonly<{
   >
   /** Set if the instance keeps logs in memory. */
   writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
+  /** Gets each call that needs the services. */
+  onCall?: (method: string, params: unknown) => void
+  onUserFault?: ((fault: Fault, isVoid?: boolean) => void) | undefined
   /** Receives the fault controller before the first request is served. */
   onChaos?: ((chaos: Chaos) => void) | undefined
 }>
@@ -104,6 +108,8 @@ const openOperator = async (
     ...apis,
     services,
     awsActions: async () => (await awsModels()).flatMap(actionsIn),
+    awsErrors: async () => (await awsModels()).flatMap(errorsIn),
+    onUserFault: options.onUserFault,
   })
   options.onChaos?.(chaos)
   const handlers = controlHandlers({
@@ -163,7 +169,7 @@ export const openOperatorServer = async (
   let operator = await openOperator(options, () => served)
   // The start ends by printing these logins. This call only warms the HSMs' cache of password hashes, so a failure can be ignored.
   clusterLogins(options.apis, READY_MADE_LOGINS).catch(() => undefined)
-  const switched = handlerSwitch<ControlMethods>(operator.handlers)
+  const switched = handlerSwitch<ControlMethods>(operator.handlers, options.onCall)
   // `down` needs no service, so it does not wait for a reset.
   const handlers = { ...switched.handlers, ...options.resetHandlers, down: operator.handlers.down }
   const control = await listenOnUnixSocket(controlSocket, (connection) =>

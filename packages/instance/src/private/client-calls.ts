@@ -36,7 +36,7 @@ export const clientCalls = (
     return E.right(lastId)
   }
 
-  return async ({ target, method, args }) => {
+  const run = async ({ target, method, args }: Call): Promise<CallResult> => {
     if (method === 'openClient') return openClient()
     const application = applications.get(target) as unknown as Methods | undefined
     if (application === undefined) return method === 'close' ? E.right(undefined) : ENDED
@@ -44,4 +44,5 @@ export const clientCalls = (
     if (answer === undefined) return E.right(undefined)
     return E.mapLeft(({ _tag: code, message }: ClientFailure) => ({ code, message }))(answer)
   }
+  return 'runClientCall' in instance ? (call) => instance.runClientCall(call.method, () => run(call)) : run
 }

@@ -87,7 +87,7 @@ export const openHost = (
     const all = await variablesOf(folder)
     if (E.isLeft(all)) return all
     const variables = onlyServices(all.right, services)
-    running = { dataDirectory: folder, variables }
+    running = { dataDirectory: folder, variables, settingsFile: options.origin?.file }
     return E.right(programEnvironment(variables, environment))
   }
 

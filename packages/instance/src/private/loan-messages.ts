@@ -9,7 +9,11 @@ export const RUN_VARIABLE = 'HSMLAB_RUN'
 /** The first message on a connection. `suite`: the id of the test process. The loan ends when the connection closes. */
 export type BorrowRequest = Readonly<{ type: 'borrow'; options: OwnOptions; suite: number }>
 
-export type LentInstance = Readonly<{ dataDirectory: string; variables: ReadonlyArray<Variable> }>
+export type LentInstance = Readonly<{
+  dataDirectory: string
+  variables: ReadonlyArray<Variable>
+  settingsFile?: string | undefined
+}>
 
 export type ToLender = BorrowRequest | CallRequest | Readonly<{ type: 'return' }>
 

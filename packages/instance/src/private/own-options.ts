@@ -42,7 +42,7 @@ const regionsOf = ({ regions = [] }: OwnOptions, fallback: string | undefined): 
  * options if the two environments differ in them. Without a difference, the result is empty.
  */
 export const differences = (wanted: OwnOptions, base: OwnOptions): OwnOptions => {
-  const { environment = {}, switches: wantedSwitches = {}, ...others } = wanted
+  const { environment = {}, switches: wantedSwitches = {}, origin: _origin, ...others } = wanted
   const {
     HSMLAB_STRICT: strict,
     HSMLAB_MODE: mode,
@@ -51,6 +51,7 @@ export const differences = (wanted: OwnOptions, base: OwnOptions): OwnOptions =>
   const switches = changed(wantedSwitches, base.switches ?? {})
   const effective = {
     ...base,
+    requireHit: base.requireHit ?? false,
     regions: regionsOf(base, base.environment?.['HSMLAB_REGION'] || (base.stateFile ? undefined : DEFAULT_HOME_REGION)),
     strict: base.strict ?? (base.environment && base.environment['HSMLAB_STRICT'] === 'true'),
     mode:
@@ -66,8 +67,8 @@ export const differences = (wanted: OwnOptions, base: OwnOptions): OwnOptions =>
 }
 
 /** Whether the options describe a starting state of their own, so that the state of the run does not apply. */
-export const hasOwnState = ({ empty, mode, regions, stateFile, fixturesFile, keptFolder }: OwnOptions): boolean =>
-  (empty ?? mode ?? regions ?? stateFile ?? fixturesFile ?? keptFolder) !== undefined
+export const hasOwnState = ({ empty, mode, hsms, regions, stateFile, fixturesFile, keptFolder }: OwnOptions): boolean =>
+  (empty ?? mode ?? hsms ?? regions ?? stateFile ?? fixturesFile ?? keptFolder) !== undefined
 
 /** The options of a further instance of a run. `stateFile`: the saved state of the run's instance. */
 export const furtherOptions = (
@@ -78,7 +79,11 @@ export const furtherOptions = (
   ...run,
   ...UNSHARED,
   stateFile,
-  fixturesFile: undefined,
+  // A saved state has the fixtures already.
+  fixturesFile:
+    run.origin?.isProject === true && (stateFile ?? own.stateFile ?? own.empty) === undefined
+      ? run.fixturesFile
+      : undefined,
   ...own,
   switches: { ...run.switches, ...own.switches },
 })

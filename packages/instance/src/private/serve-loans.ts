@@ -35,9 +35,9 @@ const serveBorrower = async (borrower: ValueConnection<ToLender, ToBorrower>, le
     E.left({ code: 'StartFailed', message: systemErrorMessage(cause) }),
   )
   if (E.isLeft(loan)) return send({ type: 'failed', problem: loan.left })
-  const { dataDirectory, variables, ended, end } = loan.right
+  const { dataDirectory, variables, settingsFile, ended, end } = loan.right
   call = loan.right.call
-  send({ type: 'lent', instance: { dataDirectory, variables } })
+  send({ type: 'lent', instance: { dataDirectory, variables, settingsFile } })
   await Promise.race([returned, closed, ended])
   await end()
 }

@@ -233,6 +233,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
     strict: options.strict,
     empty: options.empty,
     mode: options.mode,
+    hsms: options.hsms,
     switches: options.switches,
     fixtures: options.fixtures,
     ownKey: iam?.ownKey,

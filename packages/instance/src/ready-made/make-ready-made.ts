@@ -26,6 +26,8 @@ export type ReadyMadeDeps = Readonly<{
   clientSocket: string
   /** The home Region. */
   region: string
+  /** The number of HSMs in a new cluster. The default is one for each zone. */
+  hsms?: number | undefined
   /** The access key for hsmlab's own calls, if IAM is enabled. */
   key?: InternalAccessKey | undefined
   /** Subscribes to cluster changes. Without it, the endpoint is polled frequently. */
@@ -235,17 +237,20 @@ const waitForCluster = async ({ clock }: StepContext, { call }: Tool): Promise<b
   return false
 }
 
-/** Adds an HSM to each zone that has none. */
+/** Adds the missing HSMs, to the zones in turn. */
 const addHsms = async (deps: StepContext, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'create the other HSMs'
   const zones = homeZonesOf(deps.region)
-  for (const zone of zones) {
-    if (Hsms.some(({ AvailabilityZone }) => AvailabilityZone === zone)) continue
+  const { hsms = zones.length } = deps
+  for (let index = 0; index < hsms; index += 1) {
+    const zone = zones[index % zones.length] ?? zones[0]
+    const { length } = Hsms.filter(({ AvailabilityZone }) => AvailabilityZone === zone)
+    if (length > Math.floor(index / zones.length)) continue
     const created = await taken(step, deps.api.createHsm(ClusterId, zone))
     if (E.isLeft(created)) return created
   }
   const isActive = ({ State }: Readonly<{ State?: string }>): boolean => State === 'ACTIVE'
-  return waitFor(deps, ClusterId, step, (cluster) => cluster.Hsms.filter(isActive).length >= zones.length)
+  return waitFor(deps, ClusterId, step, (cluster) => cluster.Hsms.filter(isActive).length >= hsms)
 }
 
 const everyStep = async (working: StepContext): Step<DescribedCluster> => {

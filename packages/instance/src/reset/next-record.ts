@@ -15,6 +15,8 @@ export type Discard = Readonly<{
   fromMicros: number
   test?: string | undefined
   isSearch?: boolean
+  /** The record already has the findings of this state. */
+  isEvaluated?: boolean
   other?: string
   history?: ReadHistory
   /** Ends the waits that faults cause. A slow disk, for example, holds back the newest records. */
@@ -25,14 +27,16 @@ export type Discard = Readonly<{
 /** The record of resets in `root` with one more discarded period. Fails only if the present record is unreadable. */
 export const nextRecord = async (
   root: string,
-  { fromMicros, test, isSearch = false, other, history, ...waiting }: Discard,
+  { fromMicros, test, isSearch = false, isEvaluated = false, other, history, ...waiting }: Discard,
 ): Promise<E.Either<Problem, ResetRecord>> => {
   const read = await readResetRecord(root)
   if (E.isLeft(read)) return read
   const { addInstance, addPeriod, evaluateNow } = await import('./evaluate-period.ts')
   const evaluate = (progress: () => void) =>
     evaluateNow(other ?? root, progress, history).catch((cause: unknown) => unevaluated(systemErrorMessage(cause)))
-  const evaluation = isSearch ? IN_SEARCH : ((await unlessStalled(systemClock, waiting, evaluate)) ?? STALLED)
+  const evaluateInTime = async () =>
+    isSearch ? IN_SEARCH : ((await unlessStalled(systemClock, waiting, evaluate)) ?? STALLED)
+  const evaluation = isEvaluated ? undefined : await evaluateInTime()
   const toMicros = systemClock.wallMicros()
   const known = read.right ?? { resets: { count: 0, fromMicros, toMicros }, findings: [], uses: {}, signedSizes: {} }
   const { count, furtherInstances = 0 } = known.resets
@@ -42,6 +46,7 @@ export const nextRecord = async (
     fromMicros: Math.min(fromMicros, known.resets.fromMicros),
     toMicros,
   }
+  if (evaluation === undefined) return E.right({ ...known, resets })
   const add = other === undefined ? addPeriod : addInstance
   return E.right(add({ ...known, resets }, { fromMicros, test, evaluation }))
 }

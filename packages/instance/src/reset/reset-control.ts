@@ -16,6 +16,9 @@
  *    kill.
  * 4. It opens the services, waits for the databases, and restores the faults.
  *
+ * If the last reset went to the same checkpoint, steps 3 and 4 cover only the services that can have changed since: none, or the Region
+ * alone. `reset-scope.ts` decides that.
+ *
  * A failure in steps 1 or 2 leaves the instance unchanged, unless step 2 had to end the waits of faults, which cannot be undone. The
  * instance then stops. A failure to close, swap or open stops it, because it then has no services.
  *
@@ -25,26 +28,24 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import { type LogsSnapshot, type MemoryFolders, writeLogsSnapshot } from '@hsmlab/adapter-leveldb'
+import { type LogsSnapshot, writeLogsSnapshot } from '@hsmlab/adapter-leveldb'
 import { systemClock } from '@hsmlab/adapter-node'
-import { readResetRecord, systemErrorMessage, withControl } from '@hsmlab/adapter-node/local'
+import { instancePaths, readResetRecord, systemErrorMessage, withControl } from '@hsmlab/adapter-node/local'
 import type { ReadHistory } from '@hsmlab/audit'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { CallResult, SavedFaults } from '@hsmlab/operator'
-import { inTime, type Logger } from '@hsmlab/ports'
 import {
   type ControlMethods,
-  faultArguments,
   type LocalHandlers,
+  missedFaultsOf,
   type Problem,
   type ResetRecord,
   type SuiteMethods,
 } from '@hsmlab/protocol/local'
-import { CLOSE_MILLIS_MAX } from '../closers.ts'
+import { REGION_LOGS } from '@hsmlab/region/services'
 import { writeMemoryLogs } from '../data-folder/memory-logs.ts'
-import type { ControlledServices, OperatorServer } from '../operator/open-operator-server.ts'
+import type { OperatorServer } from '../operator/open-operator-server.ts'
 import { flushRecords } from '../saved-state/flush-records.ts'
-import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import {
   applyRecord,
   applyReset,
@@ -57,26 +58,17 @@ import {
   writeRecord,
 } from './checkpoint-folder.ts'
 import { type Discard, nextRecord } from './next-record.ts'
+import { type CleanState, cleanStateAfter, type LogLengths, logLengths, scopeSince } from './reset-scope.ts'
+import {
+  finishesInTime,
+  NOT_READY,
+  type Restartable,
+  type RestartScope,
+  restartServices,
+  stopAfterFailure,
+} from './restart-services.ts'
 import { START_CHECKPOINT } from './start-checkpoint.ts'
 import { suiteFollower } from './suite-follower.ts'
-
-/** An instance whose services can be restarted at the same addresses. */
-type Restartable = Readonly<{
-  root: string
-  logger: Logger
-  operator: OperatorServer
-  /** Set if the instance keeps logs in memory. */
-  memory: MemoryFolders | undefined
-  takeSnapshots: () => Promise<unknown>
-  /** Ends the pauses and delays of faults until the services restart. */
-  release: () => void
-  /** `continued`: the faults, as command arguments, that go on counting calls after the restart. */
-  closeServices: (continued: ReadonlyArray<string>) => Promise<void>
-  openServices: () => Promise<E.Either<StartFailure, ControlledServices>>
-  /** Ends the restart. `wait` gets a promise that resolves when the databases are ready. */
-  untilReady: (wait: (ready: Promise<unknown>) => Promise<boolean>) => Promise<boolean>
-  requestStop: () => void
-}>
 
 export interface ResetControl {
   readonly handlers: Pick<
@@ -95,7 +87,7 @@ type Checkpoint = Readonly<{
   atMicros: number
   faults: SavedFaults
   logs: LogsSnapshot | undefined
-  lengths: ReadonlyMap<string, number>
+  lengths: LogLengths
   record: E.Either<Problem, ResetRecord | undefined>
 }>
 type EmptyResult = CallResult<object>
@@ -108,46 +100,24 @@ const NOT_ALLOWED = E.left({
   message:
     'A reset would discard the history of this data folder. Use a temporary instance (hsmlab run), or start this one with: hsmlab up --allow-reset',
 })
-const NOT_READY = E.left({ code: 'ServiceAway', message: 'hsmlab is starting or stopping.' })
 const NO_CHECKPOINT = E.left({
   code: 'NoCheckpoint',
   message:
     'There is no checkpoint since this start. Create one with hsmlab checkpoint, POST /v1/checkpoint or cluster.checkpoint().',
+})
+const NOT_COUNTED = E.left({
+  code: 'NotPossibleHere',
+  message: 'This instance does not count the hits of faults. Start it with --allow-reset or --require-hit.',
 })
 const STILL_WRITING = E.left({
   code: 'StillWriting',
   message: 'The state keeps changing. Stop the programs that use hsmlab, and create the checkpoint again.',
 })
 
-const DATABASES_LATE = E.left({
-  code: 'DatabasesNotReady',
-  message: 'hsmlab was reset, but its databases do not accept connections yet. For the cause, see: hsmlab logs',
-})
-
-/** With `CLOSE_MILLIS_MAX`, these limits add up to the bound in docs/reference/test-instances.md. */
+/** With the limits of `restartServices`, this one adds up to the bound in docs/reference/test-instances.md. */
 const SETTLE_MILLIS_MAX = 10_000
-const READY_MILLIS_MAX = 30_000
 /** The copy passes that a checkpoint gets even if its time is over or a reset is waiting. They suffice for an idle instance. */
 const PASSES_MIN = 4
-
-/** Resolves to true if `work` ends in time, and before the instance begins to stop. */
-const finishesInTime = async (stopping: AbortSignal, millisMax: number, work: Promise<unknown>): Promise<boolean> => {
-  let giveUp = (): void => undefined
-  const stopped = new Promise<false>((resolve) => (giveUp = () => resolve(false)))
-  if (stopping.aborted) giveUp()
-  stopping.addEventListener('abort', giveUp)
-  try {
-    return (await inTime(systemClock, millisMax, Promise.race([work.then(() => true), stopped]))) ?? false
-  } finally {
-    stopping.removeEventListener('abort', giveUp)
-  }
-}
-
-/** The lengths only save work. Without them, each reset reads the whole logs. */
-const logLengths = async (root: string): Promise<Checkpoint['lengths']> => {
-  const listed = await withControl(root, ({ call }) => call('logs', {}))
-  return new Map(E.isLeft(listed) ? [] : listed.right.logs.map(({ log, length }) => [log, length]))
-}
 
 const hasFaults = ({ saveFaults }: OperatorServer): boolean =>
   saveFaults().faults.length + saveFaults('search').faults.length > 0
@@ -159,13 +129,6 @@ const copyCheckpoint = async (root: string, { id, logs, record }: Checkpoint): C
   await writeRecord(folder, record.right)
   const written = logs && (await writeMemoryLogs({ writeToDisk: () => writeLogsSnapshot(logs, root, folder) }, folder))
   return written !== undefined && E.isLeft(written) ? written : E.right({ folder })
-}
-
-const stopAfterFailure = ({ logger, requestStop }: Restartable, why: string): Awaited<EmptyResult> => {
-  const message = `The reset failed, and hsmlab stops. ${why}`
-  logger.log('error', message)
-  requestStop()
-  return E.left({ code: 'ResetFailed', message })
 }
 
 /** Step 2 of a reset to checkpoint `id`. */
@@ -187,41 +150,8 @@ const recordPeriod = async (instance: Restartable, id: number, period: Omit<Disc
   }
 }
 
-/** Closes the services, runs `restore`, and opens them again. A failure stops the instance, because it is useless without services. */
-const restartServices = async (
-  instance: Restartable,
-  checkpointFaults: SavedFaults,
-  restore: () => Promise<void>,
-  stopping: AbortSignal,
-): EmptyResult => {
-  const { root, operator, logger } = instance
-  const stop = (why: string) => stopAfterFailure(instance, why)
-  // A suite that resets before each test must not escape the faults that a search injected before the suite's checkpoint.
-  const searchFaults = operator.saveFaults('search', checkpointFaults.lastId).faults
-  const faults = { ...checkpointFaults, faults: [...searchFaults, ...checkpointFaults.faults] }
-  try {
-    operator.detach()
-    const closed = await inTime(
-      systemClock,
-      CLOSE_MILLIS_MAX,
-      instance.closeServices(searchFaults.map(({ fault }) => faultArguments(fault))).then(() => true),
-    )
-    if (closed === undefined) return stop(`Its services did not close within ${CLOSE_MILLIS_MAX / 1000} seconds.`)
-    await restore()
-    const opened = await instance.openServices()
-    if (E.isLeft(opened)) return stop(describeStartFailure(opened.left, root))
-    const isReady = await instance.untilReady((ready) => finishesInTime(stopping, READY_MILLIS_MAX, ready))
-    logger.log('info', 'the instance was reset to its checkpoint')
-    await operator.attach(opened.right, (chaos) => chaos.restore(faults))
-    if (isReady) return E.right({})
-    return stopping.aborted ? NOT_READY : DATABASES_LATE
-  } catch (cause) {
-    return stop(systemErrorMessage(cause))
-  }
-}
-
 /** Implements checkpoint and reset. The calls run one at a time. */
-export const resetControl = (isAllowed: boolean): ResetControl => {
+export const resetControl = (isAllowed: boolean, isHitRequired: boolean): ResetControl => {
   let running: Restartable | undefined
   /** The user's checkpoint has the name `undefined`. */
   const checkpoints = new Map<string | undefined, Checkpoint>()
@@ -229,6 +159,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
   const follower = suiteFollower()
   const bookmarks: ReadHistory['bookmarks'] = new Map()
   let lastId = 0
+  let clean: CleanState | undefined
   let waitingResets = 0
   /** The first and the last test that began since the last reset. */
   let tests: ReadonlyArray<string> = []
@@ -247,7 +178,8 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     )
   }
 
-  const createCheckpoint: QueuedWork = async ({ root, operator, memory, takeSnapshots }, { name, arrivedAt }) => {
+  const createCheckpoint: QueuedWork = async ({ root, operator, memory, hits, takeSnapshots }, { name, arrivedAt }) => {
+    clean = undefined
     // The time counts from the arrival, so that any number of queued checkpoints delays a reset no longer than one does.
     const millisLeft = (): number => arrivedAt + SETTLE_MILLIS_MAX - performance.now()
     const mayRunPass = (passes: number): boolean =>
@@ -255,7 +187,8 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     await finishesInTime(stopping.signal, millisLeft(), flushRecords(root))
     // Under a fault, the write of a snapshot could wait, or fail and stop its log.
     if (!hasFaults(operator)) await finishesInTime(stopping.signal, millisLeft(), takeSnapshots())
-    const lengths = await logLengths(root)
+    // The lengths only save work. Without them, each reset reads the whole logs.
+    const lengths = (await logLengths(root)) ?? new Map<string, number>()
     let logs: LogsSnapshot | undefined
     const copyLogs = (): boolean => memory === undefined || (logs = memory.snapshot()) !== undefined
     const record = await readResetRecord(root)
@@ -273,6 +206,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
       record,
     }
     checkpoints.set(name, created)
+    hits?.checkpoint(name)
     if (earlier !== undefined) await removeCheckpoint(root, earlier.id)
     prepareAhead(root, created)
     return E.right({})
@@ -285,11 +219,15 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     invariant(memory === undefined || logs !== undefined, 'a checkpoint includes the logs that are kept in memory')
     if (copied !== id) await prepareReset(root, id)
     await follower.announce({ type: 'before-reset' })
+    const before = clean?.id === id && !follower.isFollowed() ? clean : undefined
+    clean = undefined
+    const expected = before === undefined ? 'all' : await scopeSince(instance, before)
     if (name !== START_CHECKPOINT) {
       const test = tests.length === 0 ? undefined : tests.join(' … ')
       const recorded = await recordPeriod(instance, id, {
         fromMicros: checkpoint.atMicros,
         test,
+        isEvaluated: expected === 'nothing' && before?.isEvaluated === true,
         isSearch: follower.isFollowed(),
         history: { bookmarks, checkpoints: [...checkpoints.values()].map(({ lengths }) => lengths) },
         stopping: stopping.signal,
@@ -297,11 +235,14 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
       if (E.isLeft(recorded)) return recorded
     }
     tests = []
-    let isCopyUnused = false
-    const restore = async (): Promise<void> => {
+    instance.hits?.reset(name)
+    let isCopyUnused = true
+    const restore = async (scope: RestartScope): Promise<void> => {
       await (name === START_CHECKPOINT && E.isRight(checkpoint.record)
         ? writeRecord(root, checkpoint.record.right)
         : applyRecord(root))
+      if (logs !== undefined && scope === 'region')
+        return memory?.restoreFolders(logs, REGION_LOGS.map(instancePaths(root).regionLog))
       if (logs !== undefined) await memory?.restore(logs)
       isCopyUnused = memory !== undefined && hasCheckpointFiles(root, id)
       if (!isCopyUnused) await applyReset(root)
@@ -309,11 +250,26 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
       checkpoints.delete(undefined)
       await removeCheckpoint(root, userCheckpoint.id)
     }
-    const done = await restartServices(instance, faults, restore, stopping.signal)
+    // A request may have arrived during step 2.
+    const scope = expected === instance.activity.scope() ? expected : 'all'
+    if (scope === 'nothing') await applyRecord(root)
+    const done =
+      scope === 'nothing'
+        ? E.right(scope)
+        : await restartServices(instance, { scope, faults, restore }, stopping.signal)
     if (E.isLeft(done)) return done
+    instance.logger.log('info', 'the instance was reset to its checkpoint', { restarted: done.right })
+    // The counts and durations of faults start again at each reset.
+    if (
+      memory !== undefined &&
+      name !== START_CHECKPOINT &&
+      faults.faults.length === 0 &&
+      !hasFaults(instance.operator)
+    )
+      clean = await cleanStateAfter(root, id, done.right, before)
     await follower.announce({ type: 'after-reset' })
     prepareAhead(root, checkpoint, isCopyUnused ? id : undefined)
-    return done
+    return E.right({})
   }
 
   const queued =
@@ -346,6 +302,14 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
         }))
         return E.right({})
       },
+      takeMissedFaults: async ({ name }) => {
+        if (running === undefined) return NOT_READY
+        if (running.hits === undefined) return NOT_COUNTED
+        // A fault of the search may have kept the program from the call that the test aimed at.
+        const isInSearch = follower.isFollowed() || running.operator.saveFaults('search').faults.length > 0
+        return E.right(missedFaultsOf(running.hits.take(name), isHitRequired && !isInSearch))
+      },
+      requestCount: async () => (running === undefined ? NOT_READY : E.right({ count: running.activity.count() })),
       recordInstance: ({ dataDirectory, sinceMicros }) => {
         const done = queueTail.then(async (): EmptyResult => {
           if (running === undefined) return NOT_READY

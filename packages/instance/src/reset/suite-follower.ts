@@ -8,7 +8,7 @@ const WAIT_MILLIS_MAX = 30_000
 
 /** The instance's side of a search that follows a test suite. */
 export interface SuiteFollower {
-  readonly handlers: Omit<LocalHandlers<SuiteMethods>, 'beginTest'>
+  readonly handlers: Pick<LocalHandlers<SuiteMethods>, 'followSuite' | 'continueSuite'>
   /** Sends an event to the follower, if there is one, and waits until it lets the suite continue. The calls must not overlap. */
   readonly announce: (event: SuiteEvent) => Promise<void>
   readonly isFollowed: () => boolean

@@ -12,7 +12,7 @@ import { fromBase64, invariant } from '@hsmlab/event-sourcing'
 import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
 import { memoryBus } from '@hsmlab/ports/memory'
 import { type FaultState, HsmNodeKeys } from '@hsmlab/protocol/local'
-import type { Closers } from '../closers.ts'
+import { closeAll, type Closers } from '../closers.ts'
 import { type Instance, openInstance } from '../data-folder/instance-folder.ts'
 import { type ServiceHost, type ServiceOptions, type OpenService, readOwnKeys } from '../services/open-service.ts'
 import type { Service } from '../services/service.ts'
@@ -24,7 +24,10 @@ const FEED_RETENTION = { entriesMax: 1024, bytesMax: 2 * 1024 * 1024, lasting: f
 
 /** The dependencies that outlive the services, which a reset replaces. */
 export type SharedHostState = Required<
-  Pick<ServiceHost, 'logs' | 'isStarting' | 'isDiscarding' | 'resetId' | 'servePrograms' | 'profilers' | 'callMemories'>
+  Pick<
+    ServiceHost,
+    'logs' | 'isStarting' | 'isDiscarding' | 'resetId' | 'servePrograms' | 'profilers' | 'callMemories' | 'activity'
+  >
 >
 
 export type ServicesToOpen = Readonly<{
@@ -42,7 +45,13 @@ export type ServicesToOpen = Readonly<{
 }>
 
 /** The services that run in this process. */
-export type OpenServices = ReadonlyMap<Service, OpenService>
+export type OpenServices = Readonly<{
+  running: ReadonlyMap<Service, OpenService>
+  /** Closes one service ahead of the others. No other service may call it. */
+  close: (service: Service) => Promise<void>
+  /** Opens that service again. */
+  reopen: (service: Service, changes: ServiceOptions) => Promise<E.Either<StartFailure, OpenService>>
+}>
 
 /** Groups the services by name, so that the HSM nodes form one group. */
 const byService = (services: ReadonlyArray<Service>): ReadonlyArray<ReadonlyArray<Service>> =>
@@ -92,10 +101,24 @@ export const openServices = async (
     socketAt: (variable) => socket(service.sockets?.[variable] ?? ''),
   })
 
+  const ownClosers = new Map<Service, Closers>()
+  const close = (service: Service): Promise<void> => closeAll(ownClosers.get(service) ?? [])
   const keep = (service: Service, running: OpenService): void => {
     open.set(service, running)
-    sources.push(running.metrics)
-    closers.push(running.close)
+    sources.push(() => (open.get(service) ?? running).metrics())
+    closers.push(() => close(service))
+  }
+  /** The Region can restart alone, so its timers end with it. */
+  const start = async (service: Service, host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
+    const own = service.hasEndpoint === true ? closableClock(clock) : undefined
+    const running = await service.open({ ...host, env: { ...host.env, clock: own?.clock ?? clock } })
+    if (E.isRight(running)) ownClosers.set(service, [async () => own?.close(), running.right.close])
+    return running
+  }
+  const reopen: OpenServices['reopen'] = async (service, changes) => {
+    const running = await start(service, { ...hostOf(service), options: { ...options, ...changes } })
+    if (E.isRight(running)) open.set(service, running.right)
+    return running
   }
 
   /** The zone's keys are written first, so that every later start has its HSM node. */
@@ -108,7 +131,7 @@ export const openServices = async (
     const host = hostOf(service, grown.right)
     const keys = readOwnKeys(host, HsmNodeKeys)
     if (E.isLeft(keys)) return failed(keys.left)
-    const running = await service.open(host)
+    const running = await start(service, host)
     if (E.isLeft(running)) return failed(running.left)
     keep(service, running.right)
     onAdded(running.right)
@@ -117,7 +140,7 @@ export const openServices = async (
 
   for (const services of byService(instance.services)) {
     const opened = await Promise.all(
-      services.map(async (service) => [service, await service.open(hostOf(service))] as const),
+      services.map(async (service) => [service, await start(service, hostOf(service))] as const),
     )
     let failure: E.Either<StartFailure, never> | undefined
     for (const [service, result] of opened) {
@@ -129,5 +152,5 @@ export const openServices = async (
     }
     if (failure !== undefined) return failure
   }
-  return E.right(open)
+  return E.right({ running: open, close, reopen })
 }

@@ -100,13 +100,13 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   /** Serves `cloudhsm-cli` on one socket, and PKCS#11 programs on another. */
   const serve: OpenService['serve'] = async () => {
     const [cli, pkcs11] = [socketAt('HSMLAB_SOCKET'), socketAt('HSMLAB_PKCS11_SOCKET')]
-    const gated = (server: ByteServer): ByteServer => gatedBytes(faulty.gate, server)
+    const gated = (server: ByteServer): ByteServer => gatedBytes(faulty.gate, server, host.activity?.noteChange)
     const programs = gated(pkcs11Server(proxy, env.logger, env.tracer))
     const { servePrograms = serveUnixSocket } = host
     const bytes = await servePrograms(pkcs11, programs, options.isShared === true ? 'everybody' : 'owner')()
     if (E.isLeft(bytes)) return E.left({ _tag: 'SocketFailed', path: pkcs11, cause: bytes.left })
     const closers: Closers = [bytes.right.close]
-    const lines = await listenOnUnixSocket(cli, gatedLines(faulty.gate, proxy.serveCli))()
+    const lines = await listenOnUnixSocket(cli, gatedLines(faulty.gate, proxy.serveCli, host.activity?.openCli))()
     if (E.isLeft(lines)) return abandon(closers, { _tag: 'SocketFailed', path: cli, cause: lines.left })
     closers.push(lines.right.close)
     if (options.listen !== undefined) {

@@ -14,7 +14,7 @@ type KeyStoreClients = Readonly<{ open: OpenClient; close: () => Promise<void> }
 
 /** KMS connects to clusters like any client: over the bus, from the subnets of its network interfaces. */
 const keyStoreClients = (
-  { env, isDiscarding }: ServiceHost,
+  { env, isDiscarding, activity }: ServiceHost,
   ports: FaultyService['ports'],
   controllerKey: Uint8Array,
   faults: ClientFaults,
@@ -22,6 +22,7 @@ const keyStoreClients = (
   const closers = new Set<() => Promise<void>>()
   let isClosed = false
   const open: OpenClient = ({ clusterId, trustAnchor }, places) => {
+    activity?.noteKeyStore()
     const placed = placedBus({ ...env, ...ports }, { places, controllerKey })
     const settings = {
       servers: [],
@@ -68,6 +69,7 @@ export const keyStorePorts = (
       E.isRight(env.certificates.verifyChain(clusterCertificate, trustAnchor, env.clock.wallMicros())),
     readyMade: async () => {
       if (options.empty === true) return undefined
+      host.activity?.noteKeyStore()
       const seen = await controller.view()
       if (E.isLeft(seen)) return 'unreachable'
       const found = seen.right.clusters.find(

@@ -26,6 +26,7 @@ import {
 import type { ControllerSide } from '@hsmlab/region'
 import type { ListenAddress } from '../addresses/listen-address.ts'
 import type { StartFailure } from '../start-failure.ts'
+import type { Activity } from './activity.ts'
 
 /** The user's start options. Each service reads the options that apply to it. */
 export type ServiceOptions = Readonly<{
@@ -110,6 +111,8 @@ export type ServiceHost = Readonly<{
   profilers?: Profilers | undefined
   /** The same for recordings, and for the counts of faults. */
   callMemories?: Readonly<Record<keyof Profilers, CallMemory>> | undefined
+  /** Set if all services are in this process. Each listener must report its requests to it. */
+  activity?: Activity
 }>
 
 /** Serves one connection of another process. */

@@ -147,7 +147,11 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       gated: (handler) => gatedHttp(faulty.gate, handler),
       health: { isEmpty: empty, homeRegion: options.homeRegion, ...(isStarting && { isStarting }) },
     })
-    const endpoint = await serveHttp(api, { host: address, port, logger: env.logger, tls })()
+    const reported: typeof api = (request) => {
+      host.activity?.noteAwsRequest(request)
+      return api(request)
+    }
+    const endpoint = await serveHttp(reported, { host: address, port, logger: env.logger, tls })()
     if (E.isLeft(endpoint)) return E.left({ _tag: 'EndpointUnavailable', host: address, port, cause: endpoint.left })
     server = endpoint.right
     const close = () => endpoint.right.close(isDiscarding?.() === true ? RESET_GRACE_MILLIS : undefined)

@@ -4,7 +4,7 @@
  * in the clear. Every command and test kit therefore builds a program's environment here.
  */
 import type { Environment } from '@hsmlab/adapter-node/local'
-import { endpointVariantsInUse } from './endpoint-variants.ts'
+import { endpointVariantsInUse } from './aws-profiles.ts'
 import type { Variable } from './remote-variables.ts'
 import { GLOBAL_ENDPOINT, ignoredEndpoints, onlyServices, type Routing } from './service-endpoints.ts'
 

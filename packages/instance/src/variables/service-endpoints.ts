@@ -34,6 +34,9 @@ export type Routing = Readonly<{
 /** These services handle keys and credentials. Only `--services` sends them elsewhere. */
 const KEY_SERVICES: ReadonlyArray<ServiceName> = ['cloudhsmv2', 'kms', 'sts']
 
+/** Vault and Terraform prefer these older variables to the standard ones. */
+const OLDER_ENDPOINTS = ['AWS_KMS_ENDPOINT', 'AWS_STS_ENDPOINT']
+
 /** Replaces the endpoint of all services with one endpoint for each of `services`. */
 export const onlyServices = (
   variables: ReadonlyArray<Variable>,
@@ -54,9 +57,8 @@ export const onlyServices = (
 export const ignoredEndpoints = (inherited: Environment, { isForKit = false }: Routing): ReadonlyArray<string> => {
   // A service at the same address as one of these belongs to another instance, as after `hsmlab env --services kms,s3`.
   const addresses = new Set(KEY_SERVICES.map((service) => inherited[SERVICE_ENDPOINTS[service]]))
-  return Object.values(SERVICE_ENDPOINTS).filter(
-    (name) => inherited[name] && (isForKit || addresses.has(inherited[name])),
-  )
+  const standard = Object.values(SERVICE_ENDPOINTS).filter((name) => isForKit || addresses.has(inherited[name]))
+  return [...standard, ...OLDER_ENDPOINTS].filter((name) => inherited[name])
 }
 
 /** A URL may contain a password or a token, which a message must not show. */
@@ -91,7 +93,8 @@ export const routingNotice = (
     (service) => SERVICE_ENDPOINTS[service],
   )
   const foreign = Object.keys(inherited)
-    .filter((name) => name.startsWith(`${GLOBAL_ENDPOINT}_`) && inherited[name] && !replaced.includes(name))
+    .filter((name) => name.startsWith(`${GLOBAL_ENDPOINT}_`) || OLDER_ENDPOINTS.includes(name))
+    .filter((name) => inherited[name] && !replaced.includes(name))
     .filter((name) => !own.some(({ value }) => value === inherited[name]))
     .toSorted()
   const ignored = services ? [] : ignoredEndpoints(inherited, routing).filter((name) => foreign.includes(name))

@@ -39,7 +39,7 @@ const collecting = <Event>(events: Event[] = []): EventSink<Event> => ({
 })
 
 const withSlot =
-  (handler: LocalHandlers<ControlMethods>['checkpoint' | 'reset']) =>
+  (handler: LocalHandlers<ControlMethods>['checkpoint' | 'reset' | 'takeMissedFaults']) =>
   async (given: RequestValues): CallResult<unknown> => {
     const wrong = validationError(API_OPERATIONS.reset.query, given)
     return wrong === undefined
@@ -86,6 +86,7 @@ export const apiOperations = (
   },
   checkpoint: withSlot(handlers.checkpoint),
   reset: withSlot(handlers.reset),
+  takeMissedFaults: withSlot(handlers.takeMissedFaults),
   getRevision: async () => {
     const [logs, faults] = await Promise.all([handlers.logs({}, collecting()), handlers.chaosList({}, collecting())])
     if (E.isLeft(logs)) return logs

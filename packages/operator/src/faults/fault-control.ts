@@ -11,6 +11,7 @@ import {
   type FaultState,
   type LocalError,
   faultArguments,
+  misspeltError,
   placesNamedBy,
   unknownAction,
   type RunMode,
@@ -29,6 +30,10 @@ export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies' 
     services: ReadonlyArray<ServiceHandle>
     /** All actions of the AWS endpoint: `cloudhsm:CreateHsm`. */
     awsActions: () => Promise<ReadonlyArray<string>>
+    /** The error codes in the models of its services. */
+    awsErrors?: () => Promise<ReadonlyArray<string>>
+    /** Gets each fault of a user, before the services apply it to a call. */
+    onUserFault?: ((fault: Fault, isVoid?: boolean) => void) | undefined
   }>
 
 /** Faults, each with the time that it had left, and the number of the last id. */
@@ -47,7 +52,7 @@ export interface Chaos {
     fault: Fault,
     forMillis?: number,
     by?: ActiveFault['by'],
-  ) => CallResult<InjectionResult & Readonly<{ id: string }>>
+  ) => CallResult<InjectionResult & Readonly<{ id: string; warning?: string }>>
   readonly active: () => ReadonlyArray<ActiveFault>
   /** The last faults that have ended, the newest last. */
   readonly ended: () => ReadonlyArray<EndedFault>
@@ -84,6 +89,8 @@ export const startChaos = ({
   region,
   services,
   awsActions,
+  awsErrors,
+  onUserFault,
 }: ChaosDeps): Chaos => {
   const places = placesOf(hsmNodes, controller, services)
   const {
@@ -185,6 +192,7 @@ export const startChaos = ({
     const unknown =
       fault.fault === 'aws' ? unknownAction(fault.action, await awsActions(), fault.nth !== undefined) : undefined
     if (unknown !== undefined) return refusal('ActionUnknown', unknown)
+    const warning = 'action' in fault ? misspeltError(fault, (await awsErrors?.()) ?? []) : undefined
     const text = faultArguments(fault)
     const before = [...active.values()].find((each) => each.text === text)
     const id = before?.id ?? `f${lastId + 1}`
@@ -192,16 +200,22 @@ export const startChaos = ({
     const askedMicros = clock.wallMicros()
     const done = await begin(fault, id)
     if (E.isLeft(done)) return done
+    const { isVoid, ...result } = done.right
+    if (by === undefined) onUserFault?.(fault, isVoid)
     if (before === undefined) lastId += 1
     if (atOnce) {
       keepEnded({ id, fault, sinceMicros: askedMicros, text, ...injector })
-      return E.right({ id, ...done.right })
+      return E.right({ id, ...result })
     }
     before?.cancel()
     // Services keep a fault's call count as long as the fault is broadcast. One broadcast without it resets the count.
     if (('nth' in fault || 'times' in fault) && active.delete(id)) await broadcast()
     await activate({ id, fault, sinceMicros: before?.sinceMicros ?? clock.wallMicros(), text, ...injector }, forMillis)
-    return E.right({ id, ...done.right })
+    return E.right({
+      id,
+      ...result,
+      ...(warning !== undefined && { warning, text: `${result.text}\nWarning: ${warning}` }),
+    })
   }
 
   const restoreNow = async (saved: SavedFaults): Promise<void> => {

@@ -57,7 +57,8 @@ const isPortFault = (fault: Fault): fault is Extract<Fault, Readonly<{ fault: (t
 
 /** Applies and ends the faults that services do not apply by themselves. */
 export interface Injection {
-  readonly inject: (fault: Fault, id: string) => CallResult<InjectionResult>
+  /** `isVoid`: the fault found nothing to act on. */
+  readonly inject: (fault: Fault, id: string) => CallResult<InjectionResult & Readonly<{ isVoid?: boolean }>>
   /** Runs after the start or end of a fault has been broadcast. */
   readonly follow: (fault: Fault) => Promise<void>
   /** Ends the fault. Returns the HSMs that were powered on again. */
@@ -128,13 +129,13 @@ export const injection = ({
   const loseFeed = async (): CallResult<InjectionResult> =>
     E.map(() => ({ hsmIds: [], text: 'All messages of the feed are deleted.' }))(await controller.loseFeed())
 
-  const lose = async (what: ProgramLoss): CallResult<InjectionResult> => {
+  const lose = async (what: ProgramLoss): ReturnType<Injection['inject']> => {
     const lost = await callAny(proxies, (proxy) => proxy.lose({ what }))
     if (E.isLeft(lost)) return lost
     const programs = lost.right.reduce((sum, each) => sum + each.programs, 0)
     const who = programs === 1 ? '1 PKCS#11 program has lost its' : `${programs} PKCS#11 programs have lost their`
     const later = `No PKCS#11 program runs now. To fail a later call: hsmlab chaos call C_Sign --lose ${what} --nth 1`
-    return E.right({ hsmIds: [], text: programs === 0 ? later : `${who} ${what}.` })
+    return E.right({ hsmIds: [], text: programs === 0 ? later : `${who} ${what}.`, isVoid: programs === 0 })
   }
 
   const expireCredentials = async (): CallResult<InjectionResult> =>

@@ -22,6 +22,10 @@ const TRANSIENT_ERRORS: Readonly<Record<string, TransientErrors>> = {
   sts: transient('InternalFailure', 'Throttling'),
 }
 
+export const TRANSIENT_CODES: ReadonlyArray<string> = Object.values(TRANSIENT_ERRORS).flatMap(
+  ({ internal, throttled }) => [internal.error, throttled.error],
+)
+
 /** The errors with which the service of an action reports an internal failure and throttling. SDKs retry both by default. */
 export const transientErrorsOf = (action: string): TransientErrors =>
   TRANSIENT_ERRORS[action.split(':', 1).join('')] ?? transient('InternalFailure', 'ThrottlingException')

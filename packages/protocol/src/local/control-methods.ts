@@ -266,7 +266,10 @@ export const CONTROL_METHODS = {
         by: Injector,
       }),
     ]),
-    result: t.strict({ id: t.string, hsmIds: t.readonlyArray(HsmIdCodec), text: t.string }),
+    result: t.intersection([
+      t.strict({ id: t.string, hsmIds: t.readonlyArray(HsmIdCodec), text: t.string }),
+      optional({ warning: t.string }),
+    ]),
   },
   /** `ended`: the last faults that have ended, the newest last. */
   chaosList: {

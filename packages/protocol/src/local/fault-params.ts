@@ -104,7 +104,13 @@ export const latencyParam = {
   pattern: DURATION_PATTERN,
 } as const
 
-export const zoneParam = textParam('ZONE', 'a zone, such as us-east-1a', AvailabilityZoneCodec.is)
+export const zoneParam = {
+  ...textParam('ZONE', 'a zone, such as us-east-1a', AvailabilityZoneCodec.is),
+  hint: (value: unknown): string | undefined =>
+    /^zone-\d$/.test(String(value))
+      ? 'Only scenarios number the zones. hsmlab status lists those of your Region.'
+      : undefined,
+} as const
 export const hsmParam = textParam('HSM', 'an HSM, such as hsm-abcdefghijk', HsmIdCodec.is)
 export const serviceParam = textParam(
   'SERVICE',

@@ -102,6 +102,13 @@ export const API_OPERATIONS = {
     body: { name: TEST_NAME_PARAM },
     result: CONTROL_METHODS.beginTest.result,
   },
+  takeMissedFaults: {
+    method: 'POST',
+    path: '/v1/missed-faults',
+    summary: 'Return and forget the faults that hit no call: those of the running test, or of the set-up in a slot',
+    query: { slot: SLOT_PARAM },
+    result: CONTROL_METHODS.takeMissedFaults.result,
+  },
   startRecording: {
     method: 'POST',
     path: '/v1/recording/start',

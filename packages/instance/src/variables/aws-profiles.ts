@@ -39,3 +39,12 @@ export const endpointVariantsInUse = (
     return inherited[variable] || sections.some((section) => switchedOn.test(section)) ? [variable] : []
   })
 }
+
+/** The Region in the user's selected profile. */
+export const regionOfProfile = (inherited: Environment): string | undefined =>
+  sharedSections(inherited)
+    .filter(
+      (section) => profileOf(section) === (inherited['AWS_PROFILE'] || inherited['AWS_DEFAULT_PROFILE'] || 'default'),
+    )
+    .map((section) => /^[ \t]*region\s*[=:]\s*["']?([\w-]+)/im.exec(section)?.[1])
+    .find(Boolean)
