@@ -20,3 +20,4 @@ export { warningsText, listShippedScenarios, openScenario, TOPICS } from './run/
 export { type ScenarioResult, runScenarioFiles } from './run/run-files.ts'
 export type { Progress, RunIo, ScenarioOptions } from './run/run-opened.ts'
 export { exploreStepOf, type Recipe } from './file/recipe.ts'
+export { runsCommands } from './file/uses.ts'

@@ -11,6 +11,9 @@ import { syncsItsLogs } from './syncs-its-logs.ts'
 /** The type makes the compiler check that no option is missing. */
 const EVERY_OPTION: Required<Omit<ClusterOptions, 'config'>> = {
   strict: true,
+  hsms: 2,
+  requireHit: true,
+  services: ['kms'],
   fixtures: 'fixtures.yaml',
   iam: 'iam.json',
   data: '/data',

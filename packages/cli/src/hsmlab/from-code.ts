@@ -3,11 +3,20 @@ import { Command, CommanderError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Environment } from '@hsmlab/adapter-node/local'
 import { closest } from '@hsmlab/event-sourcing'
-import { differences, type OwnOptions, type PrivateOptions, type UpOptions } from '@hsmlab/instance'
+import { differences, type OwnOptions, type PrivateOptions, type Routing, type UpOptions } from '@hsmlab/instance'
 import { expandPathOptions } from './path-options.ts'
 import { addPrivateOptions, privateOptionsOf } from './program/private-options.ts'
+import { servicesOption } from './program/services-option.ts'
 import { addUpCommand } from './program/up-options.ts'
 import { oppositeOf } from './settings-file.ts'
+
+export { noticesInRun } from './program/find-settings.ts'
+
+/** `warn` gets the notices about settings files. `switchedOff`: the names of switches that no file may turn on. */
+type Reading = Readonly<{ warn?: (text: string) => void; switchedOff?: ReadonlyArray<string> }>
+
+/** `services`: the only ones that programs reach at the instance. */
+export type CodeOptions = UpOptions & Pick<Routing, 'services'>
 
 /** They concern the command, and not the instance. */
 const OF_THE_COMMAND: Readonly<Record<string, string>> = {
@@ -21,7 +30,8 @@ const SILENT = { writeOut: () => undefined, writeErr: () => undefined }
 const commandForCode = (): Command => {
   const program = new Command().exitOverride().configureOutput(SILENT)
   addUpCommand(program)
-  return addPrivateOptions(program.command('code'), ['--no-config'])
+  return addPrivateOptions(program.command('code'))
+    .addOption(servicesOption().default([]))
     .addOption(new Option('--data <DIR>'))
     .option('--allow-reset')
 }
@@ -38,6 +48,7 @@ const argumentsOf = (
   options: ReadonlyArray<Option>,
 ): E.Either<string, ReadonlyArray<string>> => {
   const { long = '' } = option
+  if (long === '--config' && value === false) return E.right(['--no-config'])
   if (option.isBoolean()) {
     if (typeof value !== 'boolean') return E.left('true or false')
     const flag = value ? long : oppositeOf(option, options)?.long
@@ -57,17 +68,19 @@ const unknownOption = (name: string, names: ReadonlyArray<string>): string => {
 }
 
 /**
- * Reads options of `hsmlab up` from arguments, with the checks of the command. A settings file is read only if `--config` names it.
+ * Reads options of `hsmlab up` from arguments, with the checks of the command. Without `--config`, only a project file is read.
  * `folder`: the data folder, unless `--data` names one. Left: the mistake.
  */
 export const readArguments = async (
   args: ReadonlyArray<string>,
   folder: string,
   environment: Environment,
-): Promise<E.Either<string, UpOptions>> => {
+  { warn = () => undefined, switchedOff = [] }: Reading = {},
+): Promise<E.Either<string, CodeOptions>> => {
   const command = commandForCode()
+  for (const name of switchedOff) command.setOptionValueWithSource(name, undefined, 'cli')
   try {
-    const { operands, unknown } = command.setOptionValue('config', false).parseOptions([...args])
+    const { operands, unknown } = command.parseOptions([...args])
     const [unexpected] = [...operands, ...unknown]
     if (unexpected !== undefined) return E.left(`unexpected argument ${unexpected}`)
   } catch (error) {
@@ -75,13 +88,14 @@ export const readArguments = async (
     throw error
   }
   expandPathOptions(command)
-  const options = await privateOptionsOf(command, environment)
+  const options = await privateOptionsOf(command, { environment, warn, onlyProject: true })
   if (E.isLeft(options)) return E.left(options.left.message)
-  const { data } = command.opts<Readonly<{ data?: string }>>()
+  const { data, services = [] } = command.opts<Readonly<{ data?: string }> & Routing>()
   return E.right({
     ...options.right,
     dataDirectory: resolve(data ?? folder),
     isTemporary: data === undefined,
+    ...(services.length > 0 && { services }),
   })
 }
 
@@ -89,11 +103,11 @@ export const readArguments = async (
 export const ownOptionsOf = async (options: PrivateOptions): Promise<OwnOptions> => {
   const { HSMLAB_STRICT, HSMLAB_MODE, HSMLAB_REGION } = options.environment
   const environment = { HSMLAB_STRICT, HSMLAB_MODE, HSMLAB_REGION }
-  const defaults = await readArguments([], '.', environment)
+  const defaults = await readArguments(['--no-config'], '.', environment)
   if (E.isLeft(defaults)) throw new Error(defaults.left)
   // The run compares these options with its own environment, which may differ from this one.
-  const { strict, mode, regions } = options
-  return { ...differences(options, defaults.right), strict, mode, regions, environment }
+  const { strict, mode, regions, requireHit } = options
+  return { ...differences(options, defaults.right), strict, mode, regions, requireHit, environment }
 }
 
 /** Like `readArguments`, for options in an object, such as `{ hsmQuota: 9 }`. */
@@ -101,7 +115,8 @@ export const readOptions = async (
   given: Readonly<Record<string, unknown>>,
   folder: string,
   environment: Environment,
-): Promise<E.Either<string, UpOptions>> => {
+  reading: Pick<Reading, 'warn'> = {},
+): Promise<E.Either<string, CodeOptions>> => {
   const { options } = commandForCode()
   const args: string[] = []
   for (const [name, value] of Object.entries(given)) {
@@ -111,5 +126,6 @@ export const readOptions = async (
     if (E.isLeft(more)) return E.left(`the option ${name} must be ${more.left}`)
     args.push(...more.right)
   }
-  return readArguments(args, folder, environment)
+  const switchedOff = Object.keys(given).filter((name) => given[name] === false)
+  return readArguments(args, folder, environment, { ...reading, switchedOff })
 }

@@ -16,6 +16,11 @@ export type Setting = Readonly<{ option: Option; value: unknown; args: ReadonlyA
 /** The setting with the limits of the profile. Only `hsmlab run` reads it. */
 const LIMITS = 'max'
 
+/** The setting that makes a file a project file. */
+const PROJECT = 'project'
+
+const booleanOf = (node: unknown): boolean | undefined => (isScalar(node) ? yamlBoolean(node.value) : undefined)
+
 const nameOf = (option: Option): string => option.long?.replace(/^--/, '') ?? ''
 
 /** Returns `--no-NAME` for `--NAME`, and vice versa. */
@@ -63,7 +68,7 @@ const flagSetting = (
   node: unknown,
   options: ReadonlyArray<Option>,
 ): E.Either<string, Setting | undefined> => {
-  const isOn = isScalar(node) ? yamlBoolean(node.value) : undefined
+  const isOn = booleanOf(node)
   if (isOn === undefined) return E.left('True or false.')
   const meant = isOn ? option : oppositeOf(option, options)
   return E.right(meant && { option: meant, value: !meant.negate, args: [`--${nameOf(meant)}`] })
@@ -113,10 +118,11 @@ const settingsIn = (
   const read = ({ key, value }: Pair): void => {
     const position = isScalar(key) ? (key.range?.[0] ?? 0) : 0
     const name = String(isScalar(key) ? key.value : key)
-    if (name === LIMITS) return
+    if (name === LIMITS || (name === PROJECT && booleanOf(value) !== undefined)) return
+    if (name === PROJECT) return addProblem(position, `${name}: True or false.`)
     const option = options.find((each) => nameOf(each) === name)
     if (option === undefined) {
-      const near = nearest(name, [...options.map(nameOf), LIMITS])
+      const near = nearest(name, [...options.map(nameOf), LIMITS, PROJECT])
       return addProblem(position, `there is no setting '${name}'${near === undefined ? '' : `; did you mean ${near}?`}`)
     }
     const isFlag = option.isBoolean() || option.negate
@@ -176,4 +182,12 @@ export const dataFolderIn = (file: string, source: string): string | undefined =
     E.right(isMap(contents) ? contents.get('data', true) : undefined),
   )
   return E.isRight(read) && pitfallIn(true, read.right) === undefined ? pathOf(read.right, dirname(file)) : undefined
+}
+
+/** An invalid file that has the setting counts as a project file, so that its errors are reported in subfolders too. */
+export const isProjectFile = (source: string): boolean => {
+  const read = decodeSettings(source, ({ contents }) =>
+    E.right(isMap(contents) && contents.has(PROJECT) && booleanOf(contents.get(PROJECT, true)) !== false),
+  )
+  return E.isRight(read) ? read.right : /^\s*project\s*:/m.test(source)
 }

@@ -58,6 +58,7 @@ const notEmpty = ({ status: { clusters }, dataDirectory }: StartSummary): string
 type Invocation = Readonly<{
   empty: boolean | undefined
   mode: string | undefined
+  hsms?: number | undefined
   /** The first value of `--region`. */
   region?: string | undefined
   settingsFile: string | undefined
@@ -102,10 +103,15 @@ export const startText = (started: StartSummary, invocation: Invocation): string
   const first = empty && status.clusters.length > 0 ? notEmpty(started) : ''
   const unused =
     empty && mode !== undefined ? `--empty makes no cluster, so give --mode ${mode} to create-cluster.\n` : ''
+  const isOtherCount =
+    invocation.hsms !== undefined && !status.clusters.some(({ hsms }) => hsms.length === invocation.hsms)
+  const count = isOtherCount
+    ? `--hsms ${invocation.hsms} is not used, because this start has created no cluster.\n`
+    : ''
   const title = `hsmlab ${status.version} is ready (pid ${instance.pid}, ${Math.round(readyMillis)} ms)`
   const next = nextCommands(started, typedDataFolder(dataDirectory, defaultInstance, environment))
   return [
-    `${first}${unused}${title}`,
+    `${first}${unused}${count}${title}`,
     textTable(facts, '  '),
     ...lossTexts(status),
     ...started.clock.notes,

@@ -107,5 +107,5 @@ export const prepare = async (
   })
   if (E.isLeft(done)) return done
   const place = { dataDirectory: host.dataDirectory, file: join(host.folder, 'state') }
-  return saveStartingState(place, instance, recipe.subject, commands.added())
+  return saveStartingState(place, { ...instance, hsms: recipe.setup.hsms }, recipe.subject, commands.added())
 }

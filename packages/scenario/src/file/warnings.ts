@@ -1,6 +1,5 @@
-import { closest } from '@hsmlab/event-sourcing'
 import { CKR } from '@hsmlab/pkcs11'
-import { faultKind, isFaultName, unknownAction } from '@hsmlab/protocol/local'
+import { faultKind, isFaultName, misspeltError, unknownAction } from '@hsmlab/protocol/local'
 import { paceWarnings } from './alarms.ts'
 import type { Assertion } from './assertions.ts'
 import { type Mistake, mistakeIf, twice, unknown } from './mistake.ts'
@@ -22,15 +21,13 @@ const faultWarnings = (
   path: Mistake['path'],
   known: CheckContext,
 ): Mistake[] => {
-  const { action, error = fault['code'] } = fault
+  const { action } = fault
   if (typeof action !== 'string') return []
   const wrongAction = unknownAction(action, known.awsActions)
-  const near = typeof error === 'string' && !known.awsErrors.includes(error) && closest(error, known.awsErrors)
-  // Any code may be injected. A code is reported as a typo only if a similar known code differs in length by at most one letter.
-  const isSlip = typeof near === 'string' && Math.abs(near.length - String(error).length) <= 1
+  const wrongError = misspeltError(fault, known.awsErrors)
   return [
     ...mistakeIf(wrongAction !== undefined, [...path, 'action'], wrongAction ?? ''),
-    ...mistakeIf(isSlip, path, `AWS has no error '${String(error)}'; did you mean ${near}?`),
+    ...mistakeIf(wrongError !== undefined, path, wrongError ?? ''),
   ]
 }
 

@@ -31,6 +31,7 @@ const upArguments = (scenario: Scenario, nats: NatsServers | undefined): Readonl
   ...(scenario.setup?.options ?? []),
   ...(scenario.setup?.product === 'empty' ? ['--empty'] : []),
   ...(wantsStrict(scenario) ? ['--strict'] : []),
+  ...(scenario.strict === false && scenario.setup?.options?.includes('--strict') !== true ? ['--no-strict'] : []),
   ...(nats?.args ?? []),
   '--port=0',
 ]

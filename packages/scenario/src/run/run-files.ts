@@ -1,13 +1,14 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { canStart } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { junitXml } from '../report/junit.ts'
 import { reportPage } from '../report/page.ts'
 import type { Report } from '../report/report.ts'
-import { openScenario, warningsText } from './open-scenario.ts'
+import { openScenario, type ScenarioFile, warningsText } from './open-scenario.ts'
 import { type RunIo, runOpened, type ScenarioOptions } from './run-opened.ts'
 import { withSetup } from './with-setup.ts'
-import { writeReport } from './write-report.ts'
+import { prepareReports, writeReport } from './write-report.ts'
 
 /** The result of one scenario file. */
 export type ScenarioResult = Readonly<{
@@ -35,45 +36,67 @@ const unusedName = (name: string, taken: Set<string>): string => {
 }
 
 const runOne = async (
-  word: string,
+  opened: ScenarioFile,
   taken: Set<string>,
   options: ScenarioOptions,
   io: RunIo,
   signal: AbortSignal,
 ): AsyncResult<ScenarioResult> => {
-  const opened = await openScenario(word)
-  if (E.isLeft(opened)) return E.right({ file: word, problem: opened.left })
-  const { scenario } = opened.right
+  const { scenario, word } = opened
   const name = unusedName(scenario.name, taken)
   if (name !== scenario.name)
     io.log(`warning: an earlier scenario is also named ${scenario.name}, so ${word} is reported as ${name}`)
-  const warnings = await warningsText(opened.right)
+  const warnings = await warningsText(opened)
   if (warnings !== undefined) io.log(warnings.replaceAll(/^/gm, 'warning: '))
-  const result = await runOpened({ ...opened.right, scenario: { ...scenario, name } }, options, io, signal)
+  const result = await runOpened({ ...opened, scenario: { ...scenario, name } }, options, io, signal)
   if (E.isLeft(result)) return E.right({ file: word, problem: result.left })
   const kept = await keep(result.right, options)
   return E.isLeft(kept) ? kept : E.right({ file: word, report: result.right, ...kept.right })
 }
 
-/**
- * Runs scenarios one after the other, and writes their reports. After `signal`, the faults are healed and no further scenario starts. Left:
- * the setup of the user's program has failed, or a report cannot be written.
- */
-export const runScenarioFiles = (
-  files: ReadonlyArray<string>,
-  asked: ScenarioOptions,
+const runAll = async (
+  files: ReadonlyArray<ScenarioFile>,
+  options: ScenarioOptions,
   io: RunIo,
   signal: AbortSignal,
-): AsyncResult<ReadonlyArray<ScenarioResult>> =>
-  withSetup(asked, io, signal, async (options): AsyncResult<ReadonlyArray<ScenarioResult>> => {
-    const all: ScenarioResult[] = []
-    const taken = new Set<string>()
-    for (const file of files) {
-      if (signal.aborted) break
-      const result = await runOne(file, taken, options, io, signal)
-      if (E.isLeft(result)) return result
-      all.push(result.right)
-    }
-    if (options.junit === undefined) return E.right(all)
-    return E.map(() => all)(await writeReport(options.junit, junitXml(all, options.requireHit)))
-  })
+): AsyncResult<ReadonlyArray<ScenarioResult>> => {
+  const all: ScenarioResult[] = []
+  const taken = new Set<string>()
+  for (const file of files) {
+    if (signal.aborted) break
+    const result = await runOne(file, taken, options, io, signal)
+    if (E.isLeft(result)) return result
+    all.push(result.right)
+  }
+  return E.right(all)
+}
+
+const refused = (file: string, opened: E.Either<Problem, ScenarioFile>): ScenarioResult => {
+  if (E.isRight(opened))
+    return { file, problem: { code: 'InvalidArgument', message: 'Another argument is not a valid scenario.' } }
+  const hint = canStart(file) ? `\nTo test the program ${file}, put -- before it.` : ''
+  return { file, problem: { ...opened.left, message: opened.left.message + hint } }
+}
+
+/**
+ * Runs scenarios one after the other, and writes their reports. If one of them is invalid, none runs. After `signal`, the faults are healed
+ * and no further scenario starts. Left: the setup of the user's program has failed, or a report cannot be written.
+ */
+export const runScenarioFiles = async (
+  files: ReadonlyArray<string>,
+  options: ScenarioOptions,
+  io: RunIo,
+  signal: AbortSignal,
+): AsyncResult<ReadonlyArray<ScenarioResult>> => {
+  const opened = await Promise.all(files.map(openScenario))
+  const valid = E.sequenceArray(opened)
+  const inFolder = join(options.reportFolder, 'report.html')
+  const { html = inFolder, jsonReport = inFolder, junit, requireHit } = options
+  const writable = await prepareReports(E.isLeft(valid) ? [] : [html, jsonReport, junit ?? html])
+  if (E.isLeft(writable)) return writable
+  const all = E.isLeft(valid)
+    ? E.right(opened.map((each, index) => refused(files[index] ?? '', each)))
+    : await withSetup(options, io, signal, (prepared) => runAll(valid.right, prepared, io, signal))
+  if (E.isLeft(all) || junit === undefined) return all
+  return E.map(() => all.right)(await writeReport(junit, junitXml(all.right, requireHit)))
+}

@@ -41,6 +41,8 @@ export type ScenarioOptions = Readonly<{
   onComposition?: OnComposition
   /** The user's deployment: the number of HSMs, and how it configures the client. */
   hsms?: number | undefined
+  /** The number in the settings file. A scenario's own number has priority. */
+  defaultHsms?: number | undefined
   configure?: Command | undefined
   reconfigure?: boolean | undefined
   check?: Command | undefined
@@ -121,7 +123,10 @@ const onInstance = async (
 
 /** The scenario as the command line changes it. */
 const withCommandLineOptions = ({ scenario: opened, file }: ScenarioFile, options: ScenarioOptions): Scenario => {
-  const { recipe, hsms, strict, upArguments } = options
+  const { recipe, strict, upArguments, defaultHsms } = options
+  const takesDefault =
+    recipe !== undefined && (recipe.setup.hsms ?? opened.setup?.hsms) === undefined && opened.setup?.product !== 'empty'
+  const { hsms = takesDefault ? defaultHsms : undefined } = options
   const { configure, reconfigure, check } = recipe?.subject ?? options
   const base = isShipped(file) ? forOwnDeployment(opened, hsms ?? recipe?.setup.hsms) : opened
   const scenario = recipe === undefined ? opened : withCommand(base, recipe.subject, recipe.service)

@@ -1,4 +1,5 @@
-import { mkdir, writeFile } from 'node:fs/promises'
+import { existsSync, statSync } from 'node:fs'
+import { access, constants, mkdir, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { tryFile } from '@hsmlab/adapter-node/local'
@@ -8,9 +9,14 @@ const asProblem = E.mapLeft((message: string) => ({ code: 'ReportNotWritten', me
 
 /** Creates the folders of report files, so that a wrong path is refused before a long run. */
 export const prepareReports = async (paths: ReadonlyArray<string>): AsyncResult<unknown> => {
-  for (const folder of paths.map((path) => dirname(path))) {
+  for (const path of paths) {
+    const folder = dirname(path)
     const created = await tryFile(`Cannot create the folder ${folder}`, () => mkdir(folder, { recursive: true }))
     if (E.isLeft(created)) return asProblem(created)
+    const exists = existsSync(path)
+    if (exists && statSync(path).isDirectory()) return asProblem(E.left(`Cannot write ${path}: it is a folder`))
+    const writable = await tryFile(`Cannot write ${path}`, () => access(exists ? path : folder, constants.W_OK))
+    if (E.isLeft(writable)) return asProblem(writable)
   }
   return E.right(undefined)
 }

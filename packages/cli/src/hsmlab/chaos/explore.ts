@@ -74,24 +74,28 @@ const readFinding = async (file: string): AsyncResult<SearchSetup['step']> => {
     : E.right(step)
 }
 
-const open = async (typed: ExploreArguments, { environment }: HsmlabIo): AsyncResult<SearchSetup> => {
+const open = async (typed: ExploreArguments, { environment, errors }: HsmlabIo): AsyncResult<SearchSetup> => {
   const { scenario, foreground, hsms } = typed.flags
   const step = foreground === undefined ? E.right(undefined) : await readFinding(foreground)
   if (E.isLeft(step)) return step
   const command = foreground === undefined ? commandOf(typed.args) : undefined
   const read = await readRecipe({ ...typed, command, file: scenario ?? foreground })
   if (E.isLeft(read)) return read
-  const recipe = read.right && { ...read.right, setup: { ...read.right.setup, ...(hsms !== undefined && { hsms }) } }
-  if (recipe === undefined)
+  if (read.right === undefined)
     return invalid('Name the program after --, or a --scenario. For example: hsmlab chaos explore -- python3 sign.py')
+  const own = { ...read.right, setup: { ...read.right.setup, ...(hsms !== undefined && { hsms }) } }
+  const warn = (text: string): void => writeText(errors, `hsmlab: ${text}\n`)
+  const parsed = await parseUpArguments([...quotaArguments(own), ...(own.setup.options ?? [])], environment, true, warn)
+  if (E.isLeft(parsed)) return parsed
+  const { hsms: ofFile, empty, strict } = parsed.right
+  const hasCluster = !empty && own.setup.product !== 'empty'
+  const recipe = {
+    ...own,
+    strict: typed.flags.strict ?? (own.strict && strict !== false),
+    setup: { ...(ofFile !== undefined && hasCluster && { hsms: ofFile }), ...own.setup },
+  }
   const mistake = mistakeIn(typed, recipe)
-  if (mistake !== undefined) return invalid(mistake)
-  const instance = await parseUpArguments(
-    [...quotaArguments(recipe), ...(recipe.setup.options ?? [])],
-    environment,
-    true,
-  )
-  return E.isLeft(instance) ? instance : E.right({ recipe, step: step.right, instance: instance.right })
+  return mistake === undefined ? E.right({ recipe, step: step.right, instance: parsed.right }) : invalid(mistake)
 }
 
 const inForeground = async (

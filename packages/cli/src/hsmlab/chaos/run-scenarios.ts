@@ -1,19 +1,21 @@
 import { statSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, system } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { type Report, searchPort, SYMPTOM_KINDS } from '@hsmlab/explore'
 import {
   openScenario,
   type ScenarioResult,
   reportText,
   type RunIo,
+  runsCommands,
   runScenarioFiles,
   type ScenarioOptions,
 } from '@hsmlab/scenario'
 import { acceptedIn } from '../accepted-file.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
+import { findSettings } from '../program/find-settings.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
 import { incidentsResult } from './incidents.ts'
 import { progressOn } from './progress.ts'
@@ -89,7 +91,8 @@ const mistakeIn = (
   options: ScenarioOptions,
 ): string | undefined => {
   const { html, jsonReport, recipe, fresh, docker } = options
-  if (files.length > 1 && files.some(isIncidents)) return 'incidents cannot run together with other scenarios.'
+  if (files.length > 1 && files.some(isIncidents))
+    return 'incidents cannot run together with other scenarios. Put -- before your command.'
   if (files.length > 1 && (html !== undefined || jsonReport !== undefined))
     return '--html and --json-report work with one scenario only. For several, use --report DIR'
   if (docker !== undefined && recipe?.service === undefined && files.some(isIncidents))
@@ -126,19 +129,63 @@ const whyNotRunnable = ({ command }: TypedProgram): string | undefined => {
   return `There is no program ${program} here. ${hint}. For shell syntax, use: -- ${system.shellLine}`
 }
 
+/** `config`: the value of `--config`, or false for no settings file. */
+type ChosenOptions = ScenarioOptions & Readonly<{ config: string | boolean | undefined }>
+
+const configArguments = ({ config = true }: ChosenOptions): ReadonlyArray<string> => {
+  if (typeof config === 'string') return [`--config=${config}`]
+  return config ? [] : ['--no-config']
+}
+
+/** Adds the settings that concern the run itself, and not only its instances. */
+const withFileSettings = async (
+  files: ReadonlyArray<string>,
+  options: ChosenOptions,
+  { environment, errors }: Pick<HsmlabIo, 'environment' | 'errors'>,
+): AsyncResult<ScenarioOptions> => {
+  const warn = (text: string): void => writeText(errors, `hsmlab: ${text}\n`)
+  const { recipe, fresh, config, upArguments } = options
+  const opened = await Promise.all(files.map(openScenario))
+  const isFresh = fresh ?? (recipe !== undefined || opened.some(E.exists(({ scenario }) => runsCommands(scenario))))
+  if (!isFresh) {
+    const { settings } = await findSettings(config)
+    if (settings === undefined || (!settings.isProject && typeof config !== 'string')) return E.right(options)
+    warn(`The running instance keeps the settings of its start, whatever ${settings.file} says now.`)
+  }
+  const read = await parseUpArguments(
+    [...configArguments(options), ...upArguments],
+    environment,
+    false,
+    isFresh ? warn : undefined,
+  )
+  if (E.isLeft(read)) return read
+  const { hsms, empty, strict, requireHit } = read.right
+  const isStrict = options.strict ?? (strict === false ? false : undefined)
+  return E.right({
+    ...options,
+    recipe: recipe && { ...recipe, strict: isStrict ?? recipe.strict },
+    strict: isStrict,
+    requireHit: options.requireHit ?? requireHit,
+    defaultHsms: isFresh && !empty ? hsms : undefined,
+  })
+}
+
 /** Runs scenarios one after the other. Ctrl-C heals the faults and stops. */
 export const runScenarios = async (
   files: ReadonlyArray<string>,
   typed: TypedProgram,
-  chosen: ScenarioOptions,
+  chosen: ChosenOptions,
   gate: GateFlags,
   io: Pick<HsmlabIo, 'environment' | 'errors' | 'onStopSignal'>,
 ): Promise<Outcome> => {
   const read = await readRecipe(typed)
   if (E.isLeft(read)) return notRun(read.left)
-  const recipe = read.right
-  const strict = recipe?.strict === false ? (chosen.strict ?? false) : chosen.strict
-  const options = { ...chosen, recipe, strict, upArguments: recipe?.setup.options ?? chosen.upArguments }
+  const strict = read.right?.strict === false ? (chosen.strict ?? false) : chosen.strict
+  const upArguments = read.right?.setup.options ?? chosen.upArguments
+  const settled = await withFileSettings(files, { ...chosen, recipe: read.right, strict, upArguments }, io)
+  if (E.isLeft(settled)) return notRun(settled.left)
+  const options = settled.right
+  const { recipe } = options
   const mistake = dockerMistake(options) ?? mistakeIn(files, typed, options) ?? (await gateMistake(files, gate))
   if (mistake !== undefined) return notRun({ code: 'InvalidArgument', message: mistake })
   const missing = whyNotRunnable(typed)
@@ -155,7 +202,8 @@ export const runScenarios = async (
     search: searchPort({ failOn: gate.failOn ?? 5, acceptances: acceptances.right }),
     log: (text) => writeText(io.errors, `${text}\n`),
     progressOf: (scenario) => progressOn(io.errors, scenario),
-    parseUpArguments: (args, hasCopies) => parseUpArguments(args, io.environment, hasCopies),
+    parseUpArguments: (args, hasCopies) =>
+      parseUpArguments([...configArguments(chosen), ...args], io.environment, hasCopies),
   }
   if (recipe !== undefined && files.some(isIncidents)) {
     const result = await incidentsResult({ ...options, recipe, skip: gate.skip ?? [] }, runIo, stopping.signal)

@@ -84,6 +84,7 @@ const addSearchOptions = (command: Command): Command =>
     .option('--skip <NAME>', 'skip these calls, faults or phases; repeatable', listArgument)
     .option('--all-calls', 'try every fault on every repetition of a call, even if that takes more than 400 runs')
     .option('--seed <N>', 'seed that chooses the pairs of faults for --only pair', wholeNumber(0, SEED_MAX), 1)
+    .addOption(new Option('--strict').hideHelp())
     .option('--no-strict', 'turn off strict mode')
     .optionsGroup('Results:')
     .option('--json', 'print JSON')
@@ -119,7 +120,7 @@ export const addExploreCommand = (chaos: Command, context: Context): void => {
   addServerOptions(addProgramOptions(command), "when the request's port is open, or the request succeeds")
   addGateOptions(addSearchOptions(addDeploymentOptions(command))).optionsGroup('Options:')
   const own = command.options.length
-  addPrivateOptions(command, [...EXCLUSIVE, '--strict']).addHelpText('after', HELP)
+  addPrivateOptions(command, EXCLUSIVE).addHelpText('after', HELP)
   const upArguments = typedArguments(command, command.options.slice(own))
   command.action(async (args: ReadonlyArray<string>, options: Common & ExploreFlags) => {
     // Imported lazily, so that other commands start quickly.

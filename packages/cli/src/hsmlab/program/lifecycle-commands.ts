@@ -44,7 +44,9 @@ export type Up = Common &
     console: boolean
     timeScale?: 'real'
     capacity?: string
-    strict?: true
+    strict?: boolean
+    hsms?: number
+    requireHit?: boolean
     hsmQuota?: number
     allowHsm1?: true
     allowReset?: true
@@ -67,13 +69,14 @@ const announce = (
   context: Context,
   started: E.Either<Problem, StartSummary>,
   options: Up,
-  { file }: ResolvedSettings,
+  { origin }: ResolvedSettings,
 ): void => {
   const invocation = {
     empty: options.empty,
     mode: options.mode,
     region: options.region[0],
-    settingsFile: file,
+    hsms: options.hsms,
+    settingsFile: origin?.file,
     environment: context.io.environment,
     defaultInstance: context.instance({}),
   }
@@ -133,6 +136,8 @@ export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptio
     console: options.console && options.consolePort,
     empty,
     mode: options.mode,
+    hsms: options.hsms,
+    requireHit: options.requireHit,
     switches: switchesOf(options),
     realTime: timeScale === 'real',
     capacity,
@@ -192,7 +197,7 @@ hsmlab with HSMLAB_CONSOLE_HOST=0.0.0.0 to accept such commands.
 /** Registers `up`, `open`, `down`, `status` and `env`. */
 export const addLifecycleCommands = (program: Command, context: Context): void => {
   addUpCommand(program).action(async (typed: Up, command: Command) => {
-    const settled = await withSettings(command, context.io.environment)
+    const settled = await withSettings(command, { environment: context.io.environment, warn: context.warn })
     if (E.isLeft(settled)) return context.fail(settled.left, typed)
     const options = command.opts<Up>()
     if (isRemote(context.instance(command.getOptionValueSource('data') === 'cli' ? options : {}))) {

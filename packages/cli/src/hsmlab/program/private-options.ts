@@ -1,13 +1,12 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Environment } from '@hsmlab/adapter-node/local'
 import type { PrivateOptions } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { wholeNumber } from './context.ts'
 import { type Up, upOptionsOf } from './lifecycle-commands.ts'
 import { natsOptions } from './nats-options.ts'
 import { PORTS_GROUP } from './up-options.ts'
-import { withSettings } from './with-settings.ts'
+import { type SettingsReader, withSettings } from './with-settings.ts'
 
 /** Options of `up` that a private instance does not have, or has in another form. */
 const NOT_TAKEN = ['--json', '--data', '--detach', '--port', '--console-port', '--no-console', '--allow-reset']
@@ -22,12 +21,15 @@ export const EXCLUSIVE = [
   ...natsOptions('').map(({ long = '' }) => long),
 ]
 
+/** The settings that a private instance does not read from a file. */
+export const ONLY_FOR_UP = [...NOT_TAKEN, ...EXCLUSIVE]
+
 const optionsOfUp = (command: Command): ReadonlyArray<Option> =>
   command.parent === null
     ? (command.commands.find((each) => each.name() === 'up')?.options ?? [])
     : optionsOfUp(command.parent)
 
-/** Gives a command the options of `up` for a private instance, except those named in `without`. */
+/** Gives a command the options of `up` for a private instance, except those named in `without` and those that it describes itself. */
 export const addPrivateOptions = (command: Command, without: ReadonlyArray<string> = []): Command => {
   const port = wholeNumber(0, 65_535)
   const freePorts = [
@@ -37,20 +39,23 @@ export const addPrivateOptions = (command: Command, without: ReadonlyArray<strin
   const options = optionsOfUp(command).flatMap((option) =>
     NOT_TAKEN.includes(option.long ?? '') ? freePorts.filter(({ long }) => long === option.long) : [option],
   )
-  for (const option of options) if (!without.includes(option.long ?? '')) command.addOption(option)
+  const leftOut = [...without, ...command.options.map(({ long }) => long)]
+  for (const option of options) if (!leftOut.includes(option.long)) command.addOption(option)
   return command
 }
 
 /** The options of the private instance of a command, from its command line and the settings file. */
 export const privateOptionsOf = async (
   command: Command,
-  environment: Environment,
+  reader: Pick<SettingsReader, 'environment' | 'warn' | 'onlyProject'>,
 ): Promise<E.Either<Problem, PrivateOptions>> => {
-  const ignored = [...NOT_TAKEN, ...EXCLUSIVE]
-  const settled = await withSettings(command, environment, { options: optionsOfUp(command), ignored })
+  const settled = await withSettings(command, { ...reader, options: optionsOfUp(command), ignored: () => ONLY_FOR_UP })
   if (E.isLeft(settled)) return settled
   const options = command.opts<Omit<Up, 'port' | 'console'> & Readonly<{ port?: number }>>()
-  return E.right(upOptionsOf({ port: 0, consolePort: 0, ...options, console: true }, environment))
+  if (options.hsms !== undefined && (options.from ?? options.empty) !== undefined)
+    reader.warn(`--hsms ${options.hsms} is not used, because --${options.empty ? 'empty' : 'from'} creates no cluster.`)
+  const ofUp = upOptionsOf({ port: 0, consolePort: 0, ...options, console: true }, reader.environment)
+  return E.right({ ...ofUp, origin: settled.right.origin })
 }
 
 /** A list that is filled with these options of a command as they were typed, while its command line is parsed. */

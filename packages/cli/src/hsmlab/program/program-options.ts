@@ -1,9 +1,9 @@
 import { type Command, InvalidArgumentError } from 'commander'
-import { durationArgument, textArgument, wholeNumber } from './context.ts'
+import { durationArgument, textArgument } from './context.ts'
+import { hsmsOption } from './up-options.ts'
 
 /** The options that `chaos run` and `chaos explore` share. */
 
-const HSMS_MAX = 28
 const HOUR_MILLIS = 3_600_000
 
 export const time = durationArgument(HOUR_MILLIS, 'A time from 1ms to 1h, such as 30s.')
@@ -39,7 +39,7 @@ const rankArgument = (text: string): number => {
 export const addDeploymentOptions = (command: Command): Command =>
   command
     .optionsGroup('Your deployment:')
-    .option('--hsms <N>', "number of HSMs, spread over three zones [the scenario's, or 3]", wholeNumber(1, HSMS_MAX))
+    .addOption(hsmsOption("number of HSMs, spread over three zones [the scenario's, that of hsmlab.yaml, or 3]"))
     .option(
       '--configure <COMMAND>',
       'shell command that configures the client once for each instance, as when an image is built; it gets HSMLAB_CLUSTER_ID and HSMLAB_HSM_IP',

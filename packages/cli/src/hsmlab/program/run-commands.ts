@@ -58,7 +58,7 @@ const runTyped = async (
   context: Context,
 ): Promise<RunEnd> => {
   const { services, profile, max = [], report: folder = REPORTS, json = false } = typed
-  const options = await privateOptionsOf(run, context.io.environment)
+  const options = await privateOptionsOf(run, { environment: context.io.environment, warn: context.warn })
   if (E.isLeft(options)) return { exit: RUN_EXIT.notStarted, problem: options.left }
   const plain = { services, warn: context.warn, launched: context.io.hostForRun }
   const ofFile = profile === false ? E.right([]) : await limitsOfSettings(run)

@@ -17,6 +17,7 @@ import { addDataCommands } from './data-commands.ts'
 import { type CommandGroups, groupCommands, HELP_LAYOUT } from './help.ts'
 import { addHistoryCommands } from './history-commands.ts'
 import { addHostCommands } from './host-commands.ts'
+import { addInitCommand } from './init-command.ts'
 import { addLearnCommand } from './learn-command.ts'
 import { addLifecycleCommands } from './lifecycle-commands.ts'
 import { addMetricsCommand } from './metrics-command.ts'
@@ -30,7 +31,7 @@ import { withDataOfSettings } from './with-settings.ts'
 
 const GROUPS: CommandGroups = {
   'Start and stop:': ['up', 'open', 'env', 'status', 'down'],
-  'Test your program:': ['run', 'temporary', 'chaos', 'clock'],
+  'Test your program:': ['init', 'run', 'temporary', 'chaos', 'clock'],
   'Debug:': ['why', 'calls', 'logs', 'metrics'],
   'Audit:': ['audit', 'replay'],
   'Manage the data:': ['save', 'checkpoint', 'reset', 'repair', 'volume'],
@@ -93,6 +94,7 @@ export const programOf = (context: Context): Command => {
     .hook('preAction', (_program, command) => expandPathOptions(command))
     .hook('preAction', (_program, command) => finishReset(context, command))
   addLifecycleCommands(program, context)
+  addInitCommand(program, context)
   addRunCommands(program, context)
   addTemporaryCommand(program, context)
   addHostCommands(program, context)

@@ -4,7 +4,8 @@ import { isRemote } from '@hsmlab/adapter-node/local'
 import { routingNotice } from '@hsmlab/instance'
 import type { GateFlags } from '../chaos/run-scenarios.ts'
 import { commandResult } from '../outcome.ts'
-import { commandUnder, type Common, type Context, modeOption, regionArgument, wholeNumber } from './context.ts'
+import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
+import { addPrivateOptions, EXCLUSIVE, typedArguments } from './private-options.ts'
 import {
   addDeploymentOptions,
   addGateOptions,
@@ -20,7 +21,7 @@ type RunCommandOptions = Common &
     fresh?: true
     docker?: true
     moveTime?: true
-    requireHit?: true
+    requireHit?: boolean
     strict?: boolean
     timeout?: number
     setup?: string
@@ -33,10 +34,7 @@ type RunCommandOptions = Common &
     hsms?: number
     configure?: string
     reconfigure?: true
-    from?: string
-    fixtures?: string
-    mode?: string
-    region: ReadonlyArray<string>
+    config?: string | boolean
     seed: number
     report: string
     html?: string
@@ -95,6 +93,10 @@ export const addScenarioCommands = (
       printOutcome(E.right(commandResult(scenarioSchema, JSON.stringify(scenarioSchema, undefined, 2))), options)
     },
   )
+  const dockerOption = new Option(
+    '--docker',
+    'use the compose project in this folder; docker kills, pauses and disconnects its containers',
+  )
   const run = commandUnder(
     chaos,
     'run',
@@ -112,6 +114,7 @@ export const addScenarioCommands = (
     .option('--scenario <FILE>', 'take the setup, deployment, program, request and check from this scenario')
     .option('--service <NAME>', 'with --docker: test the container of this compose service in the place of COMMAND')
     .option('--require-hit', 'exit with 5 if no fault hit a call of your program')
+    .addOption(new Option('--no-require-hit').hideHelp())
     .option('--seed <N>', "seed that chooses a scenario's any-zone and any-hsm", wholeNumber(0, SEED_MAX), 1)
   addDeploymentOptions(addServerOptions(run, 'when the request succeeds'))
   addGateOptions(run.optionsGroup('Incidents:'))
@@ -122,23 +125,9 @@ export const addScenarioCommands = (
       '--fresh',
       'start a temporary instance for each scenario [on for your own program, unless --data or HSMLAB_URL is given]',
     )
-    .option('--fixtures <FILE>', 'create the users and keys in this file on the temporary instance')
-    .option('--from <FILE>', 'start the temporary instance from a state that "hsmlab save" wrote')
-    .addOption(modeOption("mode of the temporary instance's cluster [FIPS]"))
-    .option(
-      '--region <REGION>',
-      'home Region of the temporary instance [HSMLAB_REGION, else us-east-1]',
-      regionArgument,
-      [],
-    )
     .option('--strict', 'fail calls where AWS would fail them [on for your own program]')
     .option('--no-strict', 'turn off strict mode')
-    .addOption(
-      new Option(
-        '--docker',
-        'use the compose project in this folder; docker kills, pauses and disconnects its containers',
-      ).conflicts(['fresh', 'from', 'fixtures', 'mode', 'region']),
-    )
+    .addOption(dockerOption)
     .option(
       '--move-time',
       "allow a scenario with alarms to move the Region's time of a running instance, which cannot be undone",
@@ -149,36 +138,40 @@ export const addScenarioCommands = (
     .option('--json-report <FILE>', 'write the JSON report to this file')
     .option('--junit <FILE>', 'write a JUnit XML report to this file')
     .addOption(new Option('--from-console').hideHelp())
-    .addHelpText('after', RUN_HELP)
-    .action(async (all: ReadonlyArray<string>, options: RunCommandOptions) => {
-      const { runScenarios } = await import('../chaos/run-scenarios.ts')
-      const behind = args.includes('--') ? args.slice(args.indexOf('--') + 1) : []
-      // With nothing before it, -- only ends the options.
-      const [program, ...rest] = behind.length < all.length ? behind : []
-      const command = program === undefined ? undefined : ([program, ...rest] as const)
-      const { fresh, docker = false, report, fromConsole = false, configure, reconfigure, check } = options
-      const { strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit } = options
-      const upArguments = (['from', 'fixtures', 'mode', 'region'] as const).flatMap((name) =>
-        [options[name] ?? []].flat().map((value) => `--${name}=${value}`),
-      )
-      const isChosen = docker || options.data !== undefined || isRemote(instance(options))
-      const chosen = {
-        upArguments,
-        instance: instance(options),
-        docker: docker ? { path: dataHere(options), isNamed: options.data !== undefined } : undefined,
-        fresh: fresh ?? (isChosen ? false : undefined),
-        isFromConsole: fromConsole,
-        reportFolder: report,
-      }
-      const notice = routingNotice(io.environment)
-      if (notice !== undefined) warn(notice)
-      const outcome = await runScenarios(
-        all.slice(0, all.length - (command?.length ?? 0)),
-        { command, file: options.scenario, upArguments, flags: options, acceptsService: true },
-        { ...chosen, strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit, configure, reconfigure, check },
-        options,
-        io,
-      )
-      printOutcome(outcome, options)
-    })
+    .optionsGroup('Instance:')
+  const ownCount = run.options.length
+  const ofInstance = addPrivateOptions(run, EXCLUSIVE)
+    .options.slice(ownCount)
+    .filter((option) => option.attributeName() !== 'config')
+  dockerOption.conflicts(['fresh', ...ofInstance.map((option) => option.attributeName())])
+  const upArguments = typedArguments(run, ofInstance)
+  run.addHelpText('after', RUN_HELP).action(async (all: ReadonlyArray<string>, options: RunCommandOptions) => {
+    const { runScenarios } = await import('../chaos/run-scenarios.ts')
+    const behind = args.includes('--') ? args.slice(args.indexOf('--') + 1) : []
+    // With nothing before it, -- only ends the options.
+    const [program, ...rest] = behind.length < all.length ? behind : []
+    const command = program === undefined ? undefined : ([program, ...rest] as const)
+    const { fresh, docker = false, report, fromConsole = false, configure, reconfigure, check } = options
+    const { strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit } = options
+    const isChosen = docker || options.data !== undefined || isRemote(instance(options))
+    const chosen = {
+      upArguments,
+      config: options.config,
+      instance: instance(options),
+      docker: docker ? { path: dataHere(options), isNamed: options.data !== undefined } : undefined,
+      fresh: fresh ?? (isChosen ? false : undefined),
+      isFromConsole: fromConsole,
+      reportFolder: report,
+    }
+    const notice = routingNotice(io.environment)
+    if (notice !== undefined) warn(notice)
+    const outcome = await runScenarios(
+      all.slice(0, all.length - (command?.length ?? 0)),
+      { command, file: options.scenario, upArguments, flags: options, acceptsService: true },
+      { ...chosen, strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit, configure, reconfigure, check },
+      options,
+      io,
+    )
+    printOutcome(outcome, options)
+  })
 }

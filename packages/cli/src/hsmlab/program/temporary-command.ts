@@ -6,6 +6,7 @@ import { holdInstance } from '../hold-instance.ts'
 import { RUN_EXIT } from '../run-command.ts'
 import { servicesOption } from './services-option.ts'
 import type { Common, Context } from './context.ts'
+import { noticesInRun } from './find-settings.ts'
 import { addPrivateOptions, privateOptionsOf } from './private-options.ts'
 
 type TemporaryFlags = Common & Readonly<{ services?: Routing['services'] }>
@@ -30,12 +31,16 @@ Example:
 const obtainInstance = async (command: Command, { io, warn }: Context): Promise<E.Either<Problem, Loan>> => {
   const borrow = await surroundingRun(io.environment)
   // The run has read the settings file already, unless it was told not to.
-  if (borrow !== undefined && command.getOptionValueSource('config') !== 'cli') command.setOptionValue('config', false)
-  const options = await privateOptionsOf(command, io.environment)
+  const hasSettingsOfRun = borrow !== undefined && command.getOptionValueSource('config') !== 'cli'
+  if (hasSettingsOfRun) command.setOptionValue('config', false)
+  const options = await privateOptionsOf(command, { environment: io.environment, warn })
   if (E.isLeft(options)) return options
   if (borrow === undefined) return startLoan(openHost({}, undefined, io.hostForRun), options.right)
   const { ownOptionsOf } = await import('../from-code.ts')
-  return borrow(await ownOptionsOf(options.right), warn)
+  const loan = await borrow(await ownOptionsOf(options.right), warn)
+  if (hasSettingsOfRun && E.isRight(loan))
+    for (const notice of await noticesInRun(loan.right.settingsFile)) warn(notice)
+  return loan
 }
 
 /** Registers `temporary`. */

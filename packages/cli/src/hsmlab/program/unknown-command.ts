@@ -6,7 +6,7 @@ const INCIDENTS = 'To test your program in the incidents of AWS: hsmlab chaos ru
 /** Words that people try in the place of a command, by the group in which they try them. */
 const GUESSES: Readonly<Record<string, ReadonlyArray<readonly [words: string, hint: string]>>> = {
   hsmlab: [
-    ['start serve server init launch', 'To start hsmlab: hsmlab up'],
+    ['start serve server launch', 'To start hsmlab: hsmlab up'],
     ['stop shutdown quit exit kill', 'To stop hsmlab, and keep its data: hsmlab down'],
     ['restart reload reboot', 'To restart hsmlab with its data: hsmlab down && hsmlab up'],
     ['test tests exec', 'To run your tests with a temporary cluster: hsmlab run -- COMMAND'],

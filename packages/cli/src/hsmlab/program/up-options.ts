@@ -23,13 +23,15 @@ import { natsOptions } from './nats-options.ts'
 import { switchOptions } from './switch-options.ts'
 
 const DAY_MILLIS = 86_400_000
+const HSMS_MAX = 28
 
 export const PORTS_GROUP = 'Ports and access:'
 
 const UP_HELP = `
-Each option can also be set in hsmlab.yaml, such as "port: 4590". The command
-line overrides the file. The data folder keeps the client switches until you
-undo them: --no-NAME undoes --NAME, and vice versa.
+Each option can also be set in hsmlab.yaml, such as "port: 4590". With
+"project: true", that file applies in subfolders too. The command line overrides
+the file. The data folder keeps the client switches until you undo them:
+--no-NAME undoes --NAME, and vice versa.
 
 Examples:
   hsmlab up --detach --region eu-west-1
@@ -60,6 +62,9 @@ const groupId = textArgument(PLACE_PATTERNS.group, `The id of a security group, 
 const accountNumber = textArgument(PLACE_PATTERNS.account, 'An account of 12 digits.')
 const groupIds = (text: string, before: ReadonlyArray<string>): ReadonlyArray<string> => [...before, groupId(text)]
 
+export const hsmsOption = (description: string): Option =>
+  new Option('--hsms <N>', description).argParser(wholeNumber(1, HSMS_MAX))
+
 const addStateOptions = (up: Command): Command =>
   up
     .optionsGroup('Initial state:')
@@ -72,6 +77,7 @@ const addStateOptions = (up: Command): Command =>
       regionArgument,
       [],
     )
+    .addOption(hsmsOption('number of HSMs in a new ready-made cluster, spread over three zones [3]'))
     .option('--empty', 'do not create the ready-made cluster')
     .option('--allow-reset', 'allow "hsmlab checkpoint" and "hsmlab reset --to-checkpoint", which discards history')
 
@@ -82,6 +88,7 @@ const addBehaviourOptions = (up: Command): Command =>
       '--strict',
       'behave like AWS where hsmlab is more lenient; for example, calls to a lost HSM fail [HSMLAB_STRICT]',
     )
+    .addOption(new Option('--no-strict', 'turn off strict mode').hideHelp())
     .option('--iam <FILE>', 'verify request signatures, and enforce the IAM users and policies in this file')
     .addOption(new Option('--time-scale <SCALE>', 'let state changes take as long as on AWS').choices(['real']))
     .addOption(
@@ -177,6 +184,8 @@ export const addUpCommand = (program: Command): Command => {
     .option('--detach', 'run in the background, until "hsmlab down"')
     .option('--config <FILE>', 'read options from this file [hsmlab.yaml]')
     .option('--no-config', 'do not read hsmlab.yaml')
+    .option('--require-hit', 'make the test kits fail a test whose fault hit no call')
+    .addOption(new Option('--no-require-hit').hideHelp())
     .addHelpText('after', UP_HELP)
   for (const add of [addStateOptions, addBehaviourOptions, addPortOptions, addLogOptions]) add(up)
   for (const option of switchOptions()) up.addOption(option)

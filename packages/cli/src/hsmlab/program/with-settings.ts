@@ -1,61 +1,74 @@
-import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
 import type { Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Environment, readNamedFile } from '@hsmlab/adapter-node/local'
+import type { Environment } from '@hsmlab/adapter-node/local'
+import type { SettingsOrigin } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Limit } from '@hsmlab/profile'
+import { findSettings } from './find-settings.ts'
 
 /** Whether HSMLAB_DATA sets the data folder. All tools read that variable. */
 const namesData = ({ HSMLAB_DATA: named = '' }: Environment): boolean => named !== ''
 
-/** The names under which a settings file is found in the current folder. */
-const NAMES = ['hsmlab.yaml', 'hsmlab.yml']
-
-/** Finds the settings file of a command. `config` is `false` if no file should be read. */
-const fileFor = (config: string | boolean | undefined): string | undefined => {
-  if (config === false) return undefined
-  return typeof config === 'string' ? resolve(config) : NAMES.map((name) => resolve(name)).find(existsSync)
-}
+const configOf = (command: Command): string | boolean | undefined =>
+  command.getOptionValue('config') as string | boolean | undefined
 
 export type ResolvedSettings = Readonly<{
   /** The file that was read, if any. */
-  file: string | undefined
+  origin: SettingsOrigin | undefined
   /** The settings as command-line arguments, for a child process that does not read the file. */
   args: ReadonlyArray<string>
 }>
 
-/** `options`: the options that the file may contain. `ignored`: the flags that this command does not read from the file. */
-type KnownOptions = Readonly<{ options: ReadonlyArray<Option>; ignored: ReadonlyArray<string> }>
+export type SettingsReader = Readonly<{
+  environment: Environment
+  /** Gets one line for each file that is passed over, and one for the settings of a project file that do not apply. */
+  warn: (text: string) => void
+  /** The options that the file may contain. The default is those of the command. */
+  options?: ReadonlyArray<Option>
+  /** The flags that this command does not read from the file. */
+  ignored?: (isProject: boolean) => ReadonlyArray<string>
+  onlyProject?: boolean
+}>
 
 /** Sets the options of `command` from its settings file, which `--config` can name. Command-line options take precedence. */
 export const withSettings = async (
   command: Command,
-  environment: Environment,
-  known: KnownOptions = { options: command.options, ignored: [] },
+  { environment, warn, options = command.options, ignored = () => [], onlyProject }: SettingsReader,
 ): Promise<E.Either<Problem, ResolvedSettings>> => {
-  const file = fileFor(command.getOptionValue('config') as string | boolean | undefined)
-  if (file === undefined) return E.right({ file, args: [] })
-  const text = await readNamedFile(file, undefined, { mayBeEmpty: true })
+  const found = await findSettings(configOf(command), onlyProject)
+  found.notices.forEach((notice) => warn(notice))
+  if (found.settings === undefined) return E.right({ origin: undefined, args: [] })
+  const { file, text, isProject } = found.settings
   if (E.isLeft(text)) return E.left({ code: 'SettingsUnreadable', message: text.left })
-  const { readSettings } = await import('../settings-file.ts')
-  const options = known.options.filter((option) => option.attributeName() !== 'config')
-  const settings = readSettings(file, text.right, options)
+  const { readLimits, readSettings } = await import('../settings-file.ts')
+  const settings = readSettings(
+    file,
+    text.right,
+    options.filter((option) => option.attributeName() !== 'config'),
+  )
   if (E.isLeft(settings)) return E.left({ code: 'SettingsMalformed', message: settings.left })
   const isTyped = (name: string): boolean =>
     command.getOptionValueSource(name) === 'cli' || (name === 'data' && namesData(environment))
-  const untyped = settings.right.filter(
-    ({ option }) => !isTyped(option.attributeName()) && !known.ignored.includes(option.long ?? ''),
-  )
-  for (const { option, value } of untyped) command.setOptionValueWithSource(option.attributeName(), value, 'config')
-  return E.right({ file, args: untyped.flatMap(({ args }) => args) })
+  // In other files than a project file, `strict: false` has always left the choice to HSMLAB_STRICT.
+  const flags = [...ignored(isProject), ...(isProject ? [] : ['--no-strict'])]
+  const untyped = settings.right.filter(({ option }) => !isTyped(option.attributeName()))
+  const used = untyped.filter(({ option }) => !flags.includes(option.long ?? ''))
+  for (const { option, value } of used) command.setOptionValueWithSource(option.attributeName(), value, 'config')
+  const unused = untyped.filter((each) => !used.includes(each)).map(({ option }) => option.name())
+  const limits = isProject && command.name() !== 'run' ? readLimits(file, text.right) : E.right([])
+  const sentences = [
+    ...(unused.length > 0 ? [`Only hsmlab up uses ${unused.join(', ')}.`] : []),
+    ...(E.isLeft(limits) || limits.right.length > 0 ? ['Only hsmlab run uses max.'] : []),
+  ]
+  if (isProject && sentences.length > 0) warn(`${file}: ${sentences.join(' ')}`)
+  return E.right({ origin: { file, isProject }, args: used.flatMap(({ args }) => args) })
 }
 
 /** The limits of the profile in the settings file of `command`. */
 export const limitsOfSettings = async (command: Command): Promise<E.Either<Problem, ReadonlyArray<Limit>>> => {
-  const file = fileFor(command.getOptionValue('config') as string | boolean | undefined)
-  if (file === undefined) return E.right([])
-  const text = await readNamedFile(file, undefined, { mayBeEmpty: true })
+  const { settings } = await findSettings(configOf(command))
+  if (settings === undefined) return E.right([])
+  const { file, text } = settings
   if (E.isLeft(text)) return E.left({ code: 'SettingsUnreadable', message: text.left })
   const { readLimits } = await import('../settings-file.ts')
   const read = readLimits(file, text.right)
@@ -74,9 +87,9 @@ export const limitsOfSettings = async (command: Command): Promise<E.Either<Probl
  * the file are reported by `up`.
  */
 export const withDataOfSettings = async (environment: Environment): Promise<Environment> => {
-  const file = namesData(environment) ? undefined : fileFor(undefined)
-  if (file === undefined) return environment
-  const text = await readNamedFile(file)
+  const { settings } = await findSettings(!namesData(environment))
+  if (settings === undefined) return environment
+  const { file, text } = settings
   if (E.isLeft(text)) return environment
   const { dataFolderIn } = await import('../settings-file.ts')
   return { ...environment, HSMLAB_DATA: dataFolderIn(file, text.right) }

@@ -1,0 +1,40 @@
+import { type Command, Option } from 'commander'
+import { type Common, type Context, regionArgument } from './context.ts'
+
+/** A project with several runners gets a test for the first. */
+export const RUNNER_NAMES = ['vitest', 'jest', 'maven', 'gradle', 'pytest', 'node:test'] as const
+export type RunnerName = (typeof RUNNER_NAMES)[number]
+
+export type InitOptions = Readonly<{ runner?: RunnerName; region?: string; ci?: true }>
+
+const HELP = `
+The command writes hsmlab.yaml and one test that injects a fault, and prints the
+remaining steps. It installs nothing, and never changes an existing file.
+
+Examples:
+  hsmlab init
+  hsmlab init --ci -- python3 sign.py`
+
+/** Registers `init`. */
+export const addInitCommand = (program: Command, { printOutcome, io, args }: Context): void => {
+  program
+    .command('init')
+    .description('Set up the project in this folder, with a first test')
+    .usage('[options] [-- COMMAND...]')
+    .argument('[COMMAND...]', 'your program, for a scenario file that the incidents and the search share')
+    .option('--json', 'print JSON')
+    .addOption(new Option('--runner <NAME>', 'the test runner, if it is not recognized').choices(RUNNER_NAMES))
+    .option(
+      '--region <REGION>',
+      'home Region [that of your AWS settings, else us-east-1]',
+      (text) => regionArgument(text, [])[0],
+    )
+    .option('--ci', 'also write a job for GitHub Actions')
+    .addHelpText('after', HELP)
+    .action(async (command: ReadonlyArray<string>, options: Common & InitOptions, self: Command) => {
+      if (command.length > 0 && args.at(-command.length - 1) !== '--')
+        self.error('error: put -- before your program, or --runner before the name of a test runner')
+      const { init } = await import('../init/init.ts')
+      printOutcome(await init(process.cwd(), command, options, io.environment), options)
+    })
+}

@@ -1,0 +1,94 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { parse } from 'yaml'
+import { openScenario } from '@hsmlab/scenario'
+import { init } from '../../src/hsmlab/init/init.ts'
+import { findSettings } from '../../src/hsmlab/program/find-settings.ts'
+
+const folderWith = (t: ExecutionContext, files: Readonly<Record<string, string>>): string => {
+  const folder = mkdtempSync(join(tmpdir(), 'hsmlab-init-'))
+  t.teardown(() => rmSync(folder, { recursive: true }))
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+  return folder
+}
+const read = (...path: string[]): string => readFileSync(join(...path), 'utf8')
+const OF_HSMLAB = { 'package.json': '{"devDependencies":{"hsmlab":"file:hsmlab.tgz"}}' }
+
+const PROJECTS = [
+  ['vitest', { 'package.json': '\uFEFF{"scripts":{"test":"vitest run"}}', 'src/a.spec.ts': '' }, 'src/hsmlab.spec.ts'],
+  ['jest', { 'package.json': '{"jest":{}}', 'node_modules/b/b.test.ts': '' }, 'hsmlab.test.js'],
+  ['node:test', { 'package.json': '{"scripts":{"test":"node --test"}}', 'test/a.js': '' }, 'test/hsmlab.test.mjs'],
+  ['pytest', { ...OF_HSMLAB, 'setup.py': '', 'tests/unit/a_test.py': '' }, 'tests/unit/test_hsmlab.py'],
+  ['maven', { ...OF_HSMLAB, 'pom.xml': '' }, 'src/test/java/HsmlabTest.java'],
+  ['gradle', { ...OF_HSMLAB, 'build.gradle.kts': '' }, 'src/test/java/HsmlabTest.java'],
+] as const
+
+for (const [runner, files, path] of PROJECTS) {
+  test(`init recognizes ${runner}, and a second run changes no file`, async (t) => {
+    const folder = folderWith(t, files)
+    const paths = ['hsmlab.yaml', path, 'hsmlab-scenario.yaml', '.github/workflows/hsmlab.yml']
+    t.like(await init(folder, ['true'], { ci: true }, {}), { right: { json: { runner, created: paths } } })
+    t.like(parse(read(folder, paths[3]!)), { name: 'hsmlab' })
+    for (const each of paths) writeFileSync(join(folder, each), '# edited')
+    t.like(await init(folder, ['true'], { ci: true }, {}), { right: { json: { kept: paths } } })
+    for (const each of paths) t.is(read(folder, each), '# edited')
+  })
+}
+
+test("the Region comes from the option, the shell or the user's profile", async (t) => {
+  const HOME = folderWith(t, {
+    '.aws/config': '[default]\r\nregion=eu-west-1\r\n[profile work]\r\nregion = eu-west-2\r\n',
+  })
+  const cases = [
+    [{}, { HOME }, 'eu-west-1'],
+    [{}, { HOME, AWS_PROFILE: 'work' }, 'eu-west-2'],
+    [{}, { HOME, AWS_REGION: 'eu-west-3' }, 'eu-west-3'],
+    [{ region: 'us-west-2' }, { AWS_REGION: 'eu-west-3' }, 'us-west-2'],
+  ] as const
+  for (const [options, environment, region] of cases) {
+    const folder = folderWith(t, {})
+    t.true(E.isRight(await init(folder, [], options, environment)))
+    t.deepEqual(parse(read(folder, 'hsmlab.yaml')), { project: true, region, strict: true, 'require-hit': true })
+  }
+  const folder = folderWith(t, {})
+  t.like(await init(folder, [], {}, { AWS_REGION: 'local' }), { left: { code: 'InvalidArgument' } })
+  t.deepEqual(readdirSync(folder), [])
+})
+
+test('the scenario has the arguments of the command as they were typed', async (t) => {
+  const [folder, command] = [folderWith(t, {}), ['sh', '-c', 'echo "$&" # a: [b],\nc\\d', 'no', '010']]
+  t.true(E.isRight(await init(folder, command, {}, {})))
+  t.like(await openScenario(join(folder, 'hsmlab-scenario.yaml')), { right: { scenario: { load: [{ command }] } } })
+})
+
+test('in a subfolder, init keeps the project file above, and puts the workflow at the top', async (t) => {
+  const top = folderWith(t, { '.git/HEAD': '', 'hsmlab.yml': 'project: yes', 'api/pom.xml': '' })
+  t.like(await init(join(top, 'api'), [], { ci: true }, {}), { right: { json: { kept: ['../hsmlab.yml'] } } })
+  const workflow = read(top, '.github/workflows/hsmlab.yml')
+  t.like(parse(workflow), { defaults: { run: { 'working-directory': 'api' } } })
+  t.true(workflow.endsWith('- run: mvn test -Dtest=HsmlabTest\n'))
+})
+
+test('a settings file is used or named, unless a nearer one of its kind replaces it', async (t) => {
+  const texts = { plain: 'strict: true', project: '\uFEFFproject: on\r\n', broken: 'project: true\n  a: [' }
+  const cases = [
+    ['plain', undefined, false, undefined, 1],
+    ['project', undefined, true, '.', 0],
+    ['broken', undefined, false, '.', 0],
+    ['plain', 'plain', false, 'sub', 0],
+    ['project', 'plain', false, 'sub', 1],
+    ['project', 'plain', true, '.', 1],
+    ['project', 'project', true, 'sub', 0],
+  ] as const
+  for (const [above, here, onlyProject, used, noticeCount] of cases) {
+    const top = folderWith(t, { 'hsmlab.yaml': texts[above], ...(here && { 'sub/hsmlab.yaml': texts[here] }) })
+    const { settings, notices } = await findSettings(undefined, onlyProject, join(top, 'sub'))
+    t.deepEqual([settings?.file, notices.length], [used && join(top, used, 'hsmlab.yaml'), noticeCount])
+  }
+})
