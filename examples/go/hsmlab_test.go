@@ -73,14 +73,17 @@ func callHsmlab(method, path, body string) (map[string]any, error) {
 
 var turn sync.Mutex
 
-// freshCluster gives a test the cluster to itself, and logs the refused calls if the test fails. The result calls the HTTP API.
-// Call it once in each top-level test, after t.Parallel.
+// freshCluster gives a test the cluster to itself, reports its faults that hit no call, and logs the refused calls if it fails.
+// The result calls the HTTP API. Call it once in each top-level test, after t.Parallel.
 func freshCluster(t *testing.T) func(method, path, body string) map[string]any {
 	call := func(method, path, body string) map[string]any {
 		t.Helper()
 		result, err := callHsmlab(method, path, body)
 		if err != nil {
 			t.Fatal(err)
+		}
+		if warning, ok := result["warning"]; ok {
+			t.Log(warning)
 		}
 		return result
 	}
@@ -95,6 +98,11 @@ func freshCluster(t *testing.T) func(method, path, body string) map[string]any {
 		call("POST", "test", fmt.Sprintf(`{"name": %q}`, t.Name()))
 	}
 	t.Cleanup(func() {
+		if missed := call("POST", "missed-faults", ""); missed["isFailure"] == true && !t.Skipped() {
+			t.Error(missed["summary"])
+		} else if missed["summary"] != "" {
+			log.Print(t.Name(), ": ", missed["summary"])
+		}
 		if !t.Failed() {
 			return
 		}

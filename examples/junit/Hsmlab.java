@@ -67,6 +67,9 @@ final class Hsmlab implements BeforeAllCallback, BeforeEachCallback, AfterEachCa
   /** The checkpoint is lost when the instance stops, so the last test must not leave its keys. */
   @Override
   public void afterEach(ExtensionContext context) throws IOException, InterruptedException {
+    String missed = call("POST", "missed-faults", "");
     reset();
+    if (missed.matches("(?s).*\"isFailure\": ?true.*")) throw new AssertionError(missed);
+    if (missed.contains("\"text\"")) System.err.println(missed);
   }
 }

@@ -25,3 +25,11 @@ export const beginTest = async (name) => {
   if (HSMLAB_RUN) await hsmlab('POST', 'test', { name })
   return true
 }
+
+/** Resets the instance, and reports the faults of the test that hit no call. */
+export const endTest = async () => {
+  const { summary, isFailure } = await hsmlab('POST', 'missed-faults')
+  await hsmlab('POST', 'reset')
+  if (isFailure) throw new Error(summary)
+  if (summary) console.warn(summary)
+}

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { afterEach, test as nodeTest } from 'node:test'
 import { CreateKeyCommand, GenerateRandomCommand, KMSClient, ListKeysCommand } from '@aws-sdk/client-kms'
-import { beginTest, hsmlab, startFromCheckpoint } from './hsmlab.js'
+import { beginTest, endTest, hsmlab, startFromCheckpoint } from './hsmlab.js'
 
 const kms = new KMSClient({ endpoint: process.env.AWS_ENDPOINT_URL })
 
 await startFromCheckpoint()
-afterEach(() => hsmlab('POST', 'reset'))
+afterEach(endTest)
 
 // A hook of node:test cannot keep a test from running, so a wrapper skips it.
 const test = (name, run) => nodeTest(name, async (t) => ((await beginTest(name)) ? run(t) : t.skip()))

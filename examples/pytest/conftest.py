@@ -7,6 +7,7 @@ import json
 import os
 import urllib.error
 import urllib.request
+import warnings
 
 import pytest
 
@@ -47,4 +48,9 @@ def hsmlab(checkpoint, request):
     if os.environ.get("HSMLAB_RUN"):
         call("POST", "test", {"name": name})
     yield call
+    missed = call("POST", "missed-faults")
     call("POST", "reset")
+    if missed["isFailure"]:
+        pytest.fail(missed["summary"])
+    if missed["summary"]:
+        warnings.warn(missed["summary"])

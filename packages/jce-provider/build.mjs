@@ -50,6 +50,7 @@ const JARS = [
   {
     name: 'hsmlab-junit',
     sources: [...sourcesIn('junit'), JSON_SOURCE],
+    resources: ['-C', 'junit', 'META-INF/services'],
     // The stubs declare the few types of JUnit that the extension uses, so that the build needs no JUnit. They stay out of the jar.
     compiled: (folder) => [
       ...(isCheck ? ['-Xlint:all', '-Werror'] : []),
@@ -76,7 +77,7 @@ const run = (command, ...words) => {
   return status === 0 ? undefined : stderr
 }
 
-const build = ({ name, compiled }, jar) => {
+const build = ({ name, compiled, resources = [] }, jar) => {
   // macOS has a javac stub that only prints where to get a JDK.
   if (run('javac', '-version') !== undefined) return ''
   console.error(`hsmlab: compiling ${name}.jar`)
@@ -85,7 +86,7 @@ const build = ({ name, compiled }, jar) => {
   const [classes, made] = [join(folder, 'classes'), join(folder, 'made.jar')]
   const why =
     run('javac', '--release', '17', '-encoding', 'UTF-8', '-d', classes, ...compiled(folder)) ??
-    run('jar', '--create', '--file', made, `--date=${DATE}`, '-C', classes, '.')
+    run('jar', '--create', '--file', made, `--date=${DATE}`, '-C', classes, '.', ...resources)
   if (why === undefined) renameSync(made, jar)
   rmSync(folder, { recursive: true, force: true })
   return why

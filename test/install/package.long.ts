@@ -127,21 +127,26 @@ test.serial('every example of hsmlab/testing in the manual compiles as strict Ty
   const vitest = requireTool(t, 'vitest')
   if (vitest === undefined) return
   const { folder, done } = await installInProject(t, '--ignore-scripts', tarball.path, '@types/node@20.19.43')
-  await symlink(join(root, 'node_modules/ava'), join(folder, 'node_modules/ava'))
+  for (const name of ['ava', '@aws-sdk'])
+    await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name))
+  await writeFile(join(folder, 'first.mts'), read('examples/init/hsmlab.test.js'))
   for (const name of ['vitest', '@jest']) await symlink(join(vitest, '../..', name), join(folder, 'node_modules', name))
-  const names: string[] = []
+  const names = ['first.mts']
   const pages = read('docs/start/testing.md') + read('docs/reference/hsmlab-testing.md')
   for (const [, code = ''] of pages.matchAll(/^```[jt]s\n(.*?)^```/gms)) {
-    const name = `example-${names.length}.${code.includes('require(') ? 'cts' : 'mts'}`
+    const name = code.startsWith('// orders.js')
+      ? 'orders.js'
+      : `example-${names.length}.${code.includes('require(') ? 'cts' : 'mts'}`
     // The result of `require` has no type in TypeScript.
     await writeFile(join(folder, name), code.replaceAll(/^const (\{.*\}) = require\((.*)\)$/gm, 'import $1 from $2'))
     names.push(name)
   }
-  t.is(names.length, 3)
+  t.is(names.length, 5)
   const strict = [
     '--strict',
     '--noEmit',
     '--skipLibCheck',
+    '--allowJs',
     '--module',
     'nodenext',
     '--target',

@@ -36,6 +36,7 @@ export const makeProject = async (t: Owner, variables: NodeJS.ProcessEnv = {}): 
   const { file, folder } = home
   for (const name of ['tmp', 'node_modules/.bin']) await mkdir(file(name), { recursive: true })
   await symlink(root, file('node_modules/hsmlab'))
+  await symlink(join(root, 'node_modules/@aws-sdk'), file('node_modules/@aws-sdk'))
   await symlink(bin('hsmlab'), file('node_modules/.bin/hsmlab'))
   await writeFile(file('aws-config'), '[default]\nignore_configured_endpoint_urls = true\n')
 

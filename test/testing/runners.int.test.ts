@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
+import { makeProject } from '../kits/project.ts'
 import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
@@ -40,17 +41,20 @@ test('the example for ava passes', async (t) => {
 /** The default timeouts (5 s for both, 10 s for ava) are too short for a busy machine. */
 const TEST_TIMEOUT = '--testTimeout=60000'
 
-test('the example for vitest passes, and its first test fails for a signer without a retry', async (t) => {
-  if (!hasTools(t, 'vitest', 'python3')) return
-  const name = 'fresh.vitest.test.js'
-  const cwd = await projectWith(t, name)
+test('the example for vitest passes, and its first test fails without the retry', async (t) => {
+  if (!hasTools(t, 'vitest')) return
+  const project = await makeProject(t, { NO_COLOR: '1' })
+  await project.writeFilesOf('docs/start/testing.md')
+  await project.write('package.json', '{ "type": "module" }')
+  await project.copy('examples/init/hsmlab.yaml')
   const vitest = [toolOf(t, 'vitest'), 'run', TEST_TIMEOUT, '--hookTimeout=60000']
-  const careful = await run(NODE, vitest, { cwd })
+  const careful = await project.run(NODE, ...vitest)
   t.is(careful.status, 0, careful.text)
-  await writeFile(join(cwd, name), exampleOf(name).replace('corrected.py', 'no_retry.py'))
-  const careless = await run(NODE, [...vitest, '--testNamePattern=signer'], { cwd })
-  t.is(careless.status, 1, careless.text)
-  t.regex(careless.text, /C_Sign: CKR_DEVICE_ERROR/)
+  await project.removeRetry('orders.js')
+  const { text } = await project.run(NODE, ...vitest, '--testNamePattern=survives')
+  t.regex(text, /kms:Encrypt: KMSInvalidStateException/)
+  t.regex(text, /1 failed/)
+  t.is(project.strayRequests(), 0)
 })
 
 test('the example for jest passes', async (t) => {
@@ -103,8 +107,8 @@ test('comes after the block', () => {})
 test('a vitest suite with its own hooks fails where a reset has undone the fault of a block', async (t) => {
   const vitest = requireTool(t, 'vitest')
   if (vitest === undefined) return
-  const cwd = await projectWith(t, 'fresh.vitest.test.js')
-  await writeFile(join(cwd, 'fresh.vitest.test.js'), OWN_HOOKS)
+  const cwd = await projectWith(t, 'orders.test.js')
+  await writeFile(join(cwd, 'orders.test.js'), OWN_HOOKS)
   const { text } = await run(NODE, [vitest, 'run', TEST_TIMEOUT, '--hookTimeout=60000'], { cwd })
   t.regex(text, /1 failed.*2 passed/)
   t.regex(text, /has undone set-up from outside a test: kill-az/)

@@ -2,7 +2,7 @@ import { rmdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl, giveUpDurability, readInstanceFile } from '@hsmlab/adapter-node/local'
-import { ownOptionsOf, readOptions } from '@hsmlab/cli/from-code'
+import { type CodeOptions, noticesInRun, ownOptionsOf, readOptions } from '@hsmlab/cli/from-code'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import {
   byName,
@@ -10,10 +10,10 @@ import {
   type HostedInstance,
   INSTANCE_ENDED,
   kitVariables,
+  type Loan,
   serveHost,
   startHere,
   surroundingRun,
-  type UpOptions,
   variablesOf,
   withBoundProfile,
 } from '@hsmlab/instance'
@@ -25,13 +25,17 @@ import { serveCalls } from './serve-calls.ts'
 
 type Result<A> = Promise<E.Either<Problem, A>>
 /** A running instance. `ready` is its data folder, and `serve` handles the calls of typed clients. */
-type StartedCluster = HostedInstance<string>
+type StartedCluster = HostedInstance<string> & Readonly<{ loan?: Loan }>
+type Borrow = Awaited<ReturnType<typeof surroundingRun>>
 
 const warn = (text: string): void => void process.stderr.write(`hsmlab: ${text}\n`)
 
 /** Borrows an instance from the surrounding run. Without a run, the instance starts in this process. */
-const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions, folder: string): Result<StartedCluster> => {
-  const borrow = await surroundingRun(process.env)
+const start = async (
+  { dataDirectory, isTemporary, services: _services, ...options }: CodeOptions,
+  folder: string,
+  borrow: Borrow,
+): Result<StartedCluster> => {
   if (borrow !== undefined) {
     // This process may be killed with the run's command, and could then not remove the folder that it does not need.
     await rmdir(dirname(folder))
@@ -39,7 +43,12 @@ const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions, fold
     const loan = await borrow(own, warn)
     if (E.isLeft(loan)) return loan
     const { ended, end, call } = loan.right
-    return E.right({ instance: { stop: end, stopRequested: ended }, ready: loan.right.dataDirectory, serve: call })
+    return E.right({
+      instance: { stop: end, stopRequested: ended },
+      ready: loan.right.dataDirectory,
+      serve: call,
+      loan: loan.right,
+    })
   }
   if (isTemporary === true) giveUpDurability()
   const started = await startHere({ ...options, dataDirectory, isTemporary: isTemporary === true })
@@ -48,24 +57,28 @@ const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions, fold
 }
 
 /** Connects to the operator of a started instance. */
-const connect = async ({
-  instance,
-  ready: dataDirectory,
-  serve,
-}: StartedCluster): Result<HostedInstance<ClusterFacts>> => {
+const connect = async (
+  { instance, ready: dataDirectory, serve, loan }: StartedCluster,
+  { services, requireHit = false }: CodeOptions,
+  earlier: ReadonlyArray<string>,
+): Result<HostedInstance<ClusterFacts>> => {
   const control = await connectControl(dataDirectory)
   if (E.isLeft(control)) return control
-  const [status, own] = await Promise.all([control.right.call('status', {}), variablesOf(dataDirectory)])
+  const [status, own] = await Promise.all([
+    control.right.call('status', {}),
+    loan === undefined ? variablesOf(dataDirectory) : Promise.resolve(E.right(loan.variables)),
+  ])
   if (E.isLeft(status)) return status
   if (E.isLeft(own)) return own
   const file = await readInstanceFile(dataDirectory)
   if (file === undefined) return INSTANCE_ENDED
   const { endpoint, region, pkcs11Socket } = file
-  const notices: string[] = []
+  const notices = [...earlier]
   const kit = await kitVariables(
     { dataDirectory, variables: own.right },
     process.env,
     (text) => void notices.push(text),
+    services,
   )
   if (E.isLeft(kit)) return kit
   // Tests copy the variables into `process.env`, which unsets none.
@@ -73,7 +86,18 @@ const connect = async ({
   if (E.isLeft(changes)) return changes
   const [variables, pkcs11Module] = [byName(changes.right), kit.right.module ?? moduleForPrograms()]
   const clusterId = status.right.clusters[0]?.clusterId ?? ''
-  const ready = { clusterId, endpoint, region, dataDirectory, pkcs11Socket, pkcs11Module, variables, notices }
+  const ready = {
+    clusterId,
+    endpoint,
+    region,
+    dataDirectory,
+    pkcs11Socket,
+    pkcs11Module,
+    variables,
+    changes: byName(kit.right.variables),
+    isHitRequired: requireHit,
+    notices,
+  }
   return E.right({ instance, ready, serve: serveCalls(control.right, dataDirectory, serve) })
 }
 
@@ -84,11 +108,17 @@ serveHost(async (given: ClusterOptions, folder): Result<HostedInstance<ClusterFa
     HSMLAB_MODE: process.env['HSMLAB_MODE'],
     HSMLAB_REGION: process.env['HSMLAB_REGION'],
   }
-  const options = await readOptions(given, folder, environment)
+  const borrow = await surroundingRun(process.env)
+  const notices: string[] = []
+  // The run has read the settings file already.
+  const chosen = { ...(borrow !== undefined && { config: false }), ...given }
+  const options = await readOptions(chosen, folder, environment, { warn: (text) => void notices.push(text) })
   if (E.isLeft(options)) return E.left({ code: 'InvalidArgument', message: options.left })
-  const started = await start(options.right, folder)
+  const started = await start(options.right, folder, borrow)
   if (E.isLeft(started)) return started
-  const hosted = await connect(started.right)
+  const { loan } = started.right
+  if (loan !== undefined && given.config === undefined) notices.push(...(await noticesInRun(loan.settingsFile)))
+  const hosted = await connect(started.right, options.right, notices)
   if (E.isLeft(hosted)) await started.right.instance.stop()
   return hosted
 })

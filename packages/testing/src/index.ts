@@ -1,7 +1,15 @@
 import type { Base64 } from '@hsmlab/event-sourcing'
 
 export { CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
-export type { ChaosResult, DueWork, FaultRequest, Login, StartOptions, TestCluster } from './test-cluster.ts'
+export type {
+  ChaosResult,
+  ClientConfig,
+  DueWork,
+  FaultRequest,
+  Login,
+  StartOptions,
+  TestCluster,
+} from './test-cluster.ts'
 export type { EncryptionAlgorithm, KeyPairType, SecretKeyType, SigningAlgorithm } from './algorithms.ts'
 export { HsmError } from './application-methods.ts'
 export type { HsmClient } from './hsm-client.ts'

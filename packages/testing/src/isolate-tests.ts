@@ -3,12 +3,14 @@
  *
  * A reset before each test would undo the runner's own `beforeAll`, and no runner reports to which block a change belongs. The suite
  * therefore uses our `beforeAll`, which saves the state in a numbered checkpoint until its block ends. A fault or clock jump from any other
- * place between two tests fails the next test. Other changes can be background work, so they only add the fix to later failures.
+ * place between two tests fails the next test. Other changes may come from a client in the background, so they only add the fix to later
+ * failures.
  */
 
-import { checkpointIn, type ControlMethods, type ResultOf, revisionOf } from '@hsmlab/protocol/local'
-import { type RunningTest, runningTest } from './running-test.ts'
-import { operatorOf } from './start-cluster.ts'
+import { checkpointIn, type ControlMethods, type MissedFaults, type ResultOf, revisionOf } from '@hsmlab/protocol/local'
+import { enterRoute, leaveRoute } from './process-environment.ts'
+import { registerLast, type RunningTest, runningTest } from './running-test.ts'
+import { internalsOf, reportMissed } from './start-cluster.ts'
 import type { TestCluster } from './test-cluster.ts'
 
 type Hook = (run: () => Promise<void>) => unknown
@@ -22,7 +24,12 @@ export interface IsolatedTests {
   readonly beforeAll: (setUp: () => unknown) => void
 }
 
-type Snapshot = Readonly<{ revision: string; faults: ReadonlyMap<string, string>; aheadMicros: number }>
+type Snapshot = Readonly<{
+  requests: number
+  revision: string
+  faults: ReadonlyMap<string, string>
+  aheadMicros: number
+}>
 
 /** The default of jest, 5 s, is too short for a start on a busy machine. */
 const HOOK_MILLIS_MAX = 120_000
@@ -32,18 +39,26 @@ const FIX = 'Move that set-up into the test, or into the beforeAll that isolateT
 
 const snapshotOf = async (cluster: TestCluster): Promise<Snapshot> => {
   const read = <Method extends keyof ControlMethods>(method: Method) =>
-    operatorOf(cluster)<ResultOf<ControlMethods[Method]>>(method, {})
-  const faults = await read('chaosList')
+    internalsOf(cluster).operator<ResultOf<ControlMethods[Method]>>(method, {})
+  const [faults, logs, { aheadMicros }, { count }] = await Promise.all([
+    read('chaosList'),
+    read('logs'),
+    read('clock'),
+    read('requestCount'),
+  ])
   const ofSuite = [...faults.active, ...faults.ended].filter(({ by }) => by === undefined)
   return {
-    revision: revisionOf(await read('logs'), faults),
+    requests: count,
+    revision: revisionOf(logs, faults),
     faults: new Map(ofSuite.map(({ id, text }) => [id, text])),
-    aheadMicros: (await read('clock')).aheadMicros,
+    aheadMicros,
   }
 }
 
 const scopesOf = async (cluster: TestCluster) => {
-  const inSlot = (method: 'checkpoint' | 'reset', slot: number) => operatorOf(cluster)(method, checkpointIn(slot))
+  const { operator, route, setUps, isStopped } = internalsOf(cluster)
+  enterRoute(route)
+  const inSlot = (method: 'checkpoint' | 'reset', slot: number) => operator(method, checkpointIn(slot))
   /** The slot from which tests start, and the slot that the main checkpoint equals. */
   let [top, current] = [0, 0]
   /** The state after the last test or set-up. */
@@ -53,9 +68,12 @@ const scopesOf = async (cluster: TestCluster) => {
     await inSlot('checkpoint', top + 1)
     await cluster.checkpoint()
     current = top += 1
+    setUps.add(checkpointIn(top).name ?? '')
     last = await snapshotOf(cluster)
   }
   const droppedFaults = async (before: Snapshot): Promise<ReadonlyArray<string>> => {
+    // Without a request, only background work has changed the cluster.
+    if ((await operator<Readonly<{ count: number }>>('requestCount', {})).count === before.requests) return []
     const now = await snapshotOf(cluster)
     hasDroppedChanges ||= now.revision !== before.revision
     const faults = [...now.faults].filter(([id]) => !before.faults.has(id)).map(([, text]) => text)
@@ -64,11 +82,17 @@ const scopesOf = async (cluster: TestCluster) => {
   await push()
   return {
     push,
-    pop: () => void (top -= 1),
+    pop: async (): Promise<void> => {
+      const slot = checkpointIn(top)
+      top -= 1
+      if (!isStopped()) reportMissed(await operator<MissedFaults>('takeMissedFaults', slot))
+    },
+    leave: () => leaveRoute(route),
     restore: async (): Promise<void> => {
+      enterRoute(route)
       const dropped = last === undefined ? [] : await droppedFaults(last)
       last = undefined
-      await operatorOf(cluster)('reset', checkpointIn(current === top ? undefined : top))
+      await operator('reset', checkpointIn(current === top ? undefined : top))
       if (current !== top) await cluster.checkpoint()
       current = top
       if (dropped.length > 0)
@@ -76,15 +100,21 @@ const scopesOf = async (cluster: TestCluster) => {
     },
     endTest: async (test: RunningTest): Promise<void> => {
       last = await snapshotOf(cluster)
-      if (!test.hasFailed()) return
+      const missed = await operator<MissedFaults>('takeMissedFaults', {})
+      if (test.isSkipped()) return
+      if (!test.hasFailed())
+        return reportMissed({ ...missed, summary: missed.summary && `${missed.summary}\nTest: ${test.name}` })
       const note = hasDroppedChanges ? `The cluster changed outside a test, and was then reset. ${FIX}` : ''
-      const text = `${await cluster.refusals()}\n\n${note}`.trim()
+      const text = [await cluster.refusals(), missed.summary, note].filter(Boolean).join('\n\n')
       if (text !== '') test.attach(text)
     },
   }
 }
 
-/** Resets the cluster before each test, and adds the refused calls of a test to its failure. Call it once, at the top of the file. */
+/**
+ * Points the AWS clients of this process at the cluster, and resets it before each test. It also reports the faults that hit no call, and adds
+ * the refused calls of a test to its failure. Call it once, at the top of the file.
+ */
 export const isolateTests = (cluster: TestCluster | Promise<TestCluster>, runner: TestRunner): IsolatedTests => {
   const [before, after] = 'beforeAll' in runner ? [runner.beforeAll, runner.afterAll] : [runner.before, runner.after]
   const register = (hook: Hook, run: (context: unknown) => Promise<unknown>): void => {
@@ -104,7 +134,11 @@ export const isolateTests = (cluster: TestCluster | Promise<TestCluster>, runner
   }
   let running: RunningTest | undefined
 
+  // Modules that the file imports next may read the variables, or make a call.
+  if (!('then' in cluster)) enterRoute(internalsOf(cluster).route)
   register(before, () => inTurn(() => undefined))
+  // The suite's own clean-up must not reach AWS.
+  registerLast(!('beforeAll' in runner), () => register(after, () => inTurn((scopes) => scopes.leave())))
   register(runner.beforeEach, async (context) => {
     const test = runningTest(context)
     if (test.isConcurrent)

@@ -9,8 +9,14 @@ export type ClusterOptions = Readonly<{
   fixtures?: string
   /** Path of a file with IAM users and policies. Signatures are then verified. */
   iam?: string
-  /** Path of a settings file. Without it none is read. */
-  config?: string
+  /** Path of a settings file, or false for none. The default is the nearest `hsmlab.yaml` with `project: true`. */
+  config?: string | false
+  /** The number of HSMs. The default is 3. */
+  hsms?: number
+  /** A fault that hits no call fails its test. By default, it is a warning. */
+  requireHit?: boolean
+  /** The only AWS services that the variables send to the cluster, such as `['kms']`. The others keep your endpoints. */
+  services?: Several
   /** A data folder that is kept after `stop`. The default is a temporary folder. */
   data?: string
   /** Allows `checkpoint` and `reset` on the folder of `data`, whose history a reset discards. */
@@ -84,6 +90,9 @@ export type ClusterFacts = Readonly<{
   pkcs11Socket: string
   pkcs11Module: string | undefined
   variables: Readonly<Record<string, string>>
+  /** Like `variables`, for a reader that can unset those with an empty value. */
+  changes: Readonly<Record<string, string>>
+  isHitRequired: boolean
   /** Lines for standard error. */
   notices: ReadonlyArray<string>
 }>

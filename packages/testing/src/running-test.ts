@@ -1,10 +1,12 @@
 /** The test for which a hook of vitest, jest or node:test runs. */
 export interface RunningTest {
   readonly context: unknown
+  readonly name: string
   readonly isConcurrent: boolean
   /** Whether a test that begins now runs inside this one. */
   readonly hasSubtests: () => boolean
   readonly hasFailed: () => boolean
+  readonly isSkipped: () => boolean
   readonly attach: (text: string) => void
   /** A search repeats single tests, and only the hooks of vitest can skip the others. */
   readonly search?: Readonly<{ name: string; skip: () => void }>
@@ -16,11 +18,14 @@ export type VitestTask = Readonly<{
   concurrent?: boolean
   suite?: VitestTask
   file: VitestTask
-  result?: Readonly<{ state: string; errors?: ReadonlyArray<{ message: string; stack?: string }> }>
+  result?: Readonly<{ state: string; pending?: boolean; errors?: ReadonlyArray<{ message: string; stack?: string }> }>
 }>
 type VitestContext = Readonly<{ task: VitestTask; skip: () => void }>
-type NodeContext = Readonly<{ signal: AbortSignal; error?: unknown; diagnostic: (text: string) => void }>
-type JestState = Readonly<{ currentlyRunningTest?: Readonly<{ errors: ReadonlyArray<unknown> }> }>
+type NodeContext = Readonly<{ name: string; signal: AbortSignal; error?: unknown; diagnostic: (text: string) => void }>
+type JestState = Readonly<{
+  currentDescribeBlock?: Readonly<{ hooks?: unknown[] }>
+  currentlyRunningTest?: Readonly<{ name: string; errors: ReadonlyArray<unknown> }>
+}>
 
 /** The file, the blocks and the task itself. */
 export const pathOf = (task: VitestTask): ReadonlyArray<VitestTask> =>
@@ -31,6 +36,8 @@ const ofVitest = (context: VitestContext): RunningTest => {
   const names = pathOf(task).map(({ name }) => name)
   return {
     context,
+    name: task.name,
+    isSkipped: () => task.result?.state === 'skip' || task.result?.pending === true,
     isConcurrent: task.concurrent === true,
     hasSubtests: () => false,
     hasFailed: () => task.result?.state === 'fail',
@@ -44,6 +51,8 @@ const ofVitest = (context: VitestContext): RunningTest => {
 
 const ofNode = (context: NodeContext): RunningTest => ({
   context,
+  name: context.name,
+  isSkipped: () => false,
   isConcurrent: false,
   hasSubtests: () => !context.signal.aborted,
   hasFailed: () => Boolean(context.error),
@@ -51,12 +60,28 @@ const ofNode = (context: NodeContext): RunningTest => ({
 })
 
 /** jest gives its hooks no context. Its state is a global under a symbol. */
-const ofJest = (): RunningTest => {
+const jestState = (): JestState | undefined => {
   const key = Object.getOwnPropertySymbols(globalThis).find(({ description }) => description === 'JEST_STATE_SYMBOL')
-  const test = key && (Reflect.get(globalThis, key) as JestState).currentlyRunningTest
+  return key && (Reflect.get(globalThis, key) as JestState)
+}
+
+/** Makes the `afterAll` hook of `register` run after those that the file has yet to register. */
+export const registerLast = (isNodeTest: boolean, register: () => void): void => {
+  if (isNodeTest) return void Promise.resolve().then(register)
+  // vitest runs these hooks in reverse order. jest refuses a late registration, so its hook is moved.
+  register()
+  const hooks = jestState()?.currentDescribeBlock?.hooks ?? []
+  const own = hooks.at(-1)
+  void Promise.resolve().then(() => hooks.push(...hooks.splice(hooks.indexOf(own), 1)))
+}
+
+const ofJest = (): RunningTest => {
+  const test = jestState()?.currentlyRunningTest
   if (!test) throw new Error('isolateTests needs vitest, jest or node:test. Call cluster.reset() in other runners.')
   return {
     context: undefined,
+    name: test.name,
+    isSkipped: () => false,
     isConcurrent: false,
     hasSubtests: () => false,
     hasFailed: () => test.errors.length > 0,

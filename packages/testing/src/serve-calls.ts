@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { connectControl, type ControlClient } from '@hsmlab/adapter-node/local'
+import { connectControl, type ControlClient, withControl } from '@hsmlab/adapter-node/local'
 import type { Call, CallResult } from '@hsmlab/instance'
 import type { CONTROL_METHODS, LocalError, WorkDone } from '@hsmlab/protocol/local'
 
@@ -34,7 +34,9 @@ export const serveCalls = (connected: ControlClient, dataDirectory: string, serv
   return (call) => {
     const { target, method } = call
     if (target !== 'operator' || method === 'openClient') return serveClients(call)
-    // A connection serves one call at a time, so a reset must not queue behind the calls that a test has left.
+    // A connection serves one call at a time, and the end of a test must not queue behind the calls that the test has left.
+    if (method === 'takeMissedFaults' && openCalls > 0)
+      return withControl(dataDirectory, (own) => own.call(method, call.args[0] as never))
     if (method === 'reset' && openCalls > 0) control = reconnect(control)
     if (method === 'reset' || method === 'checkpoint') return callOperator(call)
     openCalls += 1

@@ -3,19 +3,29 @@ import { Socket } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type HostProcess, INSTANCE_ENDED, launchHost } from '@hsmlab/instance'
-import { type InstanceStatus, refusalSummary, type WorkDone } from '@hsmlab/protocol/local'
+import {
+  type InstanceStatus,
+  MAIN_CHECKPOINT,
+  type MissedFaults,
+  refusalSummary,
+  type WorkDone,
+} from '@hsmlab/protocol/local'
 import { HsmError } from './application-methods.ts'
 import { hsmClient } from './hsm-client.ts'
 import { CLOCK_JUMP, lostSetUp } from './lost-set-up.ts'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
+import { leaveRoute, type Route } from './process-environment.ts'
 import type { ChaosResult, Login, StartOptions, TestCluster } from './test-cluster.ts'
 
 const CHILD = fileURLToPath(new URL('../bundle/cluster-process.js', import.meta.url))
 const TIMEOUT_MILLIS = 60_000
+const ANSWER_MILLIS_MAX = 20_000
 
 const PASSWORD = 'password1'
 const ADMIN = { username: 'admin', password: PASSWORD } as const
 const CRYPTO_USER = { username: 'user1', password: PASSWORD } as const
+
+const CREDENTIALS = { accessKeyId: '000000000000', secretAccessKey: 'hsmlab' } as const
 
 const TEST_NAME_LENGTH_MAX = 500
 
@@ -28,14 +38,25 @@ const shortened = (name: string): string =>
 type ClusterHost = HostProcess<ClusterOptions, ClusterFacts>
 
 type Operator = <A>(method: string, params: object) => Promise<A>
-const operators = new WeakMap<TestCluster, Operator>()
+/** `setUps`: the checkpoints whose missed faults `stop` must report. */
+type Internals = Readonly<{ operator: Operator; route: Route; isStopped: () => boolean; setUps: Set<string> }>
+const internals = new WeakMap<TestCluster, Internals>()
 
-/** For the calls of `isolateTests` that the cluster does not offer. */
-export const operatorOf = (cluster: TestCluster): Operator => {
-  const operator = operators.get(cluster)
-  if (operator === undefined)
-    throw new Error('The first argument of isolateTests must be the result of startCluster().')
-  return operator
+/** The parts of a cluster that only `isolateTests` uses. */
+export const internalsOf = (cluster: TestCluster): Internals => {
+  const found = internals.get(cluster)
+  if (found === undefined) throw new Error('The first argument of isolateTests must be the result of startCluster().')
+  return found
+}
+
+const warn = (text: string): void => void process.stderr.write(`${text}\n`)
+
+/** Throws if hits are required, and warns otherwise. */
+export const reportMissed = (...all: ReadonlyArray<Omit<MissedFaults, 'faults'>>): void => {
+  const text = [...new Set(all.map(({ summary }) => summary))].join('\n').trim()
+  // With a stack, jest would print lines of this bundle.
+  if (all.some(({ isFailure }) => isFailure)) throw Object.assign(new Error(text), { stack: `Error: ${text}` })
+  if (text !== '') warn(text)
 }
 
 /** Rejects, after the clean-up, if the start fails or takes longer than `timeoutMillis`. */
@@ -85,20 +106,38 @@ export const startCluster = async ({
 }: StartOptions = {}): Promise<TestCluster> => {
   const host: ClusterHost = launchHost(CHILD)
   // JSON drops the members that are undefined, and turns URLs and dates into text.
-  const { variables, notices, ...facts } = await startIn(
+  const { variables, changes, isHitRequired, notices, ...facts } = await startIn(
     host,
     JSON.parse(JSON.stringify(options)) as ClusterOptions,
     timeoutMillis,
   )
-  for (const text of notices) process.stderr.write(`hsmlab: ${text}\n`)
+  for (const text of notices) warn(`hsmlab: ${text}`)
   detach(host)
   // The cluster removes its folder itself, unless it is killed.
   host.child.once('exit', () => void host.close())
   const call = callsTo(host)
   const operator = <A>(method: string, params: object): Promise<A> => call('operator', method, [params]) as Promise<A>
   const setUp = lostSetUp()
+  const { endpoint, region } = facts
+  const [route, setUps] = [{ endpoint, changes }, new Set([MAIN_CHECKPOINT])]
+  let [hasInjected, isStopped] = [false, false]
+  const takeMissed = async (name?: string): Promise<Omit<MissedFaults, 'faults'>> =>
+    hasInjected && !isStopped
+      ? operator<MissedFaults>('takeMissedFaults', name === undefined ? {} : { name }).catch(({ message }: Error) => ({
+          summary: `hsmlab: It is unknown whether the faults hit a call. ${message}`,
+          isFailure: isHitRequired,
+        }))
+      : { summary: '', isFailure: false }
   const cluster: TestCluster = {
     ...facts,
+    // The SDK adds members to the credentials.
+    clientConfig: {
+      endpoint,
+      region,
+      credentials: { ...CREDENTIALS },
+      useFipsEndpoint: false,
+      useDualstackEndpoint: false,
+    },
     pin: `${CRYPTO_USER.username}:${CRYPTO_USER.password}`,
     admin: ADMIN,
     cryptoUser: CRYPTO_USER,
@@ -115,6 +154,8 @@ export const startCluster = async ({
         forMillis === undefined ? { fault } : { fault, forMillis },
       )
       setUp.add(fault.fault)
+      hasInjected = true
+      if (result.warning !== undefined) warn(`hsmlab: ${result.warning}`)
       return result
     },
     heal: () => operator('chaosHeal', {}).then(setUp.onHeal),
@@ -124,7 +165,13 @@ export const startCluster = async ({
       return work.map(({ atMicros, text }) => ({ at: new Date(atMicros / 1000), text }))
     },
     checkpoint: () => operator('checkpoint', {}).then(setUp.onCheckpoint),
-    reset: () => operator('reset', {}).then(setUp.onReset),
+    reset: async () => {
+      const missed = await takeMissed()
+      await operator('reset', {})
+      setUp.onReset()
+      reportMissed(missed)
+    },
+    missedFaults: async () => (await operator<MissedFaults>('takeMissedFaults', {})).faults.map(({ text }) => text),
     beginTest: async (given) => {
       const name = shortened(given)
       if ((process.env['HSMLAB_TEST'] || name) !== name) return false
@@ -134,8 +181,17 @@ export const startCluster = async ({
     },
     refusals: async () => refusalSummary(await operator('refusalCauses', {})).trimEnd(),
     status: () => operator<InstanceStatus>('status', {}),
-    stop: () => host.close(),
+    stop: async () => {
+      // A cluster that does not answer must not hold up its stop.
+      const timer = setTimeout(() => host.child.kill('SIGKILL'), ANSWER_MILLIS_MAX)
+      const missed = await Promise.all([undefined, ...setUps].map(takeMissed))
+      clearTimeout(timer)
+      isStopped = true
+      await host.close()
+      leaveRoute(route)
+      reportMissed(...missed)
+    },
   }
-  operators.set(cluster, operator)
+  internals.set(cluster, { operator, route, setUps, isStopped: () => isStopped })
   return cluster
 }

@@ -20,8 +20,18 @@ export type Login = Readonly<{ role: 'admin' | 'crypto-user'; username: string; 
 /** A scheduled task that ran when the clock was advanced, described in one sentence. */
 export type DueWork = Readonly<{ at: Date; text: string }>
 
-/** An ACTIVE cluster for tests, with one HSM in each of three Availability Zones. */
-export interface TestCluster extends Omit<ClusterFacts, 'variables' | 'notices'> {
+export type ClientConfig = Readonly<{
+  endpoint: string
+  region: string
+  credentials: Readonly<{ accessKeyId: string; secretAccessKey: string }>
+  useFipsEndpoint: false
+  useDualstackEndpoint: false
+}>
+
+/** An ACTIVE cluster for tests, by default with one HSM in each of three Availability Zones. */
+export interface TestCluster extends Omit<ClusterFacts, 'variables' | 'changes' | 'isHitRequired' | 'notices'> {
+  /** All options with which a client of the AWS SDK reaches this cluster, whatever the environment says: `new KMS(cluster.clientConfig)`. */
+  readonly clientConfig: ClientConfig
   /** The crypto user's PIN for PKCS#11 programs: `user1:password1`. */
   readonly pin: string
   readonly admin: Omit<Login, 'role'>
@@ -56,7 +66,9 @@ export interface TestCluster extends Omit<ClusterFacts, 'variables' | 'notices'>
   readonly beginTest: (name: string) => Promise<boolean>
   /** The calls that were refused since the last reset, as text with causes and fixes. It is empty if there were none. */
   readonly refusals: () => Promise<string>
+  /** The faults since the last reset that have hit no call, as arguments of `hsmlab chaos`. They are then not reported again. */
+  readonly missedFaults: () => Promise<ReadonlyArray<string>>
   readonly status: () => Promise<InstanceStatus>
-  /** Stops the cluster, and removes its folder. */
+  /** Stops the cluster, and removes its folder. Like `reset`, it then reports the faults that hit no call, and rejects with `requireHit`. */
   readonly stop: () => Promise<void>
 }

@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 import contextlib
+import gc
 import json
 import os
 import socket
-from collections.abc import Iterator, Mapping
+import sys
+from collections.abc import Collection, Iterator, Mapping
+
+from .instance import HsmlabError
 
 # Passes the values that the placeholders have replaced from xdist's controller to its workers.
 REPLACED = "HSMLAB_PYTEST_REPLACED"
@@ -60,6 +64,34 @@ def placeholders() -> Iterator[None]:
 
 def remove_placeholders() -> None:
     _apply(json.loads(os.environ.pop(REPLACED, "{}")))
+
+
+def _refusal(service: str):
+    def refuse(**_):
+        __tracebackhide__ = True
+        raise HsmlabError(
+            f"This {service} client was created before hsmlab started, so its call would not reach hsmlab. "
+            "Add --hsmlab to addopts instead of enabling it in conftest.py, and create no client while a plug-in is imported."
+        )
+
+    return refuse
+
+
+@contextlib.contextmanager
+def early_clients_refused(endpoints: Collection[str]) -> Iterator[None]:
+    """A botocore client keeps the endpoint and credentials of its creation. Clients of other services may belong to a plug-in."""
+    if "boto3" in sys.modules:
+        sys.modules["boto3"].DEFAULT_SESSION = None
+    base = getattr(sys.modules.get("botocore.client"), "BaseClient", None)
+    clients = [each for each in gc.get_objects() if issubclass(type(each), base)] if base else []
+    with contextlib.ExitStack() as cleanup:
+        for meta in (client.meta for client in clients):
+            service = meta.service_model.service_name
+            if service in ("kms", "cloudhsmv2") and meta.endpoint_url not in endpoints:
+                refuse = _refusal(service)
+                meta.events.register_last("before-sign", refuse)
+                cleanup.callback(meta.events.unregister, "before-sign", refuse)
+        yield
 
 
 @contextlib.contextmanager

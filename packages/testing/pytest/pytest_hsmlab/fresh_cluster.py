@@ -1,11 +1,11 @@
-"""Resets the cluster between tests, and attaches the refused calls of a test to its failure."""
+"""Resets the cluster between tests, reports the faults that hit no call, and attaches the refused calls of a test to its failure."""
 
 import contextlib
 import os
 
 import pytest
 
-from .instance import Hsmlab, HsmlabError
+from .instance import Hsmlab, HsmlabError, warn
 from .layers import Fixture, Layers
 from .units import name_of, unit_of
 
@@ -59,6 +59,7 @@ class FreshCluster:
         self.unsaved = []
         # An exception in pytest_fixture_setup would leave the fixture half set up, so pytest_runtest_call raises it.
         self.failure = None
+        self.next_item = None
 
     def pytest_runtest_setup(self, item):
         __tracebackhide__ = True
@@ -82,6 +83,19 @@ class FreshCluster:
             self.is_used = False
         self.group = None if unit is item else unit
         self.unannounced = unit if self.is_in_run else None
+
+    def check_hits(self, query=""):
+        __tracebackhide__ = True
+        missed = self.instance("POST", f"missed-faults{query}")
+        if missed["isFailure"]:
+            pytest.fail(missed["summary"], pytrace=False)
+        if missed["summary"]:
+            warn(missed["summary"])
+
+    def check_hits_at_end(self, fixture):
+        """Any test in the scope of a fixture may hit its faults."""
+        query = f"?slot={self.layers.stack[-1].slot}"
+        fixture.request.addfinalizer(lambda: fixture.is_cut_short or self.check_hits(query))
 
     def revision(self):
         return self.instance("GET", "revision")["revision"]
@@ -130,8 +144,10 @@ class FreshCluster:
                 self.unsaved.append(fixture)
             elif narrower is not None:
                 self.layers.replace_from(narrower, fixture)
+                self.check_hits_at_end(fixture)
             else:
                 self.layers.push(fixture)
+                self.check_hits_at_end(fixture)
                 self.clean_revision = after
             self.is_used = is_during_use
 
@@ -166,15 +182,31 @@ class FreshCluster:
         self.begin_use()
         self.announce()
 
-    def reasons(self):
-        try:
-            return self.instance("GET", "refusals")["summary"].rstrip()
-        except HsmlabError as error:
-            return str(error)
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_protocol(self, nextitem):
+        self.next_item = nextitem
+
+    def missed_after(self, item, report):
+        """The tests of a shared group may hit each other's faults, so the last one reports them."""
+        is_last = self.next_item is None or unit_of(self.next_item) is not unit_of(item)
+        if report.when == "call" and is_last and not report.skipped:
+            return self.instance("POST", "missed-faults")
+        return {"summary": "", "isFailure": False}
 
     @pytest.hookimpl(hookwrapper=True, tryfirst=True)
-    def pytest_runtest_makereport(self):
+    def pytest_runtest_makereport(self, item):
         report = (yield).get_result()
-        reasons = self.reasons() if report.failed else ""
-        if reasons and reasons not in str(report.longrepr):
-            _attach(report, reasons)
+        try:
+            missed = self.missed_after(item, report)
+            refusals = self.instance("GET", "refusals")["summary"].rstrip() if report.failed else ""
+        except HsmlabError as error:
+            missed, refusals = {"summary": str(error), "isFailure": False}, ""
+        text = f"{refusals}\n\n{missed['summary']}".strip()
+        if not text or text in str(report.longrepr):
+            return
+        if report.failed:
+            _attach(report, text)
+        elif missed["isFailure"]:
+            report.outcome, report.longrepr = "failed", text
+        else:
+            warn(text)

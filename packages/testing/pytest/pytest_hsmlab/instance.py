@@ -12,6 +12,7 @@ import tempfile
 import urllib.error
 import urllib.parse
 import urllib.request
+import warnings
 from datetime import timedelta
 from http.client import HTTPException
 from pathlib import Path
@@ -26,6 +27,17 @@ IS_WINDOWS = os.name == "nt"
 
 class HsmlabError(Exception):
     """hsmlab did not start, did not answer, or rejected a request."""
+
+
+class HsmlabWarning(UserWarning):
+    """A fault hit no call, or its error is probably misspelt."""
+
+
+def warn(text: str) -> None:
+    """`filterwarnings = error` does not turn this warning into a failure, because the setting require-hit decides that."""
+    with warnings.catch_warnings():
+        warnings.simplefilter("always")
+        warnings.warn_explicit(text, HsmlabWarning, "hsmlab", 0)
 
 
 def find_command(root: Path, setting: list[str]) -> list[str]:
@@ -117,7 +129,15 @@ class Hsmlab:
         body = {re.sub("_(.?)", lambda match: match[1].upper(), name): value for name, value in options.items()}
         if duration is not None:
             body["forMillis"] = _millis(duration)
-        return self("POST", "faults", {"fault": fault, **body})["id"]
+        result = self("POST", "faults", {"fault": fault, **body})
+        if "warning" in result:
+            warn(result["warning"])
+        return result["id"]
+
+    def missed_faults(self) -> list[str]:
+        """The faults of this test that have hit no call, as arguments of `hsmlab chaos`. They are then not reported again."""
+        __tracebackhide__ = True
+        return [fault["text"] for fault in self("POST", "missed-faults")["faults"]]
 
     def heal(self, what: str | None = None) -> None:
         """Heals all faults, or those with this id, place or kind."""

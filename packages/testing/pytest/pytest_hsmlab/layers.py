@@ -25,9 +25,12 @@ class Fixture:
         self.definition, self.request = definition, request
         self.depth = SCOPES.index(request.scope)
         self.is_alive = True
+        # Whether the plug-in has ended the fixture ahead of its scope.
+        self.is_cut_short = False
 
     def tear_down(self):
         if self.is_alive:
+            self.is_cut_short = True
             self.definition.finish(self.request)
 
 

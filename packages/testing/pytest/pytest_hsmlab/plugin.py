@@ -60,6 +60,8 @@ def _start(config):
         return
     cleanup.callback(_stop, instance)
     cleanup.enter_context(environment.applied(instance.environment))
+    endpoints = [value for name, value in os.environ.items() if name.startswith("AWS_ENDPOINT_URL")]
+    cleanup.enter_context(environment.early_clients_refused(endpoints))
     config.stash[INSTANCE] = instance
     config.pluginmanager.register(FreshCluster(instance), "hsmlab-fresh-cluster")
 

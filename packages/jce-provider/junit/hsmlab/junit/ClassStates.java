@@ -70,7 +70,10 @@ final class ClassStates {
     cleanRevision = revision();
   }
 
-  void leave(String id) {
-    if (slots.remove(id) != null) enter(id);
+  /** Returns the slot that the class had, or `null`. */
+  Integer leave(String id) {
+    Integer slot = slots.remove(id);
+    if (slot != null) enter(id);
+    return slot;
   }
 }

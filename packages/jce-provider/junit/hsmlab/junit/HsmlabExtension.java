@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +43,8 @@ public final class HsmlabExtension
   private static Instance started;
   private static ClassStates states;
   private static String startFailure;
+  /** The settings of the last start. `null` before the first one. */
+  private static String settings;
 
   private final Instance instance = start();
   /** `null` once all classes have its keys. */
@@ -57,18 +60,30 @@ public final class HsmlabExtension
     this.createSharedKeys = createSharedKeys;
   }
 
-  private static synchronized Instance start() {
-    if (started == null && startFailure == null) {
-      try {
-        Instance instance = new Instance();
-        instance.setSystemProperties();
-        states = new ClassStates(instance);
-        started = instance;
-      } catch (IOException cause) {
-        startFailure = "hsmlab did not start. " + cause.getMessage();
-      }
+  /** A failure is reported by the tests that have the extension. */
+  static synchronized void startEarly() {
+    // A static initializer may change the settings until the first extension is created.
+    String wanted = System.getProperty("hsmlab.command") + " " + System.getProperty("hsmlab.options");
+    if (states != null || wanted.equals(settings)) return;
+    if (started != null) started.stop();
+    started = null;
+    settings = wanted;
+    try {
+      started = new Instance();
+      started.setSystemProperties();
+    } catch (IOException cause) {
+      startFailure = "hsmlab did not start. " + cause.getMessage();
     }
+  }
+
+  private static synchronized Instance start() {
+    startEarly();
     if (started == null) throw new IllegalStateException(startFailure);
+    if (states == null) {
+      // An earlier class may have set its own values.
+      started.setSystemProperties();
+      states = new ClassStates(started);
+    }
     return started;
   }
 
@@ -79,7 +94,9 @@ public final class HsmlabExtension
 
   /** Injects a fault of `hsmlab chaos`, given as JSON, and returns its id. */
   public String inject(String fault) {
-    return Instance.text(call("POST", "faults", fault), "id");
+    String result = call("POST", "faults", fault);
+    if (Instance.member(result, "warning") instanceof String warning) System.err.println("hsmlab: " + warning);
+    return Instance.text(result, "id");
   }
 
   /** Injects a fault, as in `inject("kill-az", Map.of("zone", "us-east-1a"))`, and returns its id. */
@@ -87,6 +104,12 @@ public final class HsmlabExtension
     Map<String, Object> members = new HashMap<>(options);
     members.put("fault", fault);
     return inject(Json.write(members));
+  }
+
+  /** The faults of this test that have hit no call, as arguments of `hsmlab chaos`. They are then not reported again. */
+  public List<String> missedFaults() {
+    List<?> faults = (List<?>) Instance.member(call("POST", "missed-faults", ""), "faults");
+    return faults.stream().map(fault -> (String) ((Map<?, ?>) fault).get("text")).toList();
   }
 
   /** Heals all faults. */
@@ -141,6 +164,17 @@ public final class HsmlabExtension
     }
     for (Throwable attached : failure.getSuppressed()) if (attached instanceof Refusals) return;
     if (!text.isEmpty()) failure.addSuppressed(new Refusals(text));
+  }
+
+  /** Throws if a fault hit no call and hits are required. If the test has failed or was aborted, that outcome stays. */
+  private void checkHits(String query, ExtensionContext context) {
+    Throwable failure = context.getExecutionException().orElse(null);
+    String result = call("POST", "missed-faults" + query, "");
+    String summary = Instance.text(result, "summary");
+    if (summary.isEmpty()) return;
+    if (failure != null) failure.addSuppressed(new AssertionError(summary));
+    else if (Boolean.TRUE.equals(Instance.member(result, "isFailure"))) throw new AssertionError(summary);
+    else System.err.println(summary + "\nTest: " + TestNames.of(context.getUniqueId()));
   }
 
   private <T> T explained(Invocation<T> work) throws Throwable {
@@ -215,7 +249,11 @@ public final class HsmlabExtension
   public void afterAll(ExtensionContext context) {
     OPENING.remove(context.getUniqueId());
     withSharedKeys.remove(context.getUniqueId());
-    locked(() -> states.leave(context.getUniqueId()));
+    locked(
+        () -> {
+          Integer slot = states.leave(context.getUniqueId());
+          if (slot != null) checkHits("?slot=" + slot, context);
+        });
   }
 
   private boolean lacksSharedKeys(String id) {
@@ -255,6 +293,7 @@ public final class HsmlabExtension
     if (!TURN.isHeldByCurrentThread()) return;
     try {
       context.getExecutionException().ifPresent(this::attachRefusals);
+      checkHits("", context);
     } finally {
       endTurn();
     }

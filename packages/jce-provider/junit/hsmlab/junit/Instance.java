@@ -107,7 +107,7 @@ final class Instance {
   }
 
   /** Stops the instance, and returns its standard error. */
-  private String stop() {
+  String stop() {
     try {
       process.getOutputStream().close();
     } catch (IOException gone) {
@@ -137,13 +137,18 @@ final class Instance {
     return response.body();
   }
 
-  /** Returns a text member of a response. */
-  static String text(String json, String member) {
+  /** Returns a member of a response, or `null`. */
+  static Object member(String json, String name) {
     try {
-      return Json.member(Json.read(json), member) instanceof String text ? text : json;
+      return Json.member(Json.read(json), name);
     } catch (IOException notJson) {
-      return json;
+      return null;
     }
+  }
+
+  /** Returns a text member of a response, or else the whole response. */
+  static String text(String json, String name) {
+    return member(json, name) instanceof String text ? text : json;
   }
 
   /** A JVM cannot change its environment. The JCE provider and the AWS SDK read these system properties first. */
@@ -174,7 +179,8 @@ final class Instance {
     boolean hasProxy = variables.containsKey("NO_PROXY") || System.getProperty("http.proxyHost", System.getProperty("https.proxyHost")) != null;
     if (!hasProxy) return;
     String before = System.getProperty("http.nonProxyHosts", "");
-    System.setProperty("http.nonProxyHosts", (before.isEmpty() ? "" : before + "|") + "127.0.0.1|localhost|*.localhost");
+    String loopback = "127.0.0.1|localhost|*.localhost";
+    if (!before.contains(loopback)) System.setProperty("http.nonProxyHosts", (before.isEmpty() ? "" : before + "|") + loopback);
   }
 
   private void setProperty(String property, String variable) {

@@ -1,0 +1,5 @@
+package org.junit.platform.launcher;
+
+public abstract class TestIdentifier {
+  public abstract String getUniqueId();
+}
