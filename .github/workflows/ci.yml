@@ -21,7 +21,7 @@ jobs:
       image: node:${{ matrix.node }}-bookworm
       options: --privileged --init --volume /tmp
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # Tests build the clients of earlier releases.
           fetch-depth: 0

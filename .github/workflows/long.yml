@@ -15,7 +15,7 @@ jobs:
       image: node:24-bookworm
       options: --privileged --init --volume /tmp
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # A test builds the clients of an earlier release.
           fetch-depth: 0
@@ -25,7 +25,7 @@ jobs:
       - run: npm run test:long
         env:
           HSMLAB_BUG_FINDS: 16
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: test-long

@@ -11,8 +11,8 @@ jobs:
       run:
         working-directory: examples/compose
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
       - run: npm ci
@@ -22,7 +22,7 @@ jobs:
       - if: failure()
         run: docker compose logs --tail 100
       - if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: hsmlab-reports
           path: examples/compose/hsmlab-reports

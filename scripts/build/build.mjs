@@ -10,6 +10,7 @@ import { isTest, root, sources, stateOf } from './sources.mjs'
 /**
  * Builds the programs and libraries for this machine, if their sources have changed.
  *   --tests    also compiles the tests.
+ *   --types    also builds the types of `hsmlab/testing`, for a project that links to this clone.
  *   --prepare  for npm, after an installation. Does nothing without the development dependencies.
  *   --pack     also builds the C libraries for other machines, and the types of the package. An installation from git implies it.
  *   --start    for `npm start`: prints a final line that hsmlab is starting.
@@ -30,6 +31,7 @@ const BUNDLES = [
 ]
 
 const isPacking = isFromGit || process.argv.includes('--pack')
+const wantsTypes = isPacking || process.argv.includes('--types')
 const say = (text) => show(`hsmlab: ${text}`)
 const exists = (path) => existsSync(join(root, path))
 
@@ -81,7 +83,7 @@ const buildLibraries = async () => {
 }
 
 if (exists('node_modules/esbuild')) {
-  await Promise.all([programs.update().catch(exitAfterErrors), buildLibraries(), isPacking && types.update()])
+  await Promise.all([programs.update().catch(exitAfterErrors), buildLibraries(), wantsTypes && types.update()])
   if (process.argv.includes('--tests')) await compile(sources()).catch(exitAfterErrors)
 } else if (!process.argv.includes('--prepare') && !programs.isFresh) {
   say('the compiler is not installed. Type: npm ci')

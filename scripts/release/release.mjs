@@ -36,6 +36,7 @@ const KEPT = [
   'engines',
   'bin',
   'exports',
+  'typesVersions',
   'dependencies',
 ]
 

@@ -65,7 +65,8 @@ const drain = async (queue) => {
  */
 const runQueue = async () => {
   /** @param {string} [group] */
-  const jobsOf = (group) => jobs.filter(({ name, files: [file] }) => ![RUNS_ALONE, ...RUN_LAST].includes(name) && file.group === group)
+  const jobsOf = (group) =>
+    jobs.filter(({ name, files: [file] }) => ![RUNS_ALONE, ...RUN_LAST].includes(name) && file.group === group)
   const [docker, scenarios, others] = [jobsOf('docker'), jobsOf('scenario'), jobsOf()]
   const workers = Array.from({ length: options.jobs }, async (_, index) => {
     for (const queue of [[docker, scenarios][index] ?? [], others, scenarios]) await drain(queue)

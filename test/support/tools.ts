@@ -142,6 +142,8 @@ const finders = {
   keytool: () => onPath('keytool'),
   knotd: inSbin('knotd'),
   'nats-server': findNatsServer,
+  /** The folder of the packages npm10, npm12 and pnpm. */
+  'package managers': inTools('managers/node_modules'),
   nft: inSbin('nft'),
   nginx: inSbin('nginx'),
   /** A C compiler. */

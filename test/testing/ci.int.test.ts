@@ -30,6 +30,10 @@ test('actionlint accepts the workflows of the page, the repository and its examp
   for (const file of [...workflows, ...own]) t.deepEqual(lint(file.text, file.path), [], file.path)
 })
 
+test('the page shows the job that hsmlab init writes', (t) => {
+  t.true(pageFiles().some(({ text }) => text.endsWith(read('examples/init/workflow.yml'))))
+})
+
 test('publishing waits for CI and the long tests', (t) => {
   type Jobs = Readonly<Record<string, Readonly<{ needs?: ReadonlyArray<string>; uses?: string }>>>
   const { jobs } = parse(read('.github/workflows/release.yml')) as Readonly<{ jobs: Jobs }>

@@ -3,11 +3,11 @@ description: Adds micromamba, Wycheproof's vectors and a code cache to a contain
 runs:
   using: composite
   steps:
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         micromamba-binary-path: /usr/local/bin/micromamba
         init-shell: none
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@v7
       with:
         repository: C2SP/wycheproof
         ref: dac1dd4729fd1f8dd9e1e9f3dce51d783da6c166

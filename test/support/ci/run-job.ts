@@ -32,6 +32,8 @@ export const runWorkflowJob = async ({ steps, env: jobEnv }: WorkflowJob, machin
     await writeFile(at('path'), '')
     const options = {
       cwd: machine.folder,
+      // `npm ci` may build hsmlab.
+      millisMax: 900_000,
       env: { ...env, ...step.env, GITHUB_ENV: at('env'), GITHUB_PATH: at('path') },
     }
     last = await run(...machine.enter(machine.bash, ['-e', at('script')]), options)
