@@ -72,7 +72,7 @@ test('in a subfolder, init keeps the project file above, and puts the workflow a
   t.like(await init(join(top, 'api'), [], { ci: true }, {}), { right: { json: { kept: ['../hsmlab.yml'] } } })
   const workflow = read(top, '.github/workflows/hsmlab.yml')
   t.like(parse(workflow), { defaults: { run: { 'working-directory': 'api' } } })
-  t.true(workflow.endsWith('- run: mvn test -Dtest=HsmlabTest\n'))
+  t.true(workflow.endsWith('- run: mvn test\n'))
 })
 
 test('a settings file is used or named, unless a nearer one of its kind replaces it', async (t) => {

@@ -1,5 +1,5 @@
 import { lstatSync } from 'node:fs'
-import { mkdir, open, rm } from 'node:fs/promises'
+import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { dirname, join, posix, relative } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { stringify } from 'yaml'
@@ -37,9 +37,9 @@ const workflowOf = (project: Project, test: FirstTest | undefined, hasScenario: 
 /** A part of a file would be kept by the next `init`, so a failed write removes it. */
 const create = async (path: string, text: string): Promise<void> => {
   await mkdir(dirname(path), { recursive: true })
-  const file = await open(path, 'wx')
+  await writeFile(path, '', { flag: 'wx' })
   try {
-    await file.writeFile(text).finally(() => file.close())
+    await writeFile(path, text)
   } catch (cause) {
     await rm(path)
     throw cause
@@ -96,6 +96,7 @@ export const init = async (
       })
   }
   const manifest = project.read(PACKAGE_JSON)
+  const isTracked = ['.git', 'node_modules'].every((name) => project.folderWith(name) === folder)
   const remaining = [
     ...stepIf(
       settings?.isProject === false,
@@ -116,9 +117,10 @@ export const init = async (
       options.ci === true && !manifest.includes('"hsmlab"'),
       'The CI job installs hsmlab from package.json. Add it there, and commit the lock file.',
     ),
+    ...stepIf(isTracked && !project.read(/^\.gitignore$/).includes('node_modules'), 'Add node_modules to .gitignore.'),
   ]
   const commands = [
-    test?.command ?? 'hsmlab run -- YOUR-TESTS',
+    test === undefined ? 'hsmlab run -- YOUR-TESTS' : `${test.command} ${test.selector}`,
     ...(hasScenario ? ['explore', 'run incidents'].map((name) => `hsmlab chaos ${name} --scenario ${SCENARIO}`) : []),
   ]
   const notes = new Map([

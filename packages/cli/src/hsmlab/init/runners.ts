@@ -5,11 +5,12 @@ import { shellWord } from '@hsmlab/user-files'
 import type { RunnerName } from '../program/init-command.ts'
 import { type Project, template } from './project.ts'
 
-/** The first test of a project. `steps`: what the user must do before `command`. `ciSteps`: the commands that a CI job needs before it. */
+/** The first test of a project. `command` runs all tests, and `selector` limits it to this one. `steps` and `ciSteps` must come first. */
 export type FirstTest = Readonly<{
   path: string
   text: string
   command: string
+  selector: string
   steps: ReadonlyArray<string>
   ciSteps?: ReadonlyArray<string>
 }>
@@ -20,6 +21,7 @@ export const PACKAGE_JSON = /^package\.json$/
 const PYTHON_FILES = /^(?:pyproject\.toml|setup\.(?:py|cfg)|(?:pytest|tox)\.ini|Pipfile|requirements[^/]*\.txt)$/
 const PYTHON_TEST = /(?:^|\/)(?:test_[^/]*|[^/]*_test|conftest)\.py$/
 const NODE_TEST = /\.(?:test|spec)\.[cm]?[jt]s$/
+const POM = /^pom\.xml$/
 const GRADLE_FILES = /^build\.gradle(?:\.kts)?$/
 const JUNIT_JAR = 'packages/jce-provider/dist/hsmlab-junit.jar'
 
@@ -62,7 +64,8 @@ const nodeTest = (project: Project, module: string, run: string): FirstTest => {
   return {
     path,
     text: isCommonJs ? source.replaceAll(/^import (?:\* as )?(.*) from (.*)/gm, 'const $1 = require($2)') : source,
-    command: `${run} ${shellWord(path)}`,
+    command: run,
+    selector: shellWord(path),
     steps: [
       ...stepIf(
         project.folderWith('node_modules/hsmlab') === undefined,
@@ -86,7 +89,8 @@ const pytestTest = (project: Project): FirstTest => {
   return {
     path,
     text: template('test_hsmlab.py'),
-    command: `pytest --hsmlab ${shellWord(path)}`,
+    command: 'pytest --hsmlab',
+    selector: shellWord(path),
     steps: [
       `Install the plug-in in your virtual environment:\n${install}`,
       ...stepIf(
@@ -101,86 +105,42 @@ const pytestTest = (project: Project): FirstTest => {
   }
 }
 
-const javaTest = (
-  project: Project,
-  buildFile: RegExp,
-  command: string,
-  lines: Readonly<{ extension: string; junit: string }>,
-): FirstTest => {
-  const [build, name = 'your build file'] = [
-    project.read(buildFile),
-    project.files.find((path) => buildFile.test(path)),
-  ]
+const JUPITER = 'org.junit.jupiter:junit-jupiter:5.11.4'
+/** Without this engine, the tests of JUnit 4 would no longer run. */
+const VINTAGE = 'org.junit.vintage:junit-vintage-engine:5.11.4'
+const LAUNCHER = 'org.junit.platform:junit-platform-launcher:1.11.4'
+const OLD_SUREFIRE = 'Use maven-surefire-plugin 2.22 or newer, as Maven 3.9 does by default. Older ones skip JUnit 5.'
+const NO_MODULE = 'This pom.xml runs no tests. Delete the new test, and run hsmlab init in the folder of a module.'
+const NO_JAR = 'This hsmlab was built without Java. Install JDK 17 or newer, and then hsmlab again.'
+
+const mavenDependency = (coordinates: string, scope = '<scope>test</scope>'): string => {
+  const [group, name, version] = coordinates.split(':')
+  return `<dependency>\n  <groupId>${group}</groupId><artifactId>${name}</artifactId><version>${version}</version>\n  ${scope}\n</dependency>`
+}
+
+/** The lines for Gradle are valid in both Groovy and Kotlin. */
+const javaTest = (project: Project, tool: 'mvn' | 'gradle'): FirstTest => {
+  const isMaven = tool === 'mvn'
+  const [build, jar] = [project.read(isMaven ? POM : GRADLE_FILES), `${hsmlabIn(project)}/${JUNIT_JAR}`]
+  const junit = [JUPITER, ...stepIf(!isMaven, LAUNCHER), ...stepIf(/>junit<|junit:junit:/.test(build), VINTAGE)]
+  const libraries = /jupiter|spring-boot-starter-test|junit5/i.test(build) ? [] : junit
+  const system = `<scope>system</scope><systemPath>\${project.basedir}/${jar}</systemPath>`
+  const extension = isMaven ? mavenDependency('hsmlab:hsmlab-junit:0', system) : `testImplementation(files("${jar}"))`
   const missing = [
-    ...stepIf(!build.includes('jce-provider/dist'), lines.extension),
-    ...stepIf(!/jupiter|spring-boot-starter-test|junit5/i.test(build), lines.junit),
+    ...stepIf(!build.includes('jce-provider/dist'), extension),
+    ...libraries.map((each) => (isMaven ? mavenDependency(each) : `testImplementation("${each}")`)),
   ]
+  const hasPlatform = /useJUnit(?:Platform|Jupiter)|surefire-plugin<\/artifactId>\s*<version>(?:3|2\.22)/.test(build)
   return {
     path: 'src/test/java/HsmlabTest.java',
     text: template('HsmlabTest.java'),
-    command,
+    command: `${project.files.includes(`${tool}w`) ? `./${tool}w` : tool} test`,
+    selector: isMaven ? '-Dtest=HsmlabTest' : '--tests HsmlabTest',
     steps: [
-      ...stepIf(
-        !existsSync(join(project.folder, hsmlabIn(project), JUNIT_JAR)),
-        'This hsmlab was built without Java. Install JDK 17 or newer, and then hsmlab again.',
-      ),
-      ...stepIf(
-        /<packaging>\s*pom/.test(build),
-        'This pom.xml runs no tests. Delete the new test, and run hsmlab init in the folder of a module.',
-      ),
-      ...stepIf(missing.length > 0, `Add to the dependencies in ${name}:\n${missing.join('\n')}`),
-    ],
-  }
-}
-
-const mavenTest = (project: Project): FirstTest => {
-  const dependency = (group: string, name: string, version: string, scope = '<scope>test</scope>'): string =>
-    `<dependency>\n  <groupId>${group}</groupId><artifactId>${name}</artifactId><version>${version}</version>\n  ${scope}\n</dependency>`
-  const hasJunit4 = project.read(/^pom\.xml$/).includes('<artifactId>junit</artifactId>')
-  return javaTest(
-    project,
-    /^pom\.xml$/,
-    `${project.files.includes('mvnw') ? './mvnw' : 'mvn'} test -Dtest=HsmlabTest`,
-    {
-      extension: dependency(
-        'hsmlab',
-        'hsmlab-junit',
-        '0',
-        `<scope>system</scope><systemPath>\${project.basedir}/${hsmlabIn(project)}/${JUNIT_JAR}</systemPath>`,
-      ),
-      // Without the vintage engine, Maven would no longer run the tests of JUnit 4.
-      junit: [
-        dependency('org.junit.jupiter', 'junit-jupiter', '5.11.4'),
-        ...stepIf(hasJunit4, dependency('org.junit.vintage', 'junit-vintage-engine', '5.11.4')),
-      ].join('\n'),
-    },
-  )
-}
-
-/** These lines are valid in both Groovy and Kotlin. */
-const gradleTest = (project: Project): FirstTest => {
-  const build = project.read(GRADLE_FILES)
-  const test = javaTest(
-    project,
-    GRADLE_FILES,
-    `${project.files.includes('gradlew') ? './gradlew' : 'gradle'} test --tests HsmlabTest`,
-    {
-      extension: `testImplementation(files("${hsmlabIn(project)}/${JUNIT_JAR}"))`,
-      junit: [
-        'testImplementation("org.junit.jupiter:junit-jupiter:5.11.4")',
-        'testRuntimeOnly("org.junit.platform:junit-platform-launcher:1.11.4")',
-        ...stepIf(build.includes('junit:junit'), 'testRuntimeOnly("org.junit.vintage:junit-vintage-engine:5.11.4")'),
-      ].join('\n'),
-    },
-  )
-  return {
-    ...test,
-    steps: [
-      ...test.steps,
-      ...stepIf(
-        !/useJUnit(?:Platform|Jupiter)/.test(build),
-        'Add at the end of the build file:\ntasks.test { useJUnitPlatform() }',
-      ),
+      ...stepIf(!existsSync(join(project.folder, jar)), NO_JAR),
+      ...stepIf(/<packaging>\s*pom/.test(build), NO_MODULE),
+      ...stepIf(missing.length > 0, `Add to the dependencies of your build file:\n${missing.join('\n')}`),
+      ...stepIf(!hasPlatform, isMaven ? OLD_SUREFIRE : 'Add to your build file:\ntasks.test { useJUnitPlatform() }'),
     ],
   }
 }
@@ -204,8 +164,8 @@ export const RUNNERS: Readonly<Record<RunnerName, Runner>> = {
     isUsed: hasPackage('jest'),
     firstTest: (project) => nodeTest(project, '@jest/globals', 'node_modules/.bin/jest'),
   },
-  maven: { isUsed: hasFile(/^pom\.xml$/), firstTest: mavenTest },
-  gradle: { isUsed: hasFile(GRADLE_FILES), firstTest: gradleTest },
+  maven: { isUsed: hasFile(POM), firstTest: (project) => javaTest(project, 'mvn') },
+  gradle: { isUsed: hasFile(GRADLE_FILES), firstTest: (project) => javaTest(project, 'gradle') },
   pytest: {
     isUsed: (project) => hasFile(PYTHON_FILES)(project) || hasFile(PYTHON_TEST)(project),
     firstTest: pytestTest,
