@@ -24,12 +24,12 @@ const PROGRESS_STEP_BYTES = 64 * 2 ** 20
 /** Starts the service that a token grants, or the service that previously joined with this data folder. */
 export const startJoinedHere = async (request: JoinRequest): Promise<E.Either<Problem, JoinedService>> => {
   const { dataDirectory, environment, listen, log } = request
+  const nats = await readNatsCredentials(request, environment)
+  if (E.isLeft(nats)) return nats
   const problem = await dataFolderProblem(dataDirectory)
   if (problem !== undefined) return E.left(problem)
   const sharedFolder = await prepareSharedFolder(request.share ?? environment['HSMLAB_SHARE'])
   if (E.isLeft(sharedFolder)) return sharedFolder
-  const nats = await readNatsCredentials(request, environment)
-  if (E.isLeft(nats)) return nats
   let reportedBytes = 0
   return startJoined({
     ...request,

@@ -112,12 +112,12 @@ export const runIncidents = async (
 ): AsyncResult<RanIncidents> => {
   const unusable = options.docker === undefined ? containerProblem(options.recipe.subject.command) : undefined
   if (unusable !== undefined) return E.left(unusable)
+  const shipped = await incidentsWithout(options.skip)
+  if (E.isLeft(shipped)) return shipped
   const inFolder = (ending: string): string => join(options.reportFolder, `incidents.${ending}`)
   const { html = inFolder('html'), jsonReport: json = inFolder('json'), junit = inFolder('xml') } = options
   const writable = await prepareReports([html, json, junit])
   if (E.isLeft(writable)) return writable
-  const shipped = await incidentsWithout(options.skip)
-  if (E.isLeft(shipped)) return shipped
   io.log(
     `Running the incidents one after the other, each ${options.docker === undefined ? 'on a new instance' : 'with a new start of the container'}.`,
   )

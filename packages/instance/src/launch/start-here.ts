@@ -132,11 +132,12 @@ const readFixturesFile = async (
   )
 }
 
-/** The settings that depend on the home Region. */
+/** The settings that depend on the home Region, and the prepared folder of `--share`. */
 type RegionalSettings = Readonly<{
   zones: ReadonlyArray<AvailabilityZone>
   fixtures: Fixtures | undefined
-  nats?: NatsAccess | undefined
+  nats: NatsAccess | undefined
+  sharedFolder: string | undefined
 }>
 type RegionalResult = E.Either<Problem, RegionalSettings>
 
@@ -154,11 +155,14 @@ const regionalSettings = async (folder: string, options: UpOptions, iam: Iam | u
   if (E.isLeft(zones)) return zones
   const fixtures = await readFixturesFile(options.fixturesFile, iam, homeRegionOf(zones.right))
   if (E.isLeft(fixtures)) return fixtures
-  const settings = { zones: zones.right, fixtures: fixtures.right }
-  if (!isOverNats) return E.right(settings)
-  const { readNatsAccess } = await import('../nats/read-nats-access.ts')
-  const access = await readNatsAccess(nats, environment, busRights(zones.right))
-  return E.isLeft(access) ? access : E.right({ ...settings, nats: access.right })
+  const access = isOverNats
+    ? await (await import('../nats/read-nats-access.ts')).readNatsAccess(nats, environment, busRights(zones.right))
+    : E.right(undefined)
+  if (E.isLeft(access)) return access
+  // This step writes, so it follows all checks.
+  const shared = await prepareSharedFolder(options.sharedFolder ?? environment['HSMLAB_SHARE'])
+  if (E.isLeft(shared)) return shared
+  return E.right({ zones: zones.right, fixtures: fixtures.right, nats: access.right, sharedFolder: shared.right })
 }
 
 /** Restores the saved state, if there is one. The data folder stays empty if the settings do not fit that state. */
@@ -235,8 +239,6 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
       message: `${hsms} HSMs exceed the quota of ${hsmQuota}. Raise --hsm-quota, or lower --hsms.`,
     })
   const { capacity, allowHsm1, metricsPort, otlpUrl, logLevel, iamFile, clientPlace, backupDay } = options
-  const folder = await dataFolderProblem(dataDirectory)
-  if (folder !== undefined) return E.left(folder)
   if (options.joinAt !== undefined && (options.nats?.nats ?? []).length === 0) {
     return E.left({
       code: 'NatsNeeded',
@@ -245,8 +247,6 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   }
   const iam = await readIam(iamFile)
   if (E.isLeft(iam)) return iam
-  const sharedFolder = await prepareSharedFolder(options.sharedFolder ?? environment['HSMLAB_SHARE'])
-  if (E.isLeft(sharedFolder)) return sharedFolder
   const address = options.listen ?? (environment['HSMLAB_LISTEN'] || undefined)
   const listen = address === undefined ? undefined : readListenAddress(address)
   if (address !== undefined && listen === undefined) {
@@ -266,9 +266,11 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   if (namedMode !== '' && mode === undefined) {
     return E.left({ code: 'ModeInvalid', message: `HSMLAB_MODE: ${namedMode}. ${MODE_EXPECTED}` })
   }
+  const folder = await dataFolderProblem(dataDirectory)
+  if (folder !== undefined) return E.left(folder)
   const prepared = await prepareFolder(options, iam.right?.iam)
   if (E.isLeft(prepared)) return prepared
-  const { zones, fixtures, nats } = prepared.right
+  const { zones, fixtures, nats, sharedFolder } = prepared.right
   const settings = realTime ? REAL_TIME_CONTROLLER_SETTINGS : DEFAULT_CONTROLLER_SETTINGS
   const logFile = limitedFile(logPath(dataDirectory))
   const common = {
@@ -289,7 +291,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     fixtures,
     version: packageVersion(),
     logger: pinoLogger({ level: logLevel ?? 'info', destination: logFile }),
-    sharedFolder: sharedFolder.right,
+    sharedFolder,
     listen,
     runtimeDirectory: environment['XDG_RUNTIME_DIR'],
   }

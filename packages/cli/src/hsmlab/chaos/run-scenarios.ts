@@ -149,8 +149,9 @@ const withFileSettings = async (
   const isFresh = fresh ?? (recipe !== undefined || opened.some(E.exists(({ scenario }) => runsCommands(scenario))))
   if (!isFresh) {
     const { settings } = await findSettings(config)
-    if (settings === undefined || (!settings.isProject && typeof config !== 'string')) return E.right(options)
+    if (settings === undefined) return E.right(options)
     warn(`The running instance keeps the settings of its start, whatever ${settings.file} says now.`)
+    if (!settings.isProject && typeof config !== 'string') return E.right(options)
   }
   const read = await parseUpArguments(
     [...configArguments(options), ...upArguments],
