@@ -96,3 +96,14 @@ test(
     t.regex((await third)?.url ?? 'it did not wait', /^nats:/)
   }),
 )
+
+test(
+  'a cluster member whose port for routes is taken does not count as started',
+  withNats(async (t) => {
+    const { host } = new URL((await serverFor(t)).url)
+    const cluster = `name: "hsmlab", listen: "${host}", routes: ["nats://${host}"]`
+    await t.throwsAsync(serverFor(t, { configuration: `server_name: "late"\ncluster { ${cluster} }` }), {
+      message: /address already in use/,
+    })
+  }),
+)

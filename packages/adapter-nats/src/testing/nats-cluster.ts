@@ -71,7 +71,7 @@ const whyIncomplete = async ([first]: ReadonlyArray<NatsServer>): Promise<string
 export const startNatsCluster = async (binary: string): Promise<ReadonlyArray<NatsServer>> => {
   for (let start = 1; ; start += 1) {
     const servers = await onFreePorts(() => startServers(binary))
-    const why = await whyIncomplete(servers)
+    const why = await whyIncomplete(servers).catch(String)
     if (why === undefined) return servers
     await Promise.all(servers.map((server) => server.stop()))
     if (start === STARTS_MAX) {

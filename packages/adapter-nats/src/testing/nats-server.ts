@@ -43,7 +43,9 @@ process.once('exit', () => {
 
 type Ports = Readonly<{ client: number; monitor: number }>
 
-const READY = /Server is ready/
+/** A cluster member logs "Server is ready" before it opens its port for routes, and exits if that port is taken. */
+const readyLineOf = (configuration: string): string =>
+  /^\s*cluster\b/m.test(configuration) ? 'Listening for route connections' : 'Server is ready'
 const READY_WITHIN_MILLIS = 20_000
 
 const configurationOf = (
@@ -58,18 +60,19 @@ jetstream { store_dir: "${join(folder, 'js')}", sync_interval: ${syncInterval}, 
 ${configuration}
 `
 
-/** Resolves when the server logs that it is ready. Rejects with its last output if it exits first. */
-const untilReady = async (child: ChildProcess): Promise<void> => {
+/** Resolves when the server logs `readyLine`. Rejects with its last output if it exits first. */
+const untilReady = async (child: ChildProcess, readyLine: string): Promise<void> => {
   const output: string[] = []
   const timer = setTimeout(() => child.kill('SIGKILL'), READY_WITHIN_MILLIS)
   if (child.stderr === null) throw new Error('nats-server was started without stderr')
   for await (const line of createInterface(child.stderr)) {
     output.push(line)
-    if (!READY.test(line)) continue
+    if (!line.includes(readyLine)) continue
     clearTimeout(timer)
     child.stderr.resume()
     return
   }
+  clearTimeout(timer)
   throw new Error(`nats-server did not start: ${output.slice(-5).join('\n')}`)
 }
 
@@ -87,11 +90,15 @@ export const launchNatsServer = async (options: NatsServerOptions): Promise<Nats
   const ports = { client: await freePort(), monitor: await freePort() }
 
   const launch = async (changes: Partial<NatsServerOptions> = {}): Promise<ChildProcess> => {
-    await writeFile(file, configurationOf(folder, { ...options, ...changes }, ports))
+    const configuration = configurationOf(folder, { ...options, ...changes }, ports)
+    await writeFile(file, configuration)
     const child = spawn(options.binary, ['-c', file], { stdio: ['ignore', 'ignore', 'pipe'] })
     running.add(child)
     child.once('exit', () => running.delete(child))
-    await Promise.race([untilReady(child), once(child, 'error').then(([error]) => Promise.reject(error as Error))])
+    await Promise.race([
+      untilReady(child, readyLineOf(configuration)),
+      once(child, 'error').then(([error]) => Promise.reject(error as Error)),
+    ])
     return child
   }
 
