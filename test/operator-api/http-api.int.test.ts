@@ -111,6 +111,8 @@ test.serial('the description is valid OpenAPI, and every operation conforms to i
   })
   t.like(await call('listFindings'), { omitted: { findings: 0 } })
   await call('checkpoint')
+  await call('injectFault', { fault: 'kill-az', zone: 'us-east-1b' })
+  t.like(await call('takeMissedFaults'), { faults: [{ text: 'kill-az us-east-1b' }], isFailure: false })
   await call('reset')
   await call('beginTest', { name: 'test_orders.py::test_signs' })
   t.deepEqual([...called].toSorted(), Object.keys(API_OPERATIONS).toSorted())

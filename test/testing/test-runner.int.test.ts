@@ -40,7 +40,7 @@ const testFile = (
 
 const tiers = (
   cases = {},
-): string => `export const BUDGET_PROCESSOR_SECONDS = 1, RUNS_ALONE = '', OFFLINE = [], MAIN_END_TO_END = [],
+): string => `export const BUDGET_PROCESSOR_SECONDS = 1, RUNS_ALONE = '', RUN_LAST = [], OFFLINE = [], MAIN_END_TO_END = [],
   SLOW_PACKAGE_TESTS = [], LONG_IN_CI = ['passes'], CASES_IN_CI = ${JSON.stringify(cases)}`
 
 const makeRepository = async (t: ExecutionContext, files: Readonly<Record<string, string>> = {}) => {
