@@ -75,6 +75,8 @@ jobs:
       - if: runner.os == 'Windows'
         run: printf '%s\n' 'C:\Program Files\OpenSC Project\OpenSC\tools' >> "$GITHUB_PATH"
       - run: node scripts/release/tour.mjs hsmlab-*.tgz --shell ${{ matrix.shell }}
+      - if: runner.os == 'Linux'
+        run: node scripts/release/tour.mjs hsmlab-*-linux-x64.tar.gz
 
   # Registers the key storage provider with real Windows, and signs a file with certreq and SignTool.
   key-storage-provider:

@@ -2,9 +2,10 @@ import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { root } from '../build/sources.mjs'
+import { addRuntime } from './linux-archive.mjs'
 
 /** docs/decisions/0033-a-release-runs-no-script.md explains why a release differs from the output of `npm pack`. */
 
@@ -13,7 +14,10 @@ const HELP = `Usage: npm run release -- [--out DIR] [--json]
 Makes hsmlab-VERSION.tgz and its SHA-256 checksum. npm installs that tarball on Linux, macOS and Windows without a compiler, a
 script or the registry. It has the PKCS#11 module for each system, the JCE provider and the manual.
 
-  --out DIR  where to write both files (default dist/release)
+Also makes hsmlab-VERSION-linux-ARCH.tar.gz and its checksum, for machines without Node. That archive has the same files, and
+the Node that runs this command.
+
+  --out DIR  where to write the files (default dist/release)
   --json     print their paths, the checksum and the size as JSON
 
 It runs in a git checkout on Linux, after npm ci. It needs zig for macOS, a JDK 17 or newer, and three compilers. Debian on x64:
@@ -138,9 +142,30 @@ const fixLinks = (stage, page) => {
   writeFileSync(join(stage, page), text.replaceAll(/^```.*?^```$|\[([^[\]]+)\]\(([^)\s]+)\)/gms, fixed))
 }
 
-const release = (out) => {
+const writeChecksum = (path) => {
+  const sha256 = createHash('sha256').update(readFileSync(path)).digest('hex')
+  writeFileSync(`${path}.sha256`, `${sha256}  ${basename(path)}\n`)
+  return sha256
+}
+
+const packArchive = (stage, out, runtime) => {
+  const name = `hsmlab-${readManifest(stage).version}`
+  const archive = join(out, `${name}-linux-${process.arch}.tar.gz`)
+  addRuntime(stage, runtime)
+  run(
+    'tar',
+    ['-czf', archive, '--owner=0', '--group=0', '--mode=u=rwX,go=rX', `--transform=s,^\\.,${name},`, '.'],
+    stage,
+  )
+  writeChecksum(archive)
+  return archive
+}
+
+const release = async (out) => {
   mkdirSync(out, { recursive: true })
   build()
+  const runtime = (await import('@hsmlab/adapter-node/local')).nodeRuntime()
+  if (runtime._tag === 'Left') fail(`there is no release: ${runtime.left}.`)
   console.error('hsmlab: packing')
   const stage = mkdtempSync(join(tmpdir(), 'hsmlab-release-'))
   process.on('exit', () => rmSync(stage, { recursive: true, force: true }))
@@ -149,9 +174,14 @@ const release = (out) => {
   for (const path of paths) if (path.endsWith('.md') && !FOR_COMPILING.test(path)) fixLinks(stage, path)
   const { filename, size } = pack(stage, '--pack-destination', out)
   const tarball = join(out, filename)
-  const sha256 = createHash('sha256').update(readFileSync(tarball)).digest('hex')
-  writeFileSync(`${tarball}.sha256`, `${sha256}  ${filename}\n`)
-  return { tarball, checksumFile: `${tarball}.sha256`, sha256, bytes: size }
+  const sha256 = writeChecksum(tarball)
+  return {
+    tarball,
+    checksumFile: `${tarball}.sha256`,
+    sha256,
+    bytes: size,
+    archive: packArchive(stage, out, runtime.right),
+  }
 }
 
 const { out, json, help } = readArguments()
@@ -164,9 +194,11 @@ if (help) {
 } else {
   try {
     // npm runs its scripts in the root, whichever folder it was started in.
-    const made = release(out === undefined ? join(root, 'dist/release') : resolve(process.env.INIT_CWD ?? '', out))
-    const text = `Made ${made.tarball} (${(made.bytes / 1e6).toFixed(1)} MB) and ${made.checksumFile}
-Try it with: node scripts/release/tour.mjs ${made.tarball}`
+    const made = await release(
+      out === undefined ? join(root, 'dist/release') : resolve(process.env.INIT_CWD ?? '', out),
+    )
+    const text = `Made ${made.tarball} (${(made.bytes / 1e6).toFixed(1)} MB), ${made.archive}, and their checksums
+Try each with: node scripts/release/tour.mjs FILE`
     console.log(json ? JSON.stringify(made, undefined, 2) : text)
   } catch (error) {
     if (error.syscall === undefined) throw error

@@ -8,7 +8,8 @@ import { parseArgs } from 'node:util'
 const HELP = `Usage: node scripts/release/tour.mjs TARBALL [--shell sh|cmd|powershell|pwsh] [--signer pkcs11-tool|keytool]
 
 Installs a release of hsmlab in an empty folder, and types the README's tour there: it signs, loses a zone, and runs a program
-through an outage. It needs Node and npm, and nothing else of the checkout.
+through an outage. It needs Node and npm, and nothing else of the checkout. TARBALL may be the archive for Linux (.tar.gz),
+which needs neither on the PATH.
 
   --shell   the shell that gets the commands (default sh; on Windows cmd)
   --signer  pkcs11-tool signs and openssl verifies (the default), or the JDK's keytool signs and verifies. Both use the PKCS#11 module
@@ -117,7 +118,12 @@ const terminalIn = (folder, shell) => {
   return { folder, shell, env, attempt, type, write: (name, text) => writeFileSync(join(folder, name), text) }
 }
 
-const install = ({ type, write }, tarball) => {
+const install = ({ type, write, env, folder }, tarball) => {
+  if (tarball.endsWith('.tar.gz')) {
+    type(`mkdir hsmlab && tar -xzf "${tarball}" -C hsmlab --strip-components 1`)
+    env.PATH = join(folder, 'hsmlab/bin') + delimiter + env.PATH
+    return
+  }
   write('package.json', '{ "private": true }\n')
   const start = performance.now()
   type(`npm install --save-dev --offline "${tarball}"`, /^(?![^]*npm warn (install|allow)-scripts)/)
@@ -128,7 +134,8 @@ const install = ({ type, write }, tarball) => {
 const enter = ({ shell, env, attempt, write }) => {
   write('variables.cjs', "console.log('\\n' + JSON.stringify(process.env))\n")
   console.log(`$ ${shell.entering('…')}`)
-  const { text } = attempt(shell.entering('node variables.cjs'))
+  const node = shell === SHELLS.sh ? `"${process.execPath}"` : 'node'
+  const { text } = attempt(shell.entering(`${node} variables.cjs`))
   const [line = '{}'] = /^\{.*\}/m.exec(text) ?? []
   const ours = Object.entries(JSON.parse(line)).filter(([name]) => /^(HSMLAB_|AWS_)/.test(name))
   Object.assign(env, Object.fromEntries(ours))

@@ -11,7 +11,7 @@ import { makeFolder } from './installed.ts'
 export const TOUR = join(root, 'scripts/release/tour.mjs')
 export const PASSED = /^tour: all steps have passed$/m
 
-type Release = Readonly<{ tarball: string; checksumFile: string; bytes: number }>
+type Release = Readonly<{ tarball: string; archive: string; checksumFile: string; bytes: number }>
 
 let made: Promise<Release> | undefined
 

@@ -8,9 +8,9 @@ import { finding } from '../support/findings.ts'
 import { read, root } from '../support/repository.ts'
 import { type CommandResult, run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
-import { hasTools, requireTool } from '../support/tools.ts'
+import { hasTools, inTrixie, optionalTool, requireTool } from '../support/tools.ts'
 import { installGlobally, installInProject, makeFolder } from './installed.ts'
-import { pathWith, requireRelease, tourOnLinux } from './release-setup.ts'
+import { PASSED, pathWith, requireRelease, TOUR, tourOnLinux } from './release-setup.ts'
 
 /** Installs the output of `npm run release` on Linux. test/windows/installation.long.ts does so under Wine. */
 
@@ -83,6 +83,27 @@ test("a release installs without a compiler, the registry or warnings, and the R
   const text = await tourOnLinux(t, await pathWith(t, 'pkcs11-tool', 'openssl'), release.tarball)
   t.notRegex(text, /npm warn/)
   finding(t, `a release of ${release.bytes} bytes is ${/installed in .*/.exec(text)?.[0]}`)
+})
+
+test('the archive for Linux passes the tour in a Debian without Node or a compiler', async (t) => {
+  const release = await requireRelease(t, owner)
+  const debian = optionalTool(t, 'root') && requireTool(t, 'trixie')
+  if (release === undefined || debian === undefined) return
+  const folder = await makeFolder(t)
+  await cp(dirname(release.archive), folder, { recursive: true })
+  await cp(TOUR, join(folder, 'tour.mjs'))
+  const [, commands = 'false'] = /^## Without Node$.*?^```sh\n(.*?)^```/ms.exec(read('docs/start/install.md')) ?? []
+  const script = `cd /mnt
+    for name in node npm cc; do if command -v $name; then exit 1; fi; done
+    (${commands.replaceAll('x64', process.arch)}
+      hsmlab install-client --prefix client --with-node && hsmlab run -- client/bin/cloudhsm-cli user list)
+    (cd hsmlab-*/ && ls pyproject.toml packages/testing/pytest/*/plugin.py packages/jce-provider/dist/hsmlab-junit.jar)
+    hsmlab-*/runtime/bin/node tour.mjs ${basename(release.archive)}`
+  const env = { PATH: '/usr/sbin:/usr/bin', HOME: '/mnt', TMPDIR: '/mnt' }
+  const { status, text } = await run(...inTrixie(debian, folder, ['sh', '-ec', script]), { env, millisMax: 900_000 })
+  t.is(status, 0, text)
+  t.notRegex(text, /built without/)
+  t.regex(text, PASSED)
 })
 
 test("building a release fails with the compiler's name if a compiler is missing", async (t) => {

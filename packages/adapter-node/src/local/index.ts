@@ -28,6 +28,7 @@ export { connectForValues, listenForValues, type ValueConnection } from './value
 export { connectToNetwork, type TlsTrust } from './tls-client.ts'
 export { clientConfigurationPath, clientFiles, keyOfCertificate } from './client-files.ts'
 export { findAbove, findAboveIfAny } from './find-above.ts'
+export { type NodeRuntime, nodeRuntime } from './node-runtime.ts'
 export { firstThatLoads, loads } from './native-library.ts'
 export { readFileIfAny, writeCertificate, writeSecretFile } from './secret-file.ts'
 export { writeWholeFile } from './whole-file.ts'

@@ -1,6 +1,7 @@
+import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { packageVersion, writeWholeFile } from '@hsmlab/adapter-node/local'
+import { nodeRuntime, packageVersion, writeWholeFile } from '@hsmlab/adapter-node/local'
 import { certificateIn, settingsHomeOf, whyNoOpenssl } from '@hsmlab/cloudhsm-cli'
 import { type Outcome, commandResult } from '../outcome.ts'
 import { ownShell } from '../own-shell.ts'
@@ -9,7 +10,8 @@ import { makeFolders } from './make-folders.ts'
 import { linkOpenssl } from './openssl-links.ts'
 import { digestOf, digestOfFile, readRecord, RECORD_PATH, type TreeRecord, writeRecord } from './record.ts'
 import { removeRecorded, removeUnchanged } from './remove.ts'
-import { MODULE_PATH, type TreeFile, treeFiles } from './tree-files.ts'
+import { RUNTIME_PATH } from './runtime-files.ts'
+import { missingParts, MODULE_PATH, type TreeFile, treeFiles } from './tree-files.ts'
 import { treeProblem } from './tree-problem.ts'
 
 /** The action for one file. `foreign`: the path holds a program that hsmlab did not install. */
@@ -90,18 +92,22 @@ const install = async (prefix: string, files: ReadonlyArray<TreeFile>): Promise<
   const done = before === undefined ? 'Installed' : written.length === 0 ? 'Nothing to change:' : 'Updated'
   const unchanged = kept.length === 0 ? '' : `\nKept as they are, because they were changed: ${kept.join(', ')}`
   const module = join(prefix, MODULE_PATH)
-  const text = `${done} the client in ${prefix}.${unchanged}
+  const [missing, withNode] = [missingParts(), files.some(({ path }) => path === RUNTIME_PATH)]
+  const lacks = missing.map((part) => `\nThis hsmlab was built without ${part}.`).join('')
+  const text = `${done} the client in ${prefix}${withNode ? `, with Node ${process.version}` : ''}.${unchanged}${lacks}
 On the host of hsmlab, set HSMLAB_DATA to the data folder. On other hosts, run: ${ownShell().word(join(prefix, 'bin/configure-pkcs11'))} -a ADDRESS, and the same with configure-cli
 The certificate of the cluster's CA belongs in ${certificateIn(settingsHomeOf(prefix))}
 PKCS#11 programs load ${module}${providerText(prefix, provider !== undefined)}
 ${whyNoOpenssl() ?? opensslText(prefix, linked, skipped)}`
-  const result = { prefix, module, version: packageVersion(), written, kept, linked, skipped }
+  const result = { prefix, module, version: packageVersion(), written, kept, linked, skipped, withNode, missing }
   return E.right(commandResult(provider === undefined ? result : { ...result, keyStorageProvider: provider }, text))
 }
 
-/** Implements `hsmlab install-client`: installs the client below `prefix`, with the same layout as AWS's packages. */
-export const installClient = async (prefix: string): Promise<Outcome> => {
-  const files = await treeFiles(prefix)
+/** Implements `hsmlab install-client`: installs the client below `prefix`, with the same layout as AWS's packages. An update keeps Node. */
+export const installClient = async (prefix: string, withNode: boolean): Promise<Outcome> => {
+  const runtime = withNode || existsSync(join(prefix, RUNTIME_PATH)) ? nodeRuntime() : E.right(undefined)
+  if (E.isLeft(runtime)) return E.left({ code: 'NodeNotCopied', message: `Nothing was installed. ${runtime.left}.` })
+  const files = await treeFiles(prefix, runtime.right)
   if (E.isLeft(files)) return files
   try {
     return await install(prefix, files.right)

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { isAbsolute, join, relative, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { findAbove, packageVersion, system } from '@hsmlab/adapter-node/local'
+import { findAbove, type NodeRuntime, packageVersion, system } from '@hsmlab/adapter-node/local'
 import { HOSTNAME_PLACEHOLDER, HSM_PORT } from '@hsmlab/client'
 import { settingsHomeOf, settingsIn, UNCONFIGURED_PATH, whyNoOpenssl } from '@hsmlab/cloudhsm-cli'
 import { JCE_VERSION, jceProvider } from '@hsmlab/jce-provider'
@@ -9,6 +9,7 @@ import { opensslEngine, opensslProvider, portableModule, vendorHeader } from '@h
 import type { ClientTool } from '@hsmlab/ports'
 import type { Problem } from '@hsmlab/protocol/local'
 import { providerFiles } from './key-storage-provider.ts'
+import { type FileCopy, launcherText, runtimeFiles } from './runtime-files.ts'
 
 /** A file that `hsmlab install-client` installs. */
 export type TreeFile = Readonly<{
@@ -53,13 +54,19 @@ import('../${PROGRAM_FOLDER}/bin/start.mjs').then(({ start }) => start('${comman
   return [program(`bin/${command}`, text, 0o755)]
 }
 
+const moduleOf = (command: string): TreeFile =>
+  program(`${PROGRAM_FOLDER}/bin/${command}.mjs`, `import { start } from './start.mjs'\n\nawait start('${command}')\n`)
+
 /** PowerShell runs batch files regardless of its execution policy. `%~dp0` is the folder of the batch file. */
 const batchFileOf = (command: string): ReadonlyArray<TreeFile> => {
-  const script = `${PROGRAM_FOLDER}/bin/${command}.mjs`
-  return [
-    program(script, `import { start } from './start.mjs'\n\nawait start('${command}')\n`),
-    program(`bin/${command}.cmd`, `@node.exe "%~dp0..\\${script.replaceAll('/', '\\')}" %*\r\n`),
-  ]
+  const module = moduleOf(command)
+  return [module, program(`bin/${command}.cmd`, `@node.exe "%~dp0..\\${module.path.replaceAll('/', '\\')}" %*\r\n`)]
+}
+
+const commandFiles = (command: string, runtime: NodeRuntime | undefined): ReadonlyArray<TreeFile> => {
+  if (runtime === undefined) return system.awsClient.hasBatchFiles ? batchFileOf(command) : scriptOf(command)
+  const module = moduleOf(command)
+  return [module, program(`bin/${command}`, launcherText(runtime, module.path), 0o755)]
 }
 
 /**
@@ -91,7 +98,7 @@ const NO_MODULE =
  * The engine and the provider `cloudhsm`. OpenSSL finds them through links in its own folders, or by the name cloudhsm.so in
  * the folders that OPENSSL_ENGINES and OPENSSL_MODULES name.
  */
-const opensslLibraries = (): ReadonlyArray<readonly [to: string, from: string]> => {
+const opensslLibraries = (): ReadonlyArray<FileCopy> => {
   const [engine, provider] = [opensslEngine(), opensslProvider()]
   return [
     ...(engine === undefined
@@ -107,24 +114,36 @@ const opensslLibraries = (): ReadonlyArray<readonly [to: string, from: string]> 
  * The jar is installed under two names: a pom.xml uses the version of AWS's client, and a script may use hsmlab's. The jar is missing if
  * hsmlab was built without a JDK.
  */
-const javaProvider = (): ReadonlyArray<readonly [to: string, from: string]> => {
+const javaProvider = (): ReadonlyArray<FileCopy> => {
   const jar = jceProvider()
   return jar === undefined
     ? []
     : [JCE_VERSION, packageVersion()].map((version) => [`java/cloudhsm-jce-${version}.jar`, jar] as const)
 }
 
+/** The parts that this hsmlab was built without, each with its fix. */
+export const missingParts = (): ReadonlyArray<string> => [
+  ...(jceProvider() === undefined ? ['the JCE provider. Use a release, or build hsmlab with a JDK 17 or newer'] : []),
+  ...(whyNoOpenssl() === undefined && [opensslEngine(), opensslProvider()].includes(undefined)
+    ? ['the OpenSSL engine and provider. Use a release, or build hsmlab with a C compiler']
+    : []),
+]
+
 /** Lists all files to install. Left: a file is missing from the hsmlab package. */
-export const treeFiles = async (prefix: string): Promise<E.Either<Problem, ReadonlyArray<TreeFile>>> => {
+export const treeFiles = async (
+  prefix: string,
+  runtime: NodeRuntime | undefined,
+): Promise<E.Either<Problem, ReadonlyArray<TreeFile>>> => {
   const module = portableModule()
   if (module === undefined) return E.left({ code: 'ModuleMissing', message: `Nothing was installed: ${NO_MODULE}` })
   const root = join(findAbove(import.meta.url, 'packages/cli/bin'), '../../..')
   const ofProvider = providerFiles(prefix)
-  const copies: ReadonlyArray<readonly [to: string, from: string]> = [
+  const copies: ReadonlyArray<FileCopy> = [
     [MODULE_PATH, module],
     ...opensslLibraries(),
     ...javaProvider(),
     ...ofProvider,
+    ...(runtime === undefined ? [] : runtimeFiles(runtime)),
     ['include/pkcs11/cloudhsm_pkcs11_vendor_defs.h', vendorHeader()],
     ...PROGRAM_FILES.map((name) => [`${PROGRAM_FOLDER}/${name}`, join(root, 'packages/cli', name)] as const),
     ['doc/hsmlab/LICENSE', join(root, 'LICENSE')],
@@ -138,8 +157,8 @@ export const treeFiles = async (prefix: string): Promise<E.Either<Problem, Reado
   return E.right([
     ...settingsOf(prefix, tools),
     program(`${PROGRAM_FOLDER}/package.json`, `${JSON.stringify(manifest, undefined, 2)}\n`),
-    ...(await Promise.all(copies.map(async ([to, from]) => program(to, await readFile(from))))),
+    ...(await Promise.all(copies.map(async ([to, from, mode]) => program(to, await readFile(from), mode)))),
     // Commands are written last, so that an installed command always has its dependencies.
-    ...commands.flatMap(system.awsClient.hasBatchFiles ? batchFileOf : scriptOf),
+    ...commands.flatMap((command) => commandFiles(command, runtime)),
   ])
 }
