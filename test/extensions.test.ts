@@ -6,7 +6,12 @@ import { filesUnder, read } from './support/repository.ts'
 /** `hsmlab run --profile` must report every call that succeeds only in hsmlab. test/leniencies.test.ts covers those of `--strict`. */
 
 /** The extensions that the profile reports for a setting, or why it reports none. */
-type Verdict = ReadonlyArray<Extension> | 'AWS has it too' | 'it only refuses more' | 'it changes only times and rates'
+type Verdict =
+  | ReadonlyArray<Extension>
+  | 'AWS has it too'
+  | 'the profile reports its leniencies'
+  | 'it only refuses more'
+  | 'it changes only times and rates'
 
 const CLIENT_OPTIONS: Readonly<Record<keyof ClientOptions, Verdict>> = {
   aes_key_wrap_mapping: 'AWS has it too',
@@ -24,6 +29,7 @@ const CLIENT_OPTIONS: Readonly<Record<keyof ClientOptions, Verdict>> = {
 
 const BEHAVIOUR_OPTIONS: Readonly<Record<string, Verdict>> = {
   '--strict': 'it only refuses more',
+  '--allow-rule': 'the profile reports its leniencies',
   '--iam': 'it only refuses more',
   '--time-scale': 'it changes only times and rates',
   '--capacity': 'it changes only times and rates',
@@ -43,7 +49,9 @@ test('every option that changes the simulated AWS has a verdict', (t) => {
 test('every extension is reported somewhere, and is in the manual', (t) => {
   const verdicts = [CLIENT_OPTIONS, BEHAVIOUR_OPTIONS].flatMap((table) => Object.values<Verdict>(table))
   const names = verdicts.flatMap((verdict) => (typeof verdict === 'string' ? [] : verdict))
-  const sources = ['pkcs11-server', 'region'].flatMap((name) => filesUnder(`packages/${name}/src`)).map(read)
+  const sources = ['client-proxy', 'pkcs11-server', 'region']
+    .flatMap((name) => filesUnder(`packages/${name}/src`))
+    .map(read)
   for (const name of new Set([...names, ...EXTENSIONS])) {
     const report = new RegExp(`(?:noteExtension\\(|byCopySwitch\\(session, )'${name}'`)
     t.true(sources.some((text) => report.test(text)) && read('docs/reference/profile.md').includes(`\`${name}\``), name)

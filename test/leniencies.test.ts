@@ -1,5 +1,5 @@
 import test from 'ava'
-import { LENIENCIES } from '@hsmlab/ports'
+import { LENIENCIES, OF_ONE_REPORT } from '@hsmlab/ports'
 import { filesUnder, read } from './support/repository.ts'
 
 /** `hsmlab run --profile` must report everything that works only outside strict mode. */
@@ -8,11 +8,10 @@ import { filesUnder, read } from './support/repository.ts'
 const PASSING_ON = /^packages\/(?:cli|explore|instance|operator|protocol|scenario|simulation|testing|console)\//
 /** The code that uses the mode as a flag, with the leniencies that it reports. */
 const WITH_FLAG: Readonly<Record<string, string>> = {
-  'packages/profile/src/counting/call-profiler.ts': 'countDifference',
+  'packages/ports/src/strictness.ts': 'strictnessOf',
   'packages/client/src/socket/serve-application.ts': "refuses('token-attribute')",
   'packages/cloudhsm-cli/src/cloudhsm/session.ts': 'setsToken: true',
   'packages/jce-provider/java/hsmlab/client/Hsm.java': '"explicit-login"',
-  'packages/jce-provider/java/com/amazonaws/cloudhsm/jce/provider/CloudHsmProvider.java': '"second-provider"',
 }
 
 const COMMENTS_AND_TEXTS = /\/\*[^]*?\*\/|\/\/.*|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"/g
@@ -36,6 +35,34 @@ test('every leniency is reported somewhere', (t) => {
   }
   t.deepEqual(
     LENIENCIES.filter((name) => !isReported(name)),
+    [],
+  )
+})
+
+/** These rules delay, hide or change a result, so there is no error that could name them. */
+const WITHOUT_REFUSAL = [
+  'long-pin',
+  'change-during-join',
+  'recent-log-event',
+  'idle-sessions',
+  'selector-name',
+  'recent-event',
+]
+
+test('every rule that refuses a request is named in its refusal', (t) => {
+  const isNamed = (name: string): boolean =>
+    sources.some(({ text }) =>
+      new RegExp(`(?:ruleNote|RULE_NOTE|Rule|refusedBy|failed)\\(\\s*['"]${name}['"]`).test(text),
+    )
+  t.deepEqual(
+    LENIENCIES.filter((name) => !isNamed(name)),
+    WITHOUT_REFUSAL,
+  )
+})
+
+test('the Java and C clients name no rule that rests on a single report, because their note cannot say so', (t) => {
+  t.deepEqual(
+    OF_ONE_REPORT.filter((name) => sources.some(({ text }) => text.includes(`("${name}")`))),
     [],
   )
 })

@@ -17,6 +17,7 @@ import getpass
 import os
 import struct
 import sys
+import time
 
 # The only functions that the probe calls, with their positions in CK_FUNCTION_LIST.
 FUNCTIONS = dict(
@@ -68,6 +69,7 @@ CURVES = dict(
 PRIME_OFFSETS = {1024: (761, 15), 1536: (65, 75), 2048: (1037, 309), 3072: (1837, 3069), 4096: (439, 263), 6144: (1319, 1583), 8192: (3389, 135)}
 # These codes describe the connection, and not the question.
 OUTAGES = ("CKR_DEVICE_ERROR", "CKR_DEVICE_REMOVED", "CKR_SESSION_HANDLE_INVALID", "CKR_TOKEN_NOT_PRESENT", "CKR_USER_NOT_LOGGED_IN")
+PAUSES_SECONDS = (0.05, 0.2)
 OUTPUT_BYTES_MAX = 128 * 1024
 
 
@@ -148,8 +150,8 @@ def mechanism(name, parameter=b""):
     return words(CKM[name], parameter or 0, len(parameter))
 
 
-def oaep(digest="SHA256", label=0):
-    return mechanism("RSA_PKCS_OAEP", words(CKM[digest], MGF1[digest], 1, label, 0))
+def oaep(digest="SHA256", label=0, size=0):
+    return mechanism("RSA_PKCS_OAEP", words(CKM[digest], MGF1[digest], 1, label, size))
 
 
 def gcm(iv=bytes(12), aad=b"aad"):
@@ -272,6 +274,7 @@ def token_questions(slot):
         return " ".join([f"{smallest}-{largest}", *(name.lower() for name in CKF if flags & CKF[name])])
 
     token = token_info(slot)
+    yield "library manufacturer", lambda: text(call_for("BB32s", "GetInfo")[2])
     yield "slot number", lambda: hex(slot)
     yield "use slot 1", lambda: call_for("", "GetSlotInfo", 1)
     for name in ("label", "manufacturer", "model"):
@@ -328,6 +331,8 @@ def attribute_questions():
     yield "generate public EC with PRIVATE false", lambda: generate_pair("secp256r1", dict(PRIVATE=False))
     yield "generate public EC with DERIVE true", lambda: generate_pair("secp256r1", dict(DERIVE=True))
     yield "generate public RSA with EXTRACTABLE true", lambda: generate_pair(2048, dict(EXTRACTABLE=True))
+    for name in ("ENCRYPT", "DECRYPT", "WRAP", "UNWRAP"):
+        yield f"generate GENERIC_SECRET with {name} false", lambda: generate("GENERIC_SECRET", **{name: False})
     yield "generate AES with TRUSTED false", lambda: generate(TRUSTED=False)
     yield "import GENERIC_SECRET with SENSITIVE false", lambda: import_key("GENERIC_SECRET", 32, sensitive=False)
     yield "import EC with SENSITIVE false", lambda: import_key("EC", "secp256r1", sensitive=False)
@@ -399,6 +404,7 @@ def cipher_questions():
     yield "encrypt AES_GCM with 16225 bytes of AAD", lambda: operate("Encrypt", gcm(aad=bytes(16225)), secret_key())
     for digest in ("SHA_1", "SHA256", "SHA512"):
         yield f"decrypt OAEP {digest}", lambda: operate("Decrypt", oaep(digest), private_key(), given(operate, "Encrypt", oaep(digest), public_key()))
+    yield "encrypt OAEP with a label", lambda: operate("Encrypt", oaep(label=b"label", size=5), public_key())
     yield "decrypt RSA_PKCS", lambda: operate("Decrypt", mechanism("RSA_PKCS"), private_key(), pkcs1_ciphertext())
     yield "decrypt bad OAEP padding", lambda: operate("Decrypt", oaep(), private_key(), b"\1" * 256)
     yield "encrypt RSA_X_509 in parts", lambda: operate("Encrypt", mechanism("RSA_X_509"), public_key(), step="Update")
@@ -420,7 +426,7 @@ def cipher_questions():
 
 # Commands
 
-def answer(slot, question, flags=READ_WRITE):
+def answer_once(slot, question, flags=READ_WRITE):
     """Asks in a new session. Closing it ends its operations and destroys its keys."""
     sessions.extend(call_for("L", "OpenSession", slot, flags, 0, 0))
     try:
@@ -434,6 +440,16 @@ def answer(slot, question, flags=READ_WRITE):
         return refusal.args[0]
     finally:
         call("CloseSession", sessions.pop())
+
+
+def answer(slot, *question):
+    """CKR_FUNCTION_FAILED is also AWS's code for throttling, so it counts only if it comes again after each pause."""
+    for seconds in PAUSES_SECONDS:
+        result = answer_once(slot, *question)
+        if not result.endswith("CKR_FUNCTION_FAILED"):
+            return result
+        time.sleep(seconds)
+    return answer_once(slot, *question)
 
 
 def load(path):

@@ -1,7 +1,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { hsmsOf, succeeds } from '../support/cluster.ts'
 import { startOverNats } from '../support/nats.ts'
-import { type Instance, startInstance, up } from '../support/instance.ts'
+import { type Instance, makeHome, startInstance, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
@@ -70,6 +70,7 @@ test('the ready-made cluster and key are in the home Region, and a call elsewher
   t.is(instance.env['AWS_REGION'], 'ca-central-1')
   const [home, other] = [awsIn(t, instance, 'ca-central-1'), awsIn(t, instance, 'us-east-1')]
   const generate = 'kms generate-data-key --key-id alias/hsmlab --key-spec AES_256 --query KeyId'
+  t.notRegex(await home('ec2 describe-availability-zones'), /ca-central-1c/)
   t.regex(await home(generate), /^arn:aws:kms:ca-central-1:/)
   t.regex(await other(generate), /NotFoundException/)
   t.is(await other('cloudhsmv2 describe-clusters'), '')
@@ -77,4 +78,10 @@ test('the ready-made cluster and key are in the home Region, and a call elsewher
     (await instance.hsmlab('why')).text,
     /NotFoundException[^]*--region us-east-1[^]*EmptyList[^]*--region us-east-1/,
   )
+})
+
+test('a start in a Region without CloudHSM warns', async (t) => {
+  const { hsmlab } = await makeHome(t)
+  const { stderr } = await hsmlab('run', '--empty', '--region', 'ap-southeast-4', '--', 'true')
+  t.is(stderr.match(/AWS does not offer CloudHSM in ap-southeast-4/g)?.length, 1)
 })

@@ -20,10 +20,9 @@ const clientsFor = async (credentials: Parameters<typeof clientsOf>[1]) => {
 }
 const rootOf = (account: string) => clientsFor({ accessKeyId: account, secretAccessKey: 'any' })
 
-test.serial('in strict mode, a DUALSTACK cluster needs subnets with IPv6', async (t) => {
+test.serial('in strict mode, a DUALSTACK cluster is accepted, as on AWS', async (t) => {
   const { createCluster } = await rootOf('111111111111')
-  await t.throwsAsync(createCluster({ NetworkType: 'DUALSTACK' }), { message: /IPv6 ranges/ })
-  await t.notThrowsAsync(createCluster({ NetworkType: 'IPV4' }))
+  await t.notThrowsAsync(createCluster({ NetworkType: 'DUALSTACK' }))
 })
 
 test.serial(

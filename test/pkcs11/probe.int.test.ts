@@ -69,7 +69,7 @@ const assertSafe = async (
   const others = recording.split('\n').filter((line) => line.includes(' = ') && !harmless.test(line))
   t.is(
     others.map((line) => line.split(' = ')[0]).join(', '),
-    'mode, date, cryptoki, library, firmware, slot number, token label, token manufacturer, token model, token flags, token limits',
+    'mode, date, cryptoki, library, firmware, library manufacturer, slot number, token label, token manufacturer, token model, token flags, token limits',
   )
 }
 
@@ -77,6 +77,10 @@ for (const [mode, exceptions] of Object.entries(EXCEPTIONS)) {
   test.serial(`in ${mode} mode, hsmlab gives the known answers, and the manual has its score`, async (t) => {
     if (!hasTools(t, 'python3', 'pkcs11-spy.so', 'libhsmlab_pkcs11.so')) return
     const instance = await startInstance(t, { args: ['--strict', '--mode', mode, '--ecdh-without-kdf'] })
+    // A throttled call is no answer.
+    t.like(await instance.hsmlab('chaos', 'call', 'C_GenerateKey', '--error', 'CKR_FUNCTION_FAILED', '--times', '2'), {
+      status: 0,
+    })
     const recorded = await record(t, instance, toolOf(t, 'libhsmlab_pkcs11.so'), PIN, mode)
     await assertSafe(t, recorded)
     const lines = (await compare(t, KNOWN_ANSWERS, recorded.path)).text.trim().split('\n')

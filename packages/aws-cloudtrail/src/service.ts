@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type RateLimit, type Service, service, withRates } from '@hsmlab/aws-front'
+import { type RateLimit, type Service, service, withRates, withRule } from '@hsmlab/aws-front'
 import { DAY_MICROS, fromBase64 } from '@hsmlab/event-sourcing'
 import type { CloudTrail } from './cloudtrail.ts'
 import { signingKeyOf } from './delivery/signing-keys.ts'
@@ -27,7 +27,12 @@ const UNLIMITED = {
 
 /** Two lookups a second for an account and Region ("LookupEvents", AWS CloudTrail API Reference). */
 export const withLookupRate = (unlimited: Service, admits: RateLimit): Service =>
-  withRates(unlimited, admits, { LookupEvents: 2 }, { code: 'ThrottlingException', message: 'Rate exceeded' })
+  withRates(
+    unlimited,
+    admits,
+    { LookupEvents: 2 },
+    withRule('lookup-rate', { code: 'ThrottlingException', message: 'Rate exceeded' }),
+  )
 
 /** AWS CloudTrail: trails and the event history. */
 export const cloudTrailService = (cloudtrail: CloudTrail): Service =>

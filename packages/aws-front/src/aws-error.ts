@@ -1,3 +1,6 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type Leniency, ruleNote } from '@hsmlab/ports'
+
 /** An explanation beyond AWS's message. It is not sent to the caller, but `hsmlab why` prints it. */
 export type Reason = Readonly<{ cause: string; cure?: string | undefined }>
 
@@ -21,6 +24,14 @@ export const explained = (error: AwsError, cause: string, fix?: string): AwsErro
   ...error,
   reason: { cause, cure: fix },
 })
+
+/** Names the rule of strict mode in the reason of an error. Its message stays, because tests compare it with AWS's. */
+export const withRule = (rule: Leniency, error: AwsError): AwsError =>
+  explained(error, `${error.reason?.cause ?? error.message} ${ruleNote(rule)}`, error.reason?.cure)
+
+/** Like `withRule`, for an outcome. */
+export const failedByRule = <A>(rule: Leniency, outcome: E.Either<AwsError, A>): E.Either<AwsError, A> =>
+  E.isLeft(outcome) ? E.left(withRule(rule, outcome.left)) : outcome
 
 /** SDKs retry this error. */
 export const internalError = (message: string): AwsError => awsError('InternalFailure', message, 500)

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, type RateLimit, type Service, withRates } from '@hsmlab/aws-front'
+import { type AwsError, type RateLimit, type Service, withRates, withRule } from '@hsmlab/aws-front'
 import { OPERATION_RATES, STORE_RATE } from './request-rates.ts'
 import type { KeyStores } from './stores/key-stores.ts'
 
@@ -28,13 +28,15 @@ const THROTTLED: AwsError = {
 
 /** Throttles the operations that manage keys, aliases, tags and grants. */
 export const withRequestQuotas = (service: Service, admits: RateLimit): Service =>
-  withRates(service, admits, RATES, THROTTLED)
+  withRates(service, admits, RATES, withRule('kms-request-rate', THROTTLED))
 
 /** Throttles encryption and decryption in each key store. */
 export const withStoreQuota = (stores: KeyStores, admits: RateLimit): KeyStores => {
   const limited =
     (use: KeyStores['seal']): KeyStores['seal'] =>
     async (key, associatedData, input) =>
-      admits(key.backing?.storeId ?? '', STORE_RATE) ? use(key, associatedData, input) : E.left(THROTTLED)
+      admits(key.backing?.storeId ?? '', STORE_RATE)
+        ? use(key, associatedData, input)
+        : E.left(withRule('key-store-rate', THROTTLED))
   return { ...stores, seal: limited(stores.seal), open: limited(stores.open) }
 }

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Ask, AwsError, Call, Operation, Outcome } from '@hsmlab/aws-front'
+import { type Ask, type AwsError, type Call, failedByRule, type Operation, type Outcome } from '@hsmlab/aws-front'
 import type { Operations } from '@hsmlab/aws-kit/kms-model'
 import { askAboutKey, type Circumstances, refuseForeign } from './access/ask-about-key.ts'
 import { checkTokens } from './grants/grant-token.ts'
@@ -103,7 +103,7 @@ export const onKey = <Of extends Name>(kms: Kms, operation: Of, row: KeyRow<Of>)
       const found = key ? E.right({ key }) : findKey(kms.log.state(), call.caller, keyIdOf(input), options)
       if (E.isLeft(found)) return found
       return waits && isTooNew(kms, found.right.key)
-        ? invalidState(found.right.key.arn, 'creating')
+        ? failedByRule('new-replica', invalidState(found.right.key.arn, 'creating'))
         : run(found.right, input, call)
     },
   }

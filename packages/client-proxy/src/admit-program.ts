@@ -10,7 +10,7 @@ import {
 } from '@hsmlab/domain'
 import type { TrustAnchor } from '@hsmlab/domain/hsm'
 import { type Rejection, rejection, rejectionFor } from '@hsmlab/pkcs11'
-import type { ClientTool, HasCertificateVerifier, HasClock, Strictness } from '@hsmlab/ports'
+import { type ClientTool, type HasCertificateVerifier, type HasClock, ruleNote, type Strictness } from '@hsmlab/ports'
 import type { ClusterClients } from './cluster-clients.ts'
 import type { SelectedCluster } from './cluster-selector.ts'
 import { settingsRefusal } from './settings-refusal.ts'
@@ -66,7 +66,10 @@ const certificateFix = (tool: ClientTool): string =>
   `Name a valid one with: configure-${tool} --client-cert-hsm-tls-file FILE --client-key-hsm-tls-file FILE`
 
 /** C_Initialize of AWS's library returns CKR_GENERAL_ERROR if it cannot connect (measured with Client SDK 5.18). */
-const rejectionOf = (refusal: AdmissionRefusal, { client, addresses, tool, whyNoCertificate }: SelectedCluster) => {
+const rejectionOf = (
+  refusal: AdmissionRefusal,
+  { client, addresses, tool, certificates, whyNoCertificate }: SelectedCluster,
+) => {
   const clusterId = client.clusterId() ?? 'ID'
   const failed = (cause: string, fix: string): Rejection => rejection('CKR_GENERAL_ERROR', cause, fix)
   switch (refusal._tag) {
@@ -78,19 +81,19 @@ const rejectionOf = (refusal: AdmissionRefusal, { client, addresses, tool, whyNo
       return rejectionFor(
         'no-hsm-reachable',
         'CKR_GENERAL_ERROR',
-        'No HSM of the cluster can be reached.',
+        `No HSM of the cluster can be reached.${certificates === undefined ? ` ${ruleNote('start-without-hsm')}` : ''}`,
         'To see the HSMs and the active faults: hsmlab status',
       )
     case 'AddressesStale':
       return rejectionFor(
         'stale-address',
         'CKR_GENERAL_ERROR',
-        `No reachable HSM of ${clusterId} has a configured address (${addresses.join(', ')}).`,
+        `No reachable HSM of ${clusterId} has a configured address (${addresses.join(', ')}). ${ruleNote('stale-address')}`,
         `Write the current addresses before each start: configure-${tool} --cluster-id ${clusterId}`,
       )
     case 'TooManyPrograms':
       return failed(
-        `${PROGRAMS_MAX} programs are connected to ${clusterId}, which is the quota of a cluster.`,
+        `${PROGRAMS_MAX} programs are connected to ${clusterId}, which is the quota of a cluster. ${ruleNote('connection-quota')}`,
         'Stop some of them. Each process counts, forked workers too.',
       )
   }

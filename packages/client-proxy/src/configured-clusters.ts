@@ -106,6 +106,16 @@ const isLeftToHsms = (
 const asIpV4 = (hsms: ReadonlyArray<KnownAddress>, clusterId: string | undefined, address: string): string =>
   hsms.find((hsm) => hsm.clusterId === clusterId && hasAddress(hsm, address))?.address ?? address
 
+/** An untouched installation needs no address. Neither does one whose only change is this client's CA, because a CA selects a cluster. */
+const missingAddress = (
+  { tool, configuredTools = [], isDefault }: SettingsFile,
+  entry: SettingsEntry,
+): SettingsDefects['missingAddress'] => {
+  if (configuredTools.length === 0 || (isConfigured(entry) && isDefault !== true)) return undefined
+  const hasOptions = Object.values(entry.configured.cluster.options ?? {}).some((value) => value !== false)
+  return { configuredTools, hasOnlyCa: configuredTools.join() === tool && !hasOptions }
+}
+
 const defectsOf = async (
   env: Env,
   known: KnownClusters,
@@ -117,12 +127,14 @@ const defectsOf = async (
   const paths = [client_cert_path, client_key_path].filter((one) => one !== undefined)
   // A TLS handshake verifies one cluster, and clients of earlier releases send no CA.
   const isVerified = isRemote(file) && (file.entries.length === 1 || E.isLeft(entry.ca))
-  const needsCa = !isVerified && inCode === undefined && (isConfigured(entry) || (await namesCa(env, known, entry)))
+  const isChanged = isConfigured(entry) || (file.configuredTools ?? []).length > 0
+  const needsCa = !isVerified && inCode === undefined && (isChanged || (await namesCa(env, known, entry)))
   const hasId = file.entries.some(
     ({ configured: { cluster } }) => cluster.cluster_id === id && !cluster.cluster_id_inferred,
   )
   return {
     unverifiedCa: needsCa ? { path, content: entry.ca } : undefined,
+    missingAddress: missingAddress(file, entry),
     hasHalfCertificate: paths.length === 1,
     hasCertificateInCode: inCode !== undefined && paths.length > 0,
     isOneOfSeveral: file.entries.length > 1,

@@ -1,10 +1,10 @@
 import { type FailedCall, isProbingError, type NeedsWatch, type ProgramWatch } from '@hsmlab/client'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
-import type { ClientTool, Clock } from '@hsmlab/ports'
+import { CLIENT_TOOLS, type ClientTool, type Clock } from '@hsmlab/ports'
 import type { KeyView } from '@hsmlab/protocol'
 import { isProbe, type ProgramTraffic } from '@hsmlab/protocol/local'
 import { ownFix } from './own-fix.ts'
-import { type OwnSettings, type RemoteProgram, TOOLS } from './settings-files.ts'
+import type { OwnSettings, RemoteProgram } from './settings-files.ts'
 
 /** The settings with which a process started. `current` reads them as a new process would. Equal starts have equal ids. */
 export type ProgramStart = Readonly<{
@@ -152,7 +152,7 @@ export const programList = (clock: Clock): ProgramList => {
     return {
       ...needsWatch(own),
       identify: (name = UNNAMED, tool) => {
-        if (own.row.name === '') own.row = rowOf(name, TOOLS.find((each) => each === tool) ?? own.row.client)
+        if (own.row.name === '') own.row = rowOf(name, CLIENT_TOOLS.find((each) => each === tool) ?? own.row.client)
         own.row.processes.add(own)
       },
       starts: (start) => {

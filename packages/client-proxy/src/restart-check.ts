@@ -14,7 +14,6 @@ import {
   type HasClock,
   inTime,
   LENIENT,
-  STRICT,
   type Strictness,
 } from '@hsmlab/ports'
 import type { ClusterAtStart, ProxyProgram, Restart } from '@hsmlab/protocol/local'
@@ -61,7 +60,12 @@ const admitted = async (
   const isNew = (): boolean => client.connections().every(({ silence }) => silence === Infinity)
   const waits = certificates !== undefined || isNew() || client.connections().some(({ isRefused }) => isRefused)
   const result = await admit(cluster, {
-    strictness: strictness.enforces('start-without-hsm') ? STRICT : LENIENT,
+    strictness: {
+      ...LENIENT,
+      refuses: strictness.enforces,
+      enforces: strictness.enforces,
+      isChecked: strictness.isChecked,
+    },
     isResumed: false,
     waitsForHsms: false,
     waitMillis: waits ? GREETING_MILLIS : 0,

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ConfiguredCluster, readClientConfiguration, serversOf, unnamedCluster } from '@hsmlab/client'
 import { utf8Text } from '@hsmlab/event-sourcing'
-import type { ClientCredentials, ClientTool, HasClientFiles } from '@hsmlab/ports'
+import { CLIENT_TOOLS, type ClientCredentials, type ClientTool, type HasClientFiles } from '@hsmlab/ports'
 import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
 import { hsmInServerName, type Source } from './configured-addresses.ts'
 
@@ -30,12 +30,18 @@ export type SettingsEntry = Readonly<{
 }>
 
 /** A file without clusters has one entry that names nothing. */
-export type SettingsFile = Readonly<{ tool: ClientTool; source: Source; entries: ReadonlyArray<SettingsEntry> }>
+export type SettingsFile = Readonly<{
+  tool: ClientTool
+  source: Source
+  entries: ReadonlyArray<SettingsEntry>
+  /** The tools of the program's installed client whose files were changed. */
+  configuredTools?: ReadonlyArray<ClientTool>
+  /** The program has no file, and uses the settings that hsmlab provides under Compose. */
+  isDefault?: boolean
+}>
 
 /** The CA of the ready-made cluster, relative to the data folder. */
 export const DATA_FOLDER_CA = 'customerCA.crt'
-
-export const TOOLS: ReadonlyArray<ClientTool> = ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider', 'ksp']
 
 export const originOf = ({ own, tool }: Program): Origin => {
   const second = own.lastIndexOf(0)
@@ -43,7 +49,7 @@ export const originOf = ({ own, tool }: Program): Origin => {
   const path = readText(own.subarray(second + 1))
   if (first < 0 || E.isLeft(path)) return { bytes: own, tool, name: `cloudhsm-${tool}.cfg` }
   const named = utf8Text(own.subarray(first + 1, second))
-  return { bytes: own.subarray(0, first), tool: TOOLS.find((one) => one === named) ?? tool, name: path.right }
+  return { bytes: own.subarray(0, first), tool: CLIENT_TOOLS.find((one) => one === named) ?? tool, name: path.right }
 }
 
 const sourceOf = ({ remote }: Program): Source => {
@@ -90,7 +96,12 @@ export const ownSettings = async (env: HasClientFiles, program: Program): Promis
   const text = readText(origin.bytes)
   const read = E.isLeft(text) ? text : readClientConfiguration(text.right, usualCa)
   if (E.isLeft(read)) return E.mapLeft((problem: FileProblem) => problemText(name, [problem]))(read)
-  const { clusters, hsm_ca_certificates: sent } = read.right.configuration
+  const {
+    clusters,
+    hsm_ca_certificates: sent,
+    configured_tools: changed = [],
+    is_default: isDefault = false,
+  } = read.right.configuration
   const [first = unnamedCluster(usualCa), ...others] = clusters
   // The JCE provider uses one cluster. A program on the network must not make hsmlab read files.
   const entries = (tool === 'jce' ? [first] : [first, ...others]).map(async (configured, i) => ({
@@ -98,7 +109,8 @@ export const ownSettings = async (env: HasClientFiles, program: Program): Promis
     ca: await caOf(env, origin, configured, sent?.[i] ?? (program.remote && '')),
     ...(await certificateOf(env, origin, program.remote, configured)),
   }))
-  return E.right({ tool, source: sourceOf(program), entries: await Promise.all(entries) })
+  const configuredTools = CLIENT_TOOLS.filter((each) => changed.includes(each))
+  return E.right({ tool, source: sourceOf(program), configuredTools, isDefault, entries: await Promise.all(entries) })
 }
 
 /** Reads a tool's settings in the data folder. */

@@ -87,8 +87,18 @@ export const ClientLogging = t.partial(
 )
 
 const Sections = t.type({ clusters: t.readonlyArray(ConfiguredCluster, 'a list'), logging: ClientLogging }, 'an object')
-/** A client adds the content of each cluster's `hsm_ca_file` when it sends its settings: PEM, or '' if there is no certificate. */
-const Attachments = t.partial({ hsm_ca_certificates: t.readonlyArray(t.string, 'a list') }, 'an object')
+/** A client sends these together with its settings. */
+const Attachments = t.partial(
+  {
+    /** The content of each cluster's `hsm_ca_file`: PEM, or '' if there is no certificate. */
+    hsm_ca_certificates: t.readonlyArray(t.string, 'a list'),
+    /** The tools of the same installation whose files are no longer as installed. */
+    configured_tools: t.readonlyArray(t.string, 'a list'),
+    /** The settings are hsmlab's own, for a container that has none. */
+    is_default: t.boolean,
+  },
+  'an object',
+)
 
 /**
  * `cloudhsm-pkcs11.cfg` and `cloudhsm-cli.cfg` as AWS's configure tools write them. The names `cluster_id` and `default_retry_mode` are our

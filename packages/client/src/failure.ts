@@ -94,7 +94,7 @@ export const connectionLostFailure = rejection(
 export const outcomeUnknownFailure = (cluster: Cluster | undefined, what: string, cause?: Rejection): Rejection => {
   const message = `${what}: the outcome is unknown; it may still take effect.`
   const failure =
-    cause === connectionLostFailure
+    cause?.message === connectionLostFailure.message
       ? rejection(cause._tag, `${cause.message} ${message}`)
       : rejection(
           'CKR_FUNCTION_FAILED',

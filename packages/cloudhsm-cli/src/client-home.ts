@@ -63,12 +63,14 @@ const installedFolder = (): string | undefined => {
 }
 
 const PERMISSION: ReadonlyArray<string> = ['EACCES', 'EPERM']
+const READ_ONLY = 'A container needs a writable folder there: see docs/guides/compose.md#from-your-container'
 
 const attempt = async (path: string, rights: string, write: () => Promise<void>): Promise<E.Either<string, void>> => {
   try {
     return E.right(await write())
   } catch (cause) {
-    const hint = isSystemError(cause) && PERMISSION.includes(cause.code) ? `. ${rights}` : ''
+    const code = isSystemError(cause) ? cause.code : ''
+    const hint = PERMISSION.includes(code) ? `. ${rights}` : code === 'EROFS' ? `. ${READ_ONLY}` : ''
     return E.left(`Cannot write ${path}: ${systemReason(cause)}${hint}`)
   }
 }

@@ -11,6 +11,7 @@ import type {
   HasCryptoEngine,
   HasLogger,
   HasRandom,
+  Strictness,
 } from '@hsmlab/ports'
 
 export type ControllerEnv = HasBus &
@@ -132,9 +133,13 @@ export const REAL_TIME_CONTROLLER_SETTINGS: ControllerSettings = {
 const WINDOW_MILLIS = 5000
 
 /** For strict mode: an activation and the join of a further HSM take a few seconds. On AWS, they take minutes. */
-export const withOpenWindows = (settings: ControllerSettings): ControllerSettings => ({
+export const withOpenWindows = (settings: ControllerSettings, { enforces }: Strictness): ControllerSettings => ({
   ...settings,
-  delays: { ...settings.delays, activate: Math.max(settings.delays.activate, WINDOW_MILLIS), join: WINDOW_MILLIS },
+  delays: {
+    ...settings.delays,
+    ...(enforces('early-hsm') && { activate: Math.max(settings.delays.activate, WINDOW_MILLIS) }),
+    ...(enforces('change-during-join') && { join: WINDOW_MILLIS }),
+  },
 })
 
 /** Limits that AWS raises on request, or that it did not enforce in the past. */

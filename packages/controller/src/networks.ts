@@ -8,6 +8,7 @@ import {
   defaultVpc,
   isSharedWith,
   listedZonesOf,
+  zonesOf,
   type Networks,
   networksWith,
   type NetworkRequest,
@@ -47,10 +48,20 @@ const accountRegionsIn = (accountRegion: AccountRegion, request: NetworkRequest)
   request.type === 'CreateVpcPeeringConnection' ? [accountRegion, request.peer] : [accountRegion]
 
 export const controllerNetworks = (hsmNodes: Pick<HsmNodes, 'zones'>, log: ControllerLog): ControllerNetworks => {
+  /** A default subnet that a stored cluster uses stays, even if its zone is no longer listed. */
+  const vpcIn = (accountRegion: AccountRegion): Vpc => {
+    const { vpcId, subnets } = defaultVpc(accountRegion, zonesOf(accountRegion.region))
+    const listed = listedZonesOf(accountRegion.region)
+    const used = allClusters(log.durable().plane).flatMap((cluster) => cluster.subnets.map(({ subnetId }) => subnetId))
+    return {
+      vpcId,
+      subnets: subnets.filter((each) => listed.includes(each.availabilityZone) || used.includes(each.subnetId)),
+    }
+  }
   const defaultOf = ({ account, region }: AccountRegion): DefaultVpc => ({
     account,
     region,
-    ...defaultVpc({ account, region }, listedZonesOf(region)),
+    ...vpcIn({ account, region }),
   })
   const networksOf = (plane: ControlPlane, accountRegion: AccountRegion): Networks =>
     networksWith(plane, [defaultOf(accountRegion)])
@@ -72,7 +83,7 @@ export const controllerNetworks = (hsmNodes: Pick<HsmNodes, 'zones'>, log: Contr
     },
     face: {
       regions: () => [...new Set(hsmNodes.zones().map((zone) => zone.slice(0, -1)))].sort(),
-      vpc: (accountRegion) => defaultVpc(accountRegion, listedZonesOf(accountRegion.region)),
+      vpc: vpcIn,
       networks: (accountRegion) => networksOf(log.durable().plane, accountRegion),
       changeNetwork: (accountRegion, request) => async () => {
         const { account, region } = accountRegion

@@ -1,6 +1,7 @@
 import test from 'ava'
 import type { ClusterId } from '@hsmlab/domain'
 import { hsmsOf, isMember, successorOf } from '@hsmlab/domain/cluster'
+import { STRICT } from '@hsmlab/ports'
 import { DEFAULT_CONTROLLER_SETTINGS, REAL_TIME_CONTROLLER_SETTINGS, withOpenWindows } from '../src/controller-env.ts'
 import { LAB_REGION } from './lab/controller-lab.ts'
 import {
@@ -184,7 +185,7 @@ test('hurry ends the running transitions of a cluster, and later ones take their
 })
 
 test("in strict mode, an activation and a user's further HSM take five seconds, and other HSMs join at once", async (t) => {
-  const lab = await withDelays(withOpenWindows(DEFAULT_CONTROLLER_SETTINGS).delays)
+  const lab = await withDelays(withOpenWindows(DEFAULT_CONTROLLER_SETTINGS, STRICT).delays)
   const { clusterId } = await activated(lab)
   const seconds = (holds: () => boolean) => secondsUntil(lab, lab.clock.monotonicMillis(), holds)
   t.is(await seconds(() => lab.cluster(clusterId).phase === 'ACTIVE'), 5)

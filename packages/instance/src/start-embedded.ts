@@ -109,6 +109,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     file: () => file,
     version: options.version,
     strict: options.strict,
+    allowedRules: options.allowedRules,
     hasIam: options.iam !== undefined,
     stop: requestStop,
     resetHandlers: resets.handlers,

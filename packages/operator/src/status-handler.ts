@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Clock, inTime } from '@hsmlab/ports'
+import { type Clock, inTime, type Leniency } from '@hsmlab/ports'
 import type { ControlMethods, LogStatus, InstanceStatus, ResultOf, UncheckedPart } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
 import { clustersStatus } from './clusters-status.ts'
@@ -14,6 +14,7 @@ type InstanceFacts = Readonly<{
   /** The home Region. */
   region?: string
   strict?: boolean | undefined
+  allowedRules?: ReadonlyArray<Leniency> | undefined
   /** Shell variables, in the order of printing. */
   variables: () => ReadonlyArray<Readonly<{ name: string; value: string }>>
   /** A warning that `hsmlab env` prints with them. */
@@ -83,6 +84,7 @@ export const statusHandler = (deps: StatusDeps): ((isFollowing: boolean) => Call
       ...(facts.region !== undefined && { region: facts.region }),
       ...clusters,
       ...(facts.strict === true && { strict: true }),
+      ...(facts.strict === true && facts.allowedRules?.[0] !== undefined && { allowedRules: facts.allowedRules }),
       faults: chaos.active(),
       ...(hosts && { services: hosts.services(), forgottenProxies: hosts.forgotten() }),
       ...(E.isRight(hostLosses) && hostLosses.right.losses.length > 0 && { hostLosses: hostLosses.right.losses }),

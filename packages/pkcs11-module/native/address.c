@@ -53,10 +53,11 @@ static bool find_instance_of(const char *settings, char data[PATH_ROOM]) {
   return find_real_path(settings, data) && to_parent(data) && to_parent(data) && is_instance(data);
 }
 
-/* AWS's library is in `lib`, and its settings file is in the sibling folder `etc`. */
+/* AWS's library is in `lib`, and its settings file is in the sibling folder `etc`. Under Compose, `etc` may be empty. */
 static bool configuration_beside(const char *library, char configuration[PATH_ROOM]) {
   ON_HEAP(char, folder, PATH_ROOM, false);
-  return copy_path(folder, library) && to_parent(folder) && join(configuration, folder, "../etc/" SETTINGS_NAME);
+  if (!copy_path(folder, library) || !to_parent(folder) || !join(configuration, folder, "../etc/" SETTINGS_NAME)) return false;
+  return exists(configuration) || join(configuration, folder, "../lib/cloudhsm-default.cfg");
 }
 
 /* On Windows the settings are in a separate folder. They apply only to a library that has AWS's file name. */

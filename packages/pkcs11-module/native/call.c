@@ -62,7 +62,8 @@ CK_SLOT_ID begin_on_slot(call_t *call, uint32_t number, CK_SLOT_ID slot) {
   call->function = number;
   call->code = link_take(cluster, &call->link);
   refuse_unless(call, is_listed, CKR_SLOT_ID_INVALID,
-                "There is no slot %lu. CloudHSM's first slot is 0x2000000000000001. Take it from C_GetSlotList, and keep all 64 bits", slot);
+                "There is no slot %lu. CloudHSM's first slot is 0x2000000000000001. Take it from C_GetSlotList, and keep all 64 bits"
+                RULE_NOTE("slot-number"), slot);
   put_u32(&call->request, number);
   put_u64(&call->request, slot - cluster);
   return slot - cluster;

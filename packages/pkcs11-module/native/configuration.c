@@ -146,6 +146,25 @@ static void put_ca(message_t *out, const char *path, const char *cluster) {
   message_end(&pem);
 }
 
+/* Writes the JSON member that lists the tools whose files were changed, if `path` belongs to an installed client. */
+static void put_configured_tools(message_t *out, const char *path) {
+  static const char *const tools[] = { "pkcs11", "cli", "jce", "dyn", "openssl-provider", "ksp" };
+  ON_HEAP(char, file, PATH_ROOM);
+  char text[64];
+  bool has_any = false;
+  resolve(path, "lib/hsmlab/unconfigured.cfg", file);
+  if (!exists(file)) return;
+  for (size_t i = 0; i < sizeof tools / sizeof *tools; i++) {
+    snprintf(text, sizeof text, "%s/cloudhsm-%s.cfg", is_in_client_data(path) ? "data" : "etc", tools[i]);
+    resolve(path, text, file);
+    if (!exists(file) || is_unconfigured(file)) continue;
+    snprintf(text, sizeof text, "%s\"%s\"", has_any ? "," : "\"configured_tools\":[", tools[i]);
+    put_bytes(out, text, strlen(text));
+    has_any = true;
+  }
+  if (has_any) put_bytes(out, "],", 2);
+}
+
 void put_settings_with_cas(message_t *out, const char *path, const char *text, size_t length) {
   static const char member[] = "\"hsm_ca_certificates\":[\"";
   /* Parsing changes the text, and hsmlab reports errors in the original. */
@@ -153,6 +172,7 @@ void put_settings_with_cas(message_t *out, const char *path, const char *text, s
   const char *root = copy == NULL ? NULL : json_start(memcpy(copy, text, length)), *each = json_first(json_member(root, "clusters"));
   size_t head = each == NULL ? 0 : (size_t)(root - copy) + 1;
   put_bytes(out, text, head);
+  if (each != NULL) put_configured_tools(out, path);
   if (each != NULL) put_bytes(out, member, sizeof member - 1);
   while (each != NULL) {
     put_ca(out, path, json_member(each, "cluster"));

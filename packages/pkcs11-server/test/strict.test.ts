@@ -1,7 +1,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { ecParams } from '@hsmlab/crypto'
 import { CKA, CKC, CKD, CKF, CKG, CKK, CKM, CKO, type CkrName } from '@hsmlab/pkcs11'
-import { type Leniency, LENIENT, STRICT } from '@hsmlab/ports'
+import { type Leniency, LENIENT, STRICT, strictnessOf } from '@hsmlab/ports'
 import {
   attribute,
   code,
@@ -182,5 +182,45 @@ test("a library that cannot pass on AWS's slot number gets 1, also in strict mod
   ] as const) {
     t.deepEqual(await done(t, p11.C_GetSlotList(takesWideSlots)), [slotId])
     t.like(await done(t, p11.C_GetSessionInfo(session)), { slotId })
+  }
+})
+
+test('a refusal names its rule and a single report, and allowing that rule leaves the others', async (t) => {
+  const generate = async (allowedRules: ReadonlyArray<Leniency>, ...template: ReadonlyArray<typeof LENGTH>) => {
+    const { p11 } = await program(t, { strictness: strictnessOf({ strict: true, allowedRules }) })
+    const session = await done(t, p11.C_OpenSession(SLOT, READ_ONLY))
+    const result = await p11.C_GenerateKey(session, plain(CKM.CKM_AES_KEY_GEN), [LENGTH, ...template])
+    return result._tag === 'Left' ? (result.left.cure ?? '') : 'generated'
+  }
+  t.regex(await generate([]), /strict rule read-only-session, which rests on a single report/)
+  t.is(await generate(['read-only-session']), 'generated')
+  t.regex(await generate(['read-only-session'], NOT_SENSITIVE), /strict rule non-sensitive-key;/)
+})
+
+test('a generic secret takes the usages of a cipher only as false', async (t) => {
+  const { p11, session } = await program(t, { strictness: STRICT })
+  for (const name of ['CKA_ENCRYPT', 'CKA_DECRYPT', 'CKA_WRAP', 'CKA_UNWRAP'] as const) {
+    const generate = (value: boolean) =>
+      code(p11.C_GenerateKey(session, plain(CKM.CKM_GENERIC_SECRET_KEY_GEN), [LENGTH, attribute(name, value)]))
+    t.deepEqual([await generate(false), await generate(true)], ['CKR_OK', 'CKR_TEMPLATE_INCONSISTENT'])
+  }
+})
+
+test('an OAEP label works in strict mode, and is reported to the profile', async (t) => {
+  for (const label of ['', 'label']) {
+    const reported: string[] = []
+    const { p11, session } = await program(t, {
+      strictness: { ...STRICT, noteExtension: (name) => void reported.push(name) },
+    })
+    const { publicKey } = await generateRsa(t, p11, session)
+    const parameter = {
+      _tag: 'oaep',
+      hash: CKM.CKM_SHA256,
+      mgf: CKG.CKG_MGF1_SHA256,
+      source: 1,
+      sourceData: text(label),
+    } as const
+    await done(t, p11.C_EncryptInit(session, { type: CKM.CKM_RSA_PKCS_OAEP, parameter }, publicKey))
+    t.deepEqual(reported, label === '' ? [] : ['oaep-label'])
   }
 })

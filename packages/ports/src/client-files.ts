@@ -1,7 +1,8 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 
 /** The client tools, each with its own configuration ("Client SDK 5 configure tool"). `dyn` is the OpenSSL Dynamic Engine. */
-export type ClientTool = 'pkcs11' | 'cli' | 'jce' | 'dyn' | 'openssl-provider' | 'ksp'
+export const CLIENT_TOOLS = ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider', 'ksp'] as const
+export type ClientTool = (typeof CLIENT_TOOLS)[number]
 
 /** The credentials with which a client authenticates to the HSMs. */
 export type ClientCredentials = Readonly<{

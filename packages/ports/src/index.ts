@@ -50,6 +50,12 @@ export {
   LENIENCIES,
   type Leniency,
   LENIENT,
+  byRule,
+  OF_ONE_REPORT,
+  refusedBy,
+  type StrictMode,
+  strictnessOf,
+  ruleNote,
   STRICT,
   type Strictness,
 } from './strictness.ts'
@@ -92,6 +98,7 @@ export type {
   StoreOperation,
   StoreRemains,
 } from './key-value-store.ts'
+export { CLIENT_TOOLS } from './client-files.ts'
 export type { ClientCredentials, ClientFiles, ClientTool, HasClientFiles, LogInterval } from './client-files.ts'
 export type { DeviceHome, DeviceStorage } from './device-storage.ts'
 export { BUG, logBug } from './log-bug.ts'

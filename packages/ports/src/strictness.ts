@@ -1,8 +1,11 @@
+import * as E from 'fp-ts/lib/Either.js'
+
 /** Every case in which hsmlab is more lenient than AWS unless it runs with `--strict`. */
 export const LENIENCIES = [
   'failover',
   'repeated-request',
   'stale-address',
+  'client-address',
   'cluster-ca',
   'cluster-without-id',
   'half-client-certificate',
@@ -44,7 +47,6 @@ export const LENIENCIES = [
   'cli-login',
   'early-hsm',
   'change-during-join',
-  'dual-stack',
   'federated-cluster',
   'linked-role-in-use',
   'recent-log-event',
@@ -69,15 +71,54 @@ export const LENIENCIES = [
 ] as const
 export type Leniency = (typeof LENIENCIES)[number]
 
+/** The only source of each of these rules is one user's report, so AWS may behave differently today. */
+export const OF_ONE_REPORT: ReadonlyArray<Leniency> = [
+  'long-pin',
+  'read-only-session',
+  'short-gcm-parameter',
+  'oaep-label-pointer',
+  'token-attribute',
+  'repeated-trust-anchor',
+  'early-hsm',
+  'change-during-join',
+]
+
+/** The end of every message with which strict mode refuses a request. The Java and C clients have the same text. */
+export const ruleNote = (rule: Leniency): string =>
+  `[strict rule ${rule}${OF_ONE_REPORT.includes(rule) ? ', which rests on a single report' : ''}; --allow-rule turns it off]`
+
+/** Adds the note to the hint of a client's failure. Its message stays, because it may be AWS's. */
+export const byRule = <F extends Readonly<{ message: string; cure?: string | undefined }>>(
+  rule: Leniency,
+  failure: F,
+): F => ({
+  ...failure,
+  cure: `${failure.cure ?? ''} ${ruleNote(rule)}`.trim(),
+})
+
+/** Like `byRule`, for a result. */
+export const refusedBy = <F extends Readonly<{ message: string }>, A>(
+  rule: Leniency,
+  result: E.Either<F, A>,
+): E.Either<F, A> => (E.isLeft(result) ? E.left(byRule(rule, result.left)) : result)
+
 /** Every case in which a call succeeds in hsmlab, even with `--strict`, although it fails on AWS. Most need an option. */
-export const EXTENSIONS = ['copy-object', 'change-key', 'unlisted-slot', 'hsm1-cluster', 'hsm-quota'] as const
+export const EXTENSIONS = [
+  'copy-object',
+  'change-key',
+  'unlisted-slot',
+  'hsm1-cluster',
+  'hsm-quota',
+  'cluster-by-ca',
+  'oaep-label',
+] as const
 export type Extension = (typeof EXTENSIONS)[number]
 
 /** The only access of services to strict mode. Each decision names its leniency, so that a profile can report it. */
 export interface Strictness {
-  /** Call this when a request needs the leniency. True in strict mode. Otherwise the running profile counts the use. */
+  /** Call this when a request needs the leniency. True in strict mode, unless the rule is allowed. Otherwise the running profile counts the use. */
   readonly refuses: (leniency: Leniency) => boolean
-  /** True in strict mode. Nothing is counted, so another place must call `refuses` for this leniency. */
+  /** Like `refuses`, but nothing is counted, so another place must call `refuses` for this leniency. */
   readonly enforces: (leniency: Leniency) => boolean
   /** Call this when a request has used an extension. The running profile counts the use. */
   readonly noteExtension: (extension: Extension) => void
@@ -92,3 +133,12 @@ export const LENIENT: Strictness = {
   isChecked: () => false,
 }
 export const STRICT: Strictness = { ...LENIENT, refuses: () => true, enforces: () => true, isChecked: () => true }
+
+/** The user's choice of `--strict` and `--allow-rule`. */
+export type StrictMode = Readonly<{ strict?: boolean | undefined; allowedRules?: ReadonlyArray<Leniency> | undefined }>
+
+/** The strictness of a mode, without a profile. */
+export const strictnessOf = ({ strict, allowedRules = [] }: StrictMode): Strictness => {
+  const enforces = (rule: Leniency): boolean => !allowedRules.includes(rule)
+  return strict === true ? { ...STRICT, refuses: enforces, enforces } : LENIENT
+}

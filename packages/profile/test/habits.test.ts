@@ -210,7 +210,9 @@ const PLANTED: ReadonlyArray<Readonly<{ rules: ReadonlyArray<string>; subject?: 
     rules: ['not-on-aws'],
     subject: 'copy-object',
     run: (world, _, between) =>
-      world.inEachInstance(() => world.profiler.strictness(between(0, 1) === 0).noteExtension('copy-object')),
+      world.inEachInstance(() =>
+        world.profiler.strictness({ strict: between(0, 1) === 0 }).noteExtension('copy-object'),
+      ),
   },
   {
     rules: ['retry-storm'],
@@ -246,7 +248,7 @@ const PLANTED: ReadonlyArray<Readonly<{ rules: ReadonlyArray<string>; subject?: 
   {
     rules: ['not-strict'],
     subject: 'new-grant',
-    run: (world) => void world.profiler.strictness(false).refuses('new-grant'),
+    run: (world) => void world.profiler.strictness({}).refuses('new-grant'),
   },
 ]
 

@@ -5,12 +5,12 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import { CLOUDHSM_NAMESPACE, MONITORING_SESSIONS } from '@hsmlab/aws-cloudwatch'
-import { awsError, type Call, type Input, type Outcome, type Service } from '@hsmlab/aws-front'
+import { awsError, type Call, explained, type Input, type Outcome, type Service } from '@hsmlab/aws-front'
 import type { Controller } from '@hsmlab/controller'
 import type { HsmId } from '@hsmlab/domain'
 import { DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
 import { invariant } from '@hsmlab/event-sourcing'
-import type { Strictness } from '@hsmlab/ports'
+import { ruleNote, type Strictness } from '@hsmlab/ports'
 import { type ControlPlaneView, type KnownCluster, OWN_USER_AGENT } from '@hsmlab/protocol/local'
 
 type Run = Service['rows'][string]['run']
@@ -27,15 +27,12 @@ const FAILED_TASK = `task/aws-service-role/cloudhsm.amazonaws.com/${ROLE}/000000
 const ROLE_IN_USE =
   'The account still has CloudHSM clusters. Delete all of them first, including the ready-made cluster.'
 
-/** AWS publishes neither codes nor messages for these two. */
-const NO_IPV6 = awsError(
-  'CloudHsmInvalidRequestException',
-  "A DUALSTACK cluster needs subnets with IPv6 ranges, and hsmlab's subnets have none. Use the network type IPV4, or test DUALSTACK without --strict.",
-)
+/** AWS publishes neither a code nor a message. */
 const FEDERATED = awsError(
   'CloudHsmAccessDeniedException',
-  `A federated user cannot create the service-linked role ${ROLE}. Let an IAM user create that role, or the account's first cluster.`,
+  `A federated user cannot create the service-linked role ${ROLE}. Let an IAM user create that role, or the account's first cluster. ${ruleNote('federated-cluster')}`,
 )
+const WAIT_FOR_ACTIVE = `If you have just activated the cluster, wait until it is ACTIVE. ${ruleNote('early-hsm')}`
 
 const wrapped = (service: Service, wrappers: Wrappers): Service => {
   const rows = { ...service.rows }
@@ -65,7 +62,6 @@ const createsRole = async ({ clustersOf, hasRole }: RulesEnv, call: Call): Promi
 const cloudhsmRules = (env: RulesEnv): Wrappers => ({
   CreateCluster: (run) => async (input, call) => {
     const { strictness } = env
-    if (input['NetworkType'] === 'DUALSTACK' && strictness.refuses('dual-stack')) return E.left(NO_IPV6)
     if (call.caller.identity.kind === 'federated' && strictness.isChecked()) {
       const isFirst = await createsRole(env, call)
       if (E.isLeft(isFirst) && strictness.enforces('federated-cluster')) return isFirst
@@ -75,15 +71,25 @@ const cloudhsmRules = (env: RulesEnv): Wrappers => ({
     if (E.isRight(outcome) && input['HsmType'] === 'hsm1.medium') strictness.noteExtension('hsm1-cluster')
     return outcome
   },
-  CreateHsm: afterSuccess(async (call) => {
-    if (!env.strictness.isChecked()) return
+  CreateHsm: (run) => async (input, call) => {
+    const outcome = await run(input, call)
+    if (!env.strictness.isChecked()) return outcome
     const clusters = await env.clustersOf(call)
     const own = E.isLeft(clusters)
       ? []
       : clusters.right.filter(({ region }) => region === call.caller.accountRegion.region)
+    if (E.isLeft(outcome)) {
+      const isEarly = own.some(
+        ({ clusterId, state, hsms }) => clusterId === input['ClusterId'] && state === 'INITIALIZED' && hsms > 0,
+      )
+      return isEarly && env.strictness.enforces('early-hsm')
+        ? E.left(explained(outcome.left, outcome.left.message, WAIT_FOR_ACTIVE))
+        : outcome
+    }
     if (own.reduce((sum, { hsms }) => sum + hsms, 0) > DEFAULT_LIMITS.hsmsPerRegion)
       env.strictness.noteExtension('hsm-quota')
-  }),
+    return outcome
+  },
 })
 
 /** "Service-linked roles for AWS CloudHSM". IAM accepts the deletion of a role in use, and then fails its task. */
@@ -100,7 +106,7 @@ const iamRules = ({ strictness, clustersOf, hasRole }: RulesEnv): Wrappers => ({
   },
   GetServiceLinkedRoleDeletionStatus: (run) => (input, call) =>
     input['DeletionTaskId'] === FAILED_TASK
-      ? E.right({ Status: 'FAILED', Reason: { Reason: ROLE_IN_USE } })
+      ? E.right({ Status: 'FAILED', Reason: { Reason: `${ROLE_IN_USE} ${ruleNote('linked-role-in-use')}` } })
       : run(input, call),
 })
 

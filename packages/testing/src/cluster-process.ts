@@ -105,6 +105,7 @@ serveHost(async (given: ClusterOptions, folder): Result<HostedInstance<ClusterFa
   // The other variables of `hsmlab up` name addresses and folders, which two clusters cannot share.
   const environment = {
     HSMLAB_STRICT: process.env['HSMLAB_STRICT'],
+    HSMLAB_ALLOW_RULE: process.env['HSMLAB_ALLOW_RULE'],
     HSMLAB_MODE: process.env['HSMLAB_MODE'],
     HSMLAB_REGION: process.env['HSMLAB_REGION'],
   }

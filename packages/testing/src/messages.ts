@@ -5,6 +5,8 @@ type Several = string | ReadonlyArray<string>
 export type ClusterOptions = Readonly<{
   /** Behaves like AWS where hsmlab is normally more lenient: calls on a lost HSM fail. The default is `HSMLAB_STRICT`. */
   strict?: boolean
+  /** The rules that strict mode does not enforce, by the names in its refusals. */
+  allowRule?: Several
   /** Path of a file with HSM users, HSM keys, KMS keys and buckets to create (docs/guides/fixtures.md). */
   fixtures?: string
   /** Path of a file with IAM users and policies. Signatures are then verified. */

@@ -11,6 +11,7 @@ import { syncsItsLogs } from './syncs-its-logs.ts'
 /** The type makes the compiler check that no option is missing. */
 const EVERY_OPTION: Required<Omit<ClusterOptions, 'config'>> = {
   strict: true,
+  allowRule: ['failover'],
   hsms: 2,
   requireHit: true,
   services: ['kms'],

@@ -3,7 +3,7 @@ import { packageVersion } from '@hsmlab/adapter-node/local'
 import { required, type RunningService } from '@hsmlab/adapter-node/service'
 import { describeStartFailure } from '@hsmlab/instance'
 import { serveHealth, startComposeOperator } from '@hsmlab/instance/compose'
-import { MODE_EXPECTED, readMode } from '@hsmlab/instance/facts'
+import { allowedRulesOf, MODE_EXPECTED, readMode } from '@hsmlab/instance/facts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -23,6 +23,8 @@ export const startOperatorService = async (environment: Environment): Promise<E.
   const { HSMLAB_MODE: named = '' } = environment
   const mode = readMode(named)
   if (named !== '' && mode === undefined) return E.left(`HSMLAB_MODE: ${named}. ${MODE_EXPECTED}`)
+  const allowedRules = allowedRulesOf(environment)
+  if (E.isLeft(allowedRules)) return allowedRules
   const consoleUrl = environment['HSMLAB_CONSOLE_URL'] || undefined
   const started = await startComposeOperator({
     folder,
@@ -30,9 +32,11 @@ export const startOperatorService = async (environment: Environment): Promise<E.
     controllerUrl,
     endpoint,
     consoleUrl,
+    clusterIdFile: environment['HSMLAB_CLUSTER_ID_FILE'] || undefined,
     empty,
     mode,
     strict: environment['HSMLAB_STRICT'] === 'true',
+    allowedRules: allowedRules.right,
     version: packageVersion(),
   })
   if (E.isLeft(started) && started.left._tag === 'OtherMode') {

@@ -1,11 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { clientConfigurationPath, readNamedFileIfAny } from '@hsmlab/adapter-node/local'
 import { readClientConfiguration } from '@hsmlab/client'
-import type { ClientTool } from '@hsmlab/ports'
+import { CLIENT_TOOLS, type ClientTool } from '@hsmlab/ports'
 import type { ClientSettings } from '@hsmlab/protocol/local'
 import { problemText } from '@hsmlab/user-files'
-
-const TOOLS: ReadonlyArray<ClientTool> = ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider', 'ksp']
 
 const unreadable = (why: string): ClientSettings => ({ waived: [], unread: [why], mistakes: [why] })
 
@@ -28,7 +26,9 @@ const settingsOf = async (file: string, tool: ClientTool): Promise<ClientSetting
 
 /** Reads the settings of all clients in a data folder's `etc/`. */
 export const clientSettingsIn = async (dataDirectory: string): Promise<ClientSettings> => {
-  const read = await Promise.all(TOOLS.map((tool) => settingsOf(clientConfigurationPath(dataDirectory, tool), tool)))
+  const read = await Promise.all(
+    CLIENT_TOOLS.map((tool) => settingsOf(clientConfigurationPath(dataDirectory, tool), tool)),
+  )
   const all = read.flatMap((each) => each ?? [])
   return {
     waived: all.flatMap(({ waived }) => waived),

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Call, type Caller, type Outcome, serviceCaller } from '@hsmlab/aws-front'
+import { type Call, type Caller, failedByRule, type Outcome, serviceCaller } from '@hsmlab/aws-front'
 import { arnOf, readDocument, TrustPolicyCodec } from '@hsmlab/policy'
 import { awsCommand } from '@hsmlab/user-files'
 import type { CloudTrail } from '../cloudtrail.ts'
@@ -89,6 +89,6 @@ export const logGroupOf = async (
     ? await checkTargets(cloudtrail, call, { trail: request.Name, group, groupArn, roleArn })
     : E.right(undefined)
   return E.isLeft(checked) && cloudtrail.strictness.refuses('trail-log-group')
-    ? checked
+    ? failedByRule('trail-log-group', checked)
     : E.right({ groupArn, roleArn })
 }

@@ -1,5 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Ask, awsError, type Call, explained, type Outcome, serviceCaller, type Table } from '@hsmlab/aws-front'
+import {
+  type Ask,
+  awsError,
+  type Call,
+  explained,
+  type Outcome,
+  serviceCaller,
+  type Table,
+  withRule,
+} from '@hsmlab/aws-front'
 import {
   type DecisionResult,
   decisions,
@@ -116,11 +125,12 @@ const createGroup = async (groups: Groups, input: Operations['CreateLogGroup']['
   const checked = E.isLeft(fit) || keyArn === '' ? fit : await checkKey(groups, arn, keyArn, call)
   if (E.isLeft(checked)) return checked
   const settings = { retentionDays: 0, keyArn, isProtected: input.deletionProtectionEnabled === true }
+  const exists = awsError('ResourceAlreadyExistsException', 'The specified log group already exists')
   // On AWS an HSM takes minutes to create, so a template that creates both gets the group first. In hsmlab the HSM may be first.
   return decideOn(groups, name, call, (group) =>
     group === undefined || (group.made === undefined && !groups.strictness.refuses('cluster-log-group'))
       ? decided([{ type: 'LogGroupCreated', arn, name, groupClass, settings, tags }], {})
-      : E.left(awsError('ResourceAlreadyExistsException', 'The specified log group already exists')),
+      : E.left(group.made === undefined ? withRule('cluster-log-group', exists) : exists),
   )
 }
 

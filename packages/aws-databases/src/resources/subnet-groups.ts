@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Operations as Ec2Operations } from '@hsmlab/aws-ec2/model'
-import type { Call, Outcome } from '@hsmlab/aws-front'
+import { type Call, failedByRule, type Outcome } from '@hsmlab/aws-front'
 import { present, typedClient } from '@hsmlab/aws-kit'
 import { change, type Fleet } from '../fleet.ts'
 import { refuse } from '../refusals.ts'
@@ -60,7 +60,7 @@ export const createGroup = async (
     if (groups.length >= quotas.groups) return refusals.tooManyGroups(quotas.groups)
     const { groupsOnAws = Infinity } = quotas
     if (groups.length >= groupsOnAws && fleet.strictness.refuses('subnet-groups'))
-      return refusals.tooManyGroups(groupsOnAws)
+      return failedByRule('subnet-groups', refusals.tooManyGroups(groupsOnAws))
     return E.right([{ type: 'SubnetGroupSet', ...group }])
   })
   return E.isLeft(done) ? done : E.right(group)

@@ -31,6 +31,8 @@ export type Ask = Readonly<{
   isAlwaysEvaluated?: boolean
   /** Replaces the default message of the access-denied error. */
   refusal?: string
+  /** Replaces the reason that the policies give for a denial. */
+  cause?: string
   /** The message ends with encoded details for DecodeAuthorizationMessage. */
   hasEncodedMessage?: boolean
 }>

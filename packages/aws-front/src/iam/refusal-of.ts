@@ -52,6 +52,6 @@ export const refusalOf = (
       : undefined
   return {
     message: encoded === undefined ? text : `${text}. Encoded authorization failure message: ${encoded}`,
-    reason: denialReason(all, request, decision),
+    reason: ask.cause === undefined ? denialReason(all, request, decision) : { cause: ask.cause },
   }
 }

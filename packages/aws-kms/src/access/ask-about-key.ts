@@ -1,6 +1,7 @@
 import type { Ask, AwsError, Call } from '@hsmlab/aws-front'
 import type { Tag } from '@hsmlab/domain/cluster'
 import type { ConditionValues, Grant } from '@hsmlab/policy'
+import { ruleNote } from '@hsmlab/ports'
 import type { EncryptionContext } from '../crypto/encryption-context.ts'
 import { foreignRefusal } from '../keys/find-key.ts'
 import type { Kms } from '../kms.ts'
@@ -67,7 +68,12 @@ export const askAboutKey = (
     knownGrants(kms, key.arn, grantee).filter((grant) => isInEffectOnAws(kms, grant, grantTokens)),
   )
   const needsNewGrant = caller.refusalOf(onAws) !== undefined && caller.refusalOf(withAllGrants) === undefined
-  return needsNewGrant && kms.strictness.refuses('new-grant') ? onAws : withAllGrants
+  return needsNewGrant && kms.strictness.refuses('new-grant')
+    ? {
+        ...onAws,
+        cause: `A grant allows this call, but it is too new to work without its token. ${ruleNote('new-grant')}`,
+      }
+    : withAllGrants
 }
 
 /** Refuses a key of another account, for operations that do not support cross-account use. */

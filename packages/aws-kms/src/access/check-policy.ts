@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type Outcome, warnOfKeys } from '@hsmlab/aws-front'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { KeyPolicyCodec, readDocument, type ResourcePolicy } from '@hsmlab/policy'
+import { ruleNote } from '@hsmlab/ports'
 import type { Kms } from '../kms.ts'
 import { limitExceeded, refuse, refuseBecause, refuseWithoutMessage } from '../refusals.ts'
 import { askAboutKey, type KeyForAccessCheck } from './ask-about-key.ts'
@@ -58,7 +59,7 @@ export const checkPolicy = (kms: Kms, key: KeyForAccessCheck, call: Call, bypass
     return refuseBecause(
       MALFORMED,
       'Policy contains a statement with one or more invalid principals.',
-      `${absent} does not exist.`,
+      `${absent} does not exist. ${ruleNote('policy-principal')}`,
     )
   }
   const loose = overlyPermissiveKey(read.right)

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { failedByRule, type Outcome } from '@hsmlab/aws-front'
 import { decodeToken, encodeToken } from '@hsmlab/aws-kit'
 import type { Kms } from '../kms.ts'
 import { refuse } from '../refusals.ts'
@@ -23,5 +23,7 @@ export const checkTokens = (
   tokens: ReadonlyArray<string> = [],
 ): Outcome<unknown> => {
   const malformed = tokens.map(readToken).find(E.isLeft)
-  return malformed !== undefined && strictness.refuses('grant-token') ? malformed : E.right(undefined)
+  return malformed !== undefined && strictness.refuses('grant-token')
+    ? failedByRule('grant-token', malformed)
+    : E.right(undefined)
 }

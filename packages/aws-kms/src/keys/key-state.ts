@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { failedByRule, type Outcome } from '@hsmlab/aws-front'
 import type { Kms } from '../kms.ts'
 import { disabled, invalidState, wrongUsage } from '../refusals.ts'
 import type { KeyUsage } from '../state/specs.ts'
@@ -70,7 +70,7 @@ export const isTooNew = (kms: StateContext, key: KmsKey): boolean =>
 
 /** Refuses a key that is not `Enabled`. */
 export const whenEnabled = (kms: StateContext, key: KmsKey): Outcome<KmsKey> =>
-  isTooNew(kms, key) ? invalidState(key.arn, 'creating') : inState(kms.log.state(), key)
+  isTooNew(kms, key) ? failedByRule('new-replica', invalidState(key.arn, 'creating')) : inState(kms.log.state(), key)
 
 /** Refuses a key that is not usable in its current state, or has another key usage. */
 export const forUse = (kms: StateContext, key: KmsKey, usage: KeyUsage, operation: string): Outcome<KmsKey> => {

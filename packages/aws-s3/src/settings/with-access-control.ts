@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Call, Operation, Outcome } from '@hsmlab/aws-front'
+import { type Call, failedByRule, type Operation, type Outcome } from '@hsmlab/aws-front'
 import { askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { placeOf } from '../objects/copy-source.ts'
 import { checkTagCharacters } from '../objects/tag-rules.ts'
@@ -35,7 +35,8 @@ export const withAccessControl = <Table extends object>(s3: S3, table: Table): T
       const { asks } = row
       const run: Row['run'] = async (input, call) => {
         const tags = s3.strictness.isChecked() ? checkTagCharacters(input) : undefined
-        if (tags !== undefined && E.isLeft(tags) && s3.strictness.refuses('tag-characters')) return tags
+        if (tags !== undefined && E.isLeft(tags) && s3.strictness.refuses('tag-characters'))
+          return failedByRule('tag-characters', tags)
         const problem = aclProblem(s3, input)
         return problem === undefined ? withoutHints(s3, input, call, await row.run(input, call)) : E.left(problem)
       }

@@ -120,7 +120,8 @@ const statusText = (
 ): string => {
   const up = duration(nowMillis - status.startedAtMicros / 1000)
   const where = isRemote(instance) ? `at ${addressText(instance)}` : `data ${status.dataDirectory}`
-  const first = `hsmlab ${status.version}  pid ${status.pid}  up ${up}${status.strict === true ? '  strict' : ''}  ${where}`
+  const except = status.allowedRules === undefined ? '' : ` except ${status.allowedRules.join(', ')}`
+  const first = `hsmlab ${status.version}  pid ${status.pid}  up ${up}${status.strict === true ? '  strict' : ''}${except}  ${where}`
   const clusters = status.clusters.map((cluster) => clusterText(cluster, colour))
   const none =
     status.controllerAway === true

@@ -24,6 +24,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { invariant } from '@hsmlab/event-sourcing'
 import { CKR, type Rejection } from '@hsmlab/pkcs11'
+import { byRule } from '@hsmlab/ports'
 import { OPERATION } from '@hsmlab/protocol'
 import { anyAlive, isReachable, isReachSettled } from '../cluster/reach.ts'
 import {
@@ -292,6 +293,13 @@ const handleThrottled = (request: Call, why: Rejection): void => {
 export const mayFailOver = ({ failsOver, strictness }: ApplicationState): boolean =>
   failsOver && !strictness.refuses('failover')
 
+/** The failure of a request that may not move. */
+export const withoutFailover = (
+  { strictness, cluster }: ApplicationState,
+  why: Rejection,
+): E.Either<Rejection, never> =>
+  E.left(strictness.enforces('failover') && cluster.settings.retryMode !== 'off' ? byRule('failover', why) : why)
+
 const handleSessionLost = (request: Call): void => {
   const { application, hsmSession } = request
   if (hsmSession !== undefined) {
@@ -299,7 +307,7 @@ const handleSessionLost = (request: Call): void => {
     void restoreSession(application, hsmSession)
   }
   if (mayFailOver(application)) dispatch(request)
-  else settle(request, E.left(connectionLostFailure))
+  else settle(request, withoutFailover(application, connectionLostFailure))
 }
 
 const handleKeyUnknown = (request: Call): void => {
@@ -317,8 +325,8 @@ const handleKeyUnknown = (request: Call): void => {
 /** Handles CKR_DEVICE_ERROR: the HSM is not serving, or its storage is broken. With failover, the call moves to another HSM. */
 const handleDeviceError = (request: Call, why: Rejection): void => {
   const { application, handle, hsmSession } = request
-  if (hsmSession === undefined || !application.failsOver || application.sessionKeys.has(handle))
-    return settle(request, E.left(why))
+  if (hsmSession === undefined || application.sessionKeys.has(handle)) return settle(request, E.left(why))
+  if (!application.failsOver) return settle(request, withoutFailover(application, why))
   const [tried, placement] = [[...request.tried, hsmSession.link], application.placements.get(handle)]
   const other = chooseHsm(application, placement?.holders, tried)
   // When HSMs are replaced in quick succession, the last known holder may leave before the key was looked up on the new ones.
@@ -337,7 +345,8 @@ const handleDeviceError = (request: Call, why: Rejection): void => {
 export const callLost = (request: Call, why: Loss): void => {
   noteFailure(request, why)
   if (why === 'deadline') return settle(request, E.left(unreachableFailure(request.application.cluster)))
-  if (!mayFailOver(request.application)) return settle(request, E.left(connectionLostFailure))
+  if (!mayFailOver(request.application))
+    return settle(request, withoutFailover(request.application, connectionLostFailure))
   request.hsmSession = undefined
   dispatch(request)
 }

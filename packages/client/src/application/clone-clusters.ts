@@ -3,6 +3,7 @@ import type { KeyHandle, Username } from '@hsmlab/domain'
 import { type KeyRecord, USER_EXISTS } from '@hsmlab/domain/hsm'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import { byRule } from '@hsmlab/ports'
 import type { Role } from '@hsmlab/protocol'
 import { outcomeUnknownFailure } from '../failure.ts'
 import type { ClientResult, ClusterUser } from '../api.ts'
@@ -79,7 +80,8 @@ export const adoptKey = async (application: ApplicationState, record: KeyRecord)
   )
   if (E.isLeft(adopted)) return combineResults('Key', application, [adopted])
   const { record: here, otherVersion } = adopted.right
-  if (otherVersion === 'kept') return E.left(versionConflict(application.hsmSessions.length))
+  if (otherVersion === 'kept')
+    return E.left(byRule('replicate-changed-key', versionConflict(application.hsmSessions.length)))
   if (otherVersion === 'replaced') strictness.refuses('replicate-changed-key')
   noteStampsOf(cluster, here)
   application.deletedKeys.delete(here.handle)
@@ -147,5 +149,6 @@ export const adoptUser = async (
   const results = await Promise.all(answers)
   const hasOtherUser = results.some((result) => E.isLeft(result) && isRefusedWith('user-exists', result.left))
   if (!hasOtherUser) return combineResults('User', application, results)
-  return E.left(replicateFailure('User', application, results, OTHER_USER_HINT))
+  const failure = replicateFailure('User', application, results, OTHER_USER_HINT)
+  return E.left(results.includes(OTHER_USER) ? byRule('user-attributes', failure) : failure)
 }

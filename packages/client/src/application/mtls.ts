@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { MtlsPolicy, TrustAnchor } from '@hsmlab/domain/hsm'
 import { refuse } from '@hsmlab/pkcs11'
+import { refusedBy } from '@hsmlab/ports'
 import type { ClientResult } from '../api.ts'
 import type { ClusterAnchor, Mtls } from '../mtls-api.ts'
 import type { ApplicationState } from '../state.ts'
@@ -56,7 +57,8 @@ const register = async (application: ApplicationState, certificate: string): Cli
   })
   if (E.isLeft(combined)) return combined
   const isRepeated = known.some((anchor) => anchor.certificate === certificate)
-  if (isRepeated && application.strictness.refuses('repeated-trust-anchor')) return ALREADY_INSTALLED
+  if (isRepeated && application.strictness.refuses('repeated-trust-anchor'))
+    return refusedBy('repeated-trust-anchor', ALREADY_INSTALLED)
   return E.map((given: ReadonlyArray<Readonly<{ reference: number }>>) => given[0]?.reference ?? 0)(
     successfulAnswers(answers.right),
   )

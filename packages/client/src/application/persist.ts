@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CkrName } from '@hsmlab/pkcs11'
+import { byRule } from '@hsmlab/ports'
 import { waitUntil } from '../cluster/waiters.ts'
 import { connectionLostFailure, unreachableFailure } from '../failure.ts'
 import { CALL_MILLIS, RECONNECT_MILLIS, SESSIONS_LOST_MAX, THROTTLED } from '../limits.ts'
@@ -71,9 +72,9 @@ export const persist = async <A>(
       wasLost = true
       if (hsmSession.session === session) dropSession(hsmSession)
       void restoreSession(application, hsmSession)
-      if (givesUp) return E.left({ failure: connectionLostFailure, fate })
+      if (givesUp) return E.left({ failure: byRule('repeated-request', connectionLostFailure), fate })
     } else if (fate === 'unknown') {
-      if (givesUp) return E.left({ failure: connectionLostFailure, fate })
+      if (givesUp) return E.left({ failure: byRule('repeated-request', connectionLostFailure), fate })
       last = answer
       wasLost = true
     } else {

@@ -8,7 +8,7 @@ import { lateKeyFailure } from '../key-sync-delay.ts'
 import { ABSENT_MILLIS, CALL_MILLIS } from '../limits.ts'
 import { ask } from '../link/ask.ts'
 import type { ApplicationState, Link, HsmSession } from '../state.ts'
-import { mayFailOver } from './calls.ts'
+import { mayFailOver, withoutFailover } from './calls.ts'
 import { chooseHsm } from './choose-hsm.ts'
 import { forgetHolder, holdersOfAll } from './holders-of-all.ts'
 import { persistCrypto } from './persist.ts'
@@ -49,7 +49,7 @@ export const wrapKey = async (
     const isNotThere = failure._tag === 'CKR_OBJECT_HANDLE_INVALID'
     if (fate === 'refused' && !isNotThere && failure._tag !== 'CKR_DEVICE_ERROR') return E.left(failure)
     if (fate !== 'unsent' && !isNotThere && !mayFailOver(application)) {
-      return E.left(fate === 'unknown' ? connectionLostFailure : failure)
+      return withoutFailover(application, fate === 'unknown' ? connectionLostFailure : failure)
     }
     tried.push(hsmSession.link)
     last = isNotThere ? noSuchKeyFailure : failure

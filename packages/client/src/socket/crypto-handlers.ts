@@ -3,6 +3,7 @@ import { curveOfEcParams, weakDigestUnderCurve } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { CKM, type Rejection, rejection } from '@hsmlab/pkcs11'
+import { refusedBy } from '@hsmlab/ports'
 import type { ClientMethods, LocalHandlers } from '@hsmlab/protocol/local'
 import type { Application, ClientResult } from '../api.ts'
 import { type Applications, applicationCaller, nothing } from './client-socket.ts'
@@ -47,21 +48,22 @@ export const cryptoHandlers = (applications: Applications): Pick<LocalHandlers<C
     wasBareDigest && applications.strictness().refuses('bare-rsa-digest')
   return {
     sign: async ({ clusterId, handle, mechanism, message, wasBareDigest }) => {
-      if (refusesDigest(wasBareDigest)) return BARE_DIGEST
+      if (refusesDigest(wasBareDigest)) return refusedBy('bare-rsa-digest', BARE_DIGEST)
       const strictness = applications.strictness()
       const bytes = fromBase64(message)
       const signature = await ask(clusterId, async (application) => {
         if (mechanism.type === CKM.CKM_ECDSA && strictness.isChecked() && !applications.allowsWeakHash(application)) {
           const weak = await weakHashRefusal(application, handle, bytes)
           if (E.isLeft(weak)) return weak
-          if (weak.right !== undefined && strictness.refuses('weak-ecdsa-hash')) return E.left(weak.right)
+          if (weak.right !== undefined && strictness.refuses('weak-ecdsa-hash'))
+            return refusedBy('weak-ecdsa-hash', E.left(weak.right))
         }
         return application.sign(handle, mechanism, bytes)
       })
       return E.isLeft(signature) ? signature : E.right({ signature: toBase64(signature.right) })
     },
     verify: async ({ clusterId, handle, mechanism, message, signature, wasBareDigest }) => {
-      if (refusesDigest(wasBareDigest)) return BARE_DIGEST
+      if (refusesDigest(wasBareDigest)) return refusedBy('bare-rsa-digest', BARE_DIGEST)
       return nothing(
         await ask(clusterId, ({ verify }) => verify(handle, mechanism, fromBase64(message), fromBase64(signature))),
       )

@@ -3,6 +3,7 @@ import type { ClusterId } from '@hsmlab/domain'
 import { ALWAYS_SENSITIVE, asksForNonSensitive, type KeyTemplate } from '@hsmlab/domain/hsm'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { refuse, type Rejection, rejection } from '@hsmlab/pkcs11'
+import { byRule, refusedBy } from '@hsmlab/ports'
 import type { KeyView } from '@hsmlab/protocol'
 import { type ClientMethods, KEYS_PER_EVENT_MAX, type LocalHandlers } from '@hsmlab/protocol/local'
 import type { Application, ClientResult, ClusterKey } from '../api.ts'
@@ -74,10 +75,15 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
     sharedWith: ReadonlyArray<string>,
     create: (application: Application) => ClientResult<A>,
   ) =>
-    ask(clusterId, refusesShares(sharedWith) ? refuseRequest({ operation: 'generate a key' }, TOO_MANY_SHARES) : create)
+    ask(
+      clusterId,
+      refusesShares(sharedWith)
+        ? refuseRequest({ operation: 'generate a key' }, byRule('share-limit', TOO_MANY_SHARES))
+        : create,
+    )
   const sensitiveKey = (template: KeyTemplate, request: AuditedRequest, make: Parameters<typeof oneKey>[0]) =>
     asksForNonSensitive(template) && applications.strictness().refuses('non-sensitive-key')
-      ? refuseRequest(request, ALWAYS_SENSITIVE)
+      ? refuseRequest(request, byRule('non-sensitive-key', ALWAYS_SENSITIVE))
       : oneKey(make)
   return {
     generateKey: ({ clusterId, template, mechanism, sharedWith, quorum }) =>
@@ -103,7 +109,7 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
         const role = loggedIn()?.role
         const isAllowed = needsCryptoUser ? role === 'crypto-user' : role !== undefined
         if (!isAllowed && applications.strictness().refuses('cli-login'))
-          return role === undefined ? NO_LOGIN : NO_CRYPTO_USER
+          return refusedBy('cli-login', role === undefined ? NO_LOGIN : NO_CRYPTO_USER)
         // CloudHSM CLI does not show certificates.
         return findKeysIn(filter, { skip, limit, keysOnly: true, checksAvailability: true })
       })
@@ -120,7 +126,7 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
         const key = await ask(clusterId, ({ getKey }) => getKey(handle))
         if (E.isLeft(key)) return key
         if (refusesShares([...key.right.sharedWith, change.share.username]))
-          return ask(clusterId, refuseRequest(keyChangeRequest(handle, change), TOO_MANY_SHARES))
+          return ask(clusterId, refuseRequest(keyChangeRequest(handle, change), byRule('share-limit', TOO_MANY_SHARES)))
       }
       if ('attributes' in change && change.attributes.CKA_DERIVE === true && applications.strictness().isChecked()) {
         const key = await ask(clusterId, ({ getKey }) => getKey(handle))
@@ -129,7 +135,10 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
           key.right.attributes.CKA_CLASS === 'CKO_PUBLIC_KEY' &&
           applications.strictness().refuses('public-key-derive')
         )
-          return ask(clusterId, refuseRequest(keyChangeRequest(handle, change), PUBLIC_KEY_DERIVES))
+          return ask(
+            clusterId,
+            refuseRequest(keyChangeRequest(handle, change), byRule('public-key-derive', PUBLIC_KEY_DERIVES)),
+          )
       }
       return nothing(await ask(clusterId, ({ changeKey }) => changeKey(handle, change)))
     },

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { refuse } from '@hsmlab/pkcs11'
+import { refusedBy } from '@hsmlab/ports'
 import type { ClientMethods, LocalHandlers } from '@hsmlab/protocol/local'
 import { type Applications, applicationCaller, nothing } from './client-socket.ts'
 
@@ -22,7 +23,8 @@ export const mtlsHandlers = (applications: Applications): Pick<LocalHandlers<Cli
           : refuse('CKR_USER_NOT_LOGGED_IN', 'Nobody is logged in.'),
       ),
     registerTrustAnchor: async ({ clusterId, certificate, isDer = false }) => {
-      if (isDer && applications.strictness().refuses('der-trust-anchor')) return DER_REFUSED
+      if (isDer && applications.strictness().refuses('der-trust-anchor'))
+        return refusedBy('der-trust-anchor', DER_REFUSED)
       const registered = await ask(clusterId, ({ mtls }) => mtls.register(certificate))
       return E.isLeft(registered) ? registered : E.right({ reference: registered.right })
     },

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId } from '@hsmlab/domain'
+import { refusedBy } from '@hsmlab/ports'
 import { areHsm2m } from '@hsmlab/protocol'
 import type { ClientMethods, LocalError, LocalHandlers } from '@hsmlab/protocol/local'
 import type { ClusterUser } from '../api.ts'
@@ -38,12 +39,14 @@ export const replicateHandlers = (applications: Applications): Pick<LocalHandler
     const strictness = applications.strictness()
     if (!strictness.isChecked()) return E.right(undefined)
     const checked = await checkDirection(from, to)
-    if (E.isLeft(checked) && strictness.refuses('user-downgrade')) return checked
+    if (E.isLeft(checked) && strictness.refuses('user-downgrade')) return refusedBy('user-downgrade', checked)
     const users = await ask(from, ({ listUsers }) => listUsers())
     if (E.isLeft(users)) return strictness.enforces('user-attributes') ? users : E.right(undefined)
     const user = users.right.find((other) => other.username === username)
     const isInconsistent = user?.mfa === 'inconsistent' || user?.quorum === 'inconsistent'
-    return isInconsistent && strictness.refuses('user-attributes') ? INCONSISTENT : E.right(user)
+    return isInconsistent && strictness.refuses('user-attributes')
+      ? refusedBy('user-attributes', INCONSISTENT)
+      : E.right(user)
   }
   return {
     replicateKey: async ({ clusterId, destinationClusterId, handle }) => {

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
 import { CKR, type CkrName, refuse, rejection } from '@hsmlab/pkcs11'
-import type { CallWatch, Strictness } from '@hsmlab/ports'
+import { type CallWatch, ruleNote, type Strictness } from '@hsmlab/ports'
 import {
   CLIENT_METHODS,
   type ClientMethods,
@@ -51,7 +51,7 @@ const checkLoggedOut = async (
     ? refuse(
         'CKR_FUNCTION_FAILED',
         'The password of a user who is logged in cannot be changed.',
-        "Stop the user's programs first.",
+        `Stop the user's programs first. ${ruleNote('logged-in-password')}`,
       )
     : users
 }

@@ -23,7 +23,7 @@ import {
   type LocalError,
 } from '@hsmlab/protocol/local'
 import { addressRules, type AddressRules, isSimulated, listenerOf, mayBeHsm } from '../simulated-address.ts'
-import { findSettings, isDataChosen, type OwnSettings, readOwnSettings } from './own-settings.ts'
+import { configuredTools, findSettings, isDataChosen, type OwnSettings, readOwnSettings } from './own-settings.ts'
 
 type ConnectResult = Promise<E.Either<LocalError, LocalClient<ClientMethods>>>
 
@@ -115,7 +115,12 @@ const settingsText = async (
     return { ...one, cluster: { ...one.cluster, ...paths } }
   })
   return JSON.stringify(
-    ClientConfiguration.encode({ ...configuration, clusters, hsm_ca_certificates: cas.map(E.getOrElse(() => '')) }),
+    ClientConfiguration.encode({
+      ...configuration,
+      clusters,
+      hsm_ca_certificates: cas.map(E.getOrElse(() => '')),
+      configured_tools: configuredTools(folder),
+    }),
   )
 }
 

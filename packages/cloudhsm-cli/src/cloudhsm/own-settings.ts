@@ -10,8 +10,9 @@ import {
   readNamedFile,
 } from '@hsmlab/adapter-node/local'
 import { type ClientConfiguration, readClientConfiguration } from '@hsmlab/client'
+import { CLIENT_TOOLS, type ClientTool } from '@hsmlab/ports'
 import { problemText } from '@hsmlab/user-files'
-import { certificateIn, clientHome, UNCONFIGURED_PATH } from '../client-home.ts'
+import { certificateIn, clientHome, settingsIn, UNCONFIGURED_PATH } from '../client-home.ts'
 
 /** The settings file of `cloudhsm-cli`. An explicitly named file may not exist. */
 export type SettingsFile = Readonly<{
@@ -41,13 +42,23 @@ const isUnconfigured = (path: string, home: string): boolean => {
   }
 }
 
+/** The tools whose files were changed, if `home` is the folder of an installed client. */
+export const configuredTools = (home: string): ReadonlyArray<ClientTool> => {
+  if (!existsSync(join(home, UNCONFIGURED_PATH))) return []
+  const isChanged = (path: string): boolean => existsSync(path) && !isUnconfigured(path, home)
+  return CLIENT_TOOLS.filter((tool) => isChanged(settingsIn(home, tool)))
+}
+
+/** Under Compose, this file applies while the settings folder has none for the tool. */
+const DEFAULT_PATH = 'lib/cloudhsm-default.cfg'
+
 const settingsPath = (environment: Environment): string | undefined => {
   const { CLOUDHSM_CONFIG_FILENAME: named = '' } = environment
   if (named !== '') return namedPath(named)
   const inData = [clientConfigurationPath(dataDirectory(undefined, environment), 'cli')].find(existsSync)
   const home = clientHome(environment)
-  const installed = home.configurationFile('cli')
-  if (!home.isInstalled || !existsSync(installed)) return inData
+  const installed = [home.configurationFile('cli'), join(home.folder, DEFAULT_PATH)].find(existsSync)
+  if (!home.isInstalled || installed === undefined) return inData
   return inData !== undefined && isDataNamed(environment) && isUnconfigured(installed, home.folder) ? inData : installed
 }
 

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ClusterId, ClusterIdCodec } from '@hsmlab/domain'
+import { ruleNote } from '@hsmlab/ports'
 import type { ClientMethods, LocalClient } from '@hsmlab/protocol/local'
 import type { CliCommand, CliLogin, CommandContext, CommandResult } from './command.ts'
 import type { CliArguments } from '../syntax/syntax.ts'
@@ -45,7 +46,7 @@ export const cliSession = (
     const instance = await client.call('clusters', { setsToken: true })
     if (E.isLeft(instance)) return E.left(instance.left.message)
     if (instance.right.strict !== true) return E.right(undefined)
-    hint = 'Leave the attribute out. A new key is a token key, unless the command has --session.'
+    hint = `Leave the attribute out. A new key is a token key, unless the command has --session. ${ruleNote('token-attribute')}`
     return E.left(TOKEN_REFUSED)
   }
   const logins = new Map<ClusterId | undefined, CliLogin>()

@@ -19,6 +19,7 @@ import {
   readClientConfiguration,
   type ReadConfiguration,
 } from '@hsmlab/client'
+import { ruleNote } from '@hsmlab/ports'
 import { CLIENT_METHODS, type InstanceFile } from '@hsmlab/protocol/local'
 import { type FileProblem, problemText } from '@hsmlab/user-files'
 import { type ClientHome, clientHome, whyNoOpenssl } from '../client-home.ts'
@@ -168,7 +169,8 @@ const configured = async (
     return E.left(`The file ${asked.right.hsmCaFile} does not exist`)
   }
   const isHalf = (asked.right.clientCertPath === undefined) !== (asked.right.clientKeyPath === undefined)
-  if (isHalf && (await refuses(surroundings.local, 'half-client-certificate'))) return E.left(HALF_CERTIFICATE)
+  if (isHalf && (await refuses(surroundings.local, 'half-client-certificate')))
+    return E.left(`${HALF_CERTIFICATE} ${ruleNote('half-client-certificate')}`)
   const { configuration, unknown } = current.right
   const presentCa = namedPath(configuration.clusters[0]?.cluster.hsm_ca_file ?? hsmCaFile, home.folder)
   const withNote = (note?: string) =>

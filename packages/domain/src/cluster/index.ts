@@ -105,5 +105,6 @@ export {
   homeZonesOf,
   listedZonesOf,
   regionProblem,
+  regionWarning,
   zonesOf,
 } from './regions.ts'

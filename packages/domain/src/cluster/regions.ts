@@ -35,9 +35,14 @@ const LETTERS: ReadonlyMap<string, string> = new Map([
 export const zonesOf = (region: string): ReadonlyArray<AvailabilityZone> =>
   Array.from(LETTERS.get(region) ?? 'abc', (letter) => `${region}${letter}` as AvailabilityZone)
 
-/** The zones that a Region lists, each with a default subnet. In us-east-1, programs expect exactly three, each with an HSM node. */
+/**
+ * The zones that a Region lists, each with a default subnet. In us-east-1, programs expect exactly three, each with an HSM node.
+ * ca-central-1c does not exist on AWS, but stored resources may be in it.
+ */
 export const listedZonesOf = (region: string): ReadonlyArray<AvailabilityZone> =>
-  zonesOf(region).slice(0, region === 'us-east-1' ? 3 : undefined)
+  zonesOf(region)
+    .slice(0, region === 'us-east-1' ? 3 : undefined)
+    .filter((zone) => zone !== 'ca-central-1c')
 
 /** The home Region has the ready-made cluster, and is the default of programs and fixtures. An instance can have another one. */
 export const DEFAULT_HOME_REGION = 'us-east-1'
@@ -88,3 +93,9 @@ export const regionProblem = (name: string): string | undefined => {
   const near = closest(name.toLowerCase(), known)
   return near === undefined ? 'A Region, such as eu-west-1.' : `hsmlab knows no such Region. Did you mean ${near}?`
 }
+
+/** A warning for a Region that "AWS CloudHSM endpoints and quotas" does not list, or `undefined`. */
+export const regionWarning = (name: string): string | undefined =>
+  name.startsWith('cn-') || name === 'ap-east-2' || name === 'ap-southeast-4'
+    ? `AWS does not offer CloudHSM in ${name}. Clusters and their key stores work there only in hsmlab.`
+    : undefined

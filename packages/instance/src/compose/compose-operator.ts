@@ -2,9 +2,9 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { pinoLogger } from '@hsmlab/adapter-node'
 import { forwardSocket } from '@hsmlab/adapter-node/link'
-import { takePidFile } from '@hsmlab/adapter-node/local'
-import type { ClusterMode } from '@hsmlab/domain/cluster'
-import type { Logger } from '@hsmlab/ports'
+import { takePidFile, writeWholeFile } from '@hsmlab/adapter-node/local'
+import { type ClusterMode, regionWarning } from '@hsmlab/domain/cluster'
+import type { Leniency, Logger } from '@hsmlab/ports'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { instanceFileOf } from '../data-folder/instance-file.ts'
 import { type Instance, keepInstance } from '../data-folder/instance-folder.ts'
@@ -27,10 +27,13 @@ export type ComposeOptions = Readonly<{
   endpoint: string
   /** The URL at which the host publishes the console. Without it there is no console. */
   consoleUrl?: string | undefined
+  /** The file in which users' containers find the id of the ready-made cluster. */
+  clusterIdFile?: string | undefined
   empty: boolean
   /** The mode of the ready-made cluster. */
   mode?: ClusterMode | undefined
   strict: boolean
+  allowedRules?: ReadonlyArray<Leniency> | undefined
   version: string
 }>
 
@@ -39,7 +42,7 @@ const CONSOLE_PORT = 4581
 
 /** Further client proxies can join from containers on the composition's networks. */
 const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logger) => {
-  const { folder, hostFolder, version, strict, controllerUrl } = options
+  const { folder, hostFolder, version, strict, allowedRules = [], controllerUrl } = options
   const secrets = { ca: (await natsCa(folder)).certificate, nkeySeed: await nkeySeedOf(folder, clientProxy) }
   const { nats, variables } = natsSettings(instance.region, clientProxy, secrets)
   return openLinks({
@@ -48,7 +51,10 @@ const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logg
     version,
     joinAt: OPERATOR_AT,
     inContainers: hostFolder === undefined ? instance.services.map(titleOf) : [],
-    settings: () => ({ nats, variables: { ...variables, HSMLAB_STRICT: String(strict) } }),
+    settings: () => ({
+      nats,
+      variables: { ...variables, HSMLAB_STRICT: String(strict), HSMLAB_ALLOW_RULE: allowedRules.join() },
+    }),
     shell: () => ({ endpoint: controllerUrl, hasIam: false }),
   })
 }
@@ -63,6 +69,8 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
   closers.push(held.right.release)
   const opened = await openPreparedVolume(folder)
   if (E.isLeft(opened)) return abandon(closers, opened.left)
+  const warning = regionWarning(opened.right.region)
+  if (warning !== undefined) logger.log('warn', warning)
   const links = await linksOf(opened.right, options, logger)
   if (E.isLeft(links)) return abandon(closers, links.left)
   const { hub } = links.right
@@ -98,5 +106,13 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
   })
   if (E.isLeft(operator)) return abandon(closers, operator.left)
   closers.push(operator.right.close)
+  const [path, clusterId] = [options.clusterIdFile, operator.right.readyMade?.clusterId]
+  if (path !== undefined && clusterId !== undefined) {
+    try {
+      await writeWholeFile(path, `${clusterId}\n`, 0o644)
+    } catch (cause) {
+      return abandon(closers, { _tag: 'FolderUnavailable', path, cause })
+    }
+  }
   return E.right({ ...operator.right, close: () => closeAll(closers) })
 }

@@ -12,7 +12,7 @@ import {
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { type ClientPlace, type ClusterMode, DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
 import { invariant } from '@hsmlab/event-sourcing'
-import { inTime, type LogLevel } from '@hsmlab/ports'
+import { inTime, type Leniency, type LogLevel } from '@hsmlab/ports'
 import type { NatsAccess, Problem } from '@hsmlab/protocol/local'
 import { busRights } from '../bus-rights.ts'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
@@ -35,6 +35,7 @@ import {
   readMode,
   readOrigins,
 } from '../ready-made/facts.ts'
+import { allowedRulesOf } from '../allowed-rules.ts'
 import type { EmbeddedInstance, startEmbedded } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { prepareSharedFolder } from './shared-folder.ts'
@@ -66,6 +67,7 @@ export type UpOptions = Readonly<{
   switches?: ClientSwitches
   /** Follows AWS's behaviour where hsmlab is more lenient by default. The default is `HSMLAB_STRICT`. */
   strict?: boolean | undefined
+  allowedRules?: ReadonlyArray<Leniency> | undefined
   /** State changes take as long as on AWS. */
   realTime: boolean
   /** With these servers each service runs in its own process, connected over NATS. */
@@ -261,6 +263,8 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   if (strict !== 'true' && strict !== 'false') {
     return E.left({ code: 'StrictInvalid', message: `HSMLAB_STRICT: ${strict}. Set it to true or false.` })
   }
+  const allowedRules = allowedRulesOf(environment, options.allowedRules)
+  if (E.isLeft(allowedRules)) return E.left({ code: 'StrictInvalid', message: allowedRules.left })
   const { HSMLAB_MODE: namedMode = '' } = environment
   const mode = options.mode ?? readMode(namedMode)
   if (namedMode !== '' && mode === undefined) {
@@ -285,6 +289,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     hsms,
     switches: options.switches,
     strict: options.strict ?? strict === 'true',
+    allowedRules: allowedRules.right,
     capacity,
     clientPlace,
     zones,

@@ -13,7 +13,7 @@ import {
   type ServiceHandle,
   startChaos,
 } from '@hsmlab/operator'
-import type { Logger, MetricSource } from '@hsmlab/ports'
+import type { Leniency, Logger, MetricSource } from '@hsmlab/ports'
 import {
   CONTROL_METHODS,
   type ControlMethods,
@@ -61,6 +61,7 @@ export type OperatorServerOptions = Readonly<{
   version: string
   /** The services were started with `--strict`. */
   strict?: boolean | undefined
+  allowedRules?: ReadonlyArray<Leniency> | undefined
   /** Whether users supply their own credentials for the AWS endpoint. */
   hasIam: boolean
   /** Begins to stop the instance. If this process cannot do that, this is a message that explains how to stop it. */
@@ -116,6 +117,7 @@ const openOperator = async (
     facts: {
       version: options.version,
       strict: options.strict,
+      allowedRules: options.allowedRules,
       region: file().region,
       pid: file().pid,
       dataDirectory,

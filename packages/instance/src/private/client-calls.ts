@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
-import { LENIENT, STRICT } from '@hsmlab/ports'
+import { strictnessOf } from '@hsmlab/ports'
 import type { UpOptions } from '../launch/start-here.ts'
+import { allowedRulesOf } from '../allowed-rules.ts'
 import type { EmbeddedInstance, EmbeddedHere } from '../start-embedded.ts'
 import type { Call, CallResult } from './messages.ts'
 
@@ -16,11 +17,21 @@ const ENDED = E.left({
 /** Serves the typed clients of `hsmlab/testing`. The method `openClient` returns the number of a new client. */
 export const clientCalls = (
   instance: EmbeddedInstance | EmbeddedHere,
-  { switches, strict, environment }: Pick<UpOptions, 'switches' | 'strict' | 'environment'>,
+  {
+    switches,
+    strict,
+    allowedRules,
+    environment,
+  }: Pick<UpOptions, 'switches' | 'strict' | 'allowedRules' | 'environment'>,
 ): ((call: Call) => Promise<CallResult>) => {
+  // The start has refused invalid names.
+  const allowed = allowedRulesOf(environment, allowedRules)
   const settings = {
     keyAvailabilityCheck: switches?.keyAvailabilityCheck !== false,
-    strictness: (strict ?? environment['HSMLAB_STRICT'] === 'true') ? STRICT : LENIENT,
+    strictness: strictnessOf({
+      strict: strict ?? environment['HSMLAB_STRICT'] === 'true',
+      allowedRules: E.isRight(allowed) ? allowed.right : [],
+    }),
   }
   const applications = new Map<Call['target'], Application>()
   let lastId = 0

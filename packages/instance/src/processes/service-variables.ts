@@ -27,6 +27,7 @@ const textOf = (value: string | number | undefined): string => (value === undefi
 const commonVariables = (options: ProcessesOptions): Variables => ({
   HSMLAB_TIME_SCALE: options.timeScale,
   HSMLAB_STRICT: String(options.strict === true),
+  HSMLAB_ALLOW_RULE: options.allowedRules?.join() ?? '',
   HSMLAB_CAPACITY: options.capacity ?? '',
   HSMLAB_HSM_QUOTA: textOf(options.hsmQuota),
   HSMLAB_ALLOW_HSM1: String(options.allowHsm1 === true),

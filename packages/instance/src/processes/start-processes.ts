@@ -231,6 +231,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
     file,
     version: options.version,
     strict: options.strict,
+    allowedRules: options.allowedRules,
     empty: options.empty,
     mode: options.mode,
     hsms: options.hsms,

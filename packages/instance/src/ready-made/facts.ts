@@ -1,5 +1,6 @@
 export { type JoinAddress, readAddress } from '../addresses/join-address.ts'
 export { ORIGIN_EXPECTED, readOrigin, readOrigins } from '../addresses/allowed-origins.ts'
+export { allowedRulesOf, readRules } from '../allowed-rules.ts'
 export { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../addresses/listen-address.ts'
 export { CLIENT_SWITCHES, type ClientSwitches } from '../switches/client-switches.ts'
 export { CLUSTER_MODES, MODE_EXPECTED, readMode } from './cluster-mode.ts'

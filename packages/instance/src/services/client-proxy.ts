@@ -63,7 +63,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root), isDiscarding: host.isDiscarding },
     {
       controllerKey,
-      strictness: profiler.strictness(options.strict === true),
+      strictness: profiler.strictness(options),
       watch,
       resetId: host.resetId?.(),
       uses: uses.counter,
@@ -156,14 +156,13 @@ export const clientProxy: Service = {
   isZoned: true,
   rights: HSM_CLIENT_RIGHTS,
   read: (environment) => {
-    const { HSMLAB_LISTEN: address = '', HSMLAB_PKCS11_USERS: users, HSMLAB_STRICT: strict } = environment
+    const { HSMLAB_LISTEN: address = '', HSMLAB_PKCS11_USERS: users } = environment
     const listen = address === '' ? undefined : readListenAddress(address)
     if (address !== '' && listen === undefined) return E.left(`HSMLAB_LISTEN: ${address}. ${LISTEN_ADDRESS_EXPECTED}`)
     return E.map((clientPlace: ClientPlace | undefined) => ({
       clientPlace,
       isShared: users === 'everybody',
       listen,
-      strict: strict === 'true',
     }))(readPlaceVariables(environment))
   },
   open,

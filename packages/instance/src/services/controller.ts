@@ -15,6 +15,7 @@ import { fromBase64 } from '@hsmlab/event-sourcing'
 import { isDamage, logProblem } from '@hsmlab/event-store'
 import { type FaultyService, faultyService } from '@hsmlab/faults'
 import { type ControllerHandle, localController, stoppedController } from '@hsmlab/operator'
+import { strictnessOf } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys } from '@hsmlab/protocol/local'
 import { type ControllerSide, controllerSide, controllerSideHandlers, stoppedControllerSide } from '@hsmlab/region'
@@ -81,7 +82,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       startHsmNode: host.startHsmNode,
       logMacKey,
       create: isLogToMake('controller'),
-      settings: options.strict === true ? withOpenWindows(settings) : settings,
+      settings: withOpenWindows(settings, strictnessOf(options)),
     },
   )()
   const serviceOf = (controller: ControllerHandle, side: ControllerSide) => ({
@@ -140,7 +141,6 @@ const read = (environment: Environment): E.Either<string, ServiceOptions> => {
     allowHsm1: environment['HSMLAB_ALLOW_HSM1'] === 'true',
   })
   return E.right({
-    strict: environment['HSMLAB_STRICT'] === 'true',
     controllerSettings: withBackupDay(allowed, backupDay === '' ? undefined : Number(backupDay)),
   })
 }

@@ -10,7 +10,7 @@ import type { ClientPlace } from '@hsmlab/domain/cluster'
 import type { CallMemory } from '@hsmlab/faults'
 import type { HsmEnv } from '@hsmlab/hsm-node'
 import type { ServiceApis } from '@hsmlab/operator'
-import type { MetricSource, Unsubscribe } from '@hsmlab/ports'
+import type { Leniency, MetricSource, Unsubscribe } from '@hsmlab/ports'
 import type { CallProfiler } from '@hsmlab/profile'
 import {
   type AuditReader,
@@ -47,6 +47,7 @@ export type ServiceOptions = Readonly<{
   capacity?: string | undefined
   /** Follows AWS's behaviour where hsmlab is more lenient by default. */
   strict?: boolean | undefined
+  allowedRules?: ReadonlyArray<Leniency> | undefined
   /** State changes take as long as on AWS. */
   isRealTime?: boolean | undefined
   /** IAM users and policies of the AWS endpoint; left out, every call is allowed. */

@@ -99,7 +99,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     ...keyStores.ports,
     clock: faulty.ports.clock,
     rootKey: fromBase64(rootKey),
-    strictness: profiler.strictness(options.strict === true),
+    strictness: profiler.strictness(options),
     quotaMeter: profiler.quotaMeter,
     homeRegion: options.homeRegion,
     iamFile: options.iam,
@@ -262,7 +262,6 @@ export const region: Service = {
       port: Number(environment['HSMLAB_PORT'] ?? '4580'),
       homeRegion: environment['HSMLAB_REGION'] || undefined,
       empty: environment['HSMLAB_EMPTY'] === 'true',
-      strict: environment['HSMLAB_STRICT'] === 'true',
       isRealTime: environment['HSMLAB_TIME_SCALE'] === 'real',
     })
   },

@@ -14,7 +14,7 @@ bool accepts_version(const provider_t *provider) {
   if (!instance_refuses("provider-openssl")) return is_version_accepted = true;
   return fail_unsupported(provider, refused("C_Initialize", CKR_FUNCTION_NOT_SUPPORTED,
                                             "AWS's provider needs OpenSSL 3.2 or newer, and --strict follows it. With this older "
-                                            "OpenSSL, use the engine cloudhsm"));
+                                            "OpenSSL, use the engine cloudhsm" RULE_NOTE("provider-openssl")));
 }
 
 /* A connection to another host would need OpenSSL, which may still be initializing itself. `is_active` and signatures check that case. */

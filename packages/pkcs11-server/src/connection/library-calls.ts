@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterClient } from '@hsmlab/client'
 import { mechanismInfo, mechanismTypes, unknownMechanism } from '@hsmlab/crypto'
 import { CKF, refuse } from '@hsmlab/pkcs11'
+import { LENIENCIES, type Strictness } from '@hsmlab/ports'
 import type { HsmInfo } from '@hsmlab/protocol'
 import { DONE } from '../call-result.ts'
 import { UNAVAILABLE } from '../attribute.ts'
@@ -33,8 +34,18 @@ const LIBRARY_INFO: LibraryInfo = {
   libraryVersion: { major: 5, minor: 18 },
 }
 
-/** The JCE provider detects strict mode from the last word of the description. */
-const STRICT_INFO: LibraryInfo = { ...LIBRARY_INFO, libraryDescription: 'CloudHSM on your machine, strict' }
+/**
+ * Programs such as XiPKI choose their behaviour by the manufacturer, so strict mode gives the measured one. The last word of the description
+ * tells the JCE provider whether its logins end with the connection.
+ */
+const libraryInfoOf = ({ enforces }: Strictness): LibraryInfo =>
+  LENIENCIES.some(enforces)
+    ? {
+        ...LIBRARY_INFO,
+        manufacturerId: 'CloudHSM',
+        libraryDescription: enforces('explicit-login') ? 'hsmlab, strict' : 'hsmlab',
+      }
+    : LIBRARY_INFO
 
 const NO_VERSION: Version = { major: 0, minor: 0 }
 
@@ -106,7 +117,7 @@ type LibraryCalls = Pick<
 
 export const libraryCalls = (connection: Connection): LibraryCalls => {
   const { shared, settings } = connection
-  const libraryInfo = settings.strictness.enforces('explicit-login') ? STRICT_INFO : LIBRARY_INFO
+  const libraryInfo = libraryInfoOf(settings.strictness)
   const learn = (slotId: number, client: ClusterClient): Promise<HsmInfo | undefined> =>
     shared.facts.learn(client, openToken(connection, slotId, client).application)
 

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClientResult } from '@hsmlab/client'
 import { type KeyTemplate, NO_CRYPTO_USER } from '@hsmlab/domain/hsm'
+import { refusedBy } from '@hsmlab/ports'
 import type { KeyView } from '@hsmlab/protocol'
 import type { CallResult } from '../call-result.ts'
 import { READ_ONLY_SESSION } from '../refusals.ts'
@@ -17,8 +18,9 @@ export const placeFor = (
   if (session.token.application.loggedIn() === undefined) return E.left(NO_CRYPTO_USER)
   const isTokenKey = ({ CKA_TOKEN }: KeyTemplate): boolean => CKA_TOKEN === true
   const { strictness } = session.token.settings
-  if (!session.readWrite && (templates.some(isTokenKey) || strictness.refuses('read-only-session')))
-    return READ_ONLY_SESSION
+  if (!session.readWrite && templates.some(isTokenKey)) return READ_ONLY_SESSION
+  if (!session.readWrite && strictness.refuses('read-only-session'))
+    return refusedBy('read-only-session', READ_ONLY_SESSION)
   if (templates.every(isTokenKey)) return E.right({ tag: 0 })
   session.madeSessionKeys = true
   return E.right({ tag: session.handle })

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Application, AVAILABILITY_HOLDERS, type ClusterKey } from '@hsmlab/client'
 import { setAttributeCommand, whyUnchangeable } from '@hsmlab/domain/hsm'
 import { CKA, CKA_HSMLAB_AVAILABLE, type CkrName, nameOf, refuse, type Rejection } from '@hsmlab/pkcs11'
+import { refusedBy, byRule } from '@hsmlab/ports'
 import type { KeyView } from '@hsmlab/protocol'
 import { type CallResult, DONE, type Reply } from '../call-result.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from '../attribute.ts'
@@ -77,7 +78,8 @@ const getAttributeValue = async (
   const known = objects.get(object)
   const unknown = known === undefined ? objects.handleOf(object) : undefined
   if (unknown !== undefined) application.countMiss('find', { handle: unknown })
-  if (known === undefined || needsLogin(session.token, known)) return NO_OBJECT
+  if (known === undefined) return NO_OBJECT
+  if (needsLogin(session.token, known)) return refusedBy('public-key-without-login', NO_OBJECT)
   const view = await application.getKey(known.handle)
   if (E.isLeft(view)) return objectRefusal(session, known, view.left)
   const seen = objects.remember(view.right, known.session)
@@ -88,8 +90,9 @@ const getAttributeValue = async (
     !isHidden && asksForClearValue(seen, rooms) ? await clearValue(application, view.right) : E.right(undefined)
   if (E.isLeft(value)) return value
   const readings = readAttributes(seen, rooms, value.right)
-  if (readings.code === 'CKR_ATTRIBUTE_SENSITIVE') end(readings.refusal)
-  return E.right(readings)
+  if (readings.code !== 'CKR_ATTRIBUTE_SENSITIVE' || readings.refusal === undefined) return E.right(readings)
+  end(readings.refusal)
+  return E.right(isHidden ? { ...readings, refusal: byRule('non-sensitive-key', readings.refusal) } : readings)
 }
 
 const findObjectsInit = (session: Session, template: Template): Reply<void> => {

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Text } from '@hsmlab/event-sourcing'
 import { CKF, CKS, CKU, refuse } from '@hsmlab/pkcs11'
+import { refusedBy } from '@hsmlab/ports'
 import { type CallResult, DONE } from '../call-result.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { NOT_INITIALIZED } from '../refusals.ts'
@@ -57,7 +58,8 @@ const openFault = (
   flags: number,
   { requireReadWriteSessions, strictness }: CryptokiSettings,
 ): CallResult<never> | undefined => {
-  if (Math.floor(flags / HAS_CALLBACK) === 1 && strictness.refuses('session-callback')) return NO_CALLBACKS
+  if (Math.floor(flags / HAS_CALLBACK) === 1 && strictness.refuses('session-callback'))
+    return refusedBy('session-callback', NO_CALLBACKS)
   const isSerial = (flags & CKF.CKF_SERIAL_SESSION) !== 0
   const isReadWrite = (flags & CKF.CKF_RW_SESSION) !== 0
   if (requireReadWriteSessions && !(isSerial && isReadWrite)) {

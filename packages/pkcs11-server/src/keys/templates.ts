@@ -9,6 +9,7 @@ import {
   type MutableAttributes,
 } from '@hsmlab/domain/hsm'
 import { CKA, refuse } from '@hsmlab/pkcs11'
+import { refusedBy } from '@hsmlab/ports'
 import type { CallResult } from '../call-result.ts'
 import type { Attribute } from '../attribute.ts'
 import { type AttributeName, invalidValue, type KeyValue, toKeyValue } from './attribute-values.ts'
@@ -47,7 +48,7 @@ export const keyTemplate = (
   if (E.isLeft(stated)) return stated
   const attributes = { ...(stated.right as KeyTemplate), ...IDENTITY[kind] }
   return asksForNonSensitive(attributes) && settings.strictness.refuses('non-sensitive-key')
-    ? E.left(ALWAYS_SENSITIVE)
+    ? refusedBy('non-sensitive-key', E.left(ALWAYS_SENSITIVE))
     : E.right(attributes)
 }
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { LEAVE_OUT, TRUST_IS_FOR_ADMINS } from '@hsmlab/domain/hsm'
 import { CKA, type CkrName, nameOf, refuse } from '@hsmlab/pkcs11'
-import type { Strictness } from '@hsmlab/ports'
+import { refusedBy, ruleNote, type Strictness } from '@hsmlab/ports'
 import type { CallResult } from '../call-result.ts'
 import type { Attribute } from '../attribute.ts'
 import {
@@ -85,12 +85,15 @@ const validateAttribute = (
   }
   const meant = toKeyValue(name, value)
   if (meant === undefined) return E.left(invalidValue(name))
+  if (rule === 'false only') return meant === false ? IGNORED : unfit('CKR_TEMPLATE_INCONSISTENT', type, context)
   if (rule === 'default only' && meant !== constants[name]) {
-    if (name === 'CKA_PRIVATE' && settings.acceptNotPrivate && !settings.strictness.refuses('non-private-key'))
-      return IGNORED
-    if (name === 'CKA_PRIVATE' && meant === false) return NOT_PRIVATE
     if (name === 'CKA_TRUSTED') return E.left({ ...TRUST_IS_FOR_ADMINS, _tag: 'CKR_ATTRIBUTE_VALUE_INVALID' })
-    return onlyValue('CKR_ATTRIBUTE_VALUE_INVALID', name, constants[name], context)
+    const refusal =
+      name === 'CKA_PRIVATE' && meant === false
+        ? NOT_PRIVATE
+        : onlyValue('CKR_ATTRIBUTE_VALUE_INVALID', name, constants[name], context)
+    if (name !== 'CKA_PRIVATE' || !settings.acceptNotPrivate) return refusal
+    return settings.strictness.refuses('non-private-key') ? refusedBy('non-private-key', refusal) : IGNORED
   }
   return meant === (identity[name] ?? meant)
     ? E.right({ name, value: meant })
@@ -121,7 +124,11 @@ export const validateTemplate = (
     if (value !== (stated.get(name) ?? value))
       return refuse('CKR_TEMPLATE_INCONSISTENT', `The template has two different values of ${name}.`)
     if (kind === 'certificate' && stated.has(name) && context.settings.strictness.refuses('repeated-attribute'))
-      return refuse('CKR_TEMPLATE_INCONSISTENT', `The template has ${name} twice.`, 'Give each attribute once.')
+      return refuse(
+        'CKR_TEMPLATE_INCONSISTENT',
+        `The template has ${name} twice.`,
+        `Give each attribute once. ${ruleNote('repeated-attribute')}`,
+      )
     stated.set(name, value)
   }
   const types = new Set(template.map(({ type }) => type))

@@ -1,7 +1,7 @@
 import type { Application } from '@hsmlab/client'
 import { type ClusterMode, weakDigestUnderCurve, type WeakHash, weakHashUnderCurve } from '@hsmlab/crypto'
 import { CKM, refuse } from '@hsmlab/pkcs11'
-import type { Logger } from '@hsmlab/ports'
+import { type Logger, refusedBy } from '@hsmlab/ports'
 import type { CallResult } from '../call-result.ts'
 import type { KeyShape } from '../keys/key-shape.ts'
 import type { CryptokiSettings } from '../settings.ts'
@@ -44,7 +44,7 @@ export const withDigestCheck = (
     sign: async (handle, mechanism, digest) => {
       const weak = weakDigestUnderCurve(digest.length, curve)
       return weak !== undefined && strictness.refuses('weak-ecdsa-hash')
-        ? refusal(context, weak, DIGEST_HINT)
+        ? refusedBy('weak-ecdsa-hash', refusal(context, weak, DIGEST_HINT))
         : application.sign(handle, mechanism, digest)
     },
   }

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Clock, LENIENT, type QuotaMeter, STRICT, type Strictness } from '@hsmlab/ports'
+import { type Clock, type QuotaMeter, type StrictMode, type Strictness, strictnessOf } from '@hsmlab/ports'
 import { type EarlierRefusals, earlierRefusals, type ProfileApi } from '@hsmlab/protocol/local'
 import { type CallCounter, callCounter } from './call-counter.ts'
 
@@ -9,7 +9,7 @@ export interface CallProfiler {
   /** `undefined` while no calls are to be counted. */
   readonly counter: () => CallCounter | undefined
   /** The service's strictness. It reports the use of leniencies and extensions to the running profile. */
-  readonly strictness: (isStrict: boolean) => Strictness
+  readonly strictness: (mode: StrictMode) => Strictness
   readonly quotaMeter: QuotaMeter
   /** These are kept even if no profile runs, because `hsmlab run` reports them after every failure. */
   readonly refusals: EarlierRefusals
@@ -26,14 +26,18 @@ export const callProfiler = (clock: Pick<Clock, 'wallMicros'>, isPaused = (): bo
   const counter = (): CallCounter | undefined => (running === undefined || isPaused() ? undefined : running)
   const isOn = (): boolean => counter() !== undefined
   const noteExtension: Strictness['noteExtension'] = (extension) => counter()?.countDifference(extension)
-  const observed: Strictness = {
-    ...LENIENT,
-    noteExtension,
-    isChecked: isOn,
-    refuses: (leniency) => {
-      counter()?.countDifference(leniency)
-      return false
-    },
+  const strictness = (mode: StrictMode): Strictness => {
+    const { enforces, isChecked } = strictnessOf(mode)
+    return {
+      enforces,
+      noteExtension,
+      isChecked: () => isChecked() || isOn(),
+      refuses: (leniency) => {
+        if (enforces(leniency)) return true
+        counter()?.countDifference(leniency)
+        return false
+      },
+    }
   }
   return {
     api: {
@@ -48,7 +52,7 @@ export const callProfiler = (clock: Pick<Clock, 'wallMicros'>, isPaused = (): bo
       },
     },
     counter,
-    strictness: (isStrict) => (isStrict ? { ...STRICT, noteExtension } : observed),
+    strictness,
     quotaMeter: { isOn, count: (quota) => counter()?.countQuota(quota) },
     refusals: earlierRefusals(clock.wallMicros()),
   }

@@ -12,6 +12,11 @@ export const EXTENSION_TEXTS: Readonly<Record<Extension, readonly [evidence: str
     "CloudHSM's C_SetAttributeValue changes only certificates. Create the key with its final attributes, or change it with CloudHSM CLI.",
   ],
   'unlisted-slot': LENIENCY_TEXTS['slot-number'],
+  'cluster-by-ca': LENIENCY_TEXTS['client-address'],
+  'oaep-label': [
+    'RSA-OAEP was used with a label.',
+    'One user found in 2019 that CloudHSM takes no label. Leave it out, or try it on a real cluster.',
+  ],
   'hsm1-cluster': [
     'A cluster of type hsm1.medium was created because of the option --allow-hsm1.',
     'AWS no longer creates such clusters. Use hsm2m.medium.',

@@ -14,6 +14,10 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'The program started although no reachable HSM had one of its configured addresses.',
     'On AWS, the start fails. Run the configure tool with --cluster-id before each start of the program.',
   ],
+  'client-address': [
+    'A client had no HSM address, although a configure tool had written into its installation.',
+    'On AWS, the client cannot start. Each client has its own configure tool: run it with -a or --cluster-id.',
+  ],
   'cluster-ca': [
     "A configured client had no CA certificate, or one that did not sign the cluster's certificate.",
     "On AWS, the client cannot connect. Copy the cluster's customerCA.crt to the client, or name it with --hsm-ca-cert.",
@@ -177,10 +181,6 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
   'change-during-join': [
     'A user, quorum or mTLS setting was changed after CreateHsm, without DescribeClusters in between.',
     'On AWS, the new HSM can miss that change permanently. Wait until the HSM is ACTIVE.',
-  ],
-  'dual-stack': [
-    'CreateCluster requested DUALSTACK in subnets without IPv6 ranges.',
-    'AWS refuses this. Give the VPC and subnets IPv6 ranges on AWS, or use the network type IPV4.',
   ],
   'federated-cluster': [
     "A federated user created an account's first cluster.",

@@ -113,6 +113,8 @@ export const ApiStatus = t.intersection([
   optional({
     /** True if the instance was started with `--strict`. */
     strict: t.boolean,
+    /** The rules that strict mode does not enforce. */
+    allowedRules: t.readonlyArray(t.string),
     /** The controller does not answer, so the clusters are unknown. */
     controllerAway: t.boolean,
     /** The services, if each runs in its own process. */

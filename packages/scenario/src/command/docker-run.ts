@@ -29,6 +29,7 @@ const CONTROL_MILLIS_MAX = 60_000
 /**
  * The container gets what a process on the host has: the loopback ports, the data folder with its owner's rights, the module, the standard
  * input, and the variables except those that name other files. Without an init process, the program would ignore signals.
+ * Docker adds the proxy of its config.json, which the host's variables may not show, so loopback is always added to the exceptions.
  */
 const WRAPPER = String.raw`
 [ "$1 $2" != 'container run' ] || shift
@@ -40,9 +41,15 @@ for argument; do
   if [ "$argument$connects" = --hsmlab ]; then connects=yes; else set -- "$@" "$argument"; fi
 done
 if [ -n "$connects" ]; then
-  for name in $(env | sed -nE 's/^((AWS|HSMLAB|CLOUDHSM|P11_KIT)_[A-Z0-9_]+|PORT|NO_PROXY|no_proxy)=.*/\1/p'); do
+  for name in $(env | sed -nE 's/^((AWS|HSMLAB|CLOUDHSM|P11_KIT)_[A-Z0-9_]+|PORT)=.*/\1/p'); do
     case $name in *_FILE | *_FILENAME | AWS_CA_BUNDLE) ;; *) set -- --env "$name" "$@" ;; esac
   done
+  config=$DOCKER_CONFIG
+  [ -n "$config" ] || config=$HOME/.docker
+  listed=$(sed -nE 's/.*"noProxy"[[:space:]]*:[[:space:]]*"([^"]*)".*/\1/p' "$config/config.json" 2>/dev/null)
+  direct=$(printf %s "$listed,$no_proxy,$NO_PROXY,127.0.0.1,localhost,.localhost" | tr -s ' \n,' ,,, | sed 's/^,//')
+  case ,$direct in *,\*,*) direct='*' ;; esac
+  set -- --env "NO_PROXY=$direct" --env "no_proxy=$direct" "$@"
   sockets=$(echo "$P11_KIT_SERVER_ADDRESS" | sed -nE 's|^unix:path=(.+)/.*|\1|p')
   [ "$sockets" != "$HSMLAB_DATA" ] || sockets=
   for path in "$HSMLAB_DATA" "$sockets" "$HSMLAB_RUN"; do

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Ask, AwsError, Call, Outcome } from '@hsmlab/aws-front'
+import { type Ask, type AwsError, type Call, failedByRule, type Outcome } from '@hsmlab/aws-front'
 import { drawEc2Id } from '@hsmlab/domain/cluster'
 import { partitionOf } from '@hsmlab/policy'
 import type * as aws from '../../model.ts'
@@ -59,7 +59,8 @@ export const findProfile = async (
   const found = await lookUp(ebs, named, call)
   if (E.isLeft(found)) return found
   if (found.right !== undefined) return E.right({ Arn: found.right.Arn, Id: found.right.InstanceProfileId })
-  if ((arn === '' ? NAME.test(name) : ARN.test(arn)) && !ebs.strictness.refuses('instance-profile')) {
+  if (arn === '' ? NAME.test(name) : ARN.test(arn)) {
+    if (ebs.strictness.refuses('instance-profile')) return failedByRule('instance-profile', invalidProfile(named))
     const { account, region } = call.caller.accountRegion
     return E.right({ Arn: arn || `arn:${partitionOf(region)}:iam::${account}:instance-profile/${name}` })
   }

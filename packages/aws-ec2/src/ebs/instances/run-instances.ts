@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Call, Outcome } from '@hsmlab/aws-front'
+import { type Call, failedByRule, type Outcome } from '@hsmlab/aws-front'
 import { fromAwsTags } from '@hsmlab/aws-kit'
 import { tagsFault } from '../../network/tagging.ts'
 import { drawEc2Id, type Tag } from '@hsmlab/domain/cluster'
@@ -97,7 +97,9 @@ const check = (ebs: Ebs, input: In<'RunInstances'>, call: Call): Outcome<void> =
   const keyName = given(input.KeyName)
   const isMissing =
     keyName !== undefined && keyPairNamed(ebs.log.state(), call.caller.accountRegion, keyName) === undefined
-  return isMissing && ebs.strictness.refuses('key-pair') ? noSuchKeyPair(keyName) : E.right(undefined)
+  return isMissing && ebs.strictness.refuses('key-pair')
+    ? failedByRule('key-pair', noSuchKeyPair(keyName))
+    : E.right(undefined)
 }
 
 /** The addresses of the new instances. An existing network interface in the request already has an address. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { failedByRule, type Outcome } from '@hsmlab/aws-front'
 import { type AccountRegion, isOf } from '@hsmlab/domain/cluster'
 import type { Ebs } from '../ebs.ts'
 import { incorrectState, noSuchSnapshot, refuse } from '../refusals.ts'
@@ -55,7 +55,9 @@ export const findSnapshot = (
   }
   const snapshot = state.snapshots.get(snapshotId)
   if (snapshot === undefined || !isOf(accountRegion)(snapshot)) return noSuchSnapshot(snapshotId)
-  return completeBy !== undefined && isUnusable(completeBy, snapshot)
-    ? incorrectState(`Snapshot is in invalid state - ${snapshot.failure === undefined ? 'pending' : 'error'}`)
-    : E.right(snapshot)
+  if (completeBy === undefined || !isUnusable(completeBy, snapshot)) return E.right(snapshot)
+  const refusal = incorrectState(
+    `Snapshot is in invalid state - ${snapshot.failure === undefined ? 'pending' : 'error'}`,
+  )
+  return snapshot.completedAt === undefined ? refusal : failedByRule('new-snapshot', refusal)
 }

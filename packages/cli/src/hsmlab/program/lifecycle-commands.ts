@@ -2,7 +2,7 @@ import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, isRemote } from '@hsmlab/adapter-node/local'
 import { type ClientPlace, CLUSTER_GROUP, type ClusterMode } from '@hsmlab/domain/cluster'
-import type { LogLevel } from '@hsmlab/ports'
+import type { Leniency, LogLevel } from '@hsmlab/ports'
 import { hideLogins, type NatsOptions, type UpOptions } from '@hsmlab/instance'
 import { type ClientSwitches, readAddress } from '@hsmlab/instance/facts'
 import type { Problem } from '@hsmlab/protocol/local'
@@ -45,6 +45,7 @@ export type Up = Common &
     timeScale?: 'real'
     capacity?: string
     strict?: boolean
+    allowRule: ReadonlyArray<Leniency>
     hsms?: number
     requireHit?: boolean
     hsmQuota?: number
@@ -142,6 +143,7 @@ export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptio
     realTime: timeScale === 'real',
     capacity,
     strict: options.strict,
+    allowedRules: options.allowRule,
     hsmQuota,
     allowHsm1,
     metricsPort,

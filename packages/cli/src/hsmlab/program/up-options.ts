@@ -7,6 +7,7 @@ import {
   readAddress,
   readListenAddress,
   readOrigin,
+  readRules,
   READY_MADE,
 } from '@hsmlab/instance/facts'
 import {
@@ -56,6 +57,12 @@ const originArgument = (text: string, before: ReadonlyArray<string>): ReadonlyAr
   throw new InvalidArgumentError(ORIGIN_EXPECTED)
 }
 
+const ruleArgument = (text: string, before: ReadonlyArray<string>): ReadonlyArray<string> => {
+  const rules = readRules([...before, text].join())
+  if (rules._tag === 'Right') return rules.right
+  throw new InvalidArgumentError(rules.left)
+}
+
 const subnetId = textArgument(PLACE_PATTERNS.subnetId, 'A subnet id, such as subnet-0123456789abcdef0.')
 const clientAddress = textArgument(PLACE_PATTERNS.address, 'An IPv4 address, such as 10.0.1.77.')
 const groupId = textArgument(PLACE_PATTERNS.group, `The id of a security group, or ${CLUSTER_GROUP}.`)
@@ -89,6 +96,12 @@ const addBehaviourOptions = (up: Command): Command =>
       'behave like AWS where hsmlab is more lenient; for example, calls to a lost HSM fail [HSMLAB_STRICT]',
     )
     .addOption(new Option('--no-strict', 'turn off strict mode').hideHelp())
+    .option(
+      '--allow-rule <NAME>',
+      'turn off the strict rule that a refusal names; the profile still warns; repeatable [HSMLAB_ALLOW_RULE]',
+      ruleArgument,
+      [],
+    )
     .option('--iam <FILE>', 'verify request signatures, and enforce the IAM users and policies in this file')
     .addOption(new Option('--time-scale <SCALE>', 'let state changes take as long as on AWS').choices(['real']))
     .addOption(

@@ -1,6 +1,7 @@
 import type { Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Environment } from '@hsmlab/adapter-node/local'
+import { regionWarning } from '@hsmlab/domain/cluster'
 import type { SettingsOrigin } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Limit } from '@hsmlab/profile'
@@ -30,8 +31,7 @@ export type SettingsReader = Readonly<{
   onlyProject?: boolean
 }>
 
-/** Sets the options of `command` from its settings file, which `--config` can name. Command-line options take precedence. */
-export const withSettings = async (
+const applySettings = async (
   command: Command,
   { environment, warn, options = command.options, ignored = () => [], onlyProject }: SettingsReader,
 ): Promise<E.Either<Problem, ResolvedSettings>> => {
@@ -62,6 +62,18 @@ export const withSettings = async (
   ]
   if (isProject && sentences.length > 0) warn(`${file}: ${sentences.join(' ')}`)
   return E.right({ origin: { file, isProject }, args: used.flatMap(({ args }) => args) })
+}
+
+/**
+ * Sets the options of `command` from its settings file, which `--config` can name. Command-line options take precedence. Warns of a Region
+ * without CloudHSM.
+ */
+export const withSettings: typeof applySettings = async (command, reader) => {
+  const applied = await applySettings(command, reader)
+  const { region: regions = [] } = command.opts<{ region?: ReadonlyArray<string> }>()
+  const warning = regionWarning(regions[0] ?? reader.environment['HSMLAB_REGION'] ?? '')
+  if (warning !== undefined) reader.warn(warning)
+  return applied
 }
 
 /** The limits of the profile in the settings file of `command`. */

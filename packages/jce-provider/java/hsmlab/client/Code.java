@@ -5,6 +5,7 @@ public final class Code {
   public static final long OK = 0;
   public static final long FUNCTION_FAILED = 6;
   public static final long ARGUMENTS_BAD = 7;
+  public static final long ACTION_PROHIBITED = 0x1b;
   public static final long DEVICE_ERROR = 0x30;
   public static final long DEVICE_REMOVED = 0x32;
   public static final long ENCRYPTED_DATA_INVALID = 0x40;

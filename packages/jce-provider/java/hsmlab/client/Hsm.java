@@ -196,17 +196,15 @@ public final class Hsm {
     return refusal;
   }
 
-  /** Reports that the provider has allowed something that `--strict` refuses. */
-  public void noteLeniency(String leniency) {
+  /** Call this when a request needs the leniency. True if hsmlab enforces its rule. Otherwise a running profile counts the use. */
+  public boolean refuses(String leniency) {
     Connection current = connection;
-    if (current != null && !current.isBroken()) Reports.sendLeniency(current, leniency);
+    return current == null || current.isBroken() ? isStrict() : Reports.sendLeniency(current, leniency);
   }
 
-  /** Call this when a request needs the leniency. True in strict mode. Otherwise a running profile counts the use. */
-  public boolean refuses(String leniency) {
-    if (isStrict()) return true;
-    noteLeniency(leniency);
-    return false;
+  /** The end of every message with which strict mode refuses a request. */
+  public static String ruleNote(String rule) {
+    return " [strict rule " + rule + "; --allow-rule turns it off]";
   }
 
   /** Whether an option is enabled in the settings. */
@@ -224,7 +222,8 @@ public final class Hsm {
     Session session = anySession();
     if (!isLoginReset && (!isStrict || !hasOldHandles)) return session;
     giveBack(session);
-    String why = isLoginReset ? "A reset of hsmlab has ended the login." : "With --strict, a login ends with the connection.";
+    String why = isLoginReset ? "A reset of hsmlab has ended the login."
+        : "With --strict, a login ends with the connection." + ruleNote("explicit-login");
     throw logged(new HsmException(Code.USER_NOT_LOGGED_IN, why));
   }
 
@@ -264,8 +263,8 @@ public final class Hsm {
     return pin != null || (isStrict && isConnected() && !hasOldHandles && call(Session::isLoggedIn));
   }
 
-  /** Whether hsmlab runs with `--strict`. False before the first connection. */
-  public synchronized boolean isStrict() {
+  /** Whether hsmlab enforces the rule explicit-login. False before the first connection. */
+  private synchronized boolean isStrict() {
     return isStrict;
   }
 

@@ -5,6 +5,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Finds the settings and the hsmlab instance in the lookup order that all clients use (docs/reference/client.md). */
 public final class Places {
@@ -12,6 +13,8 @@ public final class Places {
   private static final String SETTINGS = "etc/" + NAME;
   /** The original settings that `hsmlab install-client` writes, relative to the parent of the settings folder. */
   private static final String UNCONFIGURED = "lib/hsmlab/unconfigured.cfg";
+  private static final String DEFAULT = "lib/cloudhsm-default.cfg";
+  private static final List<String> TOOLS = List.of("pkcs11", "cli", "jce", "dyn", "openssl-provider", "ksp");
   private static final Path OF_AWS = Platform.AWS_SETTINGS.resolve(NAME);
 
   private Places() {}
@@ -72,7 +75,23 @@ public final class Places {
     if (inData != null) return inData;
     // Maven copies the jar out of its folder. The settings of AWS's own client are not meant for a local hsmlab instance.
     boolean isMeant = data == null || (isDataNamed && Files.exists(unconfiguredOf(OF_AWS)));
-    return isMeant && Files.exists(OF_AWS) ? OF_AWS : null;
+    return isMeant && Files.exists(orDefault(OF_AWS)) ? orDefault(OF_AWS) : null;
+  }
+
+  /** Under Compose, the settings folder may be empty. */
+  private static Path orDefault(Path settings) {
+    return Files.exists(settings) ? settings : settings.getParent().resolveSibling(DEFAULT);
+  }
+
+  /** The tools whose files were changed, if `home` is the folder of an installed client. */
+  static List<String> configuredTools(Path home) {
+    if (!Files.exists(home.resolve(UNCONFIGURED))) return List.of();
+    Path folder = home.equals(Platform.AWS_SETTINGS.getParent()) ? Platform.AWS_SETTINGS : home.resolve("etc");
+    return TOOLS.stream().filter(tool -> isChanged(folder.resolve("cloudhsm-" + tool + ".cfg"))).toList();
+  }
+
+  private static boolean isChanged(Path settings) {
+    return Files.exists(settings) && !isUnconfigured(settings);
   }
 
   private static Path unconfiguredOf(Path settings) {
@@ -92,7 +111,7 @@ public final class Places {
     try {
       Path jar = Path.of(Places.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       Path prefix = jar.toRealPath().getParent().getParent();
-      return prefix.equals(Platform.AWS_PROGRAMS) ? OF_AWS : prefix.resolve(SETTINGS);
+      return orDefault(prefix.equals(Platform.AWS_PROGRAMS) ? OF_AWS : prefix.resolve(SETTINGS));
     } catch (URISyntaxException | IOException | RuntimeException unknown) {
       return null;
     }

@@ -41,18 +41,20 @@ final class Reports {
     exchange(connection, serviceOf(refusal), reason);
   }
 
-  /** Reports that the provider has allowed something that `--strict` refuses, for `hsmlab run --profile`. */
-  static void sendLeniency(Connection connection, String leniency) {
-    exchange(connection, "Leniency", leniency);
+  /** Reports that a request needs a leniency, for `hsmlab run --profile`. Returns true if strict mode refuses it. */
+  static boolean sendLeniency(Connection connection, String leniency) {
+    return exchange(connection, "Leniency", leniency) == Code.ACTION_PROHIBITED;
   }
 
-  private static void exchange(Connection connection, String name, String reason) {
+  private static long exchange(Connection connection, String name, String reason) {
     byte[] service = name.getBytes(StandardCharsets.UTF_8);
     byte[] text = reason.substring(0, Math.min(reason.length(), CHARACTERS_MAX)).getBytes(StandardCharsets.UTF_8);
     try {
       connection.exchange(new Request(Call.REPORT).string(service).u64(Code.ARGUMENTS_BAD).string(text));
+      return 0;
     } catch (HsmException answer) {
       // hsmlab responds to a report with the reported error.
+      return answer.code;
     }
   }
 }

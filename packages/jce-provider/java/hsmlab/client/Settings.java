@@ -221,6 +221,7 @@ public final class Settings {
   /** The settings to send to hsmlab, which applies the options and reports errors with file and line. The CA is added on the same line. */
   byte[] forInstance() {
     String member = "\"hsm_ca_certificates\":" + Json.write(List.of(text == null ? "" : caAsPem())) + ",";
+    if (file != null) member += "\"configured_tools\":" + Json.write(Places.configuredTools(home)) + ",";
     String whole = (text == null ? Json.write(root) : text).replaceFirst("(?=\"clusters\"\\s*:)", Matcher.quoteReplacement(member));
     return (whole + "\0jce\0" + name()).getBytes(StandardCharsets.UTF_8);
   }

@@ -153,7 +153,8 @@ final class HsmCipher extends CipherSpi {
       byte[] all = Arrays.copyOf(data.toByteArray(), data.size() + last.length);
       System.arraycopy(last, 0, all, data.size(), last.length);
       if (scheme.mode() == CipherScheme.Mode.GCM && isSealing() && all.length > GCM_BYTES_MAX && hsm.refuses("long-gcm-message")) {
-        throw new IllegalBlockSizeException("CloudHSM's provider encrypts at most 16,000 bytes with AES-GCM. Encrypt the data in pieces.");
+        throw new IllegalBlockSizeException("CloudHSM's provider encrypts at most 16,000 bytes with AES-GCM. Encrypt the data in pieces."
+            + Hsm.ruleNote("long-gcm-message"));
       }
       byte[] result = blocks == null ? inHsm(parameters.iv(), all, false) : blocks.finish(last);
       isShort = result.length > room;
@@ -200,7 +201,8 @@ final class HsmCipher extends CipherSpi {
       throw hsm.logged(new InvalidKeyException("This cipher unwraps secret keys only. Use AESWrap/ECB/PKCS5Padding."));
     }
     if (Arrays.equals(parameters.iv(), new byte[CipherScheme.AES_BLOCK]) && hsm.refuses("zero-iv-unwrap")) {
-      throw hsm.logged(new InvalidKeyException("hsm2m.medium does not unwrap with an IV of zeros. Wrap the key with a random IV."));
+      throw hsm.logged(new InvalidKeyException("hsm2m.medium does not unwrap with an IV of zeros. Wrap the key with a random IV."
+          + Hsm.ruleNote("zero-iv-unwrap")));
     }
     return Import.create(hsm, kind, template.set(CKA_VALUE, inHsm(parameters.iv(), wrapped, false)), algorithm);
   }

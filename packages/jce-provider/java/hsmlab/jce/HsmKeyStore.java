@@ -144,7 +144,8 @@ public final class HsmKeyStore extends KeyStoreSpi {
       throw hsm.logged(new KeyStoreException("The alias " + alias + " is that of a key. Give its chain to setKeyEntry."));
     }
     if (file.trusted.containsKey(alias) && hsm.refuses("certificate-alias")) {
-      throw hsm.logged(new KeyStoreException("The alias " + alias + " is that of a certificate. Call deleteEntry first."));
+      throw hsm.logged(new KeyStoreException("The alias " + alias + " is that of a certificate. Call deleteEntry first."
+          + Hsm.ruleNote("certificate-alias")));
     }
     file.trusted.put(alias, certificate);
   }

@@ -40,12 +40,8 @@ public class CloudHsmProvider extends AuthProvider {
   }
 
   private static Place defaultPlace() throws IOException, ProviderInitializationException {
-    if (ofDefault == null) return Places.find();
-    if (!ofDefault.isStrict()) {
-      ofDefault.noteLeniency("second-provider");
-      return Places.find();
-    }
-    String fix = "Use the first provider: Security.getProvider(\"CloudHSM\").";
+    if (ofDefault == null || !ofDefault.refuses("second-provider")) return Places.find();
+    String fix = "Use the first provider: Security.getProvider(\"CloudHSM\")." + Hsm.ruleNote("second-provider");
     throw ofDefault.logged(new ProviderInitializationException("HSM connection is already initialized. " + fix));
   }
 
