@@ -11,12 +11,15 @@ FROM ${NODE_IMAGE} AS build
 WORKDIR /build
 COPY . .
 ARG NPM_CA_FILE=
-RUN if [ ! -d node_modules ]; then \
+# Debian's JDK cannot be installed without the folder for its manual pages, which slim images lack.
+RUN set -e; if [ ! -d node_modules ]; then \
       if [ -n "$NPM_CA_FILE" ]; then export NODE_EXTRA_CA_CERTS="/build/$NPM_CA_FILE"; fi; \
-      if ! command -v cc && command -v apt-get; then \
-        apt-get update && apt-get install --yes --no-install-recommends gcc libc6-dev; \
+      if ! { command -v cc && command -v javac; } && command -v apt-get; then \
+        mkdir -p /usr/share/man/man1; \
+        apt-get update; \
+        apt-get install --yes --no-install-recommends gcc libc6-dev default-jdk-headless; \
       fi; \
-      npm ci && npm run prepare && npm prune --omit=dev; \
+      npm ci; npm run prepare; npm prune --omit=dev; \
     fi
 # What runs is bundled; only the native part of classic-level is looked up at run time.
 RUN mkdir -p /app/bin /app/packages/cli/dist \
@@ -30,15 +33,15 @@ RUN mkdir -p /app/bin /app/packages/cli/dist \
     && for name in hsmlab cloudhsm-cli configure-cli configure-pkcs11 configure-jce configure-dyn configure-openssl-provider; do \
          ln -s "../packages/cli/bin/$name.mjs" "/app/bin/$name"; \
        done \
-    && for dist in packages/pkcs11-module/dist packages/adapter-postgres/dist; do \
-         mkdir -p "/app/$dist" && for library in "$dist"/*.so; do [ ! -e "$library" ] || cp "$library" "/app/$dist/"; done; \
+    && for dist in packages/pkcs11-module/dist packages/adapter-postgres/dist packages/jce-provider/dist; do \
+         mkdir -p "/app/$dist" && for library in "$dist"/*.so "$dist"/*.jar; do [ ! -e "$library" ] || cp "$library" "/app/$dist/"; done; \
        done
 
 RUN node scripts/build/precompile.mjs /app/packages/cli/dist/bundle/*.bundle.js
 
 # The client, for the images of programs: COPY --from=hsmlab /opt/cloudhsm /opt/cloudhsm
 # The image runs as another user, who must be able to read the files whatever the umask of the clone was.
-RUN node packages/cli/bin/hsmlab.mjs install-client && chmod -R a+rX /app /opt/cloudhsm
+RUN node scripts/container/build-client.mjs && chmod -R a+rX /app /opt/cloudhsm
 
 FROM ${NODE_IMAGE}
 WORKDIR /app

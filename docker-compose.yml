@@ -43,13 +43,13 @@ x-nats: &nats
   command: ['-c', '/data/nats.conf']
   depends_on: *after-instance
   # Healthy: it has a leader to follow, its part of every stream is up to date, and the cluster has three members, which
-  # each stream needs.
+  # each stream needs. BusyBox's wget ignores no_proxy, so -Y turns the proxy off.
   healthcheck:
     test:
       - CMD-SHELL
       - >-
-        wget -q -O /dev/null http://127.0.0.1:8222/healthz &&
-        wget -q -O - http://127.0.0.1:8222/jsz | grep -q '"cluster_size": 3'
+        wget -Y off -q -O /dev/null http://127.0.0.1:8222/healthz &&
+        wget -Y off -q -O - http://127.0.0.1:8222/jsz | grep -q '"cluster_size": 3'
     interval: 5s
     timeout: 15s
     start_period: 600s
@@ -60,6 +60,7 @@ x-service-environment: &environment
   HSMLAB_HOST: 0.0.0.0
   HSMLAB_METRICS_PORT: '9464'
   HSMLAB_STRICT: ${HSMLAB_STRICT:-false}
+  HSMLAB_ALLOW_RULE: ${HSMLAB_ALLOW_RULE:-}
   HSMLAB_HEALTH_SOCKET: /tmp/health.sock
 
 x-after-nats: &after-nats
@@ -88,6 +89,7 @@ services:
       HSMLAB_DATA: /data
       HSMLAB_HOST_DATA: ${HSMLAB_COMPOSE_DATA:-}
       HSMLAB_REGION: ${HSMLAB_REGION:-}
+      HSMLAB_JCE_JAR: ${HSMLAB_JCE_JAR:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
     volumes:
       - ${HSMLAB_COMPOSE_DATA:-operator}:/data
@@ -257,11 +259,14 @@ services:
       HSMLAB_ENDPOINT: http://127.0.0.1:${HSMLAB_PORT:-4580}
       HSMLAB_CONSOLE_URL: http://127.0.0.1:${HSMLAB_CONSOLE_PORT:-4581}
       HSMLAB_STRICT: ${HSMLAB_STRICT:-false}
+      HSMLAB_ALLOW_RULE: ${HSMLAB_ALLOW_RULE:-}
       HSMLAB_VERSION: 0.7.0 # Only images up to 0.5.0 read it.
       HSMLAB_MODE: ${HSMLAB_MODE:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
+      HSMLAB_CLUSTER_ID_FILE: /programs/cluster-id
     volumes:
       - ${HSMLAB_COMPOSE_DATA:-operator}:/data
+      - programs:/programs
     ports:
       - '127.0.0.1:${HSMLAB_CONSOLE_PORT:-4581}:4581'
     networks:
@@ -347,6 +352,6 @@ volumes:
   audit-sink: {}
   client-proxy: {}
   operator: {}
-  # hsmlab's client, with the address of the client proxy and the CA certificate. Your containers mount it at /opt/cloudhsm.
+  # hsmlab's client, with the cluster's CA certificate and id. Your containers mount it at /opt/cloudhsm, as compose/client.yml does.
   programs: {}
   postgres: {}

@@ -1,4 +1,4 @@
-# hsmlab's Compose services, plus an application. It needs Compose 2.20 or newer.
+# hsmlab's Compose services, plus an application. It needs Compose 2.40 or newer.
 name: hsmlab-example
 
 include:
@@ -36,19 +36,9 @@ services:
       target: careless
       args:
         BASE_IMAGE: ${BASE_IMAGE:-debian:trixie-slim}
-    depends_on:
-      operator:
-        condition: service_healthy
-    environment:
-      AWS_ENDPOINT_URL: http://region:4580 # hsmlab's client resolves HSM addresses through it too.
-      AWS_REGION: ${HSMLAB_REGION:-us-east-1}
-      AWS_ACCESS_KEY_ID: '000000000000'
-      AWS_SECRET_ACCESS_KEY: hsmlab
-    volumes:
-      - programs:/opt/cloudhsm:ro
+    extends: { file: ../../compose/client.yml, service: client }
     ports:
       - '127.0.0.1::8080'
-    networks: [programs]
     restart: unless-stopped
     init: true
 

@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
@@ -8,12 +8,30 @@ import { join } from 'node:path'
 
 const [CLIENT, VOLUME] = ['/opt/cloudhsm', '/programs']
 
-for (const name of readdirSync(CLIENT)) cpSync(join(CLIENT, name), join(VOLUME, name), { recursive: true })
-
-const etc = join(VOLUME, 'etc')
-for (const name of readdirSync(etc).filter((each) => each.endsWith('.cfg'))) {
-  const path = join(etc, name)
-  writeFileSync(path, readFileSync(path, 'utf8').replaceAll('%%HSM_IP_ADDRESS%%', 'client-proxy'))
+const jar = process.env.HSMLAB_JCE_JAR || undefined
+if (jar !== undefined && !/^[\w.-]+\.jar$/.test(jar)) {
+  console.error(`HSMLAB_JCE_JAR: ${jar}. Set it to a file name without a folder, such as cloudhsm-jce-5.16.2.jar.`)
+  process.exit(1)
 }
-rmSync(join(etc, 'customerCA.crt'), { force: true })
-symlinkSync('../customerCA.crt', join(etc, 'customerCA.crt'))
+
+for (const name of ['java', 'MISSING']) rmSync(join(VOLUME, name), { recursive: true, force: true })
+for (const name of readdirSync(CLIENT)) {
+  const [from, to] = [join(CLIENT, name), join(VOLUME, name)]
+  if (name === 'MISSING') process.stderr.write(readFileSync(from))
+  if (name === 'java' && jar !== undefined)
+    cpSync(join(from, readdirSync(from)[0]), join(to, jar), { dereference: true })
+  else cpSync(from, to, { recursive: true, verbatimSymlinks: true })
+}
+
+const settings = JSON.parse(readFileSync(join(CLIENT, 'etc/cloudhsm-cli.cfg'), 'utf8'))
+const write = (path, content) => writeFileSync(join(VOLUME, path), `${JSON.stringify(content, undefined, 2)}\n`)
+const [{ cluster }] = settings.clusters
+cluster.servers[0].hostname = 'client-proxy'
+for (const name of readdirSync(join(CLIENT, 'etc'))) write(join('etc', name), settings)
+rmSync(join(VOLUME, 'etc/customerCA.crt'), { force: true })
+symlinkSync('../customerCA.crt', join(VOLUME, 'etc/customerCA.crt'))
+
+// compose/client.yml gives each container an empty tmpfs for these folders, which gets the mode of its mount point.
+for (const name of ['etc', 'run']) chmodSync(join(VOLUME, name), 0o1777)
+cluster.hsm_ca_file = 'customerCA.crt'
+write('lib/cloudhsm-default.cfg', { is_default: true, ...settings })

@@ -28,6 +28,10 @@ test('docker run gives the same results as a process on the host, and leaves no 
   await writeFile(join(folder, 'Dockerfile'), DOCKERFILE)
   await type('docker build --tag signer .')
 
+  const request =
+    'import os, urllib.request as r; print(r.urlopen(os.environ["AWS_ENDPOINT_URL"] + "/health").status, os.environ["no_proxy"])'
+  t.regex(await type(`hsmlab run -- ${IN_CONTAINER} python3 -c '${request}'`), /^200 \.company\.test,/m)
+
   /** The ids of the findings, and the exit code. */
   const verdictOf = async (line: string): Promise<string> => {
     const output = await type(`${line} && echo 'status 0' || echo "status $?"`)
@@ -53,4 +57,5 @@ test('docker run gives the same results as a process on the host, and leaves no 
 
   t.regex(await type(`! ${search.replace('--hsmlab', '--hsmlab --name fixed')}`), /Docker has failed.*leave out --name/)
   for (const signal of ['INT', 'KILL']) await type(interrupted(signal))
+  t.is(await terminal.proxied(), '')
 })

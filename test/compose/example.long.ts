@@ -65,4 +65,5 @@ test('in examples/compose, the signer outlasts lost zones, and the incidents giv
   t.regex(await readFile(join(folder, 'hsmlab-reports/incidents.json'), 'utf8'), /kill-az us-east-1/)
   t.is(await type(STATE), before)
   t.regex(await type('docker compose exec -T operator hsmlab audit verify', down), /complete and unaltered/)
+  t.is(await terminal.proxied(), '')
 })

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { temporaryFolder } from '../support/ci/machine.ts'
 import { makeDebianImage } from '../support/compose/debian-image.ts'
-import { DEBIAN_IMAGE, NODE_IMAGE, withStrictModes } from '../support/compose/images.ts'
+import { copyNodeLicence, DEBIAN_IMAGE, NODE_IMAGE, withStrictModes } from '../support/compose/images.ts'
 import { commandsUnder, openTerminal, type Terminal } from '../support/compose/terminal.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
@@ -21,7 +21,7 @@ const makeClone = async (t: ExecutionContext): Promise<string> => {
   return withStrictModes(clone)
 }
 
-/** Builds an image with Node, npm and a C compiler. The tests' Docker has no network, so npm's cache is filled on the host. */
+/** Builds an image with Node, npm, a C compiler and a JDK. The tests' Docker has no network, so npm's cache is filled on the host. */
 const makeBuildImage = async (t: ExecutionContext, { dockerd }: Terminal): Promise<void> => {
   const [overlay, scratch, npm] = [await temporaryFolder(t), await makeClone(t), toolOf(t, 'npm')]
   const fetched = await run(npm, ['ci', '--ignore-scripts', '--no-audit', '--cache', join(overlay, 'npm')], {
@@ -35,10 +35,16 @@ const makeBuildImage = async (t: ExecutionContext, { dockerd }: Terminal): Promi
     recursive: true,
     verbatimSymlinks: true,
   })
+  copyNodeLicence(join(overlay, 'usr/local'))
   await symlink('../npm/bin/npm-cli.js', join(overlay, 'usr/local/bin/npm'))
   const registry = (await run(npm, ['config', 'get', 'registry'])).stdout.toString().trim()
   const variables = { npm_config_cache: '/npm', npm_config_offline: 'true', npm_config_registry: registry }
-  await makeDebianImage(t, dockerd, { image: NODE_IMAGE, packages: ['gcc', 'libc6-dev'], overlay, variables })
+  await makeDebianImage(t, dockerd, {
+    image: NODE_IMAGE,
+    packages: ['gcc', 'libc6-dev', 'openjdk-17-jdk-headless'],
+    overlay,
+    variables,
+  })
 }
 
 test('the commands of docs/guides/compose.md need only a fresh clone and Compose v2', async (t) => {
@@ -58,7 +64,7 @@ test('the commands of docs/guides/compose.md need only a fresh clone and Compose
 
   const first = await type(commandsUnder(PAGE, 'Docker Compose'))
   t.regex(first, /added \d+ packages/)
-  t.notRegex(first, /Pulling/)
+  t.notRegex(first, /Pulling|of this image lacks/)
   t.regex(first, /All HSMs hold the same keys/)
   // The first bytes of a DER-encoded ECDSA signature.
   t.regex(first, /Key pair generated[^]*\n 30 4[0-6] 02 /)
@@ -75,4 +81,5 @@ test('the commands of docs/guides/compose.md need only a fresh clone and Compose
   const query = ` --command "SELECT 'answer ' || 6 * 7"`
   const databases = commandsUnder(PAGE, 'Databases').replaceAll(/^.*psql .*$/gm, `$&${query}`)
   t.is((await type(`PATH=${dirname(toolOf(t, 'aws'))}:$PATH\n${databases}`)).match(/answer 42/g)?.length, 2)
+  t.is(await terminal.proxied(), '')
 })

@@ -9,6 +9,7 @@ import { importFiles } from './images.ts'
 
 /** The packages that Dockerfiles expect in a slim Debian. */
 const BASE = ['dash', 'bash', 'coreutils', 'findutils', 'grep', 'sed', 'libc-bin', 'libstdc++6', 'tzdata']
+const NEEDED = /^\/(usr\/|etc\/java-)/
 const UNNEEDED = /^\/usr\/share\/(doc|man|locale|info)\//
 const LINKS = { bin: 'usr/bin', sbin: 'usr/sbin', lib: 'usr/lib', lib64: 'usr/lib64', 'usr/bin/cc': 'gcc' }
 
@@ -51,11 +52,12 @@ export const makeDebianImage = async (
   const paths = listed
     .filter((path) => path.startsWith('/') && existsSync(path))
     .map((path) => join(realpathSync(dirname(path)), basename(path)))
-    .filter((path) => path.startsWith('/usr/') && !UNNEEDED.test(path) && !existsSync(join(own, path)))
+    .filter((path) => NEEDED.test(path) && !UNNEEDED.test(path) && !existsSync(join(own, path)))
   writeFileSync(join(folder, 'list'), [...new Set(paths)].map((path) => `${path.slice(1)}\n`).join(''))
   const files = ['-C', own, '.', '--no-recursion', '-C', '/', '-T', join(folder, 'list')]
-  const changes = Object.entries({ PATH: '/usr/local/bin:/usr/bin', ...variables }).map(
-    ([name, value]) => `ENV ${name}=${value}`,
-  )
+  const changes = Object.entries({
+    PATH: '/usr/local/bin:/usr/bin:/usr/lib/jvm/java-17-openjdk-amd64/bin:/usr/lib/jvm/java-17-openjdk-arm64/bin',
+    ...variables,
+  }).map(([name, value]) => `ENV ${name}=${value}`)
   await importFiles(docker, files, image, ...changes)
 }

@@ -14,6 +14,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { nodeRuntime } from '@hsmlab/adapter-node/local'
 import { spawn, spawnSync } from '@hsmlab/ports/programs'
 import { filesUnder, root } from '../repository.ts'
 import type { Docker } from './dockerd.ts'
@@ -114,7 +115,16 @@ export const builtContext = (): string => {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     cpSync(join(root, path), join(folder, path), { recursive: true })
   }
-  for (const path of ['package.json', 'LICENSE', 'NOTICE', 'Dockerfile', 'docker-compose.yml', 'scripts', 'chaos'])
+  for (const path of [
+    'package.json',
+    'LICENSE',
+    'NOTICE',
+    'Dockerfile',
+    'docker-compose.yml',
+    'compose',
+    'scripts',
+    'chaos',
+  ])
     take(path)
   for (const path of ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'docs']) take(path)
   // .dockerignore leaves this example out.
@@ -123,13 +133,26 @@ export const builtContext = (): string => {
   take('packages/pkcs11-module/native/include')
   const dist = 'packages/pkcs11-module/dist'
   for (const name of readdirSync(join(root, dist))) if (name.endsWith('.so')) take(join(dist, name))
+  for (const name of ['cloudhsm-jce', 'hsmlab-junit']) {
+    const jar = `packages/jce-provider/dist/${name}.jar`
+    if (existsSync(join(root, jar))) take(jar)
+  }
   for (const service of readdirSync(join(root, 'services'))) take(join('services', service, 'dist/bundle'))
   for (const name of runtimePackages()) take(join('node_modules', name))
   return withStrictModes(folder)
 }
 
-export const makeNodeImage = (docker: Docker, busybox: string): Promise<void> =>
-  importRoot(docker, rootWith(docker, process.execPath, 'node', busybox), NODE_IMAGE)
+/** The official image has Node's licence in its prefix. */
+export const copyNodeLicence = (prefix: string): void => {
+  const runtime = nodeRuntime()
+  if (runtime._tag === 'Right') copyFileSync(runtime.right.licence, join(prefix, 'LICENSE'))
+}
+
+export const makeNodeImage = (docker: Docker, busybox: string): Promise<void> => {
+  const folder = rootWith(docker, process.execPath, 'node', busybox)
+  copyNodeLicence(folder)
+  return importRoot(docker, folder, NODE_IMAGE)
+}
 
 export const makeNatsImage = (docker: Docker, nats: string, busybox: string): Promise<void> =>
   importRoot(docker, rootWith(docker, nats, 'nats-server', busybox), NATS_IMAGE, 'ENTRYPOINT ["/bin/nats-server"]')

@@ -8,12 +8,18 @@ import { read } from '../repository.ts'
 import { hasTools, optionalTool, toolOf } from '../tools.ts'
 import { type Docker, startDockerd } from './dockerd.ts'
 import { makeNatsImage, NATS_IMAGE } from './images.ts'
+import { startStandInProxy } from './stand-in-proxy.ts'
 
 /** Building the image takes minutes. */
 const LINES_MILLIS_MAX = 1_200_000
 
 /** A user's shell on a machine with Docker. `type` runs lines in a folder and returns their output, or throws if a line fails. */
-export type Terminal = Readonly<{ dockerd: Docker; type: (folder: string, lines: string) => Promise<string> }>
+export type Terminal = Readonly<{
+  dockerd: Docker
+  type: (folder: string, lines: string) => Promise<string>
+  /** The requests that have reached the proxy of Docker's settings. */
+  proxied: () => Promise<string>
+}>
 
 /**
  * Opens a shell with `docker compose` and `hsmlab` in the network of a private Docker daemon. Returns `undefined` if the test was skipped.
@@ -46,7 +52,7 @@ export const openTerminal = async (
     )
     return result.stdout
   }
-  return { dockerd, type }
+  return { dockerd, type, proxied: await startStandInProxy(t, dockerd, home) }
 }
 
 /** The first commands under a heading of a page. */

@@ -1,0 +1,4 @@
+services:
+  application: !reset null
+  postgres: !reset null
+  database-ports: !reset null
