@@ -39,7 +39,7 @@ type Jetstream = Readonly<{ account_details: ReadonlyArray<Readonly<{ stream_det
 /** Reads the feed's stream from the monitoring page of a NATS server. */
 const feedOf = async ({ docker }: Composition): Promise<Stream | undefined> => {
   const page = 'http://127.0.0.1:8222/jsz?accounts=1&streams=1'
-  const result = await docker('exec', container('nats-us-east-1a'), 'wget', '-q', '-O', '-', page)
+  const result = await docker('exec', container('nats-us-east-1a'), 'wget', '-Y', 'off', '-q', '-O', '-', page)
   const { account_details } = JSON.parse(result.stdout.toString()) as Jetstream
   return account_details.flatMap(({ stream_detail = [] }) => stream_detail)[0]
 }

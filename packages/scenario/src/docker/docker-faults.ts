@@ -94,7 +94,9 @@ const bringAbout = async (
   await each(servers, 'start')
   if (others.length > 0) {
     const listen = (): Promise<unknown> =>
-      Promise.all(servers.map(({ id }) => docker(['exec', id, 'wget', '-q', '-O', '/dev/null', NATS_PAGE])))
+      Promise.all(
+        servers.map(({ id }) => docker(['exec', id, 'wget', '-Y', 'off', '-q', '-O', '/dev/null', NATS_PAGE])),
+      )
     await poll(LISTENING_MILLIS_MAX, new AbortController().signal, () => listen().catch(() => undefined))
   }
   await each(others, 'start')
