@@ -1,7 +1,12 @@
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import * as kms from '@aws-sdk/client-kms'
 import { harmLevelLog } from '@hsmlab/adapter-leveldb'
 import test from 'ava'
+import { withControl } from '@hsmlab/adapter-node/local'
+import type { Fault } from '@hsmlab/protocol/local'
+import { must } from '../reset/scene.ts'
+import { until } from '../support/until.ts'
 import { start } from './key-stores-setup.ts'
 
 test('replay shows the history of KMS keys, and audit verify reports a damaged KMS log', async (t) => {
@@ -34,4 +39,23 @@ test('replay shows the history of KMS keys, and audit verify reports a damaged K
   const { status, text: found } = await home.hsmlab('audit', 'verify')
   t.is(status, 4)
   t.regex(found, /^kms {2}NOT INTACT$/m)
+})
+
+test('CreateKey is refused in the same way from the moment that two zones are lost, until one is back', async (t) => {
+  const { client, home } = await start(t)
+  const { CustomKeyStoreId } =
+    (await client.send(new kms.DescribeKeyCommand({ KeyId: 'alias/hsmlab' }))).KeyMetadata ?? {}
+  const create = () =>
+    client.send(new kms.CreateKeyCommand({ Origin: 'AWS_CLOUDHSM', CustomKeyStoreId })).then(
+      () => 'created',
+      ({ name }: Error) => name,
+    )
+  for (const fault of ['kill-az', 'pause-az'] as const) {
+    for (const zone of ['us-east-1b', 'us-east-1c'])
+      await must(withControl(home.data, ({ call }) => call('chaosInject', { fault: { fault, zone } as Fault })))
+    const results = await Promise.all([0, 300, 700, 1500, 3000, 5000].map((millis) => sleep(millis).then(create)))
+    t.deepEqual([...new Set(results)], ['CloudHsmClusterInvalidConfigurationException'], fault)
+    await home.hsmlab('chaos', 'heal')
+    await until(create, (result) => result === 'created')
+  }
 })

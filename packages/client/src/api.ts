@@ -72,6 +72,8 @@ export type GenerateOptions = Readonly<{
   sharedWith?: ReadonlyArray<Username>
   /** The number of users who must approve operations with the key. By default, no approval is needed. */
   quorum?: KeyQuorum | undefined
+  /** A secret token key is acknowledged only when HSMs in this many Availability Zones have it. */
+  zones?: number | undefined
 }>
 
 /** `tag` has the same meaning as in `GenerateOptions`. */

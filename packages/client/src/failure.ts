@@ -90,17 +90,18 @@ export const connectionLostFailure = rejection(
   'Communication with the device was lost during the execution of the function.',
   `The HSM was lost during the call. Repeat the call. ${SEE_STATUS}`,
 )
+const CHECK_FIRST = `Check whether the call took effect before you repeat it. ${SEE_STATUS}`
 /** `cause` explains why the reply is missing. A lost connection keeps its error code. */
 export const outcomeUnknownFailure = (cluster: Cluster | undefined, what: string, cause?: Rejection): Rejection => {
   const message = `${what}: the outcome is unknown; it may still take effect.`
   const failure =
     cause?.message === connectionLostFailure.message
-      ? rejection(cause._tag, `${cause.message} ${message}`)
-      : rejection(
-          'CKR_FUNCTION_FAILED',
-          message,
-          `Check whether the call took effect before you repeat it. ${SEE_STATUS}`,
+      ? rejection(
+          cause._tag,
+          `${cause.message} ${message}`,
+          cause.cure?.replace(connectionLostFailure.cure ?? '', CHECK_FIRST),
         )
+      : rejection('CKR_FUNCTION_FAILED', message, CHECK_FIRST)
   return { ...(cluster === undefined ? failure : withFullDisks(cluster, failure)), outcome: 'unknown' }
 }
 

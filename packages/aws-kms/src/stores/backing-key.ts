@@ -47,13 +47,18 @@ const notUsable = (cause: string, fix = 'To see the HSMs and the active faults: 
   refuseBecause('KMSInvalidStateException', CANNOT_REACH, cause, fix)
 
 export const cannotReach = notUsable('KMS has no connection to an HSM of the key store.')
+export const tooFewHsms = refuse(
+  'CloudHsmClusterInvalidConfigurationException',
+  'The cluster must have at least two active HSMs in different Availability Zones.',
+)
 export const lockedOut = refuse('KMSInvalidStateException', LOCKED_OUT)
 
 /** The HSM's return code for an overloaded cluster. */
 const BUSY = 187
 
 /** Maps an HSM error to the error that KMS returns ("Troubleshooting a custom key store"). */
-const refusalOf = ({ _tag, hsmReturn, message }: Rejection): E.Either<HsmRefusal, never> => {
+const refusalOf = ({ _tag, hsmReturn, message, reasonCode }: Rejection): E.Either<HsmRefusal, never> => {
+  if (reasonCode === 'too-few-hsms') return tooFewHsms
   if (hsmReturn === BUSY)
     return refuseBecause('ThrottlingException', 'The rate at which you may call KMS is exceeded.', message)
   switch (_tag) {
@@ -73,21 +78,22 @@ const refusalOf = ({ _tag, hsmReturn, message }: Rejection): E.Either<HsmRefusal
 const answered = <A>(result: E.Either<Rejection, A>): E.Either<HsmRefusal, A> =>
   E.isLeft(result) ? refusalOf(result.left) : result
 
-/** Only fixture keys pass `value`. The HSM generates all other keys. */
+/** Only fixture keys pass `value`. The HSM generates all other keys. HSMs in `zones` Availability Zones must store the key. */
 export const makeBackingKey = async (
   application: Application,
   arn: string,
   idBytes: Uint8Array,
-  value?: Uint8Array,
+  value: Uint8Array | undefined,
+  zones: number,
 ): Promise<E.Either<HsmRefusal, Pick<Backing, 'backingId' | 'handle'>>> => {
   const template = templateOf(arn, toBase64(idBytes))
   const key =
     value === undefined
       ? await application.generateKey(
           { ...template, CKA_VALUE_LEN: KEY_BYTES },
-          { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 },
+          { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0, zones },
         )
-      : await application.createKey(template, value, { tag: 0 })
+      : await application.createKey(template, value, { tag: 0, zones })
   return E.isLeft(key) ? refusalOf(key.left) : E.right({ backingId: bytesToHex(idBytes), handle: key.right.handle })
 }
 

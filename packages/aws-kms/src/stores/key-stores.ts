@@ -17,13 +17,14 @@ import {
   lockedOut,
   makeBackingKey,
   randomInHsm,
+  tooFewHsms,
 } from './backing-key.ts'
 import { activeZones, describeCluster } from './customer-cluster.ts'
 import { type ReadyMadeUser, readyMadeUser, type StoresEnv } from './ready-made-user.ts'
 import { type StoreConnections, storeConnections } from './store-connections.ts'
 import { storeSessions } from './store-sessions.ts'
 
-/** `value`: the bytes of a fixture's key. `hsmZones`: the number of zones that must have an active HSM, by default two. */
+/** `value`: the bytes of a fixture's key. `hsmZones`: the number of zones that must store the key, by default two. */
 type BackingOptions = Readonly<{ value?: Uint8Array | undefined; hsmZones?: number }>
 
 /** The connections of KMS to the customers' clusters. */
@@ -95,6 +96,23 @@ export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
     return invalidState(arn, 'unavailable')
   }
 
+  /**
+   * Chooses the error for a cluster with too few zones. The states of DescribeClusters lag by seconds after a loss and after a return, so
+   * `combine` also gets the zones that KMS reaches. Only the HSMs that store a key decide whether it is acknowledged.
+   */
+  const checkZones = async (
+    store: KeyStore,
+    zones: number,
+    combine: (active: number, reached: number) => number,
+  ): Promise<Outcome<void>> => {
+    const cluster = await describeCluster(callAws, { account: store.account, region: store.region }, store.clusterId)
+    if (E.isLeft(cluster)) return cluster
+    const isEnough =
+      cluster.right !== undefined &&
+      combine(activeZones(cluster.right).size, sessions.reachedZones(store.storeId)) >= zones
+    return isEnough ? E.right(undefined) : tooFewHsms
+  }
+
   /** Hashes the associated data, so that its length fits the HSM's limit for any encryption context. */
   const shortened = (associatedData: Uint8Array): Uint8Array => kmsOf().env.engine.sha256(associatedData)
 
@@ -119,17 +137,16 @@ export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
       if (store.connection !== 'CONNECTED') {
         return refuse('CustomKeyStoreInvalidStateException', `Custom key store ${storeId} is not connected.`)
       }
-      const cluster = await describeCluster(callAws, { account, region }, store.clusterId)
-      if (E.isLeft(cluster)) return cluster
-      if (cluster.right === undefined || activeZones(cluster.right).size < hsmZones) {
-        return refuse(
-          'CloudHsmClusterInvalidConfigurationException',
-          'The cluster must have at least two active HSMs in different Availability Zones.',
-        )
-      }
+      const before = await checkZones(store, hsmZones, Math.max)
+      if (E.isLeft(before)) return before
       const idBytes = kmsOf().env.random.bytes(BACKING_ID_BYTES)
-      const created = await inStore(store, (application) => makeBackingKey(application, arn, idBytes, value))
-      if (E.isLeft(created)) return '_tag' in created.left ? cannotReach : E.left(created.left)
+      const created = await inStore(store, (application) => makeBackingKey(application, arn, idBytes, value, hsmZones))
+      if (E.isLeft(created)) {
+        // The attempt may have been the first to notice that HSMs are gone.
+        const after = await checkZones(store, hsmZones, (active, reached) => reached || active)
+        if (E.isLeft(after)) return after
+        return '_tag' in created.left ? cannotReach : E.left(created.left)
+      }
       return E.right({ storeId, clusterId: store.clusterId, ...created.right })
     },
     destroyBackingKey: async ({ backing }) => {

@@ -73,6 +73,6 @@ export const rotatePassword = async (
   return E.isLeft(changed) ? E.left(codeOf(changed.left)) : E.right(undefined)
 }
 
-/** Disables the key availability check: a key store works with one HSM, and only creating a key needs two. */
+/** Disables the key availability check: a key store works with one HSM, and the creation of a key asks for two zones itself. */
 export const openKmsApplication = (client: ClusterClient): Application =>
   client.openApplication('AWS KMS', { keyAvailabilityCheck: false })

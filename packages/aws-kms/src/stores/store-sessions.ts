@@ -23,6 +23,8 @@ export interface StoreSessions {
   readonly open: (store: KeyStore, enter: typeof logIn) => Promise<SessionResult>
   /** The store's session. After a restart KMS logs in again, and concurrent calls share that login. */
   readonly sessionOf: (store: KeyStore) => Session | Promise<SessionResult>
+  /** The number of Availability Zones in which the store's session reaches an HSM now. */
+  readonly reachedZones: (storeId: string) => number
   readonly close: (storeId: string) => Promise<void>
   /** Like `close`, but also ends a login that is in progress. */
   readonly renew: (storeId: string) => Promise<void>
@@ -92,5 +94,9 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
   const closeAll = async (): Promise<void> => {
     await Promise.all([...sessions.keys()].map(close))
   }
-  return { open, sessionOf, close, renew, closeAll }
+  const reachedZones = (storeId: string): number => {
+    const connections = sessions.get(storeId)?.client.connections() ?? []
+    return new Set(connections.filter(({ isReachable }) => isReachable).map((hsm) => hsm.availabilityZone)).size
+  }
+  return { open, sessionOf, reachedZones, close, renew, closeAll }
 }

@@ -14,10 +14,11 @@ export const createKey = async (
   application: ApplicationState,
   route: Route,
   template: KeyTemplate,
-  { tag, sharedWith = [], quorum }: ImportOptions,
+  { tag, sharedWith = [], quorum, zones }: ImportOptions,
 ): ClientResult<KeyView> => {
   const created = await makeKeys(application, {
     tag,
+    zones,
     through: route.by === 'import' ? [] : [route.handle as KeyHandle],
     ask: (link, commandId, options) => {
       const request = { ...route, template, tag, sharedWith, commandId, ...(quorum && { quorum }) }

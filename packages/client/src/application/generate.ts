@@ -21,6 +21,7 @@ export const generateKey = async (
 ): ClientResult<KeyView> => {
   const created = await makeKeys(application, {
     tag: options.tag,
+    zones: options.zones,
     through: [],
     ask: (link, commandId, within) =>
       ask(application.cluster, link, 'generateKey', { commandId, template, ...generationOf(options) }, within),

@@ -19,7 +19,7 @@ import { chooseHsm } from './choose-hsm.ts'
 import { commandId } from './command-id.ts'
 import { forgetHolder, holdersOfAll } from './holders-of-all.ts'
 import { persistCrypto } from './persist.ts'
-import { holdersNeeded, replicate } from './replicate.ts'
+import { areEnough, replicate } from './replicate.ts'
 import { chooseSessionKeyHost } from './session-key-host.ts'
 import { isTokenKey } from './session-keys.ts'
 import { tooFewForKeys, withdrawKeys } from './withdraw-keys.ts'
@@ -28,6 +28,7 @@ import { tooFewForKeys, withdrawKeys } from './withdraw-keys.ts'
 export type CreationRequest<Reply> = Readonly<{
   /** The PKCS#11 session that session keys belong to; 0 for token keys. */
   tag: number
+  zones?: number | undefined
   /** Keys that the operation needs on the same HSM, such as the unwrapping key. */
   through: ReadonlyArray<KeyHandle>
   ask: (link: Link, id: CommandId, options: AskOptions) => Promise<AskResult<Reply>>
@@ -71,7 +72,7 @@ const MISSES_MAX = 3
  */
 const make = async <Reply>(
   application: ApplicationState,
-  { tag, through, ask }: CreationRequest<Reply>,
+  { tag, zones, through, ask }: CreationRequest<Reply>,
 ): Promise<E.Either<Rejection, CreationResult<Reply>>> => {
   const { cluster } = application
   const deadline = cluster.now + CALL_MILLIS
@@ -81,7 +82,7 @@ const make = async <Reply>(
     const maker = await chooseMaker(application, tag, holders.right, deadline)
     if (E.isLeft(maker)) return maker
     const hsmSession = maker.right
-    const tooFew = tag === 0 ? await tooFewForKeys(application, hsmSession) : undefined
+    const tooFew = tag === 0 ? await tooFewForKeys(application, hsmSession, zones) : undefined
     if (tooFew !== undefined) return E.left(tooFew)
     const late = lateKeyFailure(application, through, hsmSession.link)
     if (late !== undefined) return E.left(late)
@@ -112,7 +113,7 @@ const keep = async (
   application: ApplicationState,
   { hsmSession, incarnation }: Readonly<{ hsmSession: HsmSession; incarnation: number }>,
   keys: ReadonlyArray<KeyView>,
-  tag: number,
+  { tag, zones }: Pick<CreationRequest<never>, 'tag' | 'zones'>,
 ): Promise<E.Either<Rejection, void>> => {
   const tokenKeys = keys.filter(isTokenKey)
   for (const key of keys) {
@@ -125,8 +126,8 @@ const keep = async (
   if (tokenKeys.length === 0) return E.right(undefined)
 
   const handles = tokenKeys.map(({ handle }) => handle)
-  const holders = await replicate(application, hsmSession, handles)
-  if (holders.length >= holdersNeeded(application)) return E.right(undefined)
+  const holders = await replicate(application, hsmSession, handles, zones)
+  if (areEnough(application, holders, zones)) return E.right(undefined)
   for (const handle of handles) application.cluster.env.logger.log('error', availabilityMessage(handle))
   return E.left(await withdrawKeys(application, hsmSession, handles))
 }
@@ -139,6 +140,6 @@ export const makeKeys = async <Reply>(
   const made = await make(application, making)
   if (E.isLeft(made)) return made
   const { reply } = made.right
-  const kept = await keep(application, made.right, making.keysOf(reply), making.tag)
+  const kept = await keep(application, made.right, making.keysOf(reply), making)
   return E.isLeft(kept) ? kept : E.right(reply)
 }

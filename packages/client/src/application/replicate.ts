@@ -34,6 +34,11 @@ import { awaitTasks } from './await-tasks.ts'
 export const holdersNeeded = ({ keyAvailabilityCheck }: Pick<ApplicationState, 'keyAvailabilityCheck'>): number =>
   keyAvailabilityCheck ? AVAILABILITY_HOLDERS : 1
 
+/** Whether a change on these HSMs can be acknowledged. `zones`: see `GenerateOptions`. */
+export const areEnough = (application: ApplicationState, holders: ReadonlyArray<Link>, zones = 1): boolean =>
+  holders.length >= holdersNeeded(application) &&
+  new Set(holders.map(({ member }) => member.availabilityZone)).size >= zones
+
 /** Records the highest stamp that this client has seen, so that its next change gets a higher stamp. */
 export const noteStamp = (cluster: Cluster, stamp: Stamp): void => {
   if (cluster.highestStamp === undefined || stamp > cluster.highestStamp) cluster.highestStamp = stamp
@@ -65,6 +70,7 @@ export const spreadTo = async (
   hsmSessions: ReadonlyArray<HsmSession>,
   initialHolders: ReadonlyArray<Link>,
   applyOn: (hsmSession: HsmSession) => Promise<boolean>,
+  zones?: number,
 ): Promise<ReadonlyArray<Link>> => {
   const holders = [...initialHolders]
   const run = async (hsmSession: HsmSession): Promise<void> => {
@@ -74,7 +80,7 @@ export const spreadTo = async (
   await awaitTasks(
     application.cluster,
     tasks,
-    (hsmSession) => holders.length >= holdersNeeded(application) && !isReady(application, hsmSession),
+    (hsmSession) => areEnough(application, holders, zones) && !isReady(application, hsmSession),
   )
   return [...holders]
 }
@@ -110,6 +116,7 @@ export const replicate = async (
   application: ApplicationState,
   creator: HsmSession,
   handles: ReadonlyArray<KeyHandle>,
+  zones?: number,
 ): Promise<ReadonlyArray<Link>> => {
   invariant(handles.length > 0, 'a replication has at least one key')
   for (const handle of handles) addHolder(application, handle, creator.link)
@@ -121,17 +128,23 @@ export const replicate = async (
   // After a failed extraction only the creator has the keys, which the caller reports as too few replicas.
   if (records.length < handles.length) return [creator.link]
 
-  const holders = await spreadTo(application, targets, [creator.link], async (hsmSession) => {
-    const answers = await Promise.all(records.map((record) => insert(application, hsmSession, record)))
-    for (const [i, record] of records.entries()) {
-      const answer = answers[i]
-      if (answer !== undefined && E.isRight(answer)) addHolder(application, record.handle, hsmSession.link)
-      else logFailedInsert(application, hsmSession, record)
-    }
-    return answers.every(E.isRight)
-  })
+  const holders = await spreadTo(
+    application,
+    targets,
+    [creator.link],
+    async (hsmSession) => {
+      const answers = await Promise.all(records.map((record) => insert(application, hsmSession, record)))
+      for (const [i, record] of records.entries()) {
+        const answer = answers[i]
+        if (answer !== undefined && E.isRight(answer)) addHolder(application, record.handle, hsmSession.link)
+        else logFailedInsert(application, hsmSession, record)
+      }
+      return answers.every(E.isRight)
+    },
+    zones,
+  )
   // The fault `key-sync-delay` hides the new key on one HSM. It may choose only an HSM that the acknowledgement does not need.
-  const delayedHolder = holders.length > holdersNeeded(application) ? holders.at(-1) : undefined
+  const delayedHolder = areEnough(application, holders.slice(0, -1), zones) ? holders.at(-1) : undefined
   if (delayedHolder !== undefined)
     for (const handle of handles) application.cluster.env.keySyncDelay?.created(handle, delayedHolder)
   return holders

@@ -4,23 +4,25 @@ import { type Rejection, rejection, rejectionFor } from '@hsmlab/pkcs11'
 import { waitUntil } from '../cluster/waiters.ts'
 import { AVAILABILITY_HINT, SEE_STATUS, TOO_FEW_HSMS, withFullDisks } from '../failure.ts'
 import { ABSENT_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
-import type { ApplicationState, HsmSession } from '../state.ts'
+import type { ApplicationState, HsmSession, Link } from '../state.ts'
 import { destroyOn, spreadTombstone } from './destroy-key.ts'
-import { holdersNeeded, othersThan } from './replicate.ts'
+import { areEnough, othersThan } from './replicate.ts'
 import { isExcluded } from './hsm-sessions.ts'
 
 /** Returns a failure if too few HSMs are available for a new key, and `undefined` otherwise. Waits briefly for reconnecting HSMs. */
 export const tooFewForKeys = async (
   application: ApplicationState,
   maker: HsmSession,
+  zones?: number,
 ): Promise<Rejection | undefined> => {
   const { cluster, hsmSessions } = application
   application.needs?.createsKey(cluster.clusterId)
-  const needed = holdersNeeded(application)
   const isUsable = (hsmSession: HsmSession): boolean => hsmSession.link.serving && !isExcluded(application, hsmSession)
-  const count = (): number => 1 + othersThan(application, maker).filter(isUsable).length
-  if (await waitUntil(cluster, () => count() >= needed, cluster.now + ABSENT_MILLIS)) return undefined
-  const message = `${TOO_FEW_HSMS}, and ${count()} of ${hsmSessions.length} can be used now. Nothing was created.`
+  const usable = (): ReadonlyArray<Link> =>
+    [maker, ...othersThan(application, maker).filter(isUsable)].map(({ link }) => link)
+  if (await waitUntil(cluster, () => areEnough(application, usable(), zones), cluster.now + ABSENT_MILLIS))
+    return undefined
+  const message = `${TOO_FEW_HSMS}, and ${usable().length} of ${hsmSessions.length} can be used now. Nothing was created.`
   return withFullDisks(
     cluster,
     rejectionFor('too-few-hsms', 'CKR_FUNCTION_FAILED', message, `${AVAILABILITY_HINT} ${SEE_STATUS}`),
