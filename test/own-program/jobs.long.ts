@@ -3,6 +3,7 @@ import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { root } from '../support/repository.ts'
 import { runExplore, idsOf } from './explored.ts'
+import { incidentOf } from './incidents.ts'
 import { privateHome } from './private-home.ts'
 
 /** Searches the programs of jobs/jobs.mjs, which use the AWS SDK. The seeded test of the package `scenario` covers more variants, without an instance. */
@@ -73,3 +74,13 @@ for (const search of CORRECT) {
     t.deepEqual([found.status, found.notTried, idsOf(found)], [0, 0, []], JSON.stringify(found.findings))
   })
 }
+
+test.serial('a job that disables the key of its previous run fails an incident only with its bug', async (t) => {
+  const run = async (job: string) => {
+    const home = await privateHome(t, { AWS_MAX_ATTEMPTS: '1' })
+    return incidentOf(home, 'during-backup', '--fixtures', inJobs('fixtures.yaml'), '--', NODE, inJobs('jobs.mjs'), job)
+  }
+  const [correct, buggy] = await Promise.all([run('nightly'), run('nightly-ignoring-errors')])
+  t.is(correct.outcome, 'survived', correct.text)
+  t.regex(buggy.text, /vault\/alice stays encrypted under KMS key \S+, which is disabled/)
+})

@@ -22,7 +22,7 @@ test('actionlint accepts the workflows of the page, the repository and its examp
   const { createLinter } = (await import(pathToFileURL(path).href)) as Linter
   const lint = await createLinter()
   const workflows = pageFiles().filter((file) => file.path.startsWith('.github/'))
-  t.is(workflows.length, 5)
+  t.is(workflows.length, 6)
   const own = [...filesUnder('.github/workflows'), 'examples/compose/workflow.yml'].map((file) => ({
     path: file,
     text: read(file),

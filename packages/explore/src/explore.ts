@@ -16,8 +16,10 @@ import { watchingFolder } from './host/shared-files.ts'
 import { keyOf, type Outage } from './plan/plan.ts'
 import type { Selection } from './plan/selection.ts'
 import { omittedRunsOf, omittedText } from './report/coverage.ts'
+import { roughTime, runMillisOf } from './report/estimate.ts'
 import { reportPage } from './report/page.ts'
-import { type Report, reportOf, sentenceOf } from './report/report.ts'
+import { type Report, reportOf } from './report/report.ts'
+import { sentenceOf } from './search/findings.ts'
 import { scenarioOf } from './search/recipe.ts'
 import { type Finding, search, type SearchOptions, type SearchResult } from './search/search.ts'
 import { type ListOptions, type RunList, runListOf } from './search/run-list.ts'
@@ -31,6 +33,7 @@ export type ExploreOptions = Readonly<{
   instance: PrivateOptions
   selection: Selection
   allCalls: boolean
+  shard?: ListOptions['shard']
   /** The time limit for trying faults. A search that reaches it cannot pass. */
   seconds: number | undefined
   /** `undefined`: by the number of cores, or 1 if runs would share a file or a port. */
@@ -125,7 +128,7 @@ const searchOn = async (
 }
 
 const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions): AsyncResult<Report> => {
-  const { recipe, instance, seconds, reportFolder, signal, log } = options
+  const { recipe, instance, seconds, shard, reportFolder, signal, log } = options
   const unusable = containerProblem(recipe.subject.command)
   if (unusable !== undefined) return E.left(unusable)
   const state = await prepare(hostOf(0), instance, recipe, signal)
@@ -150,12 +153,14 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
     restriction: restrictionOf(recipe.subject, baseline),
   }
   const list = runListOf(listed)
-  if (list.plans.length === 0) return E.left(nothingSelected(baseline, list))
+  if (list.plans.length === 0 && !list.omitted.some(({ reason }) => reason === 'shard'))
+    return E.left(nothingSelected(baseline, list))
 
   const limit = seconds === undefined ? '' : `, for up to ${seconds} s`
   const tests = new Set(calls.flatMap(({ test }) => test ?? [])).size
+  const estimate = (list.plans.length * runMillisOf(baseline, tests)) / Math.min(jobs, availableParallelism())
   log(
-    `The clean run made ${countText(calls.length, 'call')}${tests === 0 ? '' : ` in ${countText(tests, 'test')},`} in ${(millis / 1000).toFixed(1)} s. Trying ${countText(list.plans.length, 'fault')} in ${countText(jobs, 'job')}${limit}.`,
+    `The clean run made ${countText(calls.length, 'call')}${tests === 0 ? '' : ` in ${countText(tests, 'test')},`} in ${(millis / 1000).toFixed(1)} s. Trying ${countText(list.plans.length, 'fault')} in ${countText(jobs, 'job')}${limit}. Without hangs and stalls, that takes ${roughTime(estimate)}.`,
   )
   const searched = await searchOn(labOf, baseline, { ...listed, jobs })
   if (E.isLeft(searched)) return searched
@@ -163,7 +168,9 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
   const { result, ...facts } = searched.right
   const { masked } = commandsOn(instance.environment, signal)
   const nameOf = scenarioNames(result.findings)
-  const scenarioPath = (finding: Finding): string => join(reportFolder, `${nameOf(finding)}.yaml`)
+  // The reports of all shards may end up in one folder.
+  const suffix = shard === undefined ? '' : `-shard-${shard.index}`
+  const scenarioPath = (finding: Finding): string => join(reportFolder, `${nameOf(finding)}${suffix}.yaml`)
   const report = reportOf(
     {
       ...facts,
@@ -171,7 +178,8 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
       seed: options.seed,
       failOn: options.failOn,
       isInterrupted: signal.aborted,
-      page: join(reportFolder, 'explore.html'),
+      page: join(reportFolder, `explore${suffix}.html`),
+      ...(shard && { shard }),
       warnings,
       acceptances: options.acceptances,
       isParallel: jobs > 1,

@@ -8,11 +8,11 @@ import { commandText, type ExploreStep, isAtTerminal } from '@hsmlab/scenario/en
 import { type Foreground, hostLab } from './host/host-lab.ts'
 import { prepare, saveStartingState, type StartingState } from './host/prepare.ts'
 import { planOfStep, planText } from './plan/plan.ts'
-import { possibleLossSentences, sentenceOf } from './report/report.ts'
+import { possibleLossSentences } from './report/report.ts'
 import { POSSIBLE_TITLE, rankText } from './report/text.ts'
 import { adviceFor } from './search/advice.ts'
 import { advisedCause } from './search/cluster-causes.ts'
-import { causeOfFault } from './search/findings.ts'
+import { causeOfFault, sentenceOf } from './search/findings.ts'
 import { type Baseline, measureBaseline } from './trial/baseline.ts'
 import { catchLabFailure, INTERRUPTION } from './trial/lab.ts'
 import { type Trial, trialRunner } from './trial/trial.ts'
@@ -48,7 +48,7 @@ const repeatedOf = (trial: Trial, isReplaced: boolean): RepeatResult => {
   }
   const [fault, second] = plan
   const cause = fault === undefined || second !== undefined ? 'second-fault' : causeOfFault(fault)
-  const advice = adviceFor(trial.symptom, advisedCause(trial, cause))
+  const advice = adviceFor(trial.symptom, advisedCause(trial, cause), trial.calls)
   const lines = [
     sentenceOf(trial),
     `Harm: ${rankText({ rank: trial.symptom.rank, symptom: trial.symptom.kind })}`,

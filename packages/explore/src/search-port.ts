@@ -4,7 +4,7 @@ import type { ContentCache } from '@hsmlab/audit'
 import { wholeRecording } from '@hsmlab/protocol/local'
 import type { RunIo } from '@hsmlab/scenario'
 import { isOutageError, pause } from '@hsmlab/scenario/engine'
-import { readResources, required } from './host/instance-access.ts'
+import { readResources, required, startProfile } from './host/instance-access.ts'
 import { prepare } from './host/prepare.ts'
 import { restoreSetupFiles } from './host/setup-files.ts'
 import { type IncidentLab, observeIncident } from './incidents/observe.ts'
@@ -18,6 +18,7 @@ const incidentLab = (address: InstanceAddress, signal: AbortSignal): IncidentLab
   return {
     pause,
     now: () => performance.now(),
+    profile: () => startProfile(address),
     resources: () => readResources(address, contents, signal),
     clusterErrors: async () => {
       const read = withControl(address, ({ call }) => wholeRecording((page) => call('recordedCalls', page)))

@@ -121,11 +121,13 @@ const CASES: Readonly<Record<string, readonly [Program, IncidentOptions, string?
   ],
 }
 
-for (const [title, [program, options, effect, id, fix]] of Object.entries(CASES)) {
+for (const [title, [program, options, effect, id, ofPkcs11]] of Object.entries(CASES)) {
   test(`${title} has the same result at any speed, with any client, and with an unrelated write: ${effect ?? 'survived'}`, async (t) => {
     for (const variant of [program, withStatus(program)]) {
       for (const more of [{}, { millis: 3000 }, { name: 'cloudhsm-cli:sign' }]) {
         const result = await incidentOfModel(variant, { ...options, ...more })
+        // Only PKCS#11 has sessions.
+        const fix = 'name' in more ? ofPkcs11?.replace('Connect again', 'Release what') : ofPkcs11
         t.deepEqual(
           [result.outcome, result.effect, result.findings?.[0]?.id, result.fix?.text.slice(0, fix?.length)],
           [effect === undefined ? 'survived' : 'failed', effect, id, fix],
@@ -224,4 +226,23 @@ test("the page and the JUnit file have each outcome, and show the user's text as
     ),
   )
   for (const text of [incidentsJunit(table), incidentsPage(table)]) t.false(text.includes('<script'))
+})
+
+test('a check that keeps failing with the error of an outage never passes, whatever is waived', async (t) => {
+  for (const [title, [program, options]] of Object.entries(CASES)) {
+    let isHit = false
+    const noticing: Program = (cluster) => {
+      const noting = (call: () => boolean) => () => call() || !(isHit = true)
+      return program({ ...cluster, sign: noting(cluster.sign), lookUp: noting(cluster.lookUp) })
+    }
+    const acceptances = ['fails', 'no-recovery'].map((pattern) => ({ line: 1, pattern, reason: '' }))
+    const result = await incidentOfModel(noticing, { ...options, acceptances, check: ({ fail }) => !isHit || fail() })
+    t.true(result.outcome === 'not run' || (result.outcome === 'failed' && !isWaived(result)), title)
+  }
+})
+
+test('a check that the healed cluster refuses once is repeated', async (t) => {
+  let checks = 0
+  const result = await incidentOfModel(careful, { check: ({ fail }) => (checks += 1) !== 2 || fail() })
+  t.true(result.outcome === 'survived' && result.checks?.includes('check'))
 })

@@ -87,6 +87,36 @@ export const rotation = (style: Style, bug?: keyof typeof ROTATION_BUGS): Model 
   }
 }
 
+export const RETIREMENT_BUGS = {
+  'skips a record and disables its key': [2, 'work-missing/s3-object/alice'],
+  'ignores that the old key stays enabled': [2, 'work-missing/kms-key'],
+} as const
+
+/** Moves a record to a new key in each run, and disables the keys of earlier runs. Variant 1 deletes those that are disabled already. */
+export const retirement = (style: Style, bug?: keyof typeof RETIREMENT_BUGS): Model => ({
+  keys: [{ name: 'data', id: -1 }],
+  objects: { alice: under({ id: -1 }, 'alice') },
+  command: async (world) => {
+    const { call, put } = clientOf(world, style)
+    const ignoredBy = (own: typeof bug, result: Promise<unknown>) =>
+      bug === own ? result.catch(() => undefined) : result
+    const [earlier, key] = [
+      world.keys.filter(({ isDeleted }) => isDeleted !== true),
+      { name: 'data', id: world.fresh() },
+    ]
+    await call('kms:CreateKey', () => world.keys.includes(key) || world.keys.push(key))
+    await ignoredBy('skips a record and disables its key', put('alice', under(key, 'alice')))
+    for (const old of earlier) {
+      if (old.isDisabled !== true)
+        await ignoredBy(
+          'ignores that the old key stays enabled',
+          call('kms:DisableKey', () => (old.isDisabled = true)),
+        )
+      else if (style.variant === 1) await call('kms:ScheduleKeyDeletion', () => (old.isDeleted = true))
+    }
+  },
+})
+
 export const WORKER_BUGS = {
   'does not renew its credentials': [5, 'fails/expiry/kms:Sign'],
   'does not close a session after an error': [4, 'leaks/sessions/kms:Sign'],

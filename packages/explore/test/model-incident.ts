@@ -10,6 +10,8 @@ import { ModelStore } from './model-store.ts'
 export type Cluster = Readonly<{
   sign: () => boolean
   lookUp: () => boolean
+  /** Fails as in an outage, also on a healthy cluster. */
+  fail: () => boolean
   objects: ModelStore['objects']
   now: () => number
 }>
@@ -73,6 +75,7 @@ export const incidentOfModel = async (program: Program, options: IncidentOptions
   const cluster: Cluster = {
     objects: store.objects,
     now: () => time,
+    fail: () => record('CKR_DEVICE_ERROR'),
     lookUp: () =>
       isDown
         ? record('CKR_FUNCTION_FAILED', 'The key must be available on at least 2 HSMs', 'key-unavailable')
@@ -107,6 +110,7 @@ export const incidentOfModel = async (program: Program, options: IncidentOptions
   const lab = {
     now: cluster.now,
     pause: async (pause: number) => void (time += pause),
+    profile: async () => async () => ({ warnings: [], held: undefined }),
     resources: async () => store.state(),
     clusterErrors: async () => calls.filter(({ result }) => result !== 'OK').length,
   }

@@ -60,7 +60,7 @@ type Process = { isAlive: boolean; resumed?: Promise<void> }
 
 const NEVER = new Promise<never>(() => undefined)
 
-class ModelLab implements Lab {
+export class ModelLab implements Lab {
   private readonly model: Model
   private readonly speed: Speed
   private starts = 0
@@ -172,7 +172,7 @@ class ModelLab implements Lab {
       },
       beginTest: (name) => this.followed.see({ type: 'test', name }),
       selectedTest: this.selectedTest,
-      sleep: (millis) => this.pause(millis),
+      sleep: (millis) => this.pause(millis).then(() => (process.isAlive ? undefined : NEVER)),
       fresh: () => (this.counter += 1),
     }
   }
@@ -247,13 +247,18 @@ class ModelLab implements Lab {
 }
 
 type Options = Partial<
-  Pick<SearchOptions, 'selection' | 'hasTime'> & Pick<ReportOptions, 'failOn' | 'acceptances'> & { speed: Speed }
+  Pick<SearchOptions, 'selection' | 'hasTime' | 'shard'> &
+    Pick<ReportOptions, 'failOn' | 'acceptances'> & { speed: Speed; watch: number }
 >
 
 /** Runs the whole search against a model. `virtualMillis`: how long it would have taken with one job. */
 export const exploreModel = (model: Model, options: Options = {}): Promise<Report & { virtualMillis: number }> => {
   const lab = new ModelLab(model, options.speed ?? {})
-  const subject = { command: 'model', ...(model.server && { request: { url: 'http://model' } }) }
+  const subject = {
+    command: 'model',
+    ...(model.server && { request: { url: 'http://model' } }),
+    ...(options.watch && { watch: options.watch }),
+  }
   const { signal } = new AbortController()
   const { selection = { only: [], skip: [] }, hasTime = () => true, failOn = 5, acceptances = [] } = options
   const run = async () => {
@@ -264,6 +269,7 @@ export const exploreModel = (model: Model, options: Options = {}): Promise<Repor
       calls: baseline.calls,
       outages: [],
       selection,
+      shard: options.shard,
       restriction: baseline.twice === undefined ? ('suite' as const) : undefined,
       seed: 1,
       jobs: 1,
@@ -274,7 +280,16 @@ export const exploreModel = (model: Model, options: Options = {}): Promise<Repor
       run: (plan) => runner.run(labOf, plan, signal),
       onProgress: () => undefined,
     })
-    const facts = { command: '', seed: 1, isInterrupted: false, runs: 0, millis: 0, page: '', warnings: [] }
+    const facts = {
+      command: '',
+      seed: 1,
+      isInterrupted: false,
+      runs: 0,
+      millis: 0,
+      page: '',
+      warnings: [],
+      ...(options.shard && { shard: options.shard }),
+    }
     const report = reportOf(
       { ...facts, failOn, acceptances, isParallel: false, leftOut: runner.leftOut, scenarioPath: ({ id }) => id },
       baseline,

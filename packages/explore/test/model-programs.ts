@@ -28,6 +28,8 @@ export type Style = Readonly<{
   variant: number
 }>
 
+export const STYLE: Style = { attempts: 4, backoff: 50, timeout: 1000, hasLog: false, keyFirst: false, variant: 0 }
+
 export const retrying =
   ({ sleep }: World, { attempts, backoff }: Style, bug?: keyof typeof JOB_BUGS) =>
   async <A>(work: () => Promise<A>): Promise<A> => {

@@ -1,6 +1,6 @@
 import type { Resource, ResourceState } from '@hsmlab/audit'
 
-type Key = { readonly name: string; readonly id: number; isDeleted?: boolean }
+type Key = { readonly name: string; readonly id: number; isDeleted?: boolean; isDisabled?: boolean }
 
 /** An object whose content begins like this needs that key. */
 export const under = ({ id }: Pick<Key, 'id'>, text: string): string => `key ${id}: ${text}`
@@ -40,27 +40,33 @@ export class ModelStore {
   state(): ResourceState {
     const objects = [...this.current.values()]
     const keys = this.keys.filter(({ isDeleted }) => isDeleted !== true)
+    const encrypted = (isLost: (key: Key) => boolean | undefined) =>
+      objects.flatMap(({ kind, name, title, identity }) => {
+        const key = this.keys.find((each) => identity.startsWith(under(each, '')))
+        if (key === undefined) return []
+        return {
+          kind,
+          name,
+          title,
+          ...(isLost(key) === true ? { lostKeys: [key.name], usable: 0 } : { lostKeys: [], usable: 1 }),
+        }
+      })
     return {
       present: [
         ...objects,
-        ...keys.map(({ name, id }): Resource => ({
+        ...keys.map(({ name, id, isDisabled }): Resource => ({
           kind: 'KMS key',
           name,
           identity: `${id}`,
           title: name,
-          fields: {},
+          fields: { state: isDisabled === true ? 'Disabled' : 'Enabled' },
         })),
       ],
       destroyed: this.versions
         .filter(({ kind, name, identity }) => kind !== 'file' && this.objects.get(name) !== identity)
         .map((each) => ({ ...each, bytes: undefined })),
-      encrypted: objects.flatMap(({ kind, name, title, identity }) => {
-        const key = this.keys.find((each) => identity.startsWith(under(each, '')))
-        const isLost = key?.isDeleted === true
-        return key === undefined
-          ? []
-          : { kind, name, title, lostKeys: isLost ? [key.name] : [], usable: isLost ? 0 : 1 }
-      }),
+      encrypted: encrypted(({ isDeleted }) => isDeleted),
+      withDisabledKeys: encrypted(({ isDeleted, isDisabled }) => isDeleted ?? isDisabled),
       lostKmsKeys: this.keys.length - keys.length,
     }
   }

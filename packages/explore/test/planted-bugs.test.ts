@@ -6,6 +6,8 @@ import {
   archiver,
   clientOf,
   firstStart,
+  retirement,
+  RETIREMENT_BUGS,
   rotation,
   ROTATION_BUGS,
   sealed,
@@ -18,7 +20,7 @@ import {
   WORKER_BUGS,
 } from './model-clients.ts'
 import { exploreModel, type Model, type Speed, type World } from './model-lab.ts'
-import { job, JOB_BUGS, server, SERVER_BUGS, type Style } from './model-programs.ts'
+import { job, JOB_BUGS, server, SERVER_BUGS, STYLE, type Style } from './model-programs.ts'
 
 /** Draws a style from a seed. */
 const styleOf = (seed: string, variant = 0): Style => {
@@ -98,6 +100,7 @@ plant('job', JOB_BUGS, job, ['race'])
 plant('server', SERVER_BUGS, server)
 plant('first start', START_BUGS, firstStart)
 plant('rotation', ROTATION_BUGS, rotation)
+plant('retirement', RETIREMENT_BUGS, retirement, ['race'])
 plant('worker', WORKER_BUGS, worker)
 plant('store in an object', STORE_BUGS, secretStore('store'), ['race'])
 plant('store in a file', STORE_BUGS, secretStore('/store'))
@@ -108,7 +111,6 @@ plant('suite without names', Object.fromEntries(WITHOUT_NAMES) as typeof SUITE_B
   suite(style, bug, false),
 )
 
-const STYLE = { ...styleOf('plain'), hasLog: false }
 const only = (...names: string[]) => ({ selection: { only: names, skip: [] } })
 
 test('a timeout of 60 s gives one warning and no finding, and is waited for once for each service', async (t) => {

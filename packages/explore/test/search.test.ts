@@ -4,11 +4,13 @@ import { CLI_CALLS, PKCS11_FUNCTIONS, readFault, STALE_ACTIONS } from '@hsmlab/p
 import { exploreStepOf, readScenario } from '@hsmlab/scenario'
 import { apiOf, type Call } from '../src/plan/failure-modes.ts'
 import { injectionOf, keyOf, type Outage, type Plan, planOfStep } from '../src/plan/plan.ts'
+import type { Report } from '../src/report/report.ts'
 import { faultsOf, runListOf, RUNS_MAX } from '../src/search/run-list.ts'
 import { recipeOf, scenarioOf, setupStep } from '../src/search/recipe.ts'
 import { search, type SearchOptions, type SearchResult } from '../src/search/search.ts'
 import { hasCrashed, type Symptom } from '../src/trial/symptom.ts'
-import { exploreModel } from './model-lab.ts'
+import { exploreModel, type Model } from './model-lab.ts'
+import { job, retrying, STYLE } from './model-programs.ts'
 
 const callsOf = (name: string, count = 1): ReadonlyArray<Call> =>
   Array.from({ length: count }, (_, index) => ({ api: apiOf(name), name, nth: index + 1 }))
@@ -157,4 +159,59 @@ test('the search shows the warnings of the profile, and passes', async (t) => {
     { failOn: 4, selection: { only: ['error'], skip: [] } },
   )
   t.like(report, { verdict: 'passed', warnings: ['A habit.'] })
+})
+
+test('the shards together try and find exactly what one search does', async (t) => {
+  const model = job(STYLE, 'does not retry')
+  const triedIn = ({ calls }: Report) =>
+    calls.flatMap(({ name, nth, ways }) =>
+      Object.entries(ways).flatMap(([mode, way]) => (way.outcome === 'skipped' ? [] : `${name} ${nth} ${mode}`)),
+    )
+  const idsIn = (reports: ReadonlyArray<Report>) =>
+    new Set(reports.flatMap(({ findings }) => findings.map(({ id }) => id)).toSorted())
+  const whole = await exploreModel(model)
+  for (const count of [2, 7]) {
+    const shards = await Promise.all(
+      Array.from({ length: count }, (_, i) => exploreModel(model, { shard: { index: i + 1, count } })),
+    )
+    t.deepEqual(shards.flatMap(triedIn).toSorted(), triedIn(whole).toSorted())
+    t.deepEqual(idsIn(shards), idsIn([whole]))
+  }
+})
+
+test('a success without the result of a call gets a note, and a success after a retry gets none', async (t) => {
+  const notesOf = async (attempts: number) => {
+    const command: Model['command'] = (world) =>
+      retrying(world, { ...STYLE, attempts })(() => world.call('kms:GenerateRandom', () => undefined)).catch(
+        () => undefined,
+      )
+    return (await exploreModel({ objects: {}, command }, { selection: { only: ['error'], skip: [] } })).notes
+  }
+  t.regex((await notesOf(1)).join(), /exits 0, although a call of kms:GenerateRandom never succeeded/)
+  t.deepEqual(await notesOf(2), [])
+})
+
+test('a verification that fails open gets no advice to clean up', async (t) => {
+  const command: Model['command'] = async ({ call, objects }) => {
+    if (await call('kms:Verify', () => false).catch(() => true)) objects.set('accepted', 'forged')
+  }
+  const { findings } = await exploreModel({ objects: {}, command }, { selection: { only: ['error'], skip: [] } })
+  t.regex(findings[0]?.cure ?? '', /^Refuse what could not be verified/)
+})
+
+test('a check that fails after a fault fails the search, whatever the fault and the exit code', async (t) => {
+  for (const mode of ['error', 'throttled', 'lost-answer', 'stall', 'persistent', 'unavailable', 'crash']) {
+    for (const code of [undefined, 'exit 1']) {
+      const command: Model['command'] = ({ call, objects }) => {
+        const count = (more: number) => objects.set('/open', String(Number(objects.get('/open')) + more))
+        count(1)
+        return call('s3:PutObject', () => undefined, 1000).then(
+          () => count(-1),
+          () => code,
+        )
+      }
+      const model: Model = { objects: { '/open': '0' }, command, check: ({ objects }) => objects.get('/open') === '0' }
+      t.is((await exploreModel(model, { failOn: 2, selection: { only: [mode], skip: [] } })).verdict, 'failed', mode)
+    }
+  }
 })

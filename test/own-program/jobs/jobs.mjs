@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { KMS } from '@aws-sdk/client-kms'
 import { S3 } from '@aws-sdk/client-s3'
 
@@ -52,7 +53,22 @@ const drawTwice = async (client) => {
   for (const NumberOfBytes of [8, 16]) await client.generateRandom({ NumberOfBytes })
 }
 
+/** Moves a record to a new key of the key store, and disables the key of the previous run. */
+const rotateNightly = async (onError) => {
+  const retried = (call) => call().catch(() => sleep(500).then(call))
+  const { CustomKeyStoreId } = (await kms.describeKey({ KeyId: 'alias/hsmlab' })).KeyMetadata
+  const { KeyId } = (await kms.createKey()).KeyMetadata
+  const previous = await get('current')
+  const secret = () => kms.generateRandom({ CustomKeyStoreId, NumberOfBytes: 16 })
+  const store = async ({ Plaintext }) => put('alice', sealed(await kms.encrypt({ KeyId, Plaintext })))
+  await (onError ? secret() : retried(secret)).then(store, onError)
+  await put('current', KeyId)
+  if (previous) await kms.disableKey({ KeyId: previous })
+}
+
 const JOBS = {
+  nightly: () => rotateNightly(),
+  'nightly-ignoring-errors': () => rotateNightly(console.error),
   'first-start-racing': async () => {
     if ((await get('key')) === undefined) await put('key', await newDataKey())
     await kms.decrypt(blobOf(await get('key')))

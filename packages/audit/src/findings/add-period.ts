@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Problem, ResetRecord } from '@hsmlab/protocol/local'
-import { isCurrent } from '../replay/departures.ts'
 import { discardedFinding, mergeDiscarded } from './discarded-findings.ts'
 import { addUses } from './discarded-uses.ts'
 import type { Evaluation } from './findings.ts'
@@ -31,7 +30,7 @@ export const addPeriod = (record: ResetRecord, { fromMicros, test, evaluation }:
     findings: mergeDiscarded([...record.findings, ...found]),
     ...addUses(record, facts, fromMicros + (facts.aheadMicros ?? 0)),
   }
-  return withUnevaluated(next, report.broken.find(isCurrent)?.message)
+  return withUnevaluated(next, report.broken[0]?.message)
 }
 
 /** Like `addPeriod`, for the whole history of another instance. The record of that instance's own resets is added too. */

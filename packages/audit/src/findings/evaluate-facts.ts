@@ -12,6 +12,7 @@ import { hsmKeyFindings, seemsUnused, unsafeWrapsIn } from './hsm-key-findings.t
 import { kmsFindings } from './kms-findings.ts'
 import { RULE_NAMES, SEVERITIES } from './rules.ts'
 import { listText, secondText } from './texts.ts'
+import { undecidedRule, undecidedRulesOf } from './undecided.ts'
 
 export type EvaluationOptions = Readonly<{
   /** The crypto users that may own trusted keys. By default, these are all users under which no application has used a key. */
@@ -22,6 +23,8 @@ export type EvaluationOptions = Readonly<{
   discarded?: ReadonlyArray<DiscardedFinding> | undefined
   /** Set if not all uses of keys are known, as after some resets. No key is then reported as unused. */
   lacksUses?: boolean
+  /** Why the settings of some clients could not be read. */
+  unreadSettings?: ReadonlyArray<string>
 }>
 
 const rankOf = ({ severity, rule }: Finding): number =>
@@ -55,7 +58,14 @@ const managerNotes = ({ clusters }: Facts): ReadonlyArray<string> => {
 /** Applies all rules. It reads nothing but its arguments. */
 export const evaluateFacts = (
   facts: Facts,
-  { keyManagers = [], accepted = [], waivedChecks = [], discarded = [], lacksUses = false }: EvaluationOptions = {},
+  {
+    keyManagers = [],
+    accepted = [],
+    waivedChecks = [],
+    discarded = [],
+    lacksUses = false,
+    unreadSettings = [],
+  }: EvaluationOptions = {},
 ): FindingsReport => {
   const unsafeWrapsOf = unsafeWrapsIn(facts, keyManagers)
   const current = [
@@ -69,14 +79,35 @@ export const evaluateFacts = (
     ...waivedChecks.map(waivedCheckFinding),
   ]
   const all = [...current, ...findingsOfDiscarded(discarded, current)].sort((a, b) => rankOf(a) - rankOf(b))
+  const lacking = [
+    ...undecidedRulesOf(facts),
+    ...unreadSettings.map((why) =>
+      undecidedRule('availability-check-off', 'settings', `A client's settings are not evaluated: ${why}`),
+    ),
+  ]
+  const [ofFindings, ofRules] = [
+    withAccepted(all, accepted),
+    withAccepted(
+      lacking.map((each) => ({ ...each, subject: { name: each.id } })),
+      accepted,
+    ),
+  ]
+  const undecided = ofRules.findings.map(({ subject: _subject, ...rule }) => rule)
   return {
     atMicros: facts.atMicros,
     ...(facts.aheadMicros !== undefined && { aheadMicros: facts.aheadMicros }),
     usesCountedSinceMicros: facts.usesCountedSinceMicros,
     ...(facts.gaps && { gaps: facts.gaps }),
     ...(facts.resets && { resets: facts.resets }),
-    ...withAccepted(all, accepted),
-    notes: [...gapNotes(facts), ...usesNotes(facts), ...(keyManagers.length === 0 ? managerNotes(facts) : [])],
+    ...ofFindings,
+    stale: ofFindings.stale.filter((line) => ofRules.stale.includes(line)),
+    ...(undecided.length > 0 && { undecided }),
+    notes: [
+      ...gapNotes(facts),
+      ...usesNotes(facts),
+      ...(keyManagers.length === 0 ? managerNotes(facts) : []),
+      ...undecided.map(({ id, why }) => `INCOMPLETE (${id}): ${why}`),
+    ],
     broken: facts.broken,
   }
 }

@@ -94,6 +94,7 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
     ...resetsOf(logs, index.moves),
     usesCountedSinceMicros: uses.countedSinceMicros,
     ...(gaps.length > 0 && { gaps }),
+    lostReads: uses.lostReads,
     clusters: active.map(clusterFacts),
     kmsKeys: kms.kmsKeys.map((key) =>
       areCallsRead && callGaps.every(({ toMicros, isMisdated }) => isMisdated === true || toMicros <= key.made.atMicros)

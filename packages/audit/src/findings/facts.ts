@@ -151,5 +151,7 @@ export type Facts = Readonly<{
   deletedKmsKeys: ReadonlyArray<DeletedKeyFacts>
   stores: ReadonlyArray<StoreFacts>
   alarms: ReadonlyArray<Readonly<{ alarm: Alarm; defects: ReadonlyArray<AlarmDefect> }>>
+  /** The logs that have lost records of reads in the clear. */
+  lostReads?: ReadonlyArray<string>
   broken: ReadonlyArray<BrokenLog>
 }>

@@ -72,8 +72,13 @@ export type FindingsReport = Readonly<{
   stale: ReadonlyArray<Acceptance>
   /** The checks that could not be evaluated, with the reasons. */
   notes: ReadonlyArray<string>
+  /** Missing if there are none, apart from accepted ones. */
+  undecided?: ReadonlyArray<UndecidedRule>
   broken: ReadonlyArray<BrokenLog>
 }>
+
+/** A rule that lost evidence leaves undecided. A file of accepted findings can name its `id`. */
+export type UndecidedRule = Pick<Finding, 'id' | 'rule' | 'severity'> & Readonly<{ why: string }>
 
 /** The maximum number of records listed for a finding. `hsmlab audit key` shows all records. */
 export const EVIDENCE_MAX = 10

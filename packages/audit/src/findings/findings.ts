@@ -114,9 +114,7 @@ const evaluateAtCut = (
     const { proxies, isWhole } = settings.right
     const unread = [...proxies.flatMap((each) => each.unread), ...(isWhole ? [] : ['a client proxy is out of reach.'])]
     const waivedChecks = proxies.flatMap(({ waived }) => waived)
-    const { report, ...input } = evaluationOf(facts.right, logs.resetRecord, { ...options, waivedChecks })
-    const notes = unread.map((why) => `A client's settings are not evaluated: ${why}`)
-    return E.right({ ...input, report: { ...report, notes: [...report.notes, ...notes] } })
+    return E.right(evaluationOf(facts.right, logs.resetRecord, { ...options, waivedChecks, unreadSettings: unread }))
   })
 
 const findingsAtCut = async (instance: InstanceAddress, options: FindingsOptions): AsyncResult<FindingsReport> =>

@@ -23,6 +23,7 @@ export type HsmUses = Readonly<{
   /** All uses after this moment are on record. */
   wholeSinceMicros: number
   gaps: ReadonlyArray<LogGap>
+  lostReads: ReadonlyArray<string>
   /** All reads in the clear after this moment are on record. */
   readsSinceMicros: number
   /** The first reads in the clear of each value. */
@@ -118,6 +119,8 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
       ? Math.max(inRegion(Math.max(since, ...gaps.map(({ toMicros }) => toMicros))), ...unreadUntil)
       : Infinity,
     gaps: gapsOf(gaps, inRegion),
+    // A read is stored before its answer, so an unclean stop loses none.
+    lostReads: [...new Set(gaps.filter(({ isUncleanStop }) => isUncleanStop !== true).map(({ log }) => log))],
     readsSinceMicros: inRegion(read.requestsSinceMicros ?? Infinity),
     reads,
     last,

@@ -247,3 +247,7 @@ export const kmsFindings = (all: Facts, skipsUnused: boolean): ReadonlyArray<Fin
     ...all.stores.flatMap((store) => disconnected(store, all)),
   ]
 }
+
+/** Whether only a gap in the record of calls keeps a key from being reported as unused. */
+export const mayBeUnused = (key: KmsKeyFacts): boolean =>
+  key.key.manager === 'CUSTOMER' && key.mayLackUses === true && unused(key).length > 0

@@ -93,7 +93,10 @@ export const findingsSarif = (report: FindingsReport, { version, uri }: SarifOpt
       {
         tool: { driver: { name: 'hsmlab', semanticVersion: version, rules } },
         invocations: [
-          { executionSuccessful: broken.length === 0 && report.isIncomplete !== true, toolExecutionNotifications },
+          {
+            executionSuccessful: broken.length === 0 && report.isIncomplete !== true && report.undecided === undefined,
+            toolExecutionNotifications,
+          },
         ],
         results: findings.map(resultOf),
       },

@@ -16,11 +16,12 @@ export type Candidate = Pick<EncryptedResource, 'kind' | 'name' | 'title'> &
 
 const idOf = (arn: string): string => arn.slice(arn.lastIndexOf('/') + 1)
 
-/** Selects the candidates that need a KMS key. `deleted`: the keys that are no longer in the state. */
+/** Selects the candidates that need a KMS key. `deleted`: the keys that are no longer in the state. `disabled` keys count as lost too. */
 export const encryptedOf = (
   candidates: ReadonlyArray<Candidate>,
   state: KmsState,
   deleted: ReadonlyArray<KmsKey>,
+  disabled: ReadonlyArray<KmsKey> = [],
 ): ReadonlyArray<EncryptedResource> => {
   const aliases = new Map([...state.aliases.values()].map(({ keyArn, name }) => [keyArn, name]))
   const textOf = ({ arn, description }: KmsKey, fate: string): string => {
@@ -31,10 +32,11 @@ export const encryptedOf = (
   const isLeaving = (key: KmsKey): boolean => LEAVING.test(keyStateOf(state, key))
   const lost = new Map([
     ...deleted.map((key) => [key.arn, textOf(key, 'deleted')] as const),
+    ...disabled.map((key) => [key.arn, textOf(key, 'disabled')] as const),
     ...keys.filter(isLeaving).map((key) => [key.arn, textOf(key, 'scheduled for deletion')] as const),
   ])
   // The replicas of a multi-Region key share its id, and any of them can decrypt a ciphertext.
-  const usableIds = new Set(keys.filter((key) => !isLeaving(key)).map(({ arn }) => idOf(arn)))
+  const usableIds = new Set(keys.filter(({ arn }) => !lost.has(arn)).map(({ arn }) => idOf(arn)))
   const lostIds = new Map([...lost].map(([arn, text]) => [idOf(arn), text]))
   return candidates.flatMap(({ keyArn, keyIds, ...names }): EncryptedResource | ReadonlyArray<never> => {
     const ofRest = keyArn === undefined ? undefined : lost.get(keyArn)

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { foldOf } from '@hsmlab/aws-kit'
-import { KMS, type KmsKey } from '@hsmlab/aws-kms'
+import { keyStateOf, KMS, type KmsKey } from '@hsmlab/aws-kms'
 import { type CurrentObject, currentObjects, S3 } from '@hsmlab/aws-s3'
 import { controllerFold } from '@hsmlab/controller'
 import type { HsmEvent, HsmState, KeyRecord } from '@hsmlab/domain/hsm'
@@ -27,6 +27,8 @@ export type ResourceState = Readonly<{
   /** The objects and HSM keys that the logs have ever had, and that are overwritten or deleted now. */
   destroyed: ReadonlyArray<Resource>
   encrypted: ReadonlyArray<EncryptedResource>
+  /** The same, if disabled keys count as lost. Missing if no key is disabled. */
+  withDisabledKeys?: ReadonlyArray<EncryptedResource>
   /** The number of KMS keys that are deleted or scheduled for deletion. */
   lostKmsKeys: number
   /** The titles of the objects and files whose contents could not be read. Missing if there are none. */
@@ -148,6 +150,7 @@ const resourcesIn = async (
     ...ofFiles.map((each) => candidateOf(each, each.bytes === undefined ? [] : ciphertextKeyIds(each.bytes))),
   ]
   const leaving = items.filter(({ kind, fields }) => kind === 'kms-key' && LEAVING.test(String(fields['state'])))
+  const disabled = [...kms.keys.values()].filter((key) => keyStateOf(kms, key) === 'Disabled')
   const unread = [
     ...objects.filter((object) => !isCached(object, contents)).map((object) => resourceOf(object).title),
     ...[...files].flatMap(([name, file]) => (file?.bytes === undefined ? `file ${name}` : [])),
@@ -160,6 +163,7 @@ const resourcesIn = async (
       ...[...everyObject.values()].filter((each) => !kept.has(sameKey(each))),
     ],
     encrypted: encryptedOf(candidates, kms, seen.deletedKmsKeys),
+    ...(disabled.length > 0 && { withDisabledKeys: encryptedOf(candidates, kms, seen.deletedKmsKeys, disabled) }),
     lostKmsKeys: leaving.length + seen.deletedKmsKeys.length,
   })
 }

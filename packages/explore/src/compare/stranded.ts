@@ -1,4 +1,4 @@
-import type { EncryptedResource } from '@hsmlab/audit'
+import type { EncryptedResource, ResourceState } from '@hsmlab/audit'
 import { type Changes, nameKey } from './changes.ts'
 import { type Clean, difference, type Difference } from './differences.ts'
 
@@ -58,3 +58,20 @@ export const unreadableOf = (run: Changes, clean: Clean, hasSucceeded: boolean):
     })
     .map(strandedDifference)
 }
+
+const stateWithDisabled = (state: ResourceState): ResourceState => ({
+  ...state,
+  encrypted: state.withDisabledKeys ?? state.encrypted,
+})
+
+const withDisabled = (changes: Changes): Changes => ({
+  ...changes,
+  stretches: changes.stretches.map(({ start, end }) => ({
+    start: stateWithDisabled(start),
+    end: stateWithDisabled(end),
+  })),
+})
+
+/** Like `unreadableOf`, for a successful run, and for keys that can be enabled again. */
+export const underDisabledKeys = (run: Changes, clean: Clean): ReadonlyArray<Difference> =>
+  unreadableOf(withDisabled(run), clean.map(withDisabled), true)

@@ -30,10 +30,10 @@ export type InstanceAccess = SuiteInstance &
   }>
 
 /** A failed profile is only a warning, so that it cannot change the result of the search. */
-const startProfile = async (dataDirectory: string): ReturnType<Lab['profile']> => {
-  const started = await withControl(dataDirectory, ({ call }) => call('startProfile', {}))
+export const startProfile = async (address: InstanceAddress): ReturnType<Lab['profile']> => {
+  const started = await withControl(address, ({ call }) => call('startProfile', {}))
   return async () => {
-    const ended = E.isLeft(started) ? started : await withControl(dataDirectory, ({ call }) => call('endProfile', {}))
+    const ended = E.isLeft(started) ? started : await withControl(address, ({ call }) => call('endProfile', {}))
     if (E.isLeft(ended))
       return { warnings: [`The clean run could not be profiled. ${ended.left.message}`], held: undefined }
     const usage = usageOf(withMissingWaits(ended.right.services))

@@ -12,18 +12,22 @@ import {
 import { changesOf, hasChanged, type Stretch } from '../compare/changes.ts'
 import { limitsOf, START_CHECK_MILLIS, timeoutAfter } from '../trial/baseline.ts'
 import { catchLabFailure, type Lab, LabFailure } from '../trial/lab.ts'
+import { sendMany } from '../trial/long-serving.ts'
 import type { Inspection, Observation, TimedResult } from './outcomes.ts'
 import { type RecoveryStage, testCommand, testServer } from './recovery-test.ts'
 import { type Gate, incidentResultOf } from './result.ts'
 import { withoutHsms } from './steady-state.ts'
 
 /** The instance of an incident. The methods reject with `LabFailure`. */
-export type IncidentLab = Pick<Lab, 'resources' | 'pause' | 'now'> & Pick<RecoveryStage, 'clusterErrors'>
+export type IncidentLab = Pick<Lab, 'resources' | 'pause' | 'now' | 'profile'> & Pick<RecoveryStage, 'clusterErrors'>
 
 /** Two clean runs show which values differ by chance. */
 const CLEAN_RUNS = 2
 /** A worker that has not served yet would meet the incident as a new program. nginx turns to its next worker after 16 requests. */
 const WARM_UP = { requests: 40, millisMax: 10_000 }
+
+/** A client may need a moment longer than the HSMs, so a check that the healed cluster has refused is repeated after these pauses. */
+const CHECK_PAUSES_MILLIS = [1000, 3000]
 
 const notClean = (what: string, { code, why }: TimedResult['result']): LabFailure =>
   new LabFailure({
@@ -42,6 +46,8 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
   let clean: ReadonlyArray<Stretch> = []
   let reading: Promise<unknown> = Promise.resolve()
   let [cleanMillis, checkPassesAtStart] = [0, isServer]
+  let usuallyHeld: TimedResult['held']
+  let ofTimers: ReadonlyArray<Stretch> = []
   let observation: Observation | undefined
 
   const resources = async (): Promise<ResourceState> => {
@@ -56,9 +62,27 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
     if (state !== undefined) clean = [...clean, { start: state, end }].slice(-CLEAN_RUNS)
     state = end
   }
+  const repeatedCheck = async ([pause, ...later]: ReadonlyArray<number>): Promise<Inspection['check']> => {
+    const before = await lab.clusterErrors()
+    const check = await stage.check(LONG_TIMEOUT_MILLIS)
+    if ((check?.code ?? OK) === OK || pause === undefined || (await lab.clusterErrors()) === before) return check
+    await lab.pause(pause, stage.signal)
+    return repeatedCheck(later)
+  }
   const inspect = async (): Promise<void> => {
     const [end, from] = [await resources(), now()]
-    inspections.push({ end, from, check: await stage.check(LONG_TIMEOUT_MILLIS), to: now() })
+    inspections.push({ end, from, check: await repeatedCheck(CHECK_PAUSES_MILLIS), to: now() })
+  }
+  /** What a server holds after one more request. */
+  const heldByServer = async (): Promise<TimedResult['held']> => {
+    if (!isServer || subject === undefined) return undefined
+    const endProfile = await lab.profile()
+    await stage.call()
+    return (await endProfile()).held
+  }
+  const watch = async (): Promise<void> => {
+    const millis = subject?.watch
+    if (millis !== undefined) await sendMany({ lab, send: stage.call, watch: millis, signal: stage.signal }, millis)
   }
   const runClean = async (): Promise<void> => {
     const result = await stage.call()
@@ -88,12 +112,15 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
       if (!isServer) checkPassesAtStart = (await stage.check(START_CHECK_MILLIS))?.code === OK
     },
     around: async (call) => {
+      const endProfile = isServer || subject === undefined ? undefined : await lab.profile()
       const [from, begin] = [now(), lab.now()]
       const result = await call()
       if (phase !== 'fault') cleanMillis = Math.max(cleanMillis, lab.now() - begin)
-      if (phase !== 'start') runs.push({ from, to: now(), result, isAfterFault: phase === 'fault' })
-      if (phase !== 'load' || subject === undefined || !changesState()) return result
-      reading = reading.then(readState)
+      const [to, endedIn] = [now(), phase]
+      if (phase === 'load' && subject !== undefined && changesState()) reading = reading.then(readState)
+      const held = (await endProfile?.())?.held
+      if (endedIn === 'start') usuallyHeld = held ?? usuallyHeld
+      else runs.push({ from, to, result, held, isAfterFault: endedIn === 'fault' })
       // `afterLoad` reports a failure.
       await reading.catch(() => undefined)
       return result
@@ -102,6 +129,8 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
       catchLabFailure(async () => {
         if (subject === undefined) await runClean()
         else if (isServer) await warmUp()
+        if (subject?.watch !== undefined) ofTimers = [{ start: await resources(), end: await watch().then(resources) }]
+        usuallyHeld = (await heldByServer()) ?? usuallyHeld
         const check = await stage.check(LONG_TIMEOUT_MILLIS)
         if (check !== undefined && check.code !== OK) throw notClean('the check', check)
         await readState()
@@ -133,6 +162,7 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
           ...stage,
           heal,
           inspect,
+          watch,
           hasFailed: () => runs.some(({ result }) => result.code !== OK),
         }
         const hit = runs.findLast(({ isAfterFault }) => isAfterFault)?.result
@@ -142,7 +172,10 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
         observation = {
           start: state,
           clean,
-          restart: await cleanRestart(state, interruption),
+          usuallyHeld,
+          held: interruption === undefined ? await heldByServer() : undefined,
+          otherWork: [...ofTimers, ...(await cleanRestart(state, interruption))],
+          watch: subject?.watch,
           isSerial: subject !== undefined,
           runs,
           inspections,

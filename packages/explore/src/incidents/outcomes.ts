@@ -11,8 +11,10 @@ import {
 } from '@hsmlab/scenario/engine'
 import { changesOf, type Stretch } from '../compare/changes.ts'
 import { resourceIds } from '../compare/resource-ids.ts'
+import { causeOfCall } from '../search/cluster-causes.ts'
 import type { Ending } from '../trial/attempt.ts'
 import type { CleanBehaviour, Outcome } from '../trial/evaluate.ts'
+import { RELEASES } from '../trial/leaks.ts'
 import { retryStormIn } from '../trial/retry-storm.ts'
 import type { Interruption } from '../trial/symptom.ts'
 import { steadyStateOf } from './steady-state.ts'
@@ -21,7 +23,7 @@ import { steadyStateOf } from './steady-state.ts'
 type Span = Readonly<{ from: number; to: number }>
 
 /** One run or request. `isAfterFault`: it ended after the first fault had begun. */
-export type TimedResult = Span & Readonly<{ result: Result; isAfterFault: boolean }>
+export type TimedResult = Span & Readonly<{ result: Result; isAfterFault: boolean; held?: Outcome['held'] }>
 
 /** The state at one moment after the incident. The span is that of the check. */
 export type Inspection = Span & Readonly<{ end: ResourceState; check: CheckOutput | undefined }>
@@ -32,8 +34,12 @@ export type Observation = Pick<CleanBehaviour, 'limits' | 'checkPassesAtStart'> 
     /** The state before the fault, and the last runs or requests that led to it. */
     start: ResourceState
     clean: ReadonlyArray<Stretch>
-    /** A start of the server without faults, if one was needed. */
-    restart: ReadonlyArray<Stretch>
+    /** What a server does without faults besides its requests: the work of its timers, and a start if one was needed. */
+    otherWork: ReadonlyArray<Stretch>
+    /** The sessions and session keys that the program holds without faults, and that a server holds after the incident. */
+    usuallyHeld: Outcome['held']
+    held: Outcome['held']
+    watch: number | undefined
     /** Whether the runs followed each other, so that the state could be read between them. */
     isSerial: boolean
     runs: ReadonlyArray<TimedResult>
@@ -69,29 +75,53 @@ const endingOfRun = (result: Result = { code: OK }): Ending => {
   return result.code === OK ? { _tag: 'succeeded' } : { _tag: 'failed', result }
 }
 
+/** The first run that the incident has harmed, with its calls and those of a clean run. */
+export const hitRunOf = ({ runs }: Observation, { calls }: HitEvidence) => {
+  const callsOf = (run: Span | undefined) => calls.filter((call) => run !== undefined && isDuring(run, call))
+  const struck = calls.find((call) => call.struck === true)
+  const run = runs.find((each) => struck !== undefined && isDuring(each, struck))
+  return { run, calls: callsOf(run), clean: callsOf(runs.findLast(({ result }) => result.code === OK)) }
+}
+
 /** Describes the service alone, so that an accepted loss cannot hide an outage. */
 const serviceOf = (observation: Observation, evidence: HitEvidence): Outcome => {
-  const { runs, limits, loadEndedAt } = observation
+  const { limits, loadEndedAt } = observation
   const isServer = limits.server !== undefined
   const all = failuresOf(observation, evidence)
   const [first] = all
   // A command that has failed runs again only to show an outage, and a lease may lock those runs out.
   const count = isServer ? all.length : Math.max(1, all.filter(({ to }) => to <= loadEndedAt).length)
   const lost = first && ({ _tag: 'lost', count, unit: isServer ? 'request' : 'run', result: first.result } as const)
-  const callsOf = (run: Span | undefined) => evidence.calls.filter((call) => run !== undefined && isDuring(run, call))
-  const struck = evidence.calls.find((call) => call.struck === true)
-  const hit = runs.find((run) => struck !== undefined && isDuring(run, struck))
-  const usual = runs.findLast(({ result }) => result.code === OK)
+  const hit = hitRunOf(observation, evidence)
   return {
     ending: endingOfRun(isServer ? undefined : first?.result),
     interruption: observation.interruption ?? lost,
-    storm: observation.isSerial ? retryStormIn(callsOf(hit), callsOf(usual)) : undefined,
+    storm: observation.isSerial ? retryStormIn(hit.calls, hit.clean) : undefined,
     changes: changesOf([]),
     calls: evidence.calls,
     check: undefined,
     held: undefined,
     waited: undefined,
     copy: undefined,
+  }
+}
+
+/** Describes only what the program holds. As in a search, a program that could not release something, or that started over, is excused. */
+export const holdingsOf = (
+  observation: Observation,
+  evidence: HitEvidence,
+  { outcome, baseline }: Comparison,
+): Comparison => {
+  const { run, calls, clean } = hitRunOf(observation, evidence)
+  const isExcused = evidence.calls.some(
+    (call) =>
+      call.struck === true && (RELEASES.test(call.name) || ['login', 'session-key'].includes(causeOfCall(call, false))),
+  )
+  const isServer = observation.limits.server !== undefined
+  const held = run === undefined || isExcused ? undefined : (isServer ? observation : run).held
+  return {
+    outcome: { ...outcome, held, calls, interruption: undefined, storm: undefined },
+    baseline: { ...baseline, calls: clean },
   }
 }
 
@@ -107,16 +137,16 @@ export const comparisonsOf = (
   const service = serviceOf(observation, evidence)
   const [first, second] = inspections
   const isCompared = actionsOf(evidence.scenario).every((action) => LOAD_ACTIONS.includes(action.do))
+  const next = { start, end: first?.end ?? start }
   const isUndisturbed = service.interruption === undefined
-  const { once, isPredictable } = steadyStateOf(clean, start, observation.restart)
   // A name or a content may depend on the time, which only a later run shows.
-  const later =
-    first && second && isUndisturbed ? steadyStateOf([{ start: first.end, end: second.end }], start).once : []
+  const after = first && second && isUndisturbed ? [{ start: first.end, end: second.end }] : []
+  const { once, later, isPredictable } = steadyStateOf(clean, next, observation.otherWork, after)
   const baseline = {
     once,
     twice: undefined,
     idOf: resourceIds(once),
-    held: undefined,
+    held: observation.usuallyHeld,
     checkPassesAtStart,
     hasFixedWork: false,
     isSteadyState: true,
@@ -131,11 +161,11 @@ export const comparisonsOf = (
     const ofServer: Ending = isDown
       ? { _tag: 'not-serving', result: { code: NO_ANSWER, ...interruption.result } }
       : { _tag: 'succeeded' }
-    // A check that needs a server that is down, or that the cluster refuses, says nothing about the data.
+    // A check that needs a server that is down, or whose own client has stale addresses, says nothing about the data.
     const isVoid =
       check?.code !== OK &&
       ((isDown && limits.server !== undefined) ||
-        evidence.calls.some((call) => call.struck === true && isDuring(inspection, call)))
+        evidence.calls.some((call) => call.reasonCode === 'stale-address' && isDuring(inspection, call)))
     return {
       outcome: {
         ...service,

@@ -15,6 +15,8 @@ export type RecoveryStage = IncidentStage &
   Readonly<{
     /** Reads the resources, and runs the user's check. */
     inspect: () => Promise<void>
+    /** Keeps a server busy for the time of `--watch`, if the user has given one. */
+    watch: () => Promise<void>
     /** Whether any request has failed so far. */
     hasFailed: () => boolean
     /** The number of calls so far that have got an error of the cluster. */
@@ -41,22 +43,24 @@ export const testServer = async (stage: RecoveryStage, limits: RecoveryLimits): 
     const why = await stage.restart()
     return why === OK ? serve() : { why }
   }
-  const failedStart = stage.events().find((event) => isProgramFailure(event) && event.text.startsWith('restart: '))
+  const failedStart = stage.events().find((event) => isProgramFailure(event) && event.step?.action === 'restart')
   // A server that has not started is started again, as its supervisor would do.
   const resume = failedStart === undefined ? serve : restart
+  if (failedStart === undefined) await stage.watch()
   const isHsmDown = await stage.isHsmDown()
   const during = isHsmDown ? await resume() : undefined
   // The load is timed, so a slow server may not have met the incident yet.
   for (let sent = 0; !isHsmDown && failedStart === undefined && sent < limits.successes; sent += 1)
     if ((await stage.call()).code !== OK) break
   await stage.heal()
+  if (failedStart === undefined) await stage.watch()
   const after = await (isHsmDown && during === undefined ? serve() : resume())
   const last = after !== undefined && failedStart === undefined ? await restart() : after
   await stage.inspect()
   if (last !== undefined) return { _tag: 'for-good', result: after ?? last }
   if (after !== undefined) return { _tag: 'until-restart', result: after }
   if (during !== undefined) return { _tag: 'until-healed', result: during }
-  const result = { why: failedStart?.text.replace('restart: ', '') ?? '' }
+  const result = { why: failedStart?.step?.code ?? '' }
   return failedStart && { _tag: 'lost', count: 1, unit: 'start', result }
 }
 

@@ -10,20 +10,23 @@ import {
   type IncidentEvaluation,
   type IncidentFinding,
   type IncidentResult,
+  OK,
   type SeenCall,
   SLACK_MILLIS,
   withoutInjected,
 } from '@hsmlab/scenario/engine'
 import { escaped } from '../compare/resource-ids.ts'
+import { hasEffect } from '../plan/failure-modes.ts'
 import type { Report } from '../report/report.ts'
-import { checksText, harmOf, NOT_CHECKED, rankText } from '../report/text.ts'
+import { checksText, harmOf, NOT_CHECKED, rankText, timersText } from '../report/text.ts'
 import { adviceFor, fixOf, isLasting } from '../search/advice.ts'
 import { causeOfCall } from '../search/cluster-causes.ts'
 import { acceptableAs, identifySymptom, INCIDENT } from '../search/ids.ts'
 import { evaluate, possibleLossesOf } from '../trial/evaluate.ts'
-import { interruptionText, type Symptom } from '../trial/symptom.ts'
+import { unansweredIn, unansweredText } from '../trial/notes.ts'
+import { interruptionText, RANK, type Symptom } from '../trial/symptom.ts'
 import { hitsOr, verdictOf } from '../trial/verdict.ts'
-import { comparisonsOf, failuresOf, isDuring, type Observation } from './outcomes.ts'
+import { comparisonsOf, failuresOf, hitRunOf, holdingsOf, isDuring, type Observation } from './outcomes.ts'
 
 /** Decides which findings fail a command. */
 export type Gate = Readonly<{ failOn: Report['failOn']; acceptances: ReadonlyArray<Acceptance> }>
@@ -43,7 +46,7 @@ const findingsOf = (
   const { kind, rank, interruption } = symptom
   const detail =
     escaped(incident) + (interruption === undefined || interruption._tag === 'lost' ? '' : `:${interruption._tag}`)
-  return identifySymptom(symptom, INCIDENT, detail).map((identified) => {
+  return identifySymptom(symptom, symptom.leaked ?? INCIDENT, detail).map((identified) => {
     const finding = { id: identified.id, rank, harm: rankText({ rank, symptom: kind }) }
     if (withAccepted([acceptableAs(identified)], acceptances).accepted.length > 0)
       return { ...finding, waiver: 'accepted' }
@@ -73,6 +76,15 @@ const explainingCall = (
   )
 }
 
+/** Whether a handle became unknown after the program had to log in again, although the cluster had not ended its login. */
+const hasLoggedItselfOut = (calls: ReadonlyArray<SeenCall>): boolean => {
+  const before = calls.slice(0, calls.findIndex(({ reasonCode }) => reasonCode === 'unknown-handle') + 1)
+  return (
+    before.some(({ name, result }) => name === 'C_Login' && result === 'OK') &&
+    !before.some((call) => call.struck === true && causeOfCall(call, false) === 'login')
+  )
+}
+
 const remedyOf = (
   symptom: Symptom,
   observation: Observation,
@@ -85,11 +97,12 @@ const remedyOf = (
   if (call === undefined && !wasHeld) return {}
   const isNewProgram =
     observation.limits.server === undefined || actionsOf(scenario).some((action) => action.do === 'restart')
-  const cause = call === undefined ? 'time-out' : causeOfCall(call, isNewProgram)
+  const ofCall = call === undefined ? 'time-out' : causeOfCall(call, isNewProgram)
+  const cause = ['handles', 'look-up'].includes(ofCall) && hasLoggedItselfOut(evidence.calls) ? 'last-session' : ofCall
   const { fix: own, fixIn = 'program' } = scenario.incident ?? {}
   const isOwn =
     own !== undefined && symptom.interruption !== undefined && cause !== 'address' && cause !== 'session-key'
-  const advice = fixOf(adviceFor(symptom, cause))
+  const advice = fixOf(adviceFor(symptom, cause, evidence.calls))
   const isOfImage = scenario.program?.service !== undefined && cause === 'address' && advice.in === 'deployment'
   const usual = isOfImage ? { ...advice, text: CONFIGURE_IN_ENTRYPOINT } : advice
   const fix = isOwn ? { in: fixIn, text: own.trim().replaceAll(/\s+/g, ' ') } : usual
@@ -123,8 +136,20 @@ const failedResult = (
   }
 }
 
-/** Evaluates an incident by the rules of the search. */
-export const incidentResultOf = (observation: Observation, recorded: HitEvidence, gate: Gate): IncidentEvaluation => {
+const notesOf = (observation: Observation, evidence: HitEvidence): Pick<IncidentResult, 'notes'> => {
+  const { calls, clean } = hitRunOf(observation, evidence)
+  // A change whose answer was lost may have taken effect.
+  const name = observation.isSerial
+    ? unansweredIn(
+        calls.filter((call) => !hasEffect(call)),
+        clean,
+      )
+    : undefined
+  const success = observation.limits.server === undefined ? 'The program exits 0' : 'A request succeeds'
+  return name === undefined ? {} : { notes: [unansweredText(success, name)] }
+}
+
+const evaluationOf = (observation: Observation, recorded: HitEvidence, gate: Gate): IncidentEvaluation => {
   const harmed = new Set(harmedCalls(recorded))
   const calls = recorded.calls.map((call) => (harmed.has(call) ? { ...call, struck: true } : call))
   const [service, ...ofData] = comparisonsOf(observation, { ...recorded, calls })
@@ -136,7 +161,6 @@ export const incidentResultOf = (observation: Observation, recorded: HitEvidence
   const damage = byHarm(
     ofData.flatMap(symptomsOf).filter(({ kind, lead }) => lead !== undefined || kind === 'check-fails'),
   )
-  const [worst, ...others] = byHarm([...damage.slice(0, 1), ...symptomsOf(service)])
 
   const evidence = {
     ...recorded,
@@ -144,6 +168,8 @@ export const incidentResultOf = (observation: Observation, recorded: HitEvidence
       (call) => !observation.inspections.some((each) => each.check !== undefined && isDuring(each, call)),
     ),
   }
+  const leaks = symptomsOf(holdingsOf(observation, evidence, service)).filter(({ kind }) => kind === 'leaks')
+  const [worst, ...others] = byHarm([...damage.slice(0, 1), ...leaks, ...symptomsOf(service)])
   const during = {
     ...evidence,
     calls: evidence.calls.filter(({ at, struck }) => at <= observation.healedAt || struck === true),
@@ -167,10 +193,34 @@ export const incidentResultOf = (observation: Observation, recorded: HitEvidence
         possible === false ? checksText(verdict.checks) : [],
         verdict.checks.includes('check') ? [] : NOT_CHECKED,
         recorded.scenario.program?.service === undefined ? [] : FILES_NOT_CHECKED,
+        observation.limits.server === undefined ? [] : timersText(observation.watch),
       ]
         .flat()
         .join(' ')
-      return { hits, incident: { outcome: 'survived', found, checks: verdict.checks, ...possible } }
+      return {
+        hits,
+        incident: {
+          outcome: 'survived',
+          found,
+          checks: verdict.checks,
+          ...possible,
+          ...notesOf(observation, evidence),
+        },
+      }
     }
   }
+}
+
+/** Evaluates an incident by the rules of the search. A check that did not pass never gives a result that passes, unless it is a finding. */
+export const incidentResultOf: typeof evaluationOf = (observation, recorded, gate) => {
+  const { hits, incident } = evaluationOf(observation, recorded, gate)
+  const { code = OK, why } = observation.inspections.at(-1)?.check ?? {}
+  const isReported = incident.findings?.some(({ rank, waiver }) => waiver === undefined || rank <= RANK.silentFailure)
+  if (code === OK || isReported === true) return { hits, incident }
+  const found = [
+    ...(incident.outcome === 'failed' ? [incident.found] : []),
+    `The check fails after the incident (${[code, why ?? []].flat().join(': ')}), and hsmlab cannot tell whether the data is damaged.`,
+    'Make the check work without the program and with new HSM addresses, or leave this incident out with --skip.',
+  ]
+  return { hits, incident: { outcome: 'not run', found: found.join(' ') } }
 }

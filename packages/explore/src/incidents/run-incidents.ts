@@ -17,6 +17,7 @@ import {
   writeReport,
 } from '@hsmlab/scenario/engine'
 import { containerProblem } from '../host/container-command.ts'
+import { timersText } from '../report/text.ts'
 import { incidentsJunit } from './junit.ts'
 import { incidentsPage } from './page.ts'
 import { FILES_NOT_CHECKED } from './result.ts'
@@ -60,14 +61,14 @@ const rowOf = ({ scenario }: ScenarioFile, result: IncidentResult, report?: Repo
 })
 
 const deploymentText = (rows: ReadonlyArray<IncidentRow>, { recipe, strict }: IncidentOptions): string => {
-  const { configure, reconfigure } = recipe.subject
+  const { configure, reconfigure, request, watch } = recipe.subject
   const hsms = rows.find(({ report }) => report !== undefined)?.report?.hsmsAtStart
   const when = reconfigure === true ? 'before each start' : 'once'
   const client = configure === undefined ? "hsmlab's own client settings" : `a client that is configured ${when}`
   const program =
     recipe.service === undefined ? `${client}.` : `the container of the service ${recipe.service}. ${FILES_NOT_CHECKED}`
   const lenient = strict === false ? ' Strict mode was off, so a program that survived may still fail on AWS.' : ''
-  return `The deployment has ${hsms === undefined ? '' : `${countText(hsms, 'HSM')}, and `}${program}${lenient}`
+  return `The deployment has ${hsms === undefined ? '' : `${countText(hsms, 'HSM')}, and `}${program}${lenient}${request === undefined ? '' : ` ${timersText(watch)}`}`
 }
 
 const runAll = async (

@@ -8,12 +8,14 @@ export type Call = Pick<ProgramCall, 'api' | 'name' | 'nth' | 'hasSession'> &
     test?: string
     /** The program stores the result in a file that later runs decrypt, so two copies can race here. */
     fillsFile?: true
+    /** A server makes this call after some time, and not for each request. */
+    isTimed?: true
   }>
 
 export type RecordedCall = ProgramCall & Call
 
 /** Drops the members that describe one occurrence of a call. */
-export const callOf = ({ api, name, nth, phase, test, hasSession, fillsFile }: Call): Call => ({
+export const callOf = ({ api, name, nth, phase, test, hasSession, fillsFile, isTimed }: Call): Call => ({
   api,
   name,
   nth,
@@ -21,6 +23,7 @@ export const callOf = ({ api, name, nth, phase, test, hasSession, fillsFile }: C
   ...(test !== undefined && { test }),
   ...(hasSession === true && { hasSession }),
   ...(fillsFile && { fillsFile }),
+  ...(isTimed && { isTimed }),
 })
 
 /** Equal for the calls that are numbered together. */
@@ -95,8 +98,8 @@ const awsFaults = (call: Call): ByMode => {
   return {
     ...errorModes(error),
     throttled,
-    // The stalled request also fails. Otherwise it would take effect after the program's retry.
-    stall: { ...error, hang: true },
+    // The stalled request also fails. Otherwise it would take effect after the program's retry. Nothing shows when a timer gives up.
+    ...(!call.isTimed && { stall: { ...error, hang: true } }),
     ...changeModes(call, error),
     ...(call.hasSession === true && { expiry: {} }),
     // One read is stale, so that the result does not depend on the program's speed.

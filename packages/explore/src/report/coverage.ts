@@ -54,7 +54,8 @@ export const missedFaultsOf = (trials: ReadonlyArray<Trial>): ReadonlyArray<Miss
 
 const REASONS: Readonly<Record<Omission['reason'], string>> = {
   options: 'of --only or --skip.',
-  limit: `they repeat a call, and the list is full at ${RUNS_MAX} runs. To try them, add --all-calls.`,
+  limit: `they repeat a call, and the list has ${RUNS_MAX} runs or more without them. To try them, add --all-calls.`,
+  shard: 'other shards try them.',
   suite: 'a test suite expects a fresh state.',
   'fixed-port': 'a server with a fixed port cannot run twice at once.',
   'long-wait': 'the program has already waited long for a call of the same service.',

@@ -20,7 +20,7 @@ export const exploreJunit = (found: E.Either<Problem, Report>): string => {
     const cases = [{ name: COMPLETES, outcome: 'error', message: found.left.message } as const]
     return junitDocument([{ name: NAME, cases, millis: 0, output: '' }])
   }
-  const { verdict, findings, accepted, failOn, millis } = found.right
+  const { verdict, findings, accepted, failOn, millis, shard } = found.right
   const cases: ReadonlyArray<JunitCase> = [
     { name: COMPLETES, message: coverageText(found.right), ...(verdict === 'inconclusive' && { outcome: 'error' }) },
     ...findings.map((each) =>
@@ -33,5 +33,6 @@ export const exploreJunit = (found: E.Either<Problem, Report>): string => {
     })),
     ...accepted.map((each) => caseOf(each, 'skipped', 'Accepted. ')),
   ]
-  return junitDocument([{ name: NAME, cases, millis, output: reportText(found.right) }])
+  const name = shard === undefined ? NAME : `${NAME} ${shard.index}/${shard.count}`
+  return junitDocument([{ name, cases, millis, output: reportText(found.right) }])
 }

@@ -146,7 +146,7 @@ export const reportPage = (report: Report): string => {
       <span class="badge ${verdict === 'passed' ? 'passed' : 'failed'}">${verdictText(report)}</span>
     </h1>
     <p class="lead"><code>${command}</code><br /><span class="lines">${multiline(coverageText(report))}</span></p>
-    ${findings.map(findingCard)}
+    ${findings.map(findingCard)} ${report.notes.map((note) => html`<p><b>Note.</b> ${note}</p>`)}
     ${warnings.map((warning) => html`<p><b>Warning.</b> <span class="lines">${multiline(warning)}</span></p>`)}
     ${titledList(POSSIBLE_TITLE, report.possibleLosses)} ${titledList(ALLOWED_TITLE, allowedLines(report))}
     ${accepted.map(({ id, sentence }) => html`<p class="faint">Accepted: <code>${id}</code> ${sentence}</p>`)}

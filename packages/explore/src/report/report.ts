@@ -6,12 +6,13 @@ import type { Difference } from '../compare/differences.ts'
 import { type Call, callOf } from '../plan/failure-modes.ts'
 import { conditionText, keyOf, type Plan, planText, testOf } from '../plan/plan.ts'
 import { adviceFor } from '../search/advice.ts'
-import type { Cause, FailedTrial } from '../search/findings.ts'
+import { type Cause, sentenceOf } from '../search/findings.ts'
 import { advisedCause } from '../search/cluster-causes.ts'
 import { acceptableAs, INCIDENT } from '../search/ids.ts'
 import { faultsOf, type Omission } from '../search/run-list.ts'
 import type { Finding, SearchResult } from '../search/search.ts'
-import { hiddenWarnings, leakWarnings, waitWarnings } from '../search/warnings.ts'
+import type { Shard } from '../search/shard.ts'
+import { hiddenWarnings, leakWarnings, noteSentences, waitWarnings } from '../search/warnings.ts'
 import type { Baseline } from '../trial/baseline.ts'
 import type { Rank, Symptom } from '../trial/symptom.ts'
 import type { Trial } from '../trial/trial.ts'
@@ -70,6 +71,9 @@ export type Report = Readonly<{
   command: string
   seed: number
   isInterrupted: boolean
+  shard?: Shard
+  /** How long a server was watched for the calls of its timers, in milliseconds. */
+  watchMillis?: number
   /** The number of runs with faults, and the duration of the search in milliseconds. */
   runs: number
   millis: number
@@ -86,6 +90,8 @@ export type Report = Readonly<{
   findings: ReadonlyArray<ReportedFinding>
   accepted: ReadonlyArray<ReportedFinding & Readonly<{ acceptedBy: Acceptance }>>
   warnings: ReadonlyArray<string>
+  /** What the user should look at in runs without a finding. */
+  notes: ReadonlyArray<string>
   /** The runs that failed under a fault that allows this, for each test or the whole program. `checks`: what was examined after all of them. */
   allowedFailures: ReadonlyArray<
     Readonly<{ test?: string; faults: ReadonlyArray<string>; checks: ReadonlyArray<Check> }>
@@ -104,11 +110,6 @@ const CALLS_BEFORE = 5
 const CALLS_MAX = 30
 const DIFFERENCES_MAX = 100
 
-export const sentenceOf = ({ plan, symptom, isReached }: FailedTrial): string =>
-  isReached
-    ? `${conditionText(plan)}, ${symptom.text}.`
-    : `In a run that did not reach its faults, ${symptom.text}. The program may be flaky.`
-
 const reported = (finding: Finding, scenario: string): ReportedFinding => {
   const { id, prefix, cause, repeats, trials, example } = finding
   const { kind, rank, reason, checkOutput, differences = [] } = example.symptom
@@ -122,7 +123,7 @@ const reported = (finding: Finding, scenario: string): ReportedFinding => {
     cause,
     symptom: kind,
     sentence: sentenceOf(example),
-    cure: adviceFor(example.symptom, advisedCause(example, cause)),
+    cure: adviceFor(example.symptom, advisedCause(example, cause), example.calls),
     ...(checkOutput !== undefined && { checkOutput }),
     ...(reason !== undefined && { said: reason }),
     differences: differences
@@ -140,7 +141,7 @@ const reported = (finding: Finding, scenario: string): ReportedFinding => {
 
 export type ReportOptions = Pick<
   Report,
-  'command' | 'seed' | 'isInterrupted' | 'runs' | 'millis' | 'page' | 'failOn' | 'warnings'
+  'command' | 'seed' | 'isInterrupted' | 'runs' | 'millis' | 'page' | 'failOn' | 'warnings' | 'shard'
 > &
   Readonly<{
     acceptances: ReadonlyArray<Acceptance>
@@ -212,7 +213,8 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
   const all = [...trials].toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })).map(([, trial]) => trial)
   const notHit = missedFaultsOf(all)
   const isDone = omitted.every(({ reason }) => reason !== 'time' && reason !== 'test')
-  const isConclusive = isDone && all.some(hasReached) && !notHit.some(({ isGap }) => isGap)
+  const isConclusive =
+    isDone && (all.some(hasReached) || facts.shard !== undefined) && !notHit.some(({ isGap }) => isGap)
   const withoutFailure = isConclusive ? 'passed' : 'inconclusive'
   return {
     version: 1,
@@ -221,6 +223,8 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
     notTried: untried.length,
     leftOut: omittedRunsOf(omitted),
     notHit,
+    ...(baseline.limits.server && { watchMillis: baseline.limits.watch }),
+    notes: noteSentences(all),
     hasCheck: baseline.hasCheck,
     possibleLosses: possibleLossSentences(all),
     unrecorded: baseline.unrecorded,
@@ -241,7 +245,7 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
           ({ example }) =>
             `${sentenceOf(example)} This did not repeat in a run alone.${isParallel ? ' If runs share a file or a port, use --jobs 1.' : ''}`,
         ),
-      ...(untried.length > 0 ? [] : stale)
+      ...(untried.length > 0 || facts.shard !== undefined ? [] : stale)
         .filter(({ pattern }) => !pattern.includes(`/${INCIDENT}`))
         .map(({ line }) => `Line ${line} of the accepted file matches no finding of the faults that were tried.`),
     ],

@@ -28,6 +28,10 @@ export const debugCommand = ({ scenario }: ReportedFinding): string =>
 
 export const NOT_CHECKED = "Not checked: whether the program's output and responses are right. Add a --check for that."
 
+/** `millis` is missing for incidents of their usual length. */
+export const timersText = (millis: number | undefined): string =>
+  `The server was watched for ${millis === undefined ? 'a few seconds' : `${millis / 1000} s`}, so slower timers and caches were not tested. To test them, raise --watch.`
+
 export const NOT_REPEATED = 'It did not fail in the same way when it was run again, so its scenario may pass.'
 
 /** Says how many runs the search made, and which faults it left out or could not apply, one line for each reason. */
@@ -40,7 +44,8 @@ export const coverageText = (report: Report): string => {
   ]
   const count = `${countText(runs, 'run')} in ${(millis / 1000).toFixed(1)} s, for ${countText(calls.length, 'call')} of the clean run.`
   const lines = gaps.length === 0 ? [`${count} Every planned fault was tried.`] : [count, ...gaps]
-  return [...lines, ...(report.hasCheck || report.verdict === 'failed' ? [] : [NOT_CHECKED])].join('\n')
+  const timers = report.watchMillis === undefined ? [] : [timersText(report.watchMillis)]
+  return [...lines, ...timers, ...(report.hasCheck || report.verdict === 'failed' ? [] : [NOT_CHECKED])].join('\n')
 }
 
 const LABEL_WIDTH = 9
@@ -115,6 +120,7 @@ export const reportText = (report: Report): string => {
     ...[...groupedBy(numbered, ({ finding }) => finding.prefix).values()].flatMap(relatedText),
     ...titled(POSSIBLE_TITLE, report.possibleLosses),
     ...titled(ALLOWED_TITLE, allowedLines(report)),
+    ...report.notes.map((note) => `Note: ${visible(note)}`),
     ...report.warnings.map((warning) => `Warning: ${warning}`),
     `${verdictText(report)}. ${coverageText(report)}\nPage: ${report.page}`,
   ].join('\n\n')

@@ -1,3 +1,4 @@
+import type { ProgramCall } from '@hsmlab/protocol/local'
 import type { Fix } from '@hsmlab/scenario/engine'
 import type { Symptom } from '../trial/symptom.ts'
 import type { Cause } from './findings.ts'
@@ -12,6 +13,7 @@ export type ClusterCause =
   | 'new-key'
   | 'session-key'
   | 'look-up'
+  | 'last-session'
   | 'key-creation'
   | 'key-store'
   | 'too-few-hsms'
@@ -39,7 +41,9 @@ const HANDLING: Readonly<Record<Cause | ClusterCause, string>> = {
   handles:
     'Find the key again. Do so only after CKR_KEY_HANDLE_INVALID or CKR_OBJECT_HANDLE_INVALID, and keep its handle after other errors.',
   'look-up':
-    'Reuse the key handle. A key that is looked up while only one HSM is left cannot be used. Find it at the start, and again only after CKR_KEY_HANDLE_INVALID.',
+    'Reuse the key handle. A key that is looked up while only one HSM is left cannot be used. Find it at the start, keep one session open, and find it again only after CKR_KEY_HANDLE_INVALID.',
+  'last-session':
+    'Keep one session open. Closing the last one logs the program out, and a logout ends its key handles. A key cannot be looked up again while only one HSM is left.',
   'session-key':
     'Replace a lost session key. It exists on one HSM only, so create or unwrap it again after CKR_KEY_HANDLE_INVALID, and also after CKR_DEVICE_ERROR.',
   'key-creation':
@@ -63,7 +67,17 @@ const HANDLING: Readonly<Record<Cause | ClusterCause, string>> = {
 const OF_DEPLOYMENT = [HANDLING['too-few-hsms'], HANDLING.address]
 /** These causes last, so they also explain why a program does not recover. */
 export const isLasting = (cause: Cause | ClusterCause): boolean =>
-  ['login', 'handles', 'expiry', 'session-key', 'look-up', 'key-creation', 'too-few-hsms', 'address'].includes(cause)
+  [
+    'login',
+    'handles',
+    'expiry',
+    'session-key',
+    'look-up',
+    'last-session',
+    'key-creation',
+    'too-few-hsms',
+    'address',
+  ].includes(cause)
 
 const FOR_LOSS = {
   kept: 'Do not take an error for "not found". Delete or replace a resource only after a search that succeeded, and clean up only what this run created.',
@@ -73,11 +87,12 @@ const FOR_LOSS = {
     'Remove the old resource last. Create and verify the new one first. Write a file under another name, and then rename it. Retries only make this loss rarer.',
 }
 const STRANDED =
-  'Delete a key last. Encrypt everything under it again first, and stop at the first error. To find such data, disable the key for a while.'
+  'Retire a key last. Encrypt everything under it again before you disable or delete it, and stop at the first error.'
 const raced = (remedy: string): string =>
   `Another copy can act between a check and a change. ${remedy}, and let the loser use what the winner created. If copies never run at once, pass --skip race.`
 const RACED_LOCALLY = raced('Take a lock that all copies share')
-const RACED = raced('Make the change conditional (If-None-Match or If-Match in S3, CreateAlias in KMS) or take a lock')
+const RACED_OBJECT = raced('Make the change conditional with If-None-Match or If-Match, or take a lock')
+const RACED_IN_KMS = raced('Let CreateAlias decide, which only one copy can win, or take a lock')
 const SILENT =
   'Pass the error on. The program reports success although its work failed. Do not fall back to a weaker result. Retries only make this rarer.'
 const STALE_READ =
@@ -93,26 +108,45 @@ const HANG =
 const LOCKED_OUT = `${HANDLING.crash} If it waits for a lease that lasts longer on purpose, raise --lease.`
 const EXITS = 'Catch the error. One failed call ends the whole server, so retry it, or fail only its request.'
 const RECONNECT =
-  'Connect again after an error. Discard the session or connection, and open a new one with the next request. Keep the handles of token keys.'
+  'Connect again after an error. Open a new session before you close the failed one, because closing the last session ends the login and the key handles. Give a pool its entry back also when a call fails.'
+const RELEASE =
+  'Release what a failed call holds. Give locks and the entries of a pool back in a finally block, and do not cache a failure.'
+const KEEP_TIMER = 'Keep the background task running. Catch its errors, and try again with backoff.'
+const SLOW_RECOVERY = 'If the server waits longer on purpose, raise --timeout.'
+const FAIL_CLOSED =
+  'Refuse what could not be verified. The program did more than in a clean run after a verification had failed with an error.'
 
-/** The advice for a finding. It follows from the symptom: a retry does not fix a swallowed error. It is empty if only the user's check knows what is wrong. */
-export const adviceFor = (symptom: Symptom, cause: Cause | ClusterCause): string => {
+type AdvisedCalls = ReadonlyArray<Pick<ProgramCall, 'api' | 'name' | 'struck'>>
+
+const recoveryAdvice = ({ hasTimerStopped }: Symptom, calls: AdvisedCalls): string => {
+  if (hasTimerStopped === true) return KEEP_TIMER
+  return `${(calls.find(({ struck }) => struck) ?? calls[0])?.api === 'pkcs11' ? RECONNECT : RELEASE} ${SLOW_RECOVERY}`
+}
+
+/**
+ * The advice for a finding. It follows from the symptom: a retry does not fix a swallowed error. The `calls` of the run keep it to what the
+ * program has. It is empty if only the user's check knows what is wrong.
+ */
+export const adviceFor = (symptom: Symptom, cause: Cause | ClusterCause, calls: AdvisedCalls): string => {
   const { kind, leaked, interruption, differences: [difference] = [], isOfSecondRun = false } = symptom
   if (kind === 'check-fails' && difference === undefined) return ''
-  if (cause === 'race' && difference !== undefined)
-    return ['HSM key', 'file'].includes(difference.kind) ? RACED_LOCALLY : RACED
+  if (cause === 'race' && difference !== undefined) {
+    if (difference.kind === 'S3 object') return RACED_OBJECT
+    return /KMS|alias/.test(difference.kind) ? RACED_IN_KMS : RACED_LOCALLY
+  }
   switch (kind) {
     case 'loses-data':
       return difference?.reason === undefined ? STRANDED : FOR_LOSS[difference.reason]
     case 'check-fails':
     case 'work-missing':
+      if (difference?.change === 'unreadable') return STRANDED
       if (isOfSecondRun) return HALF_DONE
       return cause === 'stale' ? STALE_READ : SILENT
     case 'no-recovery':
       if (isOfSecondRun) return LOCKED_OUT
       if (symptom.hasExited === true && interruption?._tag !== 'for-good') return EXITS
       if (isLasting(cause)) return HANDLING[cause]
-      return interruption?._tag === 'for-good' ? LOCKED_OUT : RECONNECT
+      return interruption?._tag === 'for-good' ? LOCKED_OUT : recoveryAdvice(symptom, calls)
     case 'hangs':
       if (isOfSecondRun) return LOCKED_OUT
       return cause === 'time-out' ? NO_TIMEOUT : HANG
@@ -122,6 +156,7 @@ export const adviceFor = (symptom: Symptom, cause: Cause | ClusterCause): string
       return 'Pause between attempts. Use exponential backoff with jitter, and limit their number.'
     case 'leaves-more':
       if (isOfSecondRun) return ORPHAN
+      if (calls.some(({ name, struck }) => struck === true && /verify/i.test(name))) return FAIL_CLOSED
       return cause === 'lost-answer' || cause === 'stale' ? HANDLING[cause] : DUPLICATE
     case 'leaks':
       return `${leaked === 'sessions' ? 'Close the session' : 'Destroy the session key'} also when a call fails, for example in a finally block.`

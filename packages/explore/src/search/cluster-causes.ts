@@ -10,7 +10,6 @@ type FailedCall = Pick<ProgramCall, 'name' | 'result' | 'reasonCode' | 'usesHsm'
 const BY_REASON: Readonly<Partial<Record<string, Cause | ClusterCause>>> = {
   'stale-address': 'address',
   'session-key-lost': 'session-key',
-  'unknown-handle': 'session-key',
   'too-few-hsms': 'key-creation',
   'key-unavailable': 'look-up',
   throttled: 'throttling',

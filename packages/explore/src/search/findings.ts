@@ -1,6 +1,7 @@
+import { isOutageError } from '@hsmlab/scenario/engine'
 import { countsBy, groupedBy } from '../compare/changes.ts'
-import { type Call, seriesOf } from '../plan/failure-modes.ts'
-import { keyOf, phaseOf, type PlannedFault } from '../plan/plan.ts'
+import { type Call, callOf, seriesOf } from '../plan/failure-modes.ts'
+import { type CallFault, conditionText, keyOf, phaseOf, type PlannedFault } from '../plan/plan.ts'
 import { SYMPTOM_KINDS } from '../trial/symptom.ts'
 import type { Trial } from '../trial/trial.ts'
 import { identify } from './ids.ts'
@@ -54,6 +55,11 @@ export type FailedTrial = Trial & Readonly<{ _tag: 'finding' }>
 
 export const hasFailed = (trial: Trial): trial is FailedTrial => trial._tag === 'finding'
 
+export const sentenceOf = ({ plan, symptom, isReached }: FailedTrial): string =>
+  isReached
+    ? `${conditionText(plan)}, ${symptom.text}.`
+    : `In a run that did not reach its faults, ${symptom.text}. The program may be flaky.`
+
 /** Failed runs with the same id. The most informative run comes first. */
 export type Group = Readonly<{
   id: string
@@ -84,6 +90,15 @@ const causeOf = (
   return isError ? causeOfFault(error) : own
 }
 
+/** The plain error whose result decides the cause of a clean failure, if any. */
+export const plainErrorOf = ({ plan: [fault], symptom, calls }: FailedTrial): CallFault | undefined => {
+  if (symptom.kind !== 'fails' || fault === undefined) return undefined
+  if (fault._tag === 'call')
+    return ['lost-answer', 'stall'].includes(fault.mode) ? { ...fault, mode: 'error' } : undefined
+  const failed = calls.find(isOutageError)
+  return failed && { _tag: 'call', call: callOf(failed), mode: 'error' }
+}
+
 /** Lower is more informative. Outages come last, because they hit a different call in each run. */
 const orderOf = ({ plan, symptom, isReached }: FailedTrial): number => {
   const costs = plan.map((fault): number => {
@@ -104,8 +119,8 @@ export const groupsOf = (
   trials: ReadonlyMap<string, Trial>,
   clean: ReadonlyArray<Call>,
 ): ReadonlyArray<Group> => {
-  const unretried = failed.flatMap(({ plan: [fault, more], symptom }) =>
-    symptom.kind === 'fails' && more === undefined && fault?._tag === 'call' && fault.mode === 'error'
+  const unretried = [...failed, ...trials.values()].flatMap(({ plan: [fault, more], symptom }) =>
+    symptom?.kind === 'fails' && more === undefined && fault?._tag === 'call' && fault.mode === 'error'
       ? causeOfFault(fault)
       : [],
   )

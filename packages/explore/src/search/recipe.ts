@@ -56,7 +56,7 @@ export const recipeOf = (scenario: Scenario, command?: Command): E.Either<string
   return E.right(recipeWith({ ...own, command: command ?? own.command }, actions.slice(0, actions.indexOf(step))))
 }
 
-const DURATIONS = ['timeout', 'stall', 'lease', 'within']
+const DURATIONS = ['timeout', 'stall', 'lease', 'watch', 'within']
 
 /** Generates a scenario that repeats one run of the search. It fails until the program is fixed. */
 export const scenarioOf = (name: string, description: string, plan: Plan, recipe: Recipe): string => {

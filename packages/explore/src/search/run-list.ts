@@ -12,10 +12,11 @@ import { groupedBy } from '../compare/changes.ts'
 import { type Call, callOf, failureModesOf, hasEffect, seriesOf } from '../plan/failure-modes.ts'
 import type { CallFault, Outage, Plan, PlannedFault } from '../plan/plan.ts'
 import { isSelected, type Selection } from '../plan/selection.ts'
+import { isInShard, type Shard } from './shard.ts'
 
 /** Faults that a search does not try, and the reason. */
 export type Omission = Readonly<{
-  reason: 'options' | 'limit' | 'suite' | 'fixed-port' | 'long-wait' | 'test' | 'time'
+  reason: 'options' | 'limit' | 'suite' | 'fixed-port' | 'long-wait' | 'test' | 'time' | 'shard'
   plan: Plan
 }>
 
@@ -28,6 +29,7 @@ export type ListOptions = Readonly<{
   selection: Selection
   /** Lifts the limit on the length of the list. */
   allCalls?: boolean | undefined
+  shard?: Shard | undefined
   /** A suite expects a fresh state, so it cannot run again after a crash, or beside a copy. A server with a fixed port has no copy either. */
   restriction?: 'suite' | 'fixed-port' | undefined
 }>
@@ -92,7 +94,14 @@ const withOneExpiry = (faults: ReadonlyArray<CallFault>): ReadonlyArray<CallFaul
 }
 
 /** The single faults that a search tries, with the most harmful kinds first, and those that it leaves out. */
-export const runListOf = ({ calls, outages, selection, allCalls = false, restriction }: ListOptions): RunList => {
+export const runListOf = ({
+  calls,
+  outages,
+  selection,
+  allCalls = false,
+  restriction,
+  shard,
+}: ListOptions): RunList => {
   const omitted: Omission[] = []
   const isKept = (fault: PlannedFault): boolean => {
     const isRestricted =
@@ -112,5 +121,10 @@ export const runListOf = ({ calls, outages, selection, allCalls = false, restric
     .slice(0, length)
     .map(({ fault }) => fault)
     .toSorted((a, b) => orderOf(a) - orderOf(b))
-  return { plans: [...faults, ...outages.filter(isKept)].map((fault) => [fault]), omitted }
+  const plans: Plan[] = []
+  for (const fault of [...faults, ...outages.filter(isKept)]) {
+    if (isInShard(shard, fault)) plans.push([fault])
+    else omitted.push({ reason: 'shard', plan: [fault] })
+  }
+  return { plans, omitted }
 }

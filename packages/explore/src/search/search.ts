@@ -22,9 +22,25 @@ import { type CallFault, callFaultsOf, hasMode, keyOf, type Plan } from '../plan
 import { hasPairs, isSelected } from '../plan/selection.ts'
 import { RANK } from '../trial/symptom.ts'
 import type { Trial } from '../trial/trial.ts'
-import { causeOfFault, type FailedTrial, type Group, groupsOf, hasFailed } from './findings.ts'
+import {
+  causeOfFault,
+  type FailedTrial,
+  type Group,
+  groupsOf,
+  hasFailed,
+  plainErrorOf,
+  sentenceOf,
+} from './findings.ts'
 import { drawPair, isMomentary } from './pairs.ts'
 import { type ListOptions, type Omission, runListOf } from './run-list.ts'
+import { isInShard } from './shard.ts'
+
+/** `findings` are not confirmed yet. Those of one `kind` differ only in their call. */
+export type SearchProgress = Readonly<{
+  done: number
+  planned: number
+  findings: ReadonlyArray<Readonly<{ kind: string; sentence: string }>>
+}>
 
 export type SearchOptions = ListOptions &
   Readonly<{
@@ -35,7 +51,7 @@ export type SearchOptions = ListOptions &
     /** Whether another plan may start. Shrinking and confirming findings ignore the time limit. */
     hasTime: () => boolean
     /** `planned` grows when pairs are drawn. */
-    onProgress: (progress: Readonly<{ done: number; planned: number; findings: number }>) => void
+    onProgress: (progress: SearchProgress) => void
   }>
 
 /** `example`: the run that is reported. `repeats`: false if the plan did not fail in the same way when it ran alone. */
@@ -74,7 +90,9 @@ class Search {
   private readonly cancelStalls = new AbortController()
   /** The runs that were repeated to confirm a finding, by `keyOf`. */
   private readonly repeated = new Map<string, Trial | undefined>()
-  private findingCount = 0
+  /** The plain errors of other shards that the ids of this shard's findings depend on. */
+  private readonly borrowed = new Map<string, Trial>()
+  private found: SearchProgress['findings'] = []
   private done = 0
   private planned = 0
 
@@ -99,6 +117,15 @@ class Search {
     return trial
   }
 
+  /** A finding must have the same id in a shard as in a whole search, so that one file of accepted findings serves both. */
+  private async borrowPlainError(trial: FailedTrial, job: number): Promise<void> {
+    const { shard, selection, run } = this.options
+    const error = plainErrorOf(trial)
+    if (error === undefined || isInShard(shard, error) || !isSelected(selection, error)) return
+    const plain = this.borrowed.get(keyOf([error])) ?? (await run([error], job))
+    if (plain !== undefined) this.borrowed.set(keyOf([error]), plain)
+  }
+
   private async runOne(plan: Plan, job: number): Promise<Trial | undefined> {
     const { hasTime, calls, onProgress } = this.options
     const trial = hasTime()
@@ -107,9 +134,13 @@ class Search {
     if (trial === undefined) return void this.omitted.push({ reason: hasTime() ? 'test' : 'time', plan })
     if (hasFailed(trial)) {
       this.failed.push(await this.shrink(trial, job))
-      this.findingCount = groupsOf(this.failed, this.trials, calls).length
+      this.found = groupsOf(this.failed, this.trials, calls).map(({ id, prefix, trials: [first] }) => ({
+        kind: first.symptom.lead === undefined ? prefix : id,
+        sentence: sentenceOf(first),
+      }))
+      await this.borrowPlainError(trial, job)
     }
-    onProgress({ done: (this.done += 1), planned: this.planned, findings: this.findingCount })
+    onProgress({ done: (this.done += 1), planned: this.planned, findings: this.found })
     return trial
   }
 
@@ -191,7 +222,11 @@ class Search {
 
   private async confirmAll(): Promise<ReadonlyArray<Finding>> {
     const findings: Finding[] = []
-    for (const group of groupsOf(sortedByPlan(this.failed), this.trials, this.options.calls))
+    for (const group of groupsOf(
+      sortedByPlan(this.failed),
+      new Map([...this.borrowed, ...this.trials]),
+      this.options.calls,
+    ))
       findings.push(await this.confirm(group, findings))
     return findings
   }
@@ -200,6 +235,7 @@ class Search {
     invariant(this.options.jobs >= 1, 'a search has at least one job')
     const { plans, omitted } = runListOf(this.options)
     this.planned = plans.length
+    this.options.onProgress({ done: 0, planned: this.planned, findings: [] })
     await this.runPlans(plans)
     await this.confirmAll()
     // A run that was disturbed can hide another symptom, which then shows in its repetition.

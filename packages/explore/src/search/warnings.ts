@@ -37,3 +37,12 @@ export const hiddenWarnings = (
     ].join('\n'),
   )
 }
+
+/** One sentence for each different note of the runs without a finding. */
+export const noteSentences = (trials: ReadonlyArray<Trial>): ReadonlyArray<string> =>
+  [
+    ...groupedBy(
+      trials.filter(({ _tag, note }) => _tag === 'survived' && note !== undefined),
+      ({ note = '' }) => note,
+    ).values(),
+  ].flatMap((alike) => alike.slice(0, 1).map(({ plan, note }) => `${conditionText(plan)}, ${note}`))

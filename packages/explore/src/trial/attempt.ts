@@ -1,10 +1,18 @@
 import { SHORT_SESSION_MILLIS } from '@hsmlab/protocol/local'
 import { type CheckOutput, LONG_TIMEOUT_MILLIS, NO_ANSWER, OK, type Phase, type Result } from '@hsmlab/scenario/engine'
 import { type Changes, changesOf } from '../compare/changes.ts'
-import type { RecordedCall } from '../plan/failure-modes.ts'
-import { hasMode, hasRace, injectionOf, phaseOf } from '../plan/plan.ts'
+import type { Call, RecordedCall } from '../plan/failure-modes.ts'
+import { callFaultsOf, hasMode, hasRace, injectionOf, isSameCall, phaseOf, type Plan } from '../plan/plan.ts'
 import { INTERRUPTION, type Lab, LabFailure, type RunningCommand } from './lab.ts'
 import type { UnreleasedCounts } from './leaks.ts'
+import {
+  isLongOutage,
+  type RequestCounts,
+  sendMany,
+  untilCalled,
+  watchCleanRun,
+  type WatchResult,
+} from './long-serving.ts'
 import { raceWith, type SecondCopy, type WaitCriteria } from './race.ts'
 import { type RecoveryLimits, untilServing } from './recovery.ts'
 import type { RetryStorm } from './retry-storm.ts'
@@ -38,11 +46,28 @@ export type Attempt = Readonly<{
   /** The results of the profile, which does not include the check. */
   warnings: ReadonlyArray<string>
   held: UnreleasedCounts | undefined
+}> &
+  ServerFacts
+
+/** What the long runs of a server show. */
+export type ServerFacts = Readonly<{
+  watched?: WatchResult
+  outage?: RequestCounts
+  /** A background call has failed, and was not made again. */
+  hasTimerStopped?: boolean
+  /** The milliseconds from the server's readiness to its last request. */
+  servedMillis?: number
 }>
 
 export type AttemptOptions = Supervision &
   Readonly<{
     server: RecoveryLimits | undefined
+    /** See `long-serving.ts`. `idleNames` come from the clean run that `isWatched`. */
+    watch: number
+    isWatched?: boolean
+    idleNames: WatchResult['idleNames']
+    /** The milliseconds that a circuit breaker may stay open after a long outage. */
+    breaker: number
     isTest: boolean
     waiting: WaitCriteria
   }>
@@ -52,6 +77,15 @@ const REQUESTS_UNDER_FAULTS = 2
 const POLL_MILLIS = 100
 /** Workers may still initialize when a server's port is open. Their calls belong to the start-up. */
 const SETTLE_POLLS_MAX = 20
+
+/** The call of a plan that a server may not have made by the end of its first requests. */
+const timedTarget = ({ clean, idleNames }: AttemptOptions, plan: Plan): Call | undefined =>
+  callFaultsOf(plan).findLast(
+    ({ call, mode }) =>
+      call.phase === 'serving' &&
+      mode !== 'stall' &&
+      (idleNames.includes(call.name) || clean.some((each) => each.isTimed && isSameCall(each, call))),
+  )?.call
 
 /** Collects what the phases of an attempt observe. */
 class Phases {
@@ -65,6 +99,7 @@ class Phases {
     waited: undefined,
   }
 
+  server: ServerFacts = {}
   copy: SecondCopy | undefined
   program: RunningCommand | undefined
 
@@ -73,11 +108,12 @@ class Phases {
     this.options = options
   }
 
-  /** Injects the faults of a phase, and supervises the work. `cutOff` runs while the faults are still active. */
+  /** Injects the faults of a phase, and supervises the work. `cutOff`, or else `prolong`, runs while the faults are still active. */
   async run<A>(
     phase: Phase | undefined,
     work: (over: AbortSignal) => Promise<A>,
     cutOff: (cutoff: Cutoff) => Promise<void>,
+    prolong?: () => Promise<void>,
   ): Promise<SupervisionResult<A>['outcome']> {
     const { lab, options, facts } = this
     // A server may assume its role in one phase, and use it in the next.
@@ -98,13 +134,19 @@ class Phases {
     const all = Promise.all([own, race]).then(([value]) => value)
     // The copies of a race take turns, and the second may start late.
     const timeout =
-      (race === undefined ? 1 : 3) * options.timeout + (hasMode(plan, 'expiry') ? SHORT_SESSION_MILLIS : 0)
-    const { outcome, storm, waited } = await supervise(lab, all, { ...options, plan, clean, timeout }).finally(() =>
-      over.abort(),
-    )
+      (race === undefined ? 1 : 3) * options.timeout +
+      (hasMode(plan, 'expiry') ? SHORT_SESSION_MILLIS : 0) +
+      (timedTarget(options, plan) === undefined ? 0 : 2 * options.watch + options.timeout)
+    const { outcome, storm, waited, isHealed } = await supervise(lab, all, {
+      ...options,
+      plan,
+      clean,
+      timeout,
+    }).finally(() => over.abort())
     this.copy ??= await race
     facts.millis = Math.max(facts.millis, lab.now() - begin)
     if (typeof outcome === 'string') await cutOff(outcome)
+    else if (!isHealed && storm === undefined) await prolong?.()
     const { calls, dropped } = await lab.recording()
     await lab.heal()
     facts.calls = [...facts.calls, ...calls.map((call) => ({ ...call, ...(phase !== undefined && { phase }) }))]
@@ -143,6 +185,58 @@ const requestInTime = async (lab: Lab, options: AttemptOptions, timeout: number)
   return typeof outcome === 'string' ? { code: NO_ANSWER } : outcome.value
 }
 
+/** A request may fail while a fault is active. */
+const serveUnderFaults = (
+  lab: Lab,
+  phases: Phases,
+  options: AttemptOptions,
+  cutOff: (cutoff: Cutoff) => Promise<void>,
+): Promise<SupervisionResult<void>['outcome']> => {
+  const { plan, watch, signal } = options
+  const sendRequests = async (over: AbortSignal): Promise<void> => {
+    const [send, target] = [(): Promise<Result> => requestOnce(lab, over), timedTarget(options, plan)]
+    for (let sent = 0; sent < REQUESTS_UNDER_FAULTS && !over.aborted; sent += 1) await send()
+    if (target !== undefined) await untilCalled({ lab, send, watch, signal: over }, target)
+  }
+  const prolong = async (): Promise<void> => {
+    const serving = {
+      lab,
+      watch,
+      signal,
+      send: () => requestInTime(lab, options, options.timeout + phases.facts.millis),
+    }
+    if (options.isWatched === true) phases.server = { watched: await watchCleanRun(serving) }
+    else if (isLongOutage(plan)) phases.server = { outage: await sendMany(serving, watch) }
+  }
+  return phases.run('serving', sendRequests, cutOff, prolong)
+}
+
+/** Resolves to the last failure if the server does not serve again. The end of a timer shows only when its work is due. */
+const testRecovery = async (
+  lab: Lab,
+  phases: Phases,
+  options: AttemptOptions,
+  limits: RecoveryLimits,
+  hasExited: () => boolean,
+): Promise<Result | undefined> => {
+  const { plan, idleNames, watch, breaker, signal } = options
+  const requests = { ...lab, hasExited, signal, send: () => requestInTime(lab, options, limits.recovery) }
+  const struck = phases.facts.calls.filter((call) => call.struck === true)
+  // A circuit breaker lets some calls fail, and then refuses requests by itself.
+  const mayBeOpen = struck.length > REQUESTS_UNDER_FAULTS && struck.length < (phases.server.outage?.failed ?? 0)
+  const failure = await untilServing(
+    requests,
+    mayBeOpen ? { ...limits, recovery: Math.max(limits.recovery, breaker) } : limits,
+  )
+  const name = callFaultsOf(plan).find(({ call }) => idleNames.includes(call.name))?.call.name
+  if (name === undefined || struck.length === 0) return failure
+  const before = (await lab.recording()).calls.length
+  await lab.pause(watch, signal)
+  const hasTimerStopped = (await lab.recording()).calls.slice(before).every((call) => call.name !== name)
+  phases.server = { ...phases.server, hasTimerStopped }
+  return failure ?? untilServing(requests, limits)
+}
+
 const runServer = async (
   lab: Lab,
   phases: Phases,
@@ -169,14 +263,11 @@ const runServer = async (
   if (typeof started === 'string') return { _tag: started }
   if (exit !== undefined) return { _tag: 'failed', result: exit }
 
-  // A request may fail while a fault is active.
-  const sendRequests = async (over: AbortSignal): Promise<void> => {
-    for (let sent = 0; sent < REQUESTS_UNDER_FAULTS && !over.aborted; sent += 1) await requestOnce(lab, over)
-  }
-  const served = await phases.run('serving', sendRequests, cutOff)
+  const readyAt = lab.now()
+  const served = await serveUnderFaults(lab, phases, options, cutOff)
   if (served === 'killed' || served === 'no-timeout') return { _tag: served }
-  const send = (): Promise<Result> => requestInTime(lab, options, limits.recovery)
-  const failure = await untilServing({ ...lab, send, hasExited, signal: options.signal }, limits)
+  const failure = await testRecovery(lab, phases, options, limits, hasExited)
+  phases.server = { ...phases.server, servedMillis: lab.now() - readyAt }
   if (failure === undefined) return { _tag: 'succeeded' }
   // The exit of a process is reported a little later than its closed port.
   await lab.pause(POLL_MILLIS, options.signal)
@@ -209,7 +300,7 @@ export const attempt = async (lab: Lab, options: AttemptOptions): Promise<Attemp
     const isChecked = options.server === undefined ? ending._tag !== 'killed' : ending._tag === 'succeeded'
     const check = isChecked ? await lab.check(LONG_TIMEOUT_MILLIS) : undefined
     if (options.signal.aborted) throw new LabFailure(INTERRUPTION)
-    return { ...phases.facts, ...profile, ending, changes, copy: phases.copy, check }
+    return { ...phases.facts, ...phases.server, ...profile, ending, changes, copy: phases.copy, check }
   } finally {
     await (await started)?.stop()
   }

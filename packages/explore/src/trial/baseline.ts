@@ -9,6 +9,7 @@ import { isSameCall } from '../plan/plan.ts'
 import { type Attempt, attempt, type AttemptOptions } from './attempt.ts'
 import { type Lab, LabFailure } from './lab.ts'
 import type { UnreleasedCounts } from './leaks.ts'
+import { listedCalls, WATCH_MILLIS } from './long-serving.ts'
 import { endingText, listing, reasonOf } from './symptom.ts'
 
 /** What the program does without faults. Runs with faults are compared with it. */
@@ -38,6 +39,8 @@ export type Baseline = Readonly<{
 
 /** Longer than 60 s, the default read timeout of boto3 and the AWS CLI. */
 const STALL_MILLIS = 65_000
+/** Longer than 60 s, for which the circuit breakers of Resilience4j and pybreaker stay open by default. */
+const BREAKER_MILLIS = 65_000
 /** A check may wait for a result that does not exist yet in the starting state. */
 export const START_CHECK_MILLIS = 60_000
 /** The number of requests in a row that show a server's recovery. A command takes longer than a URL. */
@@ -50,12 +53,15 @@ const QUIET = { millis: 1000, factor: 3 }
 export const timeoutAfter = (cleanMillis: number): number => Math.min(3600, Math.ceil(10 + cleanMillis / 200)) * 1000
 
 export const limitsOf = (
-  { request, test, stall = STALL_MILLIS }: Omit<Subject, 'command'>,
+  { request, test, stall = STALL_MILLIS, watch = WATCH_MILLIS, timeout: chosen }: Omit<Subject, 'command'>,
   timeout: number,
   cleanMillis = 0,
 ): Baseline['limits'] => ({
   timeout,
   stall,
+  watch,
+  idleNames: [],
+  breaker: chosen ?? BREAKER_MILLIS,
   isTest: test !== undefined,
   waiting: { quiet: QUIET.millis + QUIET.factor * cleanMillis, calls: [] },
   server: request && { recovery: timeout, successes: SUCCESSES[request.url === undefined ? 'command' : 'url'] },
@@ -181,19 +187,20 @@ export const measureBaseline = async (
   const options = { plan: [], clean: [], signal, ...limitsOf(subject, firstLimit ?? LONG_TIMEOUT_MILLIS) }
   const first = await cleanRun(lab, subject, options)
   const isSuite = lab.isSuite()
-  if (first.calls.length === 0) throw noCalls(subject, isSuite)
-  const second = await aroundSecond(() => lab.reset().then(() => cleanRun(lab, subject, options, FLAKY_HINT)))
+  if (first.calls.length === 0 && !isServer) throw noCalls(subject, isSuite)
+  const second = await aroundSecond(() =>
+    lab.reset().then(() => cleanRun(lab, subject, { ...options, isWatched: isServer }, FLAKY_HINT)),
+  )
+  if (first.calls.length + second.calls.length === 0) throw noCalls(subject, isSuite)
+  const { watched } = second
+  const listed = watched === undefined ? second.calls : listedCalls(second.calls, watched, first.calls)
   const millis = Math.max(first.millis, second.millis)
   const limits = limitsOf(subject, subject.timeout ?? timeoutAfter(millis), millis)
   const again = isSuite ? undefined : await attempt(lab, { ...options, ...limits })
   const once = [first.changes, second.changes]
   const twice = again && twiceOf(second, again)
   // Later runs resemble the second one, which may use files that the first one has cached.
-  const calls = withKeyFile(
-    withOwnSessions(second.calls.length > 0 ? second.calls : first.calls),
-    second.changes,
-    twice?.rerun,
-  )
+  const calls = withKeyFile(withOwnSessions(listed.length > 0 ? listed : first.calls), second.changes, twice?.rerun)
   return {
     once,
     twice,
@@ -204,9 +211,13 @@ export const measureBaseline = async (
     hasFixedWork: !second.calls.some((call) => call.phase === 'serving' && hasEffect(call)),
     calls,
     isRegular: (call) => first.calls.some((each) => isSameCall(each, call)),
-    unrecorded: second.unrecorded,
+    unrecorded: (isServer ? first : second).unrecorded,
     warnings: warningsOf(first),
     millis,
-    limits: { ...limits, waiting: { ...limits.waiting, calls: [...calls, ...(again?.calls ?? [])] } },
+    limits: {
+      ...limits,
+      idleNames: watched?.idleNames ?? [],
+      waiting: { ...limits.waiting, calls: [...calls, ...(again?.calls ?? [])] },
+    },
   }
 }

@@ -8,7 +8,7 @@
  * An outcome is what one start of the program did. Detectors compare it with the baseline in the order of harm, and the first symptom wins:
  *
  * 1. Data loss: something is destroyed (`losses.ts`) or unreadable (`stranded.ts`), or a failed run breaks a check that passed before.
- * 2. Silent failure: the program reports success, but work is missing or the check fails.
+ * 2. Silent failure: the program reports success, but work is missing, data stays under a disabled key, or the check fails.
  * 3. No recovery: the program crashes, hangs or retries without a pause, or a server does not serve again.
  * 4. Leftovers: the run leaves more resources than the clean runs, or leaks sessions or session keys.
  * 5. Clean failure: the program fails, or an incident costs it requests, although a retry would have helped.
@@ -23,10 +23,10 @@ import { OK } from '@hsmlab/scenario/engine'
 import type { Changes } from '../compare/changes.ts'
 import { type Difference, extrasOf, undoneWorkOf } from '../compare/differences.ts'
 import { lossesOf, type Reference } from '../compare/losses.ts'
-import { unreadableOf } from '../compare/stranded.ts'
+import { underDisabledKeys, unreadableOf } from '../compare/stranded.ts'
 import { isPersistent, isRemoval } from '../plan/failure-modes.ts'
 import { callFaultsOf, hasRace, type Plan } from '../plan/plan.ts'
-import type { Attempt } from './attempt.ts'
+import type { Attempt, ServerFacts } from './attempt.ts'
 import type { Baseline } from './baseline.ts'
 import { leakOf } from './leaks.ts'
 import {
@@ -42,6 +42,7 @@ import {
 
 /** What one start of the program did. */
 export type Outcome = Pick<Attempt, 'ending' | 'check' | 'storm' | 'changes' | 'calls' | 'held' | 'waited' | 'copy'> &
+  ServerFacts &
   Readonly<{ interruption?: Interruption | undefined }>
 
 /** The part of a baseline that the evaluation needs. */
@@ -109,7 +110,10 @@ const silentFailure: Detector = (outcome, { clean, mayFailCheck }, baseline) => 
   const { ending, changes, check } = outcome
   if (ending._tag !== 'succeeded') return undefined
   const ended = endingText(ending, baseline.limits)
-  const differences = withIds(baseline.hasFixedWork ? undoneWorkOf(changes, clean) : [], baseline)
+  const differences = withIds(
+    [...underDisabledKeys(changes, clean), ...(baseline.hasFixedWork ? undoneWorkOf(changes, clean) : [])],
+    baseline,
+  )
   if (failsCheck(outcome) && !mayFailCheck) {
     const text = `${ended}, but the check fails (${check?.code})`
     const checked = {
@@ -136,13 +140,13 @@ const interrupted = (interruption: Interruption, { server }: CleanBehaviour['lim
   }
 }
 
-const noRecovery: Detector = ({ ending, storm, interruption }, _expected, { limits }) => {
+const noRecovery: Detector = ({ ending, storm, interruption, hasTimerStopped }, _expected, { limits }) => {
   if (interruption !== undefined && interruption._tag !== 'lost')
     return { kind: 'no-recovery', rank: RANK.noRecovery, ...interrupted(interruption, limits) }
   const ended = { rank: RANK.noRecovery, text: endingText(ending, limits), reason: reasonOf(ending) } as const
   if (ending._tag !== 'not-serving' && hasCrashed(ending)) return { kind: 'crashes', ...ended }
   if (['exited', 'not-serving'].includes(ending._tag))
-    return { kind: 'no-recovery', ...ended, hasExited: ending._tag === 'exited' }
+    return { kind: 'no-recovery', ...ended, hasTimerStopped, hasExited: ending._tag === 'exited' }
   if (storm !== undefined) {
     const text = `the program calls ${storm.name} at least ${storm.attempts} times without a pause`
     return { kind: 'retry-storm', rank: RANK.noRecovery, text }
@@ -162,7 +166,7 @@ const leftovers: Detector = ({ ending, changes }, expected, baseline) => {
 }
 
 const leaks: Detector = (outcome, { plan }, baseline) => {
-  const leak = plan.length === 0 ? undefined : leakOf(plan, outcome, baseline)
+  const leak = plan.length === 0 && baseline.isSteadyState !== true ? undefined : leakOf(plan, outcome, baseline)
   if (leak?.isCertain !== true) return undefined
   const text = `${endingText(outcome.ending, baseline.limits)}, but holds ${leak.text}`
   return { kind: 'leaks', rank: RANK.leftovers, text, leaked: leak.what }

@@ -10,10 +10,10 @@ export type UnreleasedCounts = Readonly<{ sessions: number; sessionKeys: number 
 /** `isCertain`: a pool that opens sessions on demand cannot explain it. `text`: for example `2 sessions more than in a clean run`. */
 export type Leak = Readonly<{ what: 'sessions' | 'session-keys'; text: string; isCertain: boolean }>
 
-const RELEASES = /^C_(?:Close|Destroy|Logout)/
+export const RELEASES = /^C_(?:Close|Destroy|Logout)/
 /** These calls release everything at once, which the profile counts as not released. */
 const RESTARTS = /^C_(?:CloseAllSessions|Finalize)$/
-/** A server gets two requests under a persistent fault. */
+/** A server gets at least two requests under a persistent fault. */
 const SERVER_LEAK_MIN = 2
 
 const restartsIn = (calls: ReadonlyArray<Call>): number => calls.filter(({ name }) => RESTARTS.test(name)).length
@@ -45,7 +45,7 @@ export const leakOf = (
     return {
       what: name === 'sessions' ? name : 'session-keys',
       text: `${countText(excess, name === 'sessions' ? 'open session' : 'session key')} more than a clean run`,
-      isCertain: isCertain && ending._tag === 'succeeded' && plan.length === 1,
+      isCertain: isCertain && ending._tag === 'succeeded' && plan.length <= 1,
     }
   })
   return leaks.find(({ isCertain }) => isCertain) ?? leaks[0]

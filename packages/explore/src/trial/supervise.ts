@@ -36,6 +36,8 @@ export type SupervisionResult<A> = Readonly<{
   storm: RetryStorm | undefined
   /** How many milliseconds the program waited for the stalled call. */
   waited: number | undefined
+  /** The faults were healed before the work ended. */
+  isHealed: boolean
 }>
 
 const hasOutage = (plan: Plan): boolean => plan.some(({ _tag }) => _tag === 'outage')
@@ -131,7 +133,8 @@ export const supervise = async <A>(
       // Reading a long recording is costly, and a long wait needs no precision.
       interval = Math.max(before - begin > 2000 ? IDLE_POLL_MILLIS : POLL_MILLIS, 5 * (lab.now() - before))
       const outcome = ended ?? watch.cutoff(before)
-      if (outcome !== undefined) return { outcome, storm: watch.storm, waited: watch.waited(before) }
+      if (outcome !== undefined)
+        return { outcome, storm: watch.storm, waited: watch.waited(before), isHealed: watch.healedAt !== undefined }
       if (!watch.needsHealing(before)) continue
       await lab.heal()
       watch.healedAt = lab.now()

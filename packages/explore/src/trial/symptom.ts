@@ -71,6 +71,7 @@ export type Symptom = Readonly<{
   interruption?: Interruption
   /** A server has exited by itself. */
   hasExited?: boolean
+  hasTimerStopped?: boolean | undefined
   /** The symptom appeared when the program was run again, without faults. */
   isOfSecondRun?: boolean
 }>

@@ -13,7 +13,7 @@
  *    any.
  * 5. If work seems to be missing, a name or a content may merely depend on the time. One more clean run is then added to the baseline, and
  *    the attempts are evaluated again. This happens at most `RECHECKS_MAX` times, and not for a kind of difference that is already
- *    confirmed.
+ *    confirmed. The same holds for any difference of a server that ran for longer than its clean runs, because a timer may have caused it.
  * 6. The trial is repeated once if its fault reached nothing, or if it exceeded a time limit and a clean run has become slower too.
  *
  * All trials of one `trialRunner` share that growing baseline, also those that run in parallel. A trial can therefore see more clean runs
@@ -31,6 +31,7 @@ import { hitsOf } from './hits.ts'
 import type { Lab } from './lab.ts'
 import { type Leak, leakOf } from './leaks.ts'
 import { leaseWaiter, type OutlastLease } from './lease.ts'
+import { noteOf } from './notes.ts'
 import { RANK, type Symptom } from './symptom.ts'
 import { type Verdict, verdictOf } from './verdict.ts'
 
@@ -44,6 +45,7 @@ export type Trial = Verdict &
     /** How many milliseconds the program waited for a stalled call. */
     waited: number | undefined
     leak?: Leak | undefined
+    note?: string | undefined
     calls: ReadonlyArray<RecordedCall>
     output: ReadonlyArray<string>
   }>
@@ -109,6 +111,7 @@ const trialOf = (attempts: TrialOutcomes, baseline: Baseline, output: Trial['out
     failure: ending._tag === 'failed' ? ending.result.code : undefined,
     possibleLosses: possibleLossesOf(attempts, baseline),
     waited,
+    note: noteOf(plan, first, baseline),
     leak: leakOf(plan, first, baseline),
     calls,
     output,
@@ -120,9 +123,16 @@ export const trialRunner = (subject: Subject, measured: Baseline, cleanLab?: Lab
   let baseline = measured
   const confirmedDifferences = new Set<string>()
   const outlastLease = leaseWaiter(subject.lease)
-  const runClean = async (lab: Lab, signal: AbortSignal): Promise<Attempt> => {
+  const runClean = async (lab: Lab, signal: AbortSignal, watch?: number): Promise<Attempt> => {
     await (cleanLab ?? lab).reset()
-    const options = { ...baseline.limits, timeout: LONG_TIMEOUT_MILLIS, plan: [], clean: [], signal }
+    const options = {
+      ...baseline.limits,
+      timeout: LONG_TIMEOUT_MILLIS,
+      plan: [],
+      clean: [],
+      signal,
+      ...(watch !== undefined && { watch, isWatched: true }),
+    }
     return cleanRun(cleanLab ?? lab, subject, options, FLAKY_HINT)
   }
 
@@ -130,7 +140,11 @@ export const trialRunner = (subject: Subject, measured: Baseline, cleanLab?: Lab
   const runOnce = async (lab: Lab, plan: Plan, signal: AbortSignal, limits: Baseline['limits']): Promise<Trial> => {
     const attempts = await runAttempts(lab, { ...baseline, limits }, plan, outlastLease, signal)
     const trial = trialOf(attempts, { ...baseline, limits }, lab.output())
-    const difference = trial.symptom?.kind === 'work-missing' ? trial.symptom.differences?.[0] : undefined
+    const { servedMillis = 0, ending } = attempts.first
+    const watch =
+      servedMillis > limits.watch && ending._tag === 'succeeded' && limits.timeout < Infinity ? servedMillis : undefined
+    const difference =
+      trial.symptom?.kind === 'work-missing' || watch !== undefined ? trial.symptom?.differences?.[0] : undefined
     const key = `${difference?.change} ${difference?.kind}`
     if (
       difference === undefined ||
@@ -138,7 +152,7 @@ export const trialRunner = (subject: Subject, measured: Baseline, cleanLab?: Lab
       baseline.once.length >= measured.once.length + RECHECKS_MAX
     )
       return trial
-    const { changes } = await runClean(lab, signal)
+    const { changes } = await runClean(lab, signal, watch)
     baseline = { ...baseline, once: [...baseline.once, changes] }
     if (evaluate(attempts, baseline) !== undefined) confirmedDifferences.add(key)
     return trialOf(attempts, baseline, trial.output)

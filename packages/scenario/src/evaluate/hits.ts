@@ -50,7 +50,7 @@ const whyNone = (evidence: HitEvidence): string => {
     return 'The cluster has too few HSMs for this incident.'
   if (hasMissedItsCall(evidence)) return 'No call of the program was in flight at that HSM.'
   if (incident?.needs === 'configure' && evidence.scenario.program?.service !== undefined)
-    return "The container's client did not depend on HSM addresses. Give it the settings file of your deployment, and AWS_ENDPOINT_URL=http://region:4580."
+    return "The container's client did not depend on HSM addresses. Give it the settings of your deployment: docs/guides/compose.md#from-your-container"
   if (incident?.needs === 'configure')
     return 'The client did not depend on HSM addresses. Name the command that writes them in your deployment with --configure.'
   if (incident !== undefined) return 'The program made no call that this incident affects.'
@@ -77,7 +77,10 @@ export const harmedCalls = (evidence: HitEvidence): ReadonlyArray<SeenCall> => {
   const kindOf = ({ name, result }: SeenCall): string => `${name} ${result}`
   const usual = new Set(calls.filter(({ at, millis }) => at + millis < firstAt - SLACK_MILLIS).map(kindOf))
   const isOfStep = ({ at, result = '' }: SeenCall): boolean =>
-    steps.some((each) => at >= (each.step?.from ?? 0) - SLACK_MILLIS && at <= each.at && each.text.includes(result))
+    steps.some(
+      (each) =>
+        at >= (each.step?.from ?? 0) - SLACK_MILLIS && at <= each.at && each.step?.code?.split(':')[0] === result,
+    )
   return calls.filter(
     (call) => call.struck === true || (isOutageError(call) && !usual.has(kindOf(call)) && !isOfStep(call)),
   )

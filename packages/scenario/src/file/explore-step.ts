@@ -58,6 +58,8 @@ export const exploreStep = object(
     stall: duration,
     /** How long a second run may be locked out by a lease of the first. */
     lease: duration,
+    /** How long a server is watched for the calls of its timers, and the least duration of its outage. */
+    watch: duration,
     /** The test of a suite that gets the faults. */
     test: text,
   },

@@ -11,8 +11,8 @@ export type RunEvent = Readonly<{
   isUnexpected?: boolean
   /** For the kind `problem`: the user's program has exited. */
   isExit?: boolean
-  /** For the kind `action`: when the step began, and whether it ran a command of the user. */
-  step?: Readonly<{ from: number; isCommand: boolean }>
+  /** For the kind `action`: when the step began, whether it ran a command of the user, its `do`, and its result. */
+  step?: Readonly<{ from: number; isCommand: boolean; action?: string; code?: string }>
 }>
 
 /** The duration of a fault. `to` is missing while the fault is active. */

@@ -9,7 +9,7 @@ export type FixOfCall = (call: SeenCall, needsMoreHsms: boolean) => Fix
 
 export const fixLine = (fix: Fix): string => `Fix in the ${fix.in}: ${fix.text}`
 
-/** `not run`: the run says nothing about the program, because it was interrupted or hsmlab could not stage the incident. */
+/** `not run`: the run says nothing about the program, because it was interrupted, hsmlab could not stage the incident, or the check could not decide. */
 type IncidentOutcome = 'survived' | 'failed' | 'not hit' | 'not run'
 
 /** A finding has the ids and ranks of the search. With a `waiver`, it does not fail the command. */
@@ -35,6 +35,8 @@ export type IncidentResult = Readonly<{
   /** What was examined after an incident that the program survived. */
   checks?: ReadonlyArray<string>
   possibleLosses?: ReadonlyArray<string>
+  /** What the user should look at, although it is no finding. */
+  notes?: ReadonlyArray<string>
   /** The incident found no call in flight. Another run may. */
   isMissed?: true
 }>
@@ -54,12 +56,14 @@ export const incidentLines = ({
   found,
   findings = [],
   possibleLosses = [],
+  notes = [],
   cause,
   fix,
 }: IncidentResult): ReadonlyArray<string> => [
   found,
   ...findings.map(({ id, harm, waiver }) => `Harm: ${harm} (${id})${waiver === undefined ? '' : `, ${waiver}`}`),
   ...possibleLosses.map((text) => `Data loss is possible: ${text}. Let a --check decide.`),
+  ...notes.map((note) => `Note: ${note}`),
   ...(cause === undefined ? [] : [`Cause: ${cause}`]),
   ...(fix === undefined ? [] : [fixLine(fix)]),
 ]

@@ -206,6 +206,7 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     }))
   const hasPassed =
     !isHarmful(incident) &&
+    incident?.outcome !== 'not run' &&
     assertions.every(({ holds }) => holds) &&
     promises.every(({ verdict }) => verdict !== 'broken') &&
     events.every(({ isUnexpected }) => isUnexpected !== true)

@@ -60,12 +60,12 @@ export const arrangeHsms = async (
     for (const { availabilityZone, eniIp } of missing)
       created.push(await change('CreateHsm', { AvailabilityZone: availabilityZone, IpAddress: eniIp }))
     if (created.some(E.isRight)) continue
-    // At the quota of HSMs, a surplus one must go first.
+    // At the quota of HSMs, a surplus one must go first. AWS has no code of its own for the quota.
     const refusal = created.find(E.isLeft)?.left
-    const isAtQuota = refusal !== undefined && /limit of \d+ HSMs/.test(refusal.message)
+    const isAtQuota = refusal?.code === 'CloudHsmInvalidRequestException'
     if (refusal !== undefined && (!isAtQuota || surplus.length === 0 || cluster.hsms.length === 1))
       return notRun(
-        `An HSM cannot be created: ${refusal.message}${isAtQuota ? ' Under Compose, raise HSMLAB_HSM_QUOTA.' : ''}`,
+        `An HSM cannot be created: ${refusal.message}${isAtQuota ? ' Under Compose, HSMLAB_HSM_QUOTA sets the quota.' : ''}`,
       )
     for (const { hsmId } of isAtQuota ? surplus.slice(0, 1) : surplus) {
       const deleted = await change('DeleteHsm', { HsmId: hsmId })

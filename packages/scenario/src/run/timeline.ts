@@ -157,7 +157,13 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     if (code === INTERRUPTED) return
     const isExpected = meets(expectedOf(action), code)
     const text = `${actionText(action)}: ${code === OK ? 'done' : code}`
-    emit({ at: now(), kind: 'action', text, step, ...(isExpected ? {} : { isUnexpected: true }) })
+    emit({
+      at: now(),
+      kind: 'action',
+      text,
+      step: { ...step, action: action.do, code },
+      ...(isExpected ? {} : { isUnexpected: true }),
+    })
   }
 
   const take = async (step: Step): Promise<boolean | undefined> => {

@@ -63,7 +63,7 @@ const groupText = (group: FindingGroup, nameOf: NameOf, colour: Colour): string 
   ].join('\n')
 }
 
-const summaryText = ({ findings, accepted, atMicros }: FindingsReport, isEarlier: boolean): string => {
+const summaryText = ({ findings, accepted, atMicros, undecided }: FindingsReport, isEarlier: boolean): string => {
   const counts = SEVERITIES.flatMap((severity) => {
     const { length } = findings.filter((each) => each.severity === severity)
     return length === 0 ? [] : [`${length} ${severity}`]
@@ -71,7 +71,7 @@ const summaryText = ({ findings, accepted, atMicros }: FindingsReport, isEarlier
   const when = isEarlier ? ` at ${secondText(atMicros)}` : ''
   const open =
     findings.length === 0
-      ? `No findings${when}.`
+      ? `No findings${when}${undecided === undefined ? '' : ', but evidence is missing'}.`
       : `${countText(findings.length, 'finding')}${when}: ${counts.join(', ')}.`
   return accepted.length === 0 ? open : `${open} ${accepted.length} accepted.`
 }

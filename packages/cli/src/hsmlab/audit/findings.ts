@@ -2,9 +2,9 @@ import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
 import { packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local'
-import { findings, type FindingsReport, findingsSarif, isCurrent, SEVERITIES, type Severity } from '@hsmlab/audit'
+import { findings, findingsSarif, gateOf, type Severity } from '@hsmlab/audit'
 import { acceptedIn } from '../accepted-file.ts'
-import { EXIT, type ExitCode, type Outcome, lazyResult } from '../outcome.ts'
+import { EXIT, type Outcome, lazyResult } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { placeOf } from '../replay/place.ts'
 import { findingsText } from './findings-text.ts'
@@ -29,14 +29,7 @@ const uriOf = (file: string): string => {
     : steps.map(encodeURIComponent).join('/')
 }
 
-const exitOf = (
-  { findings: open, broken, isIncomplete }: FindingsReport,
-  failOn: FindingsFlags['failOn'],
-): ExitCode => {
-  if (broken.some(isCurrent) || isIncomplete === true) return EXIT.failed
-  const failing = failOn === 'never' ? [] : SEVERITIES.slice(0, SEVERITIES.indexOf(failOn) + 1)
-  return open.some(({ severity }) => failing.includes(severity)) ? EXIT.differs : EXIT.done
-}
+const EXITS = { passed: EXIT.done, failed: EXIT.differs, incomplete: EXIT.failed } as const
 
 /** Implements `hsmlab audit findings`. */
 export const auditFindings = async (
@@ -67,7 +60,7 @@ export const auditFindings = async (
   const text = (): string => findingsText(report, flags, colour)
   const uri = uriOf(flags.sarifLocation ?? flags.accepted ?? 'hsmlab.yaml')
   return withDocument(
-    lazyResult(() => report, text, exitOf(report, flags.failOn)),
+    lazyResult(() => report, text, EXITS[gateOf(report, flags.failOn)]),
     flags.sarif,
     () => findingsSarif(report, { version: packageVersion(), uri }),
   )

@@ -19,16 +19,17 @@ import { acceptedIn } from '../accepted-file.ts'
 import { commandResult, EXIT, type ExitCode, type Outcome } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
-import { progressBar } from '../progress-bar.ts'
 import { watchStopSignals } from '../stop-signals.ts'
 import { writeText } from '../write-text.ts'
 import { commandOf, invalid, type ProgramFlags, readRecipe } from './read-recipe.ts'
+import { searchProgress } from './search-progress.ts'
 
 export type ExploreFlags = ProgramFlags &
   Readonly<{
     scenario?: string
     hsms?: number
     allCalls?: true
+    shard?: Report['shard']
     seconds?: number
     jobs?: number
     only?: ReadonlyArray<string>
@@ -49,13 +50,15 @@ type ExploreArguments = Readonly<{
 }>
 
 const mistakeIn = (
-  { flags: { only = [], skip = [] }, upArguments }: ExploreArguments,
+  { flags: { only = [], skip = [], shard }, upArguments }: ExploreArguments,
   { strict, setup }: Recipe,
 ): string | undefined => {
   if (setup.hsms !== undefined && upArguments.includes('--empty'))
     return '--empty starts without a cluster, so remove --hsms.'
   if (strict && upArguments.includes('--non-private-keys'))
     return '--non-private-keys has no effect in strict mode, because CloudHSM refuses such keys. Add --no-strict.'
+  if (shard !== undefined && only.includes('pair'))
+    return '--only pair draws from the results of a whole search, so it cannot be combined with --shard.'
   const unknown = [...only, ...skip].find((each) => !isSelector(each))
   return unknown === undefined
     ? undefined
@@ -140,12 +143,13 @@ const search = async (
   const { only = [], skip = [], seconds, jobs, seed, failOn = 5 } = flags
   const stop = new AbortController()
   void watchStopSignals(io.onStopSignal).first.then(() => stop.abort())
-  const bar = progressBar(io.errors, 'Exploring')
+  const progress = searchProgress(io.errors)
   return explore({
     recipe,
     instance,
     selection: { only, skip },
     allCalls: flags.allCalls === true,
+    shard: flags.shard,
     seconds,
     jobs,
     seed,
@@ -154,9 +158,8 @@ const search = async (
     reportFolder: flags.report,
     signal: stop.signal,
     log: (text) => writeText(io.errors, `${text}\n`),
-    onProgress: ({ done, planned, findings }) =>
-      bar.show(done, planned, `${done}/${planned} plans, findings: ${findings}`),
-  }).finally(bar.stop)
+    onProgress: progress.show,
+  }).finally(progress.stop)
 }
 
 const exitOf = ({ verdict, isInterrupted }: Report): ExitCode => {

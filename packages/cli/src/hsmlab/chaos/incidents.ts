@@ -31,7 +31,9 @@ const textOf = (table: RanIncidents): string => {
     `Report: ${html}`,
   ]
   return [
-    ...incidents.filter(({ outcome, effect }) => outcome !== 'survived' || effect !== undefined).map(detailText),
+    ...incidents
+      .filter(({ outcome, effect, notes }) => outcome !== 'survived' || (effect ?? notes) !== undefined)
+      .map(detailText),
     textTable([TABLE_HEAD, ...rows]),
     closing.join('\n'),
   ].join('\n\n')

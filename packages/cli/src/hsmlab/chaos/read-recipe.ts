@@ -16,6 +16,7 @@ export type ProgramFlags = Readonly<{
   timeout?: number
   stall?: number
   lease?: number
+  watch?: number
   strict?: boolean
 }>
 
@@ -44,6 +45,7 @@ const readyOf = (text: string): NonNullable<Recipe['subject']['ready']> => {
 const mistakeIn = ({ request, ready }: ProgramFlags, { subject }: Recipe): string | undefined => {
   if (subject.reconfigure === true && subject.configure === undefined) return '--reconfigure needs --configure COMMAND'
   if (ready !== undefined && subject.request === undefined) return '--ready is for a server. Add its --request.'
+  if (subject.watch !== undefined && subject.request === undefined) return '--watch is for a server. Add its --request.'
   if ((subject.ready?.port ?? 1) > 65_535 || subject.ready?.port === 0)
     return '--ready: a port is a number from 1 to 65535.'
   // A shell replaces an unquoted $PORT with nothing.
@@ -59,9 +61,9 @@ const withOptions = (
   subject: Recipe['subject'],
   { flags, upArguments }: TypedProgram,
 ): Recipe => {
-  const { setup, check, configure, reconfigure, input, request, ready, timeout, stall, lease } = flags
+  const { setup, check, configure, reconfigure, input, request, ready, timeout, stall, lease, watch } = flags
   const options = [...(base.setup.options ?? []), ...upArguments]
-  const given = Object.entries({ check, configure, reconfigure, input, timeout, stall, lease }).filter(
+  const given = Object.entries({ check, configure, reconfigure, input, timeout, stall, lease, watch }).filter(
     ([, value]) => value !== undefined,
   )
   return {

@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander'
+import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { routingNotice } from '@hsmlab/instance'
 import type { ExploreFlags } from '../chaos/explore.ts'
@@ -43,11 +43,17 @@ Exit codes:
   130  the search was interrupted before it had such a finding
 
 Examples:
-  hsmlab chaos explore -- ./your-app
+  hsmlab chaos explore --check ./verify.sh -- ./your-app
   hsmlab chaos explore -- pytest
   hsmlab chaos explore --setup ./make-keys.sh --check ./verify.sh -- java -jar signer.jar
   hsmlab chaos explore --request 'http://127.0.0.1:$PORT/sign' -- node server.js
   hsmlab chaos explore --foreground hsmlab-reports/explore-hangs-error.yaml -- gdb -return-child-result --args ./signer`
+
+const shardArgument = (text: string): NonNullable<ExploreFlags['shard']> => {
+  const [index = 0, count = 0] = /^(\d{1,3})\/(\d{1,3})$/.exec(text)?.slice(1).map(Number) ?? []
+  if (index >= 1 && index <= count) return { index, count }
+  throw new InvalidArgumentError('A share from 1/N to N/N, such as 2/4. N is at most 999.')
+}
 
 const addProgramOptions = (command: Command): Command =>
   command
@@ -82,6 +88,11 @@ const addSearchOptions = (command: Command): Command =>
     )
     .option('--only <NAME>', 'try only these calls, faults or phases; repeatable', listArgument)
     .option('--skip <NAME>', 'skip these calls, faults or phases; repeatable', listArgument)
+    .option(
+      '--shard <I/N>',
+      'try only share I of N of the faults, for example 2/4 in the second of four CI jobs',
+      shardArgument,
+    )
     .option('--all-calls', 'try every fault on every repetition of a call, even if that takes more than 400 runs')
     .option('--seed <N>', 'seed that chooses the pairs of faults for --only pair', wholeNumber(0, SEED_MAX), 1)
     .addOption(new Option('--strict').hideHelp())
@@ -101,6 +112,7 @@ const addSearchOptions = (command: Command): Command =>
         'input',
         'request',
         'ready',
+        'shard',
         'only',
         'skip',
         'junit',

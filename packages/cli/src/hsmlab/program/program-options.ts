@@ -24,6 +24,11 @@ export const addServerOptions = (command: Command, readyDefault: string): Comman
       `the server is ready when this URL succeeds, this port is open, or it prints this text [${readyDefault}]`,
       textArgument(/\S/, 'A URL, a port, or text that the server prints.'),
     )
+    .option(
+      '--watch <TIME>',
+      'watch the server this long before, during and after an outage, to test its timers and caches [a few seconds]',
+      time,
+    )
 
 /** Collects the values of a repeated option. One value may hold several, separated by commas. */
 export const listArgument = (text: string, before: ReadonlyArray<string> = []): ReadonlyArray<string> => [

@@ -27,6 +27,7 @@ type RunCommandOptions = Common &
     setup?: string
     check?: string
     lease?: number
+    watch?: number
     scenario?: string
     service?: string
     request?: string
