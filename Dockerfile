@@ -19,6 +19,7 @@ RUN set -e; if [ ! -d node_modules ]; then \
         apt-get update; \
         apt-get install --yes --no-install-recommends gcc libc6-dev default-jdk-headless; \
       fi; \
+      export npm_config_update_notifier=false; \
       npm ci; npm run prepare; npm prune --omit=dev; \
     fi
 # What runs is bundled; only the native part of classic-level is looked up at run time.

@@ -30,7 +30,9 @@ test('docker run gives the same results as a process on the host, and leaves no 
 
   const request =
     'import os, urllib.request as r; print(r.urlopen(os.environ["AWS_ENDPOINT_URL"] + "/health").status, os.environ["no_proxy"])'
-  t.regex(await type(`hsmlab run -- ${IN_CONTAINER} python3 -c '${request}'`), /^200 \.company\.test,/m)
+  await writeFile(join(folder, 'request.sh'), `${IN_CONTAINER} python3 -c '${request}' > answer`)
+  const withRequest = "hsmlab chaos run mass-start --setup 'sh request.sh' -- python3 corrected.py && cat answer"
+  t.regex(await type(withRequest), /^200 \.company\.test,/m)
 
   /** The ids of the findings, and the exit code. */
   const verdictOf = async (line: string): Promise<string> => {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { Page } from 'playwright-core'
-import type { FindingsReport, KeyHistory } from '@hsmlab/audit'
+import { findingGroups, type FindingsReport, type KeyHistory } from '@hsmlab/audit'
 import { callJson } from '../cloudtrail/calls.ts'
 import { bucketWith, s3At } from '../s3/sdk.ts'
 import { makeKey } from '../support/make-key.ts'
@@ -126,9 +126,10 @@ test.serial("the findings match the command's output, and link to their keys", a
   await region(page, 'How to fix it').waitFor()
   t.deepEqual(
     await region(page, 'Findings').getByRole('button').allInnerTexts(),
-    findings.map(({ title }) => title),
+    findingGroups(findings).map(([{ title }]) => title),
   )
   t.deepEqual(await barriers(page), [])
+  await page.getByRole('searchbox').fill('loose')
   await page.getByRole('link', { name: 'loose' }).first().click()
   await page.getByRole('heading', { name: 'Key loose' }).waitFor()
   t.deepEqual(errors, [])

@@ -29,10 +29,11 @@ import type { OperationMatch, Input } from './protocols/protocol.ts'
 import { BODY_SIZE_MAX, receive, decompressRequest } from './receive.ts'
 import { requestId } from './request-id.ts'
 import type { Service } from './service.ts'
+import { type AnswerEnv, describeInput, reportAbsent, reportAnswer } from './report-answer.ts'
 import { reportRefusal } from './report-refusal.ts'
 import { noteCiphertext, noteObject, admitShortSession, type WatchEnv, watchRequest } from './watch-request.ts'
 
-export type FrontEnv = CallsEnv & WatchEnv & HasRandom & MayTrace & Readonly<{ access: Access }>
+export type FrontEnv = CallsEnv & AnswerEnv & WatchEnv & HasRandom & MayTrace & Readonly<{ access: Access }>
 
 /** Longer names are truncated in messages. */
 const NAME_LENGTH_MAX = 64
@@ -114,7 +115,10 @@ const perform = async (
   }
   const input = streaming === undefined ? read.right : { ...read.right, [streaming]: stream }
   known.input = input
-  return runCall(env, service, found.name, input, { caller, requestId: id, trailers, note }, known.watched, incoming)
+  const run = (): Promise<CallResult> =>
+    runCall(env, service, found.name, input, { caller, requestId: id, trailers, note }, known.watched, incoming)
+  known.watched?.line?.describe(describeInput(input))
+  return known.watched?.line?.within(run) ?? run()
 }
 
 const responseTo = (
@@ -172,7 +176,8 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     const answer = service.edge?.answer(form)
     if (answer !== undefined) {
       if (E.isRight(answer)) return service.edge?.finish(answer.right, id, form) ?? answer.right
-      reportRefusal(env, { service }, answer.left)
+      reportRefusal(env, { service, request: incoming }, answer.left)
+      reportAnswer(env, { service, request: incoming }, answer.left)
       return responseTo(service, id, form, {}, answer)
     }
     const untilExpired = admitShortSession(env, incoming)
@@ -204,9 +209,10 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     if (untilExpired !== undefined) await untilExpired()
     // CloudTrail has already recorded the real outcome, even if an injected fault now replaces the response.
     const lost = watched?.after && (await suffer(service, watched.after))
-    watched?.end(lost ?? (E.isLeft(result.outcome) ? result.outcome.left : undefined))
+    const answered = { service, operation, caller, asks, request: incoming }
+    reportAnswer(env, { ...answered, input }, lost ?? (E.isLeft(outcome) ? outcome.left : undefined), watched)
     if (lost === undefined) return response
-    reportRefusal(env, { service, operation, caller, asks }, lost)
+    reportRefusal(env, answered, lost)
     await discard(response)
     return responseTo(service, id, form, known, E.left(lost))
   }
@@ -220,7 +226,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     if (service === undefined) {
       const id = requestId(random)
       logger.log('info', 'AWS API request for a service that is not here', { requestId: id, service: known.serviceId })
-      env.refused?.({ client: 'AWS', call: known.serviceId, code: 'no such service', cause: absenceOf(known, form) })
+      reportAbsent(env, known.serviceId, absenceOf(known, form), incoming)
       return refuseAbsent(form, known, id)
     }
     const call: CallContext = {}

@@ -1,5 +1,5 @@
 import { partitionOf } from '@hsmlab/policy'
-import type { NewRefusal } from '@hsmlab/protocol/local'
+import { awsProgramName, errorKindOf, type NewRefusal } from '@hsmlab/protocol/local'
 import { ANONYMOUS, type Caller } from './access/access.ts'
 import { identityArn } from './access/identity.ts'
 import { type AwsError, awsError } from './aws-error.ts'
@@ -15,14 +15,11 @@ export type MayReportRefusals = Readonly<{
   homeRegion?: string | undefined
 }>
 
-/** Expected responses that only have the form of an error. */
-const WANTED = /^(?:DryRunOperation|NotModified)/
-
-const callerOf = ({ identity, accountRegion }: Caller, via: string | undefined): string =>
+export const callerOf = ({ identity, accountRegion }: Caller, via: string | undefined): string =>
   `${identity === ANONYMOUS.identity ? 'anonymous' : identityArn(identity, partitionOf(accountRegion.region))}${via === undefined ? '' : ` through ${via}`}`
 
-type RefusedCall = Pick<CallRecord, 'service'> &
-  Partial<Pick<CallRecord, 'operation' | 'caller' | 'asks' | 'via' | 'input'>>
+export type RefusedCall = Pick<CallRecord, 'service'> &
+  Partial<Pick<CallRecord, 'operation' | 'caller' | 'asks' | 'via' | 'input' | 'request'>>
 
 /** The resource of the permission check. If the call failed earlier, the resource in its log line, such as `bucket orders`. */
 const resourceOf = ({ service, operation = '', asks = [], input }: RefusedCall): string => {
@@ -49,20 +46,27 @@ const regionHint = ({ homeRegion }: MayReportRefusals, { caller }: RefusedCall):
 /** Reports a refused call, with the error code that its caller receives. */
 export const reportRefusal = (env: MayReportRefusals, call: RefusedCall, error: AwsError): void => {
   const { refused } = env
-  if (refused === undefined || WANTED.test(error.code)) return
-  const { service, operation = 'a request', caller, via } = call
+  if (refused === undefined) return
+  const refusal = refusalOf(env, call, error)
+  if (errorKindOf(refusal) !== 'query') refused(refusal)
+}
+
+/** Explains a refused call. */
+export const refusalOf = (env: MayReportRefusals, call: RefusedCall, error: AwsError): NewRefusal => {
+  const { service, operation = 'a request', caller, via, request } = call
   const { cause = error.message, cure } = error.reason ?? {}
   const resource = resourceOf(call)
   const hint = NOT_FOUND.test(error.code) ? regionHint(env, call) : undefined
-  refused({
+  return {
     client: 'AWS',
     call: actionOf(service.model, operation),
     code: PROTOCOLS[service.model.protocol].named(error).code,
     cause,
     cure: hint === undefined ? cure : `${hint}${cure === undefined ? '' : ` Otherwise: ${cure}`}`,
+    program: request && awsProgramName(request.headers['user-agent']),
     caller: caller && callerOf(caller, via),
     resource: cause.includes(resource) ? undefined : resource,
-  })
+  }
 }
 
 /** AWS answers DescribeClusters in the wrong Region with an empty list, so a program fails later without a refused call. */

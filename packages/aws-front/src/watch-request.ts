@@ -4,6 +4,7 @@ import type { Sessions } from './access/sessions.ts'
 import { readQuery } from './codec/query-string.ts'
 import type { OperationMatch } from './protocols/protocol.ts'
 import { protocolOf } from './protocols/protocols.ts'
+import { programOfRequest } from './report-answer.ts'
 import { actionOf, type ServiceModel } from './service-model.ts'
 
 /** An endpoint that issues no temporary credentials has no `sessions`. */
@@ -45,7 +46,7 @@ export const watchRequest = async (
   fingerprint: () => number,
 ): Promise<WatchedCall> => {
   const hasSession = (): boolean => sessions?.isOfRole(sessionTokenOf(head) ?? '') === true
-  const watched = watch.begin(action, { fingerprint, hasSession })
+  const watched = watch.begin(action, { fingerprint, hasSession, ...programOfRequest(action, head) })
   const expire = async ({ wait }: Strike): Promise<void> => {
     await wait()
     sessions?.expireRoles()

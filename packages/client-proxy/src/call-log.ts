@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isProbingError, type ClientLog } from '@hsmlab/client'
+import type { ClientLog } from '@hsmlab/client'
 import { reasonOf } from '@hsmlab/pkcs11'
 import type { CallResult } from '@hsmlab/pkcs11-server'
 import type { CallListener } from '@hsmlab/pkcs11-server/p11-kit'
+import { errorKindOf } from '@hsmlab/protocol/local'
 
 type Line = Readonly<{ level: 'debug' | 'error'; text: string }>
 
@@ -16,7 +17,10 @@ const lineOf = (call: string, answer: CallResult<unknown>): Line => {
   const { _tag, hsmReturn } = refusal
   const message = refusal.reasonCode === 'throttled' ? THROTTLED_TEXT : refusal.message
   const reason = reasonOf({ ...refusal, message: hsmReturn === 0 ? message : `${message} (HSM code ${hsmReturn})` })
-  return { level: isProbingError(call, refusal) ? 'debug' : 'error', text: `${call}: ${_tag}: ${reason}` }
+  return {
+    level: errorKindOf({ call, code: _tag }) === 'query' ? 'debug' : 'error',
+    text: `${call}: ${_tag}: ${reason}`,
+  }
 }
 
 /** Writes a program's calls to its log: failed calls as errors with their reason, all others at the debug level. */

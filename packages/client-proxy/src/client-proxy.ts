@@ -62,7 +62,7 @@ export type ClientProxyEnv = HasBus &
   HasCertificateVerifier &
   HasClientFiles &
   MayTrace &
-  Pick<ClientEnv, 'isDiscarding'>
+  Pick<ClientEnv, 'isDiscarding' | 'noteHsmOfCall'>
 
 type ClientProxyOptions = Readonly<{
   /** The controller's raw Ed25519 public key, which verifies memberships. */
@@ -204,13 +204,10 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
     const { slots, ...outcome } = await findSlots(program)
     if (outcome.whyNone !== undefined) {
       program.log('warn', `the program finds no slot. ${outcome.whyNone.message}`)
-      callTracker.latest.add({
-        client: 'PKCS#11',
-        call: 'C_GetSlotList',
-        code: 'no slot',
-        cause: outcome.whyNone.message,
-        ...needs?.failed({ call: 'C_GetSlotList', code: 'no slot' }),
-      })
+      const [failure, { message }] = [{ call: 'C_GetSlotList', code: 'no slot' }, outcome.whyNone]
+      const refused = needs?.failed(failure)
+      callTracker.latest.add({ client: 'PKCS#11', ...failure, cause: message, ...refused })
+      watch?.beginUnnumbered(failure.call, refused).end({ code: failure.code, message })
     }
     const ofClusters = slots.map(({ library }) => library)
     return pkcs11.openConnection({

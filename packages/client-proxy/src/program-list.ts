@@ -1,8 +1,8 @@
-import { type FailedCall, isProbingError, type NeedsWatch, type ProgramWatch } from '@hsmlab/client'
+import type { FailedCall, NeedsWatch, ProgramWatch } from '@hsmlab/client'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import { CLIENT_TOOLS, type ClientTool, type Clock } from '@hsmlab/ports'
 import type { KeyView } from '@hsmlab/protocol'
-import { isProbe, type ProgramTraffic } from '@hsmlab/protocol/local'
+import { isFailure, programName, type ProgramTraffic } from '@hsmlab/protocol/local'
 import { ownFix } from './own-fix.ts'
 import type { OwnSettings, RemoteProgram } from './settings-files.ts'
 
@@ -55,8 +55,6 @@ const ROWS_MAX = 64
 const KEYS_MAX = 32
 const USERS_MAX = 16
 const FAILURE_COUNTS_MAX = 256
-/** p11-kit's client library sends no name. */
-const UNNAMED = 'unnamed program'
 
 const limit = <Key>(entries: Map<Key, unknown> | Set<Key>, max: number): void => {
   const [oldest] = entries.keys()
@@ -65,12 +63,6 @@ const limit = <Key>(entries: Map<Key, unknown> | Set<Key>, max: number): void =>
 
 const labelOf = ({ attributes }: Pick<KeyView, 'attributes'>): string =>
   (attributes.CKA_LABEL && utf8Text(fromBase64(attributes.CKA_LABEL))) ?? ''
-
-/** Tools that list objects also ask for the values of secret keys. */
-const isHarmless = ({ call, code }: FailedCall): boolean =>
-  isProbe({ call, code }) ||
-  isProbingError(call, { _tag: code }) ||
-  (call === 'C_GetAttributeValue' && code === 'CKR_ATTRIBUTE_SENSITIVE')
 
 const newRow = (name: string, client: ClientTool): ProgramRow => ({
   name,
@@ -117,7 +109,7 @@ const needsWatch = (own: Process): NeedsWatch => {
   }
 }
 
-const keyLabelOf = ({ row, lastKey }: Process, { key, reasonCode }: FailedCall): string | undefined => {
+const keyLabelOf = ({ row, lastKey }: Process, { key, reasonCode }: Partial<FailedCall>): string | undefined => {
   // A search of `cloudhsm-cli` or Java fails for the key that it has just found.
   if (key === undefined && reasonCode === 'key-unavailable') return lastKey && labelOf(lastKey)
   if (typeof key !== 'number') return key && labelOf(key)
@@ -151,18 +143,20 @@ export const programList = (clock: Clock): ProgramList => {
     const own: Process = { row: newRow('', kind === 'pkcs11' ? 'pkcs11' : 'cli') }
     return {
       ...needsWatch(own),
-      identify: (name = UNNAMED, tool) => {
-        if (own.row.name === '') own.row = rowOf(name, CLIENT_TOOLS.find((each) => each === tool) ?? own.row.client)
+      identify: (program, tool) => {
+        if (own.row.name === '')
+          own.row = rowOf(programName(program), CLIENT_TOOLS.find((each) => each === tool) ?? own.row.client)
         own.row.processes.add(own)
       },
       starts: (start) => {
         own.start = start
         own.row.lastStart = start
       },
+      labelOf: (key) => keyLabelOf(own, { key }),
       succeeded: () => void (own.row.calls += 1),
       failed: (call) => {
         own.row.calls += 1
-        if (own.row.name !== '' && !isHarmless(call)) countFailure(kind, own, call)
+        if (own.row.name !== '' && isFailure(call)) countFailure(kind, own, call)
         return {
           program: own.row.name || undefined,
           caller: own.username,

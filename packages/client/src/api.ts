@@ -11,7 +11,7 @@ import type {
 import type { HsmId, KeyHandle, Username } from '@hsmlab/domain'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { Mechanism, Rejection } from '@hsmlab/pkcs11'
-import type { ClientCredentials, Strictness } from '@hsmlab/ports'
+import type { ClientCredentials, ProgramIdentity, Strictness } from '@hsmlab/ports'
 import type { HsmTraffic } from '@hsmlab/protocol/local'
 import type {
   ListenerIdentity,
@@ -280,8 +280,8 @@ export type ApplicationSettings = Readonly<{
   strictness?: Strictness | undefined
   /** Receives warnings about successful calls that missed an HSM. By default they go to the log. */
   warn?: (text: string) => void
-  /** The program name under which key uses are counted. Default: the application's name. */
-  program?: string | undefined
+  /** The program under which key uses are counted. Default: the application's name. */
+  program?: ProgramIdentity | undefined
   /** Set this if one use may take several calls or none. The caller then calls `beginUse` and `beginRequest`. */
   countsItself?: boolean
   /** hsmlab makes these calls by itself, as for fixtures. The audit attributes them to nobody. */

@@ -1,4 +1,5 @@
 import type { Rejection } from '@hsmlab/pkcs11'
+import type { ProgramIdentity } from '@hsmlab/ports'
 import type { KeyView } from '@hsmlab/protocol'
 
 /** Learns what a program would need again after a restart. Its functions must be cheap. */
@@ -23,7 +24,9 @@ export type FailedCall = Readonly<{
 /** Follows one process at the point where its responses leave hsmlab. */
 export interface ProgramWatch extends NeedsWatch {
   /** Lists the process in the status. `tool` is the client SDK that its library has reported. */
-  readonly identify: (name: string | undefined, tool: string | undefined) => void
+  readonly identify: (program: ProgramIdentity | undefined, tool: string | undefined) => void
+  /** The label of a token key that the program has used. */
+  readonly labelOf: (handle: number) => string | undefined
   readonly succeeded: () => void
   readonly failed: (call: FailedCall) => RefusedProgram
   /** Rewrites a hint for the configure tool of this program's client SDK. */

@@ -11,6 +11,7 @@ import type {
   HasLogger,
   HasRandom,
   MayTrace,
+  NoteHsm,
   Requests,
   Strictness,
   Subject,
@@ -41,6 +42,8 @@ export type ClientEnv = HasClock &
     uses?: UseCounter | undefined
     /** True if the HSMs are being thrown away, so that a closing client need not wait for its sessions to end. */
     isDiscarding?: (() => boolean) | undefined
+    /** Returns the receiver of the running call's HSMs, while somebody follows the calls. */
+    noteHsmOfCall?: (() => NoteHsm | undefined) | undefined
     /** If omitted, no call is held. */
     hold?: CallHold | undefined
     /** If omitted, new keys are never late. */
@@ -101,6 +104,7 @@ export type Ask = RequestBase & {
 export type Call = RequestBase & {
   readonly _tag: 'call'
   readonly application: ApplicationState
+  readonly noteHsm: NoteHsm | undefined
   notes: CallNotes | undefined
   /** The trace entry of the current attempt. */
   attempt: HsmAttempt | undefined

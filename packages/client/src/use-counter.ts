@@ -1,4 +1,5 @@
 import type { Rejection } from '@hsmlab/pkcs11'
+import type { ProgramIdentity } from '@hsmlab/ports'
 import type { AuditedOperation, KeyFilter } from '@hsmlab/protocol'
 
 /** The operations that count as a use of a key. An HMAC counts as a signature. */
@@ -8,7 +9,7 @@ export type KeyFunction = 'sign' | 'verify' | 'encrypt' | 'decrypt' | 'wrap' | '
 export const SESSION_KEYS = 0
 
 /** The user and program that use keys. `user` is empty if nobody is logged in. */
-export type KeyUser = Readonly<{ clusterId: string; user: string; program: string }>
+export type KeyUser = ProgramIdentity & Readonly<{ clusterId: string; user: string }>
 
 /** Counts one use, as failed if `refusal` is given. */
 export type CountUse = (operation: KeyFunction, handle: number, refusal: Rejection | undefined) => void

@@ -72,7 +72,7 @@ test('only the calls of an announced connection are watched', async (t) => {
     after: undefined,
     end: () => void names.push(name),
   })
-  const watch = { isOn: () => true, begin, beginIndirect: begin, disconnected: () => undefined }
+  const watch = { isOn: () => true, begin, beginIndirect: begin, beginUnnumbered: begin, disconnected: () => undefined }
   const cluster = scriptedCluster({ hsms: 1 })
   await connect(cluster, {}, [{}], watch).call('hsmInfo')
   const { call } = connect(cluster, {}, [{}], watch)

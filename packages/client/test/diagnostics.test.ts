@@ -5,7 +5,6 @@ import { rejection } from '@hsmlab/pkcs11'
 import { type ClientFiles, LENIENT, subject } from '@hsmlab/ports'
 import { OPERATION, subjects } from '@hsmlab/protocol'
 import { stepsOf } from '../src/calls/call-steps.ts'
-import { isProbingError } from '../src/calls/open-call-tracker.ts'
 import { openClientLog } from '../src/client-log.ts'
 import { refuse } from './scripted/scripted-api.ts'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
@@ -89,13 +88,6 @@ test('a hold takes one call to its HSM, and ends by itself unless it is renewed'
   t.true(hold.isHolding())
   await clock.advance(1)
   t.deepEqual([hold.isHolding(), hold.set([wanted.hsmId])], [false, false])
-})
-
-test('an unknown attribute counts as probing only when it is read', (t) => {
-  const unknown = rejection('CKR_ATTRIBUTE_TYPE_INVALID', 'No.')
-  t.true(isProbingError('C_GetAttributeValue', unknown))
-  t.false(isProbingError('C_GenerateKey', unknown))
-  t.false(isProbingError('C_GetAttributeValue', rejection('CKR_ATTRIBUTE_SENSITIVE', 'No.')))
 })
 
 test('the steps of a refused call show who refused it', (t) => {

@@ -87,7 +87,7 @@ test("hsmlab's own applications are not counted, and those that count themselves
   for (const [settings, expected] of [
     [{ isOwn: true }, ''],
     [{ countsItself: true }, ''],
-    [{ program: 'signer' }, 'user1 signer sign 7'],
+    [{ program: { program: 'signer' } }, 'user1 signer sign 7'],
   ] as const) {
     const application = client.openApplication('test', { keyAvailabilityCheck: true, ...settings })
     right(await settled(application.login('crypto-user', 'user1', utf8Bytes('password1'))))

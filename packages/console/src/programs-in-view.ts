@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals'
 import type { ProgramTraffic } from '@hsmlab/protocol/local'
 import { status } from './live.ts'
-import { nameOfPrograms, type Second, secondsOf } from './rates.ts'
+import { nameOfAwsProgram, nameOfPrograms, type Second, secondsOf } from './rates.ts'
 import { isLive } from './time.ts'
 
 /** The client proxy uses these names for its own calls. */
@@ -24,7 +24,8 @@ export const programsInView = computed<ReadonlyArray<ProgramsView>>(() =>
 /** The calls of all programs together. */
 export const programSeconds = computed<ReadonlyArray<Second>>(() => {
   const sums = new Map<number, Second>()
-  for (const { atMicros, calls, failed } of programsInView.value.flatMap(({ seconds }) => seconds)) {
+  const ofAws = (status.value?.awsPrograms ?? []).flatMap((each) => secondsOf(nameOfAwsProgram(each)))
+  for (const { atMicros, calls, failed } of [...programsInView.value.flatMap(({ seconds }) => seconds), ...ofAws]) {
     const sum = sums.get(atMicros)
     sums.set(atMicros, { atMicros, calls: calls + (sum?.calls ?? 0), failed: failed + (sum?.failed ?? 0) })
   }

@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals'
-import { binMillis, type HsmTraffic, type ProgramTraffic } from '@hsmlab/protocol/local'
+import { HsmIdCodec } from '@hsmlab/domain'
+import { type AwsProgram, binMillis, type HsmTraffic, type ProgramTraffic } from '@hsmlab/protocol/local'
 import { callsOf, connection, status } from './live.ts'
 import { moment, readClock } from './time.ts'
 
@@ -9,6 +10,12 @@ export type Second = Readonly<{ atMicros: number; calls: number; failed: number;
 const SECONDS_MAX = 240
 
 export const nameOfPrograms = ({ name, username = 'nobody' }: ProgramTraffic): string => `${name} as ${username}`
+
+export const nameOfAwsProgram = ({ name, caller }: AwsProgram): string => `aws ${name} ${caller}`
+
+/** The seconds in which this page saw a call of a program fail, in microseconds. */
+export const failureTimes = signal<ReadonlyArray<number>>([])
+const FAILURE_TIMES_MAX = 3600
 
 /** The samples by HSM id or program name, newest last. */
 const rates = signal<ReadonlyMap<string, ReadonlyArray<Second>>>(new Map())
@@ -34,12 +41,15 @@ const medianOf = (before: HsmTraffic | undefined, after: HsmTraffic | undefined)
 type CallTotals = Readonly<{ done: number; failed: number; traffic?: HsmTraffic | undefined }>
 
 const counters = (): ReadonlyMap<string, CallTotals> => {
-  const { clusters = [], programs = [] } = status.value ?? {}
+  const { clusters = [], programs = [], awsPrograms = [] } = status.value ?? {}
   return new Map<string, CallTotals>([
     ...clusters.flatMap(({ hsms }) =>
       hsms.map((hsm) => [hsm.hsmId, { ...callsOf(hsm), traffic: hsm.traffic }] as const),
     ),
     ...programs.map((program) => [nameOfPrograms(program), program] as const),
+    ...awsPrograms.map(
+      (each) => [nameOfAwsProgram(each), { done: each.calls - each.failed, failed: each.failed }] as const,
+    ),
   ])
 }
 
@@ -79,6 +89,8 @@ export const measureRates = (): void => {
         return [name, before.size === 0 ? kept : [...kept, secondOf(last ?? NOTHING, counted, atMicros, seconds)]]
       }),
     )
+    if ([...rates.value].some(([name, all]) => !HsmIdCodec.is(name) && (all.at(-1)?.failed ?? 0) > 0))
+      failureTimes.value = [...failureTimes.value.slice(1 - FAILURE_TIMES_MAX), atMicros]
     before = after
     beforeMicros = atMicros
   }, 1000)

@@ -6,7 +6,7 @@ import { type HitEvidence, type IncidentStage, NO_ANSWER, OK, type SeenCall } fr
 import { observeIncident } from '../src/incidents/observe.ts'
 import type { Call } from '../src/plan/failure-modes.ts'
 import { injectionOf } from '../src/plan/plan.ts'
-import { archiver, firstStart, retirement, rotation, secretStore, suite, worker } from './model-clients.ts'
+import { archiver, firstStart, retirement, rotation, secretStore, worker } from './model-clients.ts'
 import { exploreModel, type Model, ModelLab } from './model-lab.ts'
 import { job, server, STYLE } from './model-programs.ts'
 
@@ -83,17 +83,7 @@ const findingsOf = async (model: Model) => {
   }
 }
 
-/** The incidents do not follow resets, so the suite cleans up by itself. */
-const withoutResets: typeof suite = (style) => ({
-  objects: {},
-  command: async (world) => {
-    const reset = async () => ['record', 'key', 'store'].forEach(world.objects.delete)
-    return suite(style, undefined, false)
-      .command?.({ ...world, reset })
-      .finally(reset)
-  },
-})
-
+/** The model of a suite is missing, because it needs resets, which only the search follows. */
 const CORRECT = {
   job,
   server,
@@ -104,7 +94,6 @@ const CORRECT = {
   archiver,
   objectStore: secretStore('store'),
   fileStore: secretStore('/store'),
-  suite: withoutResets,
 }
 
 for (const [name, program] of Object.entries(CORRECT)) {

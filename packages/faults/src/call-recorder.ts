@@ -1,5 +1,5 @@
 import type { CallDetails, CallFacts, Clock, WatchedCall } from '@hsmlab/ports'
-import { fingerprintOf, isCliCall, type ProgramCall, type Recording } from '@hsmlab/protocol/local'
+import { fingerprintOf, isCliCall, type ProgramCall, programName, type Recording } from '@hsmlab/protocol/local'
 import type { Api } from './call-faults.ts'
 
 /** A recording keeps this many calls, and then up to as many more that failed or were hit by a fault. */
@@ -22,8 +22,10 @@ export interface CallRecorder {
   readonly isOn: () => boolean
   readonly recording: () => Recording
   /** Records the start of a call. */
-  readonly note: (name: string, isStruck: boolean, details: CallDetails) => CallNote
+  readonly note: (name: string, isStruck: boolean, details: CallDetails, isNumbered?: boolean) => CallNote
 }
+
+export const programOf = ({ program, process }: CallDetails): string => program ?? programName(process?.state().program)
 
 const membersOf = ({ object, ciphertext, usesHsm }: CallFacts) => {
   const fingerprint = ciphertext && fingerprintOf(ciphertext)
@@ -47,18 +49,19 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
     },
     isOn: () => isOn,
     recording: () => ({ calls: open.calls, dropped: open.dropped }),
-    note: (name, isStruck, { hasSession }) => {
+    note: (name, isStruck, details, isNumbered = true) => {
       // A call that ends after the next start still belongs to this recording.
       const own = open
-      const nth = (own.counts.get(name) ?? 0) + 1
-      own.counts.set(name, nth)
+      const nth = isNumbered ? (own.counts.get(name) ?? 0) + 1 : 0
+      if (isNumbered) own.counts.set(name, nth)
       let begun: ProgramCall = {
         api: isCliCall(name) ? 'cli' : api,
         name,
         nth,
+        program: programOf(details),
         atMicros: clock.wallMicros(),
         ...(isStruck && { struck: true }),
-        ...(hasSession?.() === true && { hasSession: true }),
+        ...(details.hasSession?.() === true && { hasSession: true }),
       }
       let place = own.calls.length < RECORDED_MAX ? own.calls.push(begun) - 1 : undefined
       const setHeld = (isHeld: boolean): void => {

@@ -1,9 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CallDetails, CallingProcess, CallWatch, HasClock, HasRandom, WatchedCall } from '@hsmlab/ports'
-import { type FaultState, type ProgramCallRecorder, recordingPage } from '@hsmlab/protocol/local'
+import {
+  type FaultState,
+  type FeedApi,
+  isFailure,
+  type ProgramCallRecorder,
+  recordingPage,
+} from '@hsmlab/protocol/local'
 import { type Api, callFaults } from './call-faults.ts'
+import type { CallFeed } from './call-feed.ts'
 import { type CallMemory, callMemory } from './call-memory.ts'
-import type { CallNote } from './call-recorder.ts'
+import { type CallNote, programOf } from './call-recorder.ts'
 import { faultDelays } from './fault-delays.ts'
 import { hiddenChanges } from './hidden-changes.ts'
 
@@ -18,9 +25,10 @@ interface CallCounter {
 export type WatchedCalls = Readonly<{
   /** The hook for the service that receives the calls. */
   watch: CallWatch
+  noteHsmOfCall: CallFeed['noteHsmOfCall']
   /** The remaining members are for the operator. */
   set: (state: FaultState) => void
-  recorder: ProgramCallRecorder
+  recorder: ProgramCallRecorder & FeedApi
   /** Heals all faults for good, so that a service that stops does not wait for held or delayed calls. The profile treats this as a reset. */
   close: () => void
 }>
@@ -32,20 +40,39 @@ export const watchCalls = (
   api: Api,
   env: HasClock & HasRandom,
   profiler?: Readonly<{ counter: () => CallCounter | undefined }>,
-  { recorder, counts, isStarting, hits }: CallMemory = callMemory(api, env.clock),
+  { recorder, feed, counts, isStarting, hits }: CallMemory = callMemory(api, env.clock),
 ): WatchedCalls => {
   const delays = faultDelays(env.clock)
   const faults = callFaults(api, { random: env.random, clock: delays }, counts, hits?.noteStrike)
   const staleAccess = hiddenChanges(env.clock)
   let isClosed = false
+  const lineOf = (name: string, details: CallDetails, isStruck: boolean) =>
+    feed.isOn() && !isStarting() && details.isOwn !== true ? feed.begin(name, programOf(details), isStruck) : undefined
+  const beginUnnumbered: CallWatch['begin'] = (name, details = {}) => {
+    const line = lineOf(name, details, false)
+    const end: WatchedCall['end'] = (error) => {
+      line?.end(error)
+      if (error === undefined || !isFailure({ call: name, code: error.code })) return
+      if (recorder.isOn() && !isStarting()) recorder.note(name, false, details, false).end(error)
+      profiler?.counter()?.begin(name, false, details)(error)
+    }
+    return { before: undefined, after: undefined, line, end }
+  }
   return {
+    noteHsmOfCall: feed.noteHsmOfCall,
     watch: {
-      isOn: () => faults.isAny() || recorder.isOn() || hits?.isOn() === true || profiler?.counter() !== undefined,
+      beginUnnumbered,
+      isOn: () =>
+        feed.isOn() || faults.isAny() || recorder.isOn() || hits?.isOn() === true || profiler?.counter() !== undefined,
       begin: (name, details = {}) => {
-        const { before, after, staleness } = faults.strikes(name, true, (isHeld) => note?.setHeld(isHeld))
+        const { before, after, staleness } = faults.strikes(name, true, (isHeld) => {
+          note?.setHeld(isHeld)
+          line?.setHeld(isHeld)
+        })
         const isStruck = before !== undefined || after !== undefined || staleness !== undefined
         const note: CallNote | undefined =
           recorder.isOn() && !isStarting() ? recorder.note(name, isStruck, details) : undefined
+        const line: ReturnType<typeof lineOf> = lineOf(name, details, isStruck)
         const isProfiled = details.isReplayed !== true
         const count = isProfiled ? profiler?.counter()?.begin(name, isStruck, details) : undefined
         hits?.noteCall(name, details)
@@ -56,10 +83,15 @@ export const watchCalls = (
         return {
           before,
           after,
-          stale: staleAccess(staleness, note?.setStruck ?? unrecorded),
+          stale: staleAccess(staleness, () => {
+            note?.setStruck()
+            line?.setStruck()
+          }),
+          line,
           note: hits?.isOn() === true ? noteForHits : note?.note,
           end: (error) => {
             note?.end(error)
+            line?.end(error)
             count?.(error)
           },
         }
@@ -78,6 +110,7 @@ export const watchCalls = (
       delays.release()
     },
     recorder: {
+      feedPage: feed.feedPage,
       startRecording: async () => {
         recorder.start()
         return E.right({})

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { removeInstanceFile, serveUnixSocket, writeInstanceFile } from '@hsmlab/adapter-node/local'
-import { callMemory, faultHits, KIT_CALL } from '@hsmlab/faults'
+import { faultHits, KIT_CALL } from '@hsmlab/faults'
 import { callProfiler } from '@hsmlab/profile'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from './closers.ts'
@@ -16,6 +16,7 @@ import { lastingSocket } from './reset/lasting-socket.ts'
 import { resetControl } from './reset/reset-control.ts'
 import { snapshotRequests } from './reset/snapshot-requests.ts'
 import { openActivity } from './services/activity.ts'
+import { nodeCallMemory } from './services/node-call-memory.ts'
 import type { StartFailure } from './start-failure.ts'
 
 /** The size that our module and the JCE provider expect. */
@@ -72,8 +73,8 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     servePrograms: options.allowReset === true ? programs.serve : serveUnixSocket,
     profilers: { pkcs11: profiler(), aws: profiler() },
     callMemories: {
-      pkcs11: callMemory('pkcs11', systemClock, () => isStarting, hits),
-      aws: callMemory('aws', systemClock, () => isStarting, hits),
+      pkcs11: nodeCallMemory('pkcs11', systemClock, () => isStarting, hits),
+      aws: nodeCallMemory('aws', systemClock, () => isStarting, hits),
     },
   }
   const opened = await openEmbeddedServices(options, lasting, ofServices)

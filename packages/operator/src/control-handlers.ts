@@ -15,6 +15,7 @@ import { type EveryLogDeps, everyLogHandlers } from './every-log.ts'
 import { untilReconnected } from './faults/until-reconnected.ts'
 import { quorumTokens } from './quorum-tokens.ts'
 import { joinedProfile } from './profile.ts'
+import { followCalls } from './follow-calls.ts'
 import { joinedRecorder } from './recording.ts'
 import { joinedRefusals } from './refusals.ts'
 import type { HistoryReader, ScenarioRunner } from './services.ts'
@@ -151,6 +152,7 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
       return E.isLeft(each) ? each : E.right({ calls: each.right.flatMap(({ calls }) => calls) })
     },
     ...joinedRefusals(clock, deps, chaos),
+    followCalls: followCalls(clock, () => [{ title: 'region', feedPage: region.feedPage }, ...proxies], chaos),
     ...joinedRecorder(() => [region, ...proxies]),
     ...joinedProfile(() => [region, ...proxies]),
     metrics: async () => {

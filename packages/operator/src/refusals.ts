@@ -4,7 +4,6 @@ import {
   type EarlierRefusals,
   type LatestRefusals,
   mergedCauses,
-  type Refusal,
   type RefusalCauses,
   type RefusalMethods,
   type ServiceApi,
@@ -38,13 +37,17 @@ const unanswered = (title: string): RefusalCauses => ({
   missing: [`The service ${title} did not answer, so its refusals are unknown.`],
 })
 
-const withFaults = (chaos: Chaos, refusal: Refusal): Refusal => {
-  const { atMicros } = refusal
-  const faults = [...chaos.ended().filter(({ endedMicros }) => endedMicros > atMicros), ...chaos.active()]
-    .filter(({ sinceMicros }) => sinceMicros <= atMicros)
+/** Adds the faults that were active at some time from `atMicros` until `untilMicros`. */
+export const withFaults = <A extends Readonly<{ atMicros: number }>>(
+  chaos: Pick<Chaos, 'ended' | 'active'>,
+  call: A,
+  untilMicros = call.atMicros,
+): A => {
+  const faults = [...chaos.ended().filter(({ endedMicros }) => endedMicros > call.atMicros), ...chaos.active()]
+    .filter(({ sinceMicros }) => sinceMicros <= untilMicros)
     .sort((a, b) => a.sinceMicros - b.sinceMicros)
     .map(({ text }) => text)
-  return faults.length === 0 ? refusal : { ...refusal, faults }
+  return faults.length === 0 ? call : { ...call, faults }
 }
 
 /** Merges the refusals of the region and the client proxies, oldest first. The results name the unreachable services. */

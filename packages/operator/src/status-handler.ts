@@ -57,9 +57,10 @@ export const statusHandler = (deps: StatusDeps): ((isFollowing: boolean) => Call
     const audit = await deps.audit.auditRepairs()
     if (E.isLeft(audit)) unchecked.push({ service: 'audit-sink', subject: 'losses and repairs of the audit log' })
 
-    const regionNow = await inTime(deps.clock, REGION_TIMEOUT_MILLIS, deps.region.logStatus())
+    const ofRegion = Promise.all([deps.region.logStatus(), deps.region.awsPrograms()])
+    const [regionNow, aws] = (await inTime(deps.clock, REGION_TIMEOUT_MILLIS, ofRegion)) ?? []
     if (regionNow !== undefined && E.isRight(regionNow)) region = regionNow.right
-    else unchecked.push({ service: 'region', subject: 'the logs of the AWS services' })
+    else unchecked.push({ service: 'region', subject: 'the logs of the AWS services, and their callers' })
 
     const ofProxies = await callEach(deps.proxies, (proxy) => proxy.logProblems())
     for (const { target } of ofProxies.failures)
@@ -83,6 +84,7 @@ export const statusHandler = (deps: StatusDeps): ((isFollowing: boolean) => Call
       startedAtMicros,
       ...(facts.region !== undefined && { region: facts.region }),
       ...clusters,
+      ...(aws !== undefined && E.isRight(aws) && { awsPrograms: aws.right.programs }),
       ...(facts.strict === true && { strict: true }),
       ...(facts.strict === true && facts.allowedRules?.[0] !== undefined && { allowedRules: facts.allowedRules }),
       faults: chaos.active(),

@@ -1,6 +1,7 @@
 import type { KeyFunction } from '@hsmlab/client'
 import type { MechanismInfo } from '@hsmlab/crypto'
-import type { CallingProcess, ProgramLoss } from '@hsmlab/ports'
+import type { Rejection } from '@hsmlab/pkcs11'
+import type { CallingProcess, ProgramIdentity, ProgramLoss } from '@hsmlab/ports'
 import type { Reply } from './call-result.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from './attribute.ts'
 import type { CallMechanism } from './call-mechanism.ts'
@@ -20,7 +21,7 @@ type MaybeMechanism = CallMechanism | undefined
  */
 export interface CryptokiConnection {
   /** Sets the name under which the program's key uses are counted. Call it before C_Initialize. */
-  readonly nameProgram: (name: string) => void
+  readonly nameProgram: (program: ProgramIdentity) => void
   /**
    * Marks the session's next operation as the continuation of a message, so that it does not count as a new key use. The JCE provider sends
    * each part as a complete operation.
@@ -33,6 +34,9 @@ export interface CryptokiConnection {
   readonly keyOf: (session: number, object: number) => KeyObject | undefined
   /** The key of the session's latest operation of this kind. */
   readonly latestKey: (session: number, operation: KeyFunction) => KeyObject | undefined
+  readonly latestMechanism: (session: number, operation: string) => number | undefined
+  /** Counts a use that a fault has failed before it ran. Without `key`, that is the session's active operation. */
+  readonly countRefusal: (session: number, operation: KeyFunction, key: number | undefined, refusal: Rejection) => void
   /** `Strictness.refuses` for a client library, or `enforces` if the name is preceded by `?`. False for an unknown name. */
   readonly refusesLeniency: (name: string) => boolean
   /** A program that passes the `objectSeed` of its earlier connection keeps its object handles. Without a seed, it gets new handles. */

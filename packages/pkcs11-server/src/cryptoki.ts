@@ -59,8 +59,8 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
         ...cryptoCalls(connection),
         ...randomCalls(connection),
         lose: (what) => lose(connection, what),
-        nameProgram: (name) => {
-          connection.program = name
+        nameProgram: (program) => {
+          connection.program = program
         },
         state: () => {
           let sessionKeys = 0
@@ -69,6 +69,12 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
         },
         keyOf: (session, object) => connection.sessions.get(session)?.token.objects.key(object),
         latestKey: (session, operation) => connection.sessions.get(session)?.keys[operation],
+        latestMechanism: (session, operation) => connection.sessions.get(session)?.mechanisms[operation],
+        countRefusal: (handle, operation, object, failure) => {
+          const session = connection.sessions.get(handle)
+          const key = object === undefined ? session?.keys[operation] : session?.token.objects.key(object)
+          if (key !== undefined) session?.token.application.beginUse(operation, key.handle)(failure)
+        },
         isInitialized: () => connection.initialized,
         isLaterPart: (handle) => connection.sessions.get(handle)?.isLaterPart === true,
         refusesLeniency: (name) => {

@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type CkrName, rejectionFor } from '@hsmlab/pkcs11'
+import { type CkrName, type Rejection, rejectionFor } from '@hsmlab/pkcs11'
 import {
   type CallDetails,
-  type CallError,
   type CallingProcess,
   type CallWatch,
   fingerprintOf,
@@ -12,6 +11,7 @@ import {
 import { PKCS11_FUNCTIONS, type Pkcs11Function } from '@hsmlab/protocol/local'
 import { type CallResult, type Reply, whenDone } from './call-result.ts'
 import type { CryptokiConnection } from './cryptoki-connection.ts'
+import { callErrorOf, describeAnswer, describeCall } from './describe-call.ts'
 import { unusableKeys } from './unusable-keys.ts'
 
 type Values = ReadonlyArray<unknown>
@@ -19,7 +19,7 @@ type CallHandler = (...values: Values) => Reply<unknown>
 type InitName = Extract<Pkcs11Function, `${string}Init`>
 
 const OPERATION = /^(C_(?:Encrypt|Decrypt|Digest|Sign|Verify))(?:Init|Update|Final)?$/
-/** The calls whose last argument is the size of an output buffer. */
+/** The calls whose last argument is the size of an output buffer. Only some programs query the length, so faults skip such queries. */
 const WITH_ROOM = /^C_(?:(?:En|De)crypt(?:Update|Final)?|(?:Digest|Sign)(?:Final)?|WrapKey)$/
 /** The position of the ciphertext among the arguments. */
 const CIPHERTEXT_AT: Readonly<Partial<Record<Pkcs11Function, number>>> = {
@@ -28,14 +28,26 @@ const CIPHERTEXT_AT: Readonly<Partial<Record<Pkcs11Function, number>>> = {
   C_UnwrapKey: 3,
 }
 
-/**
- * Identifies calls that are neither counted nor hit by faults. Length queries are exempt, because only some programs make them. An Init
- * call without a mechanism is exempt, because our module uses it to cancel an operation after a failure.
- */
-const uncounted = (name: Pkcs11Function): ((values: Values) => boolean) => {
-  if (WITH_ROOM.test(name)) return (values) => values.at(-1) === undefined
-  if (OPERATION.test(name) && name.endsWith('Init')) return ([, mechanism]) => mechanism === undefined
-  return () => false
+/** Our module cancels an operation after a failure with an Init call that has no mechanism. The program has not made that call. */
+const isCancellation = (name: Pkcs11Function, [, mechanism]: Values): boolean =>
+  mechanism === undefined && name.endsWith('Init')
+
+const KEY_FUNCTIONS = ['sign', 'verify', 'encrypt', 'decrypt', 'wrap', 'unwrap', 'derive'] as const
+
+const countRefusal = (
+  connection: CryptokiConnection,
+  name: Pkcs11Function,
+  [session, , key]: Values,
+  refusal: Rejection,
+): void => {
+  const operation = KEY_FUNCTIONS.find((each) => name.toLowerCase().startsWith(`c_${each}`))
+  if (operation !== undefined)
+    connection.countRefusal(
+      session as number,
+      operation,
+      /(?:Init|Key)$/.test(name) ? (key as number) : undefined,
+      refusal,
+    )
 }
 
 /** A failed call terminates its operation (PKCS#11 v2.40 §5.8 to §5.12), and a failed Init call starts none. */
@@ -53,11 +65,6 @@ const endOperation = async (
   return connection[`${operation}Init` as Exclude<InitName, 'C_FindObjectsInit'>](session, undefined, 0)
 }
 
-const errorOf = (answer: CallResult<unknown>): CallError | undefined =>
-  E.isLeft(answer)
-    ? { code: answer.left._tag, message: answer.left.message, reasonCode: answer.left.reasonCode }
-    : undefined
-
 const faultedCall = async (
   connection: CryptokiConnection,
   name: Pkcs11Function,
@@ -69,8 +76,11 @@ const faultedCall = async (
     await strike.wait()
     for (const loss of strike.losses) await connection.lose(loss)
     if (strike.error === undefined) return undefined
+    const refusal = rejectionFor('injected', strike.error.code as CkrName, strike.error.message)
+    // After a lost answer, the audit has the real outcome, as CloudTrail does.
+    if (strike === before) countRefusal(connection, name, values, refusal)
     await endOperation(connection, name, values, hasSucceeded)
-    return E.left(rejectionFor('injected', strike.error.code as CkrName, strike.error.message))
+    return E.left(refusal)
   }
   // The caller wipes a PIN as soon as this function returns.
   const pin = name === 'C_Login' ? Uint8Array.from(values[2] as Uint8Array) : undefined
@@ -84,8 +94,16 @@ const faultedCall = async (
   }
 }
 
+/** `noteRefusal` reports a call that never reached the connection. */
+export type WatchedConnection = CryptokiConnection &
+  Readonly<{ noteRefusal: (name: string, refusal: Rejection) => void }>
+
 /** Wraps a connection so that `watch` can count calls, record them and inject faults. */
-export const watchedConnection = (connection: CryptokiConnection, watch: CallWatch): CryptokiConnection => {
+export const watchedConnection = (
+  connection: CryptokiConnection,
+  watch: CallWatch,
+  withOwnFix = (same: Rejection): Rejection => same,
+): WatchedConnection => {
   const unusable = unusableKeys(connection)
   const caller: CallingProcess = { state: connection.state, takeUnusableKeys: unusable.take }
   const usual: CallDetails = { process: caller }
@@ -100,16 +118,21 @@ export const watchedConnection = (connection: CryptokiConnection, watch: CallWat
   }
   const watched = (name: Pkcs11Function): CallHandler => {
     const run = connection[name] as CallHandler
-    const isUncounted = uncounted(name)
+    const hasRoom = WITH_ROOM.test(name)
     const ciphertextAt = CIPHERTEXT_AT[name]
     return (...values) => {
-      if (isUncounted(values)) return run(...values)
-      const call = watch.begin(name, detailsOf(name, values))
+      if (isCancellation(name, values)) return run(...values)
+      const isLengthQuery = hasRoom && values.at(-1) === undefined
+      const call = isLengthQuery ? watch.beginUnnumbered(name, usual) : watch.begin(name, detailsOf(name, values))
+      const { line } = call
+      line?.describe(describeCall(connection, name, values))
       if (ciphertextAt !== undefined) call.note?.({ ciphertext: values[ciphertextAt] as Uint8Array })
       const isStruck = call.before !== undefined || call.after !== undefined
-      return whenDone(isStruck ? faultedCall(connection, name, values, call) : run(...values), (answer) => {
-        unusable.observe(name, values, answer)
-        call.end(errorOf(answer))
+      const start = (): Reply<unknown> => (isStruck ? faultedCall(connection, name, values, call) : run(...values))
+      return whenDone(line?.within(start) ?? start(), (answer) => {
+        if (!isLengthQuery) unusable.observe(name, values, answer)
+        line?.describe(describeAnswer(name, answer))
+        call.end(E.isLeft(answer) ? callErrorOf(withOwnFix(answer.left)) : undefined)
         return answer
       })
     }
@@ -117,6 +140,7 @@ export const watchedConnection = (connection: CryptokiConnection, watch: CallWat
   return {
     ...connection,
     ...Object.fromEntries(PKCS11_FUNCTIONS.map((name) => [name, watched(name)])),
+    noteRefusal: (name, refusal) => watch.beginUnnumbered(name, usual).end(callErrorOf(refusal)),
     close: () => {
       watch.disconnected(caller)
       return connection.close()

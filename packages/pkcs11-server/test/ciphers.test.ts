@@ -274,6 +274,7 @@ test('a watch gets the input of calls that decrypt or unwrap, even if they fail,
   const watched = watchedConnection(p11, {
     isOn: () => true,
     begin,
+    beginUnnumbered: () => ({ ...begin(), note: undefined }),
     beginIndirect: begin,
     disconnected: () => undefined,
   })

@@ -8,7 +8,7 @@ export type CallError = Readonly<{
   /** That of a `Rejection`. */
   reasonCode?: string | undefined
   status?: number | undefined
-  reason?: Readonly<{ cause: string }> | undefined
+  reason?: Readonly<{ cause: string; cure?: string | undefined }> | undefined
 }>
 
 /** The effects of faults on a call at one point, applied in this order: a delay, a loss of program state, an error. */
@@ -33,6 +33,27 @@ export type StaleAccess = Readonly<{
 /** Facts for the record of a call. See `ProgramCall`, which keeps only a fingerprint of the ciphertext. */
 export type CallFacts = Readonly<{ object?: string; ciphertext?: Uint8Array; usesHsm?: true }>
 
+/** `program` is the executable, and `script` what an interpreter runs. */
+export type ProgramIdentity = Readonly<{ program: string; script?: string }>
+
+/** Facts for the list of calls. See `FollowedCall`. `error` is what the program gets, if `end` is told something else. */
+export type CallDescription = Readonly<
+  Partial<Record<'caller' | 'mechanism' | 'key' | 'detail', string | undefined>> & {
+    session?: number | undefined
+    error?: CallError | undefined
+  }
+>
+
+/** With `operation` and its `retry`, the HSM does the call's work. Other requests look a key up, or go to all HSMs. */
+export type NoteHsm = (hsmId: string, role: 'operation' | 'retry' | 'other') => void
+
+/** A call's line in the list of calls. */
+export type CallLine = Readonly<{
+  describe: (facts: CallDescription) => void
+  /** Runs the call, so that its requests to HSMs find their `NoteHsm`. */
+  within: <A>(run: () => A) => A
+}>
+
 /** One call from a user's program. At `before` the call has had no effect yet. At `after` only the response remains to be sent. */
 export type WatchedCall = Readonly<{
   before: Strike | undefined
@@ -40,6 +61,8 @@ export type WatchedCall = Readonly<{
   stale?: StaleAccess | undefined
   /** Set only if the call is recorded, or may hit a fault of the HSMs. */
   note?: ((facts: CallFacts) => void) | undefined
+  /** Set only while somebody follows the calls. */
+  line?: CallLine | undefined
   /** Call it once, with the error that the program gets. */
   end: (error: CallError | undefined) => void
 }>
@@ -47,7 +70,7 @@ export type WatchedCall = Readonly<{
 /** The library of one PKCS#11 process. The same object comes with all calls of that process. */
 export interface CallingProcess {
   /** The name of its program, and what it holds now. */
-  readonly state: () => Readonly<{ program: string | undefined; sessions: number; sessionKeys: number }>
+  readonly state: () => Readonly<{ program: ProgramIdentity | undefined; sessions: number; sessionKeys: number }>
   /** The number of keys that it created without a usage attribute since the last call of this function, by creating call. */
   readonly takeUnusableKeys: () => Readonly<Record<string, number>>
 }
@@ -55,10 +78,14 @@ export interface CallingProcess {
 /** What a profile or a recording needs to know about a call, besides its name. */
 export type CallDetails = Readonly<{
   process?: CallingProcess
+  /** The name of a program without a `process`. */
+  program?: string | undefined
   /** The call continues a message that the JCE provider sends as several complete operations. */
   isLaterPart?: boolean
   /** The client library made the call by itself, to restore its state on a new connection. */
   isReplayed?: boolean
+  /** hsmlab looks at its own clusters. */
+  isOwn?: boolean
   /** Calls with equal arguments have equal fingerprints. See `fingerprintOf`. */
   fingerprint?: () => number
   /** Whether an AWS call is signed with the session of a role. */
@@ -76,10 +103,12 @@ export interface QuotaMeter {
 
 /** Decides the faults of single calls, and records the calls. */
 export interface CallWatch {
-  /** False: there is no fault, recording or profile, so `begin` need not be called. */
+  /** False: there is no fault, recording, profile or follower, so `begin` need not be called. */
   readonly isOn: () => boolean
   /** Counts a call of a program, by its PKCS#11 function or AWS action. */
   readonly begin: (name: string, details?: CallDetails) => WatchedCall
+  /** Begins a call that no fault can select, such as a query for a length. Recordings and profiles get it only if it fails. */
+  readonly beginUnnumbered: CallWatch['begin']
   /** Call it when the connection of a process has closed. */
   readonly disconnected: (process: CallingProcess) => void
   /** Begins a call made by a service. It is neither counted nor recorded, and only faults that do not count calls affect it. */

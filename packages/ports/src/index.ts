@@ -31,11 +31,15 @@ export {
   type StartChecksum,
 } from './checksums.ts'
 export type {
+  CallDescription,
   CallDetails,
   CallError,
   CallFacts,
   CallingProcess,
+  CallLine,
   CallWatch,
+  NoteHsm,
+  ProgramIdentity,
   ProgramLoss,
   QuotaMeter,
   RequestQuota,

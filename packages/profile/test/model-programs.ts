@@ -42,7 +42,7 @@ export const profiled = async (instanceCount = 1) => {
       unusable = 0
       return count === 0 ? {} : { C_CreateObject: count }
     }
-    const process = { state: () => state, takeUnusableKeys }
+    const process = { state: () => ({ ...state, program: { program: state.program } }), takeUnusableKeys }
     const own = (name: string, effect?: () => void) => (): void => call(name, { process }, undefined, effect)
     if (replays === undefined) own('C_Initialize')()
     for (const name of replays ?? []) call(name, { process, isReplayed: true, fingerprint: () => 0 })

@@ -43,6 +43,7 @@ import {
   type Strictness,
 } from '@hsmlab/ports'
 import { latestRefusals, type LatestRefusals } from '@hsmlab/protocol/local'
+import { type AwsPrograms, awsPrograms } from './aws-programs.ts'
 import { withClusterRules } from './cluster-rules.ts'
 import { clusterGroups } from './cluster-groups.ts'
 import type { ControllerSide } from './controller-side.ts'
@@ -112,6 +113,7 @@ export type Region = Readonly<{
   awsCalls: AwsCallReader
   cloudwatch: CloudWatchReader
   refusals: LatestRefusals
+  programs: AwsPrograms['rows']
   /** The disks of EC2 instances. */
   disk: () => Promise<Outcome<Disk>>
   metrics: MetricSource
@@ -194,9 +196,11 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   const ofKms = kmsMetrics(() => services.logOf(KMS)?.state(), now)
   const ofHsms = hsmGauges(clock, controller, strictness)
   const refusals = latestRefusals(clock.wallMicros)
+  const programs = awsPrograms(clock)
   const calls = {
     ...env,
     refused: refusals.add,
+    answered: programs.count,
     begin: (call: BegunCall) => trail()?.begin(call),
     record: (call: CallRecord): Promise<void> | void => {
       counter.count(call)
@@ -296,6 +300,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
       },
     },
     refusals,
+    programs: programs.rows,
     disk: () => withService(services, EBS, ({ disk }) => E.right(disk)),
     metrics: counter.metrics,
     ready: () => Promise.all(services.all().map(async ({ running }) => running.ready?.())),

@@ -1,4 +1,5 @@
-import type { Resets } from '@hsmlab/protocol/local'
+import type { ProgramIdentity } from '@hsmlab/ports'
+import { programName, type Resets } from '@hsmlab/protocol/local'
 import type { Reference } from '../keys/reference.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 
@@ -28,6 +29,8 @@ export type Action = Readonly<{
   approvers?: ReadonlyArray<string>
   /** An HSM, a program, or an AWS service. For a call that a service made to KMS for the caller, it is that service. */
   through: string
+  /** What the program in `through` runs, if that is an interpreter. */
+  script?: string
   what: string
   /** The AWS operation, if `what` describes its effect instead. */
   operation?: string
@@ -79,3 +82,13 @@ const sortTime = ({ atMicros, isMinute, lastMicros = atMicros }: Action): number
 /** CloudTrail events can have the same time, above all those of earlier releases. Their numbers then decide the order. */
 export const byTime = (a: Action, b: Action): number =>
   sortTime(a) - sortTime(b) || (isEvent(a) && isEvent(b) ? numberIn(a.reference) - numberIn(b.reference) : 0)
+
+/** The members that name the program of a record. */
+export const throughOf = ({ program, script }: ProgramIdentity): Pick<Action, 'through' | 'script'> => ({
+  through: program,
+  ...(script !== undefined && { script }),
+})
+
+/** `through` as the other views name it. */
+export const throughName = ({ through: program, script }: Pick<Action, 'through' | 'script'>): string =>
+  programName({ program, script })

@@ -5,18 +5,19 @@ import { referenceTo } from '../keys/reference.ts'
 import { gapsOf, type KeyUse, readAllUses, type VisitUse } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
-import { type Action, ALL_SESSION_KEYS, type Coverage, type LogGap } from './action.ts'
+import { type Action, ALL_SESSION_KEYS, type Coverage, type LogGap, throughOf } from './action.ts'
 import { requestsBlindSpot } from './blind-spots.ts'
 import { missedActions } from './missed-actions.ts'
 import { EXCESS_TEXT, requestActions } from './request-actions.ts'
 
 const MINUTE_MICROS = 60_000_000
 
-/** Visits what the client proxies recorded: uses, reads in the clear, and refusals. */
+/** Visits what the client proxies recorded: uses, reads in the clear, and refusals. What they lack before `bornMicros` is no blind spot. */
 export const countedActions = async (
   logs: Logs,
   keyIndex: KeyIndex,
   visit: (action: Action) => void,
+  bornMicros = 0,
 ): Promise<Coverage> => {
   const inRegion = (machineMicros: number): number => momentAtMachineTime(keyIndex.moves, machineMicros).regionMicros
   const timesOf = ({ minuteMicros, firstMicros, lastMicros }: KeyUse) =>
@@ -28,7 +29,7 @@ export const countedActions = async (
         } as const)
       : { atMicros: inRegion(firstMicros), lastMicros: inRegion(lastMicros) }
   const visitUse: VisitUse = (use, index, _entry, log) => {
-    const { clusterId, handle, user: by, program: through, operation: what, count, refusal } = use
+    const { clusterId, handle, user: by, operation: what, count, refusal } = use
     if (what === 'lost') return
     const key = handle === SESSION_KEYS ? ALL_SESSION_KEYS : handleText(handle)
     const [kind, detail] = refusal
@@ -41,7 +42,7 @@ export const countedActions = async (
       key,
       clusterId,
       by,
-      through,
+      ...throughOf(use),
       what,
       detail,
       count,
@@ -62,7 +63,9 @@ export const countedActions = async (
       floods.push({ log, why: EXCESS_TEXT, fromMicros, toMicros: Math.max(toMicros, request.lastMicros) })
     },
   })
-  const hasAllRequests = requestsSinceMicros !== undefined && requestsSinceMicros === countedSinceMicros
+  const hasAllRequests =
+    requestsSinceMicros !== undefined &&
+    (requestsSinceMicros === countedSinceMicros || inRegion(requestsSinceMicros) <= bornMicros)
   const since = (machineMicros: number | undefined): number | null =>
     machineMicros === undefined ? null : inRegion(machineMicros)
   return {

@@ -81,6 +81,12 @@ const describe = (event: HsmKeyEvent, other: (handle: number) => string): Descri
   }
 }
 
+/** The users who get a key with its creation. */
+const initialShares = (event: HsmKeyEvent): string =>
+  Object.entries(((event._tag === 'Made' || event._tag === 'Kept') && event.record?.shares) || {})
+    .flatMap(([username, { shared }]) => (shared ? username : []))
+    .join(', ')
+
 const isArrival = ({ _tag }: HsmKeyEvent): boolean => ['Made', 'Kept', 'Replicated', 'Restored'].includes(_tag)
 
 /** The stamp of a change is the same on every HSM. A key is deleted only once, unless it arrives again. */
@@ -121,6 +127,13 @@ const actionsOn = (index: KeyIndex, { clusterId, handle, steps, made }: HsmKey):
     } as const
     const arrivals = event._tag === 'Deleted' ? copies.size : ''
     records.push({ action, identity: `${by} ${identityOf(step)} ${arrivals}`, isStamped: true })
+    const users = initialShares(event)
+    if (users !== '')
+      records.push({
+        action: { ...action, what: 'shared', detail: `with ${users}` },
+        identity: `shared ${reference}`,
+        isStamped: true,
+      })
   }
   return joinedAcrossHsms(records).map((action) => withMore(action, copies.get(action.reference) ?? []))
 }

@@ -15,12 +15,13 @@
  *
  * An empty list must not be mistaken for proof that nothing happened. The result therefore also states its coverage: `gaps` are periods
  * with lost records, `broken` are logs that could not be read, `blindSpots` are kinds of action that no log records, and `resets` describes
- * discarded history. For a single key, the gaps and blind spots of a source that cannot concern the key are left out.
+ * discarded history. For a single key, the gaps and blind spots of other sources, and those from before its creation, are left out.
  */
 
 import { handleText } from '@hsmlab/domain'
 import type { WholeKey } from '../keys/find-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
+import { firstMicrosOf } from '../keys/material.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { resetsOf } from '../open/resets.ts'
 import { clockOf } from '../replay/moment.ts'
@@ -51,6 +52,13 @@ const keyFilter = ({ kms, hsm }: WholeKey): ((action: Action) => boolean) => {
   return ({ key, clusterId }) => (clusterId === undefined ? key === kms?.key.arn : names.has(`${clusterId} ${key}`))
 }
 
+/** When the first part of a key was created. 0 if that is unknown. */
+const bornMicrosOf = ({ materialOf }: KeyIndex, { kms, hsm }: WholeKey): number =>
+  Math.min(
+    kms === undefined ? Infinity : (kms.steps[0]?.atMicros ?? 0),
+    ...hsm.map((key) => firstMicrosOf(materialOf(key))),
+  )
+
 /** Lists the selected actions of all sources. `index` has the keys of the HSMs and of KMS, and the moves of the Region's clock. */
 export const listActions = async (logs: Logs, index: KeyIndex, selection: Selection): Promise<ActionList> => {
   const { span, ofHsms, key, isWanted = () => true } = selection
@@ -60,7 +68,8 @@ export const listActions = async (logs: Logs, index: KeyIndex, selection: Select
     if (isOfKey(action) && isWanted(action) && isInSpan(span, action)) actions.push(action)
   }
   for (const action of ofHsms) visit(action)
-  const counted = await countedActions(logs, index, visit)
+  const bornMicros = key === undefined ? 0 : bornMicrosOf(index, key)
+  const counted = await countedActions(logs, index, visit, bornMicros)
   const visitAwsActions = () => {
     if (key === undefined) return awsActions(logs, index.kmsKeys, {}, visit)
     return key.kms === undefined ? FULL_COVERAGE : awsActions(logs, [key.kms], { substring: key.kms.key.keyId }, visit)
@@ -74,8 +83,12 @@ export const listActions = async (logs: Logs, index: KeyIndex, selection: Select
     blindSpots: [...(concernsHsms ? (counted.blindSpots ?? []) : []), ...(concernsKms ? [OBJECT_CALLS] : [])],
     gaps: coverages
       .flatMap(({ gaps }) => gaps)
+      .filter(({ toMicros, isMisdated }) => isMisdated === true || toMicros >= bornMicros)
       .filter(({ fromMicros, toMicros }) => isWithin(span, fromMicros, toMicros - fromMicros + 1)),
-    broken: [...index.broken, ...coverages.flatMap(({ broken }) => broken)],
+    broken: [
+      ...index.broken.filter(({ departure }) => (departure?.atMicros ?? Infinity) >= bornMicros),
+      ...coverages.flatMap(({ broken }) => broken),
+    ],
     ...clockOf(index.moves),
     ...resetsOf(logs, index.moves),
   }

@@ -5,7 +5,7 @@ import type { HsmKey, HsmKeyStep } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Reference } from '../keys/reference.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
-import type { Action } from './action.ts'
+import { type Action, throughOf } from './action.ts'
 
 const recordOf = ({ event }: HsmKeyStep): KeyRecord | undefined => ('record' in event ? event.record : undefined)
 
@@ -64,7 +64,7 @@ export const missedActions = (index: KeyIndex): ((miss: Miss, reference: Referen
     return [...(named.get(`${clusterId} ${soughtText(miss) === 'id' ? id : label}`) ?? [])]
   }
   return (miss, reference) => {
-    const { clusterId, user, program, operation, firstMicros, lastMicros } = miss
+    const { clusterId, user, operation, firstMicros, lastMicros } = miss
     const ends = [firstMicros, lastMicros].map((micros) => momentAtMachineTime(index.moves, micros).regionMicros)
     return candidatesOf(miss).flatMap((key): ReadonlyArray<Action> => {
       const hidden = ends.filter((micros) => wasHidden(key, miss, micros))
@@ -79,7 +79,7 @@ export const missedActions = (index: KeyIndex): ((miss: Miss, reference: Referen
           key: handleText(key.handle),
           clusterId,
           by: user,
-          through: program,
+          ...throughOf(miss),
           what: operation,
           detail: `The key was not shared with ${user}, so its ${soughtText(miss)} matched no key.`,
           // If the key changed between the first and the last attempt, only one of them is known to be a refusal.

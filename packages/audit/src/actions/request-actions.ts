@@ -3,24 +3,14 @@ import { handleText } from '@hsmlab/domain'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Reference } from '../keys/reference.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
-import type { Action } from './action.ts'
+import { type Action, throughOf } from './action.ts'
 import { keyText } from './hsm-key-actions.ts'
 
 export const EXCESS_TEXT = 'A user had too many different refusals at once, so their keys and reasons were not kept.'
 
 /** The actions of a request in the log of key uses. A refused export has a second line for the wrapping key. */
 export const requestActions = (index: KeyIndex, request: RequestCount, reference: Reference): ReadonlyArray<Action> => {
-  const {
-    clusterId,
-    user: by,
-    program: through,
-    operation,
-    count,
-    handle = 0,
-    wrappingHandle,
-    subject,
-    refusal,
-  } = request
+  const { clusterId, user: by, operation, count, handle = 0, wrappingHandle, subject, refusal } = request
   const [atMicros = 0, lastMicros = 0] = [request.firstMicros, request.lastMicros].map(
     (micros) => momentAtMachineTime(index.moves, micros).regionMicros,
   )
@@ -34,7 +24,7 @@ export const requestActions = (index: KeyIndex, request: RequestCount, reference
     key: isKey ? handleText(handle) : '',
     clusterId,
     by,
-    through,
+    ...throughOf(request),
     count,
   }
   if (request.isExcess) return [{ ...common, kind: 'refusal', what: operation, detail: EXCESS_TEXT }]

@@ -9,7 +9,7 @@ export const totalsOf = (actions: ReadonlyArray<Action>): ReadonlyArray<ActionTo
     const { kind, key, clusterId = '', by, through, what, detail, atMicros, lastMicros = atMicros } = action
     if (kind !== 'use' && kind !== 'refusal' && kind !== 'login') continue
     // A login reaches every HSM, and any of them may record it first.
-    const way = key === '' && clusterId !== '' ? '' : through
+    const way = key === '' && clusterId !== '' ? '' : `${through}\0${action.script}`
     const alike = `${key}\0${clusterId}\0${by}\0${way}\0${what}\0${detail}`
     const sum = sums.get(alike) ?? { firstMicros: atMicros, lastMicros, last: action, count: 0, isMinute: false }
     sums.set(alike, sum)

@@ -1,4 +1,5 @@
 import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
+import { programName } from '@hsmlab/protocol/local'
 import type { LogGap } from '../actions/action.ts'
 import { groupBy } from '../group-by.ts'
 import { type HsmKey, type HsmKeyStep, labelOf } from '../keys/hsm-key.ts'
@@ -84,6 +85,7 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
         handle,
         user,
         program,
+        script,
         operation,
         refusal,
       },
@@ -101,7 +103,10 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
       if (program === MANAGEMENT_TOOL || applications.get(clusterId)?.has(user) === true) return
       applications.set(
         clusterId,
-        (applications.get(clusterId) ?? new Map<string, never>()).set(user, { ...ref, program }),
+        (applications.get(clusterId) ?? new Map<string, never>()).set(user, {
+          ...ref,
+          program: programName({ program, script }),
+        }),
       )
     },
     { request },

@@ -26,6 +26,20 @@ const askedKey = async (logs: Logs, index: KeyIndex, name: string): AsyncResult<
   return E.isLeft(arn) ? arn : E.map((key: FoundKey) => ({ ...key, askedDependant: name }))(findKey(index, arn.right))
 }
 
+/** Java stores a key as a copy of a session key, whose earlier life has no other name. The end of that original is not the key's. */
+const withSessionOriginals = ({ hsmKey }: KeyIndex, parts: FoundKey['hsm']): FoundKey['hsm'] => {
+  const all = new Set(parts)
+  for (const { clusterId, made } of all) {
+    const original = made?.event.how === 'copy' ? hsmKey(clusterId, made.event.through ?? 0) : undefined
+    if (original !== undefined && original.record === undefined)
+      all.add({
+        ...original,
+        steps: original.steps.filter(({ event }) => event._tag !== 'Deleted' && event._tag !== 'Copied'),
+      })
+  }
+  return [...all]
+}
+
 /** Like `keyHistory`, on logs that are already open. */
 export const keyHistoryIn = async (logs: Logs, name: string, period: Period): AsyncResult<KeyHistory> => {
   const approvals = keyApprovals()
@@ -35,8 +49,9 @@ export const keyHistoryIn = async (logs: Logs, name: string, period: Period): As
   const asked = await askedKey(logs, index, name)
   if (E.isLeft(asked)) return E.left(withResetNote(asked.left, resetsOf(logs, index.moves)))
   const { askedDependant, ...key } = asked.right
-  const ofHsms = [...hsmKeyActions(index, key.hsm), ...approvals.actions()]
-  const found = await listActions(logs, index, { span: span.right, ofHsms, key })
+  const hsm = withSessionOriginals(index, key.hsm)
+  const ofHsms = [...hsmKeyActions(index, hsm), ...approvals.actions()]
+  const found = await listActions(logs, index, { span: span.right, ofHsms, key: { ...key, hsm } })
   const list = { ...found, blindSpots: [...(found.blindSpots ?? []), ...approvals.blindSpots(key.hsm)] }
   const arn = key.kms?.key.arn
   const { dependants, broken } =

@@ -86,8 +86,14 @@ const unknown = ({ hsmKeys, kmsKeys, broken }: KeyIndex, name: string): Problem 
     near === undefined
       ? 'Give a label, an id, a handle, an alias or an ARN. To list the keys: hsmlab audit inventory'
       : `Did you mean ${JSON.stringify(near)}?`
-  const notFound = `No key was ever called ${JSON.stringify(name)}${broken.length === 0 ? '' : ' in the logs that can be read'}.`
-  return { code: 'KeyUnknown', message: [`${notFound} ${fix}`, ...broken.map(({ message }) => message)].join('\n') }
+  const ofSessions = hsmKeys.some(({ record }) => record === undefined)
+    ? ['Session keys are not followed by their labels. To see their calls: hsmlab calls --follow']
+    : []
+  const notFound = `No ${ofSessions.length === 0 ? '' : 'stored '}key was ever called ${JSON.stringify(name)}${broken.length === 0 ? '' : ' in the logs that can be read'}.`
+  return {
+    code: 'KeyUnknown',
+    message: [`${notFound} ${fix}`, ...ofSessions, ...broken.map(({ message }) => message)].join('\n'),
+  }
 }
 
 /**

@@ -14,7 +14,7 @@ const listOf = <Props extends t.Props>(props: Props, optional: t.Props = {}) =>
   t.array(t.intersection([t.type(props), t.partial(optional)]))
 
 const Subject = { ...texts('reference', 'kind', 'key', 'by', 'through', 'what', 'detail'), count: t.number }
-const MORE = { lastMicros: Time, clusterId: t.string, deletedAtMicros: Time }
+const MORE = { script: t.string, lastMicros: Time, clusterId: t.string, deletedAtMicros: Time }
 const HsmKey = t.type({
   kind: t.literal('hsm'),
   ...texts('label', 'id', 'algorithm', 'owner'),

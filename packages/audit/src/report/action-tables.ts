@@ -1,4 +1,4 @@
-import { type Action, type ActionTotal, type Coverage, referencesOf } from '../actions/action.ts'
+import { type Action, type ActionTotal, type Coverage, referencesOf, throughName } from '../actions/action.ts'
 import { personText } from '../actions/person.ts'
 import { clockNotes, knownTimeText, timeText } from '../format.ts'
 import { gapNotes } from '../gap-notes.ts'
@@ -53,8 +53,10 @@ const referenceText = (action: Action, isWhole = false): string => {
 }
 
 /** An HSM is already named by the reference, and is only the first of those that recorded the action. */
-const throughText = ({ through, reference }: Subject): string =>
-  [through, changesLogOf(through)].some((log) => reference.startsWith(`${log}/`)) ? 'HSM' : through
+const throughText = (action: Subject): string =>
+  [action.through, changesLogOf(action.through)].some((log) => action.reference.startsWith(`${log}/`))
+    ? 'HSM'
+    : throughName(action)
 
 /** One row for each action. */
 export const actionTable = <A extends Subject>(

@@ -18,6 +18,7 @@ const COLUMNS = [
   'more references',
   'cluster',
   'key name',
+  'script',
 ]
 
 const knownTime = (micros: number, { isMinute }: Action): string =>
@@ -47,10 +48,11 @@ export function* actionsCsv(
       moreReferences.join(' '),
       clusterId,
       keyNames?.name ?? '',
+      action.script ?? '',
     ])
   }
   for (const { kind, name, reference = '' } of dependants)
-    yield csvLine(['', reference, 'dependant', '', '', '', kind, 1, name, '', '', '', ''])
+    yield csvLine(['', reference, 'dependant', '', '', '', kind, 1, name, '', '', '', '', ''])
 }
 
 /** The counts of uses and the calls to KMS keys. An HSM's key is named `CLUSTER/HANDLE`, and a call by its operation. */

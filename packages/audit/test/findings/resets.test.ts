@@ -36,9 +36,9 @@ test('a period that could not be evaluated never counts as clean', async (t) => 
   t.is(addPeriod(ONE_RESET, await periodOf([])).resets.unevaluated, undefined)
 })
 
-test('a damaged log leaves a period unevaluated, unless its HSM has left the cluster', async (t) => {
+test('a damaged log leaves a period unevaluated, also if its HSM has left the cluster', async (t) => {
   t.truthy(addPeriod(ONE_RESET, await periodOf([], SECOND)).resets.unevaluated)
-  t.falsy(addPeriod(ONE_RESET, await periodOf([control('HsmDeleted', { hsmId: SECOND })], SECOND)).resets.unevaluated)
+  t.truthy(addPeriod(ONE_RESET, await periodOf([control('HsmDeleted', { hsmId: SECOND })], SECOND)).resets.unevaluated)
 })
 
 test('findings outlast later periods, except those about unused keys', async (t) => {

@@ -70,7 +70,10 @@ const clusterText = (cluster: ClusterStatus, colour: Colour): string => {
 
 const PROGRAM_HEADER = ['PROGRAM', 'CLIENT', 'USER', 'CONNECTED', 'CALLS', 'FAILED', 'WOULD START AGAIN']
 
-const programsText = ({ namedPrograms = [] }: InstanceStatus, colour: Colour): ReadonlyArray<string> => {
+const programsText = (
+  { namedPrograms = [], awsPrograms = [] }: InstanceStatus,
+  colour: Colour,
+): ReadonlyArray<string> => {
   const verdicts = { yes: colour.good('yes'), no: colour.bad('no'), unknown: 'could not check' }
   const rows = namedPrograms.map(({ name, client, users, connected, calls, failed, restart }) => [
     name,
@@ -83,6 +86,11 @@ const programsText = ({ namedPrograms = [] }: InstanceStatus, colour: Colour): R
     ...(cause === undefined ? [] : [`  ${name}: ${cause}`]),
     ...(fix === undefined ? [] : [`    Fix: ${fix}`]),
   ])
+  for (const { name, caller = '-', calls, failed, lastFailure } of awsPrograms) {
+    rows.push([visible(name), 'aws', visible(caller), '-', cell(calls), cell(failed), '-'])
+    if (lastFailure)
+      reasons.push(`  ${name}: ${lastFailure.call} failed with ${lastFailure.code}. For the cause: hsmlab why`)
+  }
   const table = textTable([PROGRAM_HEADER.map(colour.faint), ...rows], '  ')
   return rows.length === 0 ? [] : [[colour.strong('Programs'), table, ...reasons.map(visible)].join('\n')]
 }
@@ -111,6 +119,11 @@ const duration = (millis: number): string => {
   return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`
 }
 
+const singleZoneText = ({ keysInOneZone, clusters }: InstanceStatus): string =>
+  clusters.some(({ hsms }) => hsms.some(({ digest }) => digest === undefined))
+    ? `Keys that only one running zone has: ${keysInOneZone}. The HSMs that are down may have further copies.`
+    : `Keys in one zone only, which would be lost with it: ${keysInOneZone}`
+
 /** The text of `hsmlab status`. */
 const statusText = (
   instance: InstanceAddress,
@@ -129,10 +142,7 @@ const statusText = (
           'The controller does not answer, so the clusters cannot be shown. Programs can still use their keys.',
         )
       : `No cluster. Start hsmlab without --empty (under Compose, HSMLAB_EMPTY), or create a cluster with: ${awsCommand('cloudhsmv2 create-cluster …')}`
-  const alone =
-    status.keysInOneZone === 0
-      ? []
-      : [colour.bad(`Keys in one zone only, which would be lost with it: ${status.keysInOneZone}`)]
+  const alone = status.keysInOneZone === 0 ? [] : [colour.bad(singleZoneText(status))]
   const wrong = activeFaultsText(status.faults, nowMillis * 1000).replaceAll(/^/gm, '  ')
   const onPurpose = status.faults.length === 0 ? [] : [`Active faults:\n${wrong}`]
   const lost = lossTexts(status).map(colour.bad)
@@ -205,10 +215,13 @@ export const watchStatus = (
       if (json) return print(`${JSON.stringify(statusJson(dated))}\n`)
       // Compares the text at a fixed time, so that neither elapsed time nor traffic counts as a change.
       // A terminal is redrawn in place, so it also follows the counts of calls.
-      const namedPrograms = (dated.status.namedPrograms ?? []).map((each) =>
-        isTerminal ? each : { ...each, calls: 0, failed: Math.sign(each.failed) },
-      )
-      const timeless = statusText(instance, { ...dated, status: { ...dated.status, namedPrograms } }, 0, colour)
+      const steady = <A extends Readonly<{ failed: number }>>(programs: ReadonlyArray<A> = []): ReadonlyArray<A> =>
+        isTerminal ? programs : programs.map((each) => ({ ...each, calls: 0, failed: Math.sign(each.failed) }))
+      const programs = {
+        namedPrograms: steady(dated.status.namedPrograms),
+        awsPrograms: steady(dated.status.awsPrograms),
+      }
+      const timeless = statusText(instance, { ...dated, status: { ...dated.status, ...programs } }, 0, colour)
       if (timeless === lastPrinted) return
       lastPrinted = timeless
       const text = statusText(instance, dated, Date.now(), colour)

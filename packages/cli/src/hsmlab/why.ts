@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { timeText } from '@hsmlab/audit'
 import { runningTemporaryFolders } from '@hsmlab/instance'
-import { isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
+import { isFailure, isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import type { Colour } from './colour.ts'
 import { clockFollower, movedClock, onClock } from './moved-clock.ts'
@@ -21,7 +21,9 @@ const probesText = (probes: ReadonlyArray<Refusal>): string => {
 const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string => {
   const { atMicros, client, call, code, count, caller, resource, cause, cure, program, keyLabel, faults } = refusal
   const who = program === undefined || program === client ? client : `${visible(program)}, ${client}`
-  const about = count === 1 ? who : `${who}, ${count} times`
+  const about = [who, count === 1 ? [] : `${count} times`, isFailure(refusal) ? [] : 'usually expected']
+    .flat()
+    .join(', ')
   const rows = Object.entries({
     Caller: caller,
     About: resource,

@@ -98,6 +98,7 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   alarmChart: notHere,
   charts: notHere,
   refusals: notHere,
+  followCalls: notHere,
   refusalCauses: notHere,
   calls: async () => E.right({ calls: served.calls }),
   metrics: async () => E.right({ metrics: served.metrics }),

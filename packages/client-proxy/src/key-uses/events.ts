@@ -16,12 +16,18 @@ const Count = struct(
     operation: oneOf(...OPERATIONS),
     count: t.number,
   },
-  { firstMicros: t.number, lastMicros: t.number, refusal: t.strict({ code: t.string, reason: t.string }) },
+  {
+    script: t.string,
+    firstMicros: t.number,
+    lastMicros: t.number,
+    refusal: t.strict({ code: t.string, reason: t.string }),
+  },
 )
 
 /**
  * How often a program used a key in the minute that begins at `minuteMicros` of the machine's clock. A minute may have several counts,
  * which add up. `firstMicros` and `lastMicros` are the times of the first and the last use; release 0.3.0 did not store them.
+ * `program` is the executable, and `script` what it runs.
  * `handle` 0 stands for all session keys. `user` is empty if nobody was logged in. If `refusal` is set, these uses failed.
  */
 export type Count = Readonly<t.TypeOf<typeof Count>>
@@ -36,7 +42,7 @@ const Miss = struct(
     operation: oneOf('find', ...OPERATIONS),
     count: t.number,
   },
-  { handle: t.number, label: t.string, id: t.string, keyClass: t.string },
+  { script: t.string, handle: t.number, label: t.string, id: t.string, keyClass: t.string },
 )
 
 /**
@@ -57,6 +63,7 @@ const RequestCount = struct(
   },
   {
     handle: t.number,
+    script: t.string,
     wrappingHandle: t.number,
     subject: t.string,
     refusal: t.strict({ code: t.string, reason: t.string }),

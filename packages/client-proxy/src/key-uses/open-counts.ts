@@ -79,7 +79,7 @@ export const openCounts = (clock: Clock, onDue: () => void): OpenCounts => {
     who: KeyUser,
     ...[operation, handle, refusal]: Parameters<CountUse>
   ): OpenCount | undefined => {
-    const name = JSON.stringify([minuteMicros, who.clusterId, who.user, who.program, operation, handle, refusal?._tag])
+    const name = JSON.stringify([minuteMicros, who, operation, handle, refusal?._tag])
     const alike = open.get(name) ?? []
     const given = refusal && shortReason(refusal)
     const withReason = (wanted: string | undefined) => alike.find((each) => each.refusal?.reason === wanted)

@@ -39,7 +39,10 @@ export const openMisses = (clock: Clock, onCounted: () => void): OpenMisses => {
     of: (who) => (operation, filter) => {
       const sought = soughtIn(filter)
       if (sought === undefined) return
-      const [user, name] = [`${who.clusterId} ${who.user}`, JSON.stringify([who.program, operation, sought])]
+      const [user, name] = [
+        `${who.clusterId} ${who.user}`,
+        JSON.stringify([who.program, who.script, operation, sought]),
+      ]
       const misses = byUser.get(user) ?? new Map<string, Miss>()
       if (!misses.has(name) && misses.size >= MISSES_PER_USER_MAX) return
       const lastMicros = clock.wallMicros()

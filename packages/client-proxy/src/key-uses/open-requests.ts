@@ -32,7 +32,9 @@ export const openRequests = (clock: Clock, sizeMax: number): OpenRequests => {
       }
       const isNew = !counts.has(JSON.stringify(whole))
       const isExcess = isNew && refusals >= REFUSALS_PER_USER_MAX
-      const members = isExcess ? { ...who, program: '', operation: request.operation, isExcess } : whole
+      const members = isExcess
+        ? { clusterId: who.clusterId, user: who.user, program: '', operation: request.operation, isExcess }
+        : whole
       const name = JSON.stringify(members)
       if (!counts.has(name) && counts.size >= sizeMax) return false
       if (isNew) refusalsOfUser.set(user, refusals + 1)

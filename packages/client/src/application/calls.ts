@@ -55,7 +55,7 @@ import { BODY_SIZE_MAX, post } from '../link/link.ts'
 import type { ApplicationState, Call, Cluster, Link, Loss, Placement, Reply, HsmSession, SessionKey } from '../state.ts'
 import { chooseHsm, chooseHsmForCall } from './choose-hsm.ts'
 import { findHolders, type LookUpResult } from './find-holders.ts'
-import { noteFailure, notePosted, noteResult, notesOf } from './note-call.ts'
+import { noteFailure, notePosted, noteResult, notesOf, roleOf } from './note-call.ts'
 import { passesCheck, removeHolder } from './placements.ts'
 import { restoreSession } from './present-password.ts'
 import { dropSession, hasSession, isReady } from './hsm-sessions.ts'
@@ -97,6 +97,7 @@ export const call = (
       resendWait: 0,
       deadline: cluster.now + CALL_MILLIS,
       trace: cluster.env.tracer?.current(),
+      noteHsm: cluster.env.noteHsmOfCall?.(),
       notes: notesOf(application, operation),
       attempt: undefined,
       application,
@@ -174,6 +175,7 @@ const send = (request: Call, hsmSession: HsmSession): void => {
   request.session = hsmSession.session
   post(request.application.cluster, hsmSession.link, request)
   notePosted(request, hsmSession)
+  request.noteHsm?.(hsmSession.link.member.hsmId, roleOf(request))
 }
 
 /**

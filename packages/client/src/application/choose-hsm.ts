@@ -30,6 +30,8 @@ export const chooseHsm = (
     if (!link.serving || link.pending.size >= bestLoad) continue
     if (holders !== undefined && !holders.includes(link)) continue
     if (tried.length > 0 && tried.includes(link)) continue
+    // An HSM that cannot take the call loses its turn. Otherwise its neighbour would get both shares.
+    if (best === undefined) application.turn += i
     best = hsmSession
     bestLoad = link.pending.size
   }

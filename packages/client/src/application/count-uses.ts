@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Rejection } from '@hsmlab/pkcs11'
+import type { ProgramIdentity } from '@hsmlab/ports'
 import type { Application, ClientResult } from '../api.ts'
 import type { ApplicationState } from '../state.ts'
 import { type CountUse, type EndUse, type KeyFunction, SESSION_KEYS } from '../use-counter.ts'
@@ -7,7 +8,7 @@ import { type CountUse, type EndUse, type KeyFunction, SESSION_KEYS } from '../u
 const UNCOUNTED: EndUse = () => undefined
 
 /** Implements `Application.beginUse`. The user is recorded at the start, because a logout may happen before the response. */
-export const useBeginner = (application: ApplicationState, program: string): Application['beginUse'] => {
+export const useBeginner = (application: ApplicationState, program: ProgramIdentity): Application['beginUse'] => {
   const { cluster, sessionKeys } = application
   const { uses } = cluster.env
   if (uses === undefined) return () => UNCOUNTED
@@ -15,7 +16,7 @@ export const useBeginner = (application: ApplicationState, program: string): App
   return (operation, handle) => {
     const [user, clusterId] = [application.identity?.username ?? '', cluster.clusterId ?? '']
     if (known?.user !== user || known.clusterId !== clusterId) {
-      known = { user, clusterId, count: uses.of({ clusterId, user, program }) }
+      known = { user, clusterId, count: uses.of({ clusterId, user, ...program }) }
     }
     const { count } = known
     const counted = sessionKeys.has(handle) ? SESSION_KEYS : handle
@@ -25,11 +26,11 @@ export const useBeginner = (application: ApplicationState, program: string): App
 
 /** Implements `Application.countMiss`. Only crypto users count, because nobody else can use a key. */
 export const missCounter =
-  (application: ApplicationState, program: string): Application['countMiss'] =>
+  (application: ApplicationState, program: ProgramIdentity): Application['countMiss'] =>
   (operation, filter) => {
     const { identity, cluster } = application
     if (identity?.loggedInAs !== 'crypto-user') return
-    cluster.env.uses?.missesOf({ clusterId: cluster.clusterId ?? '', user: identity.username, program })(
+    cluster.env.uses?.missesOf({ clusterId: cluster.clusterId ?? '', user: identity.username, ...program })(
       operation,
       filter,
     )

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Rejection } from '@hsmlab/pkcs11'
+import type { NoteHsm } from '@hsmlab/ports'
 import { decodeCryptoRequest, OPERATION, operationOf } from '@hsmlab/protocol'
 import type { CallNotes, CallSubject, HsmAttempt } from '../calls/call-notes.ts'
 import type { ApplicationState, Call, HsmSession } from '../state.ts'
@@ -69,4 +70,10 @@ export const noteFailure = (request: Call, why: string): void => {
 export const noteResult = ({ notes, application }: Call, result: E.Either<Rejection, unknown>): void => {
   if (notes === undefined || notes.name !== undefined || E.isLeft(result)) return
   application.cluster.env.callTracker?.end(notes, undefined)
+}
+
+/** The part that the HSM of a posted request has in the program's call. */
+export const roleOf = ({ operation, moves }: Call): Parameters<NoteHsm>[1] => {
+  if (!isNoted(operation)) return 'other'
+  return moves > 1 ? 'retry' : 'operation'
 }

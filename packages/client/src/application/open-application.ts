@@ -136,6 +136,7 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
   const application = newApplication(cluster, name, settings)
   if (!application.closed) cluster.applications.add(application)
   for (const hsmSession of application.hsmSessions) void restoreSession(application, hsmSession)
+  const { program = { program: name } } = settings
   const opened: Application = {
     login: (role, username, password, signed) =>
       notAPause(application, login(application, role, username, password, signed)),
@@ -180,9 +181,9 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     decrypt: (handle, mechanism, ciphertext) =>
       cryptoCall(application, OPERATION.decrypt, handle, mechanism, ciphertext),
     random: (count) => random(application, count),
-    beginUse: useBeginner(application, settings.program ?? name),
-    countMiss: missCounter(application, settings.program ?? name),
-    beginRequest: requestBeginner(application, settings.program ?? name),
+    beginUse: useBeginner(application, program),
+    countMiss: missCounter(application, program),
+    beginRequest: requestBeginner(application, program),
 
     activate: (password) => activate(application, password),
     hsmInfo: () => hsmInfo(application),
@@ -196,6 +197,6 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     mtls: mtlsOf(application),
   }
   if (cluster.env.uses === undefined || application.isOwn) return opened
-  const storing = storingReads(opened, application, settings.program ?? name)
+  const storing = storingReads(opened, application, program)
   return countingMisses(settings.countsItself === true ? storing : recordingRequests(countingCalls(storing)))
 }

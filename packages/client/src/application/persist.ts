@@ -86,6 +86,7 @@ export const persist = async <A>(
 /** Like `persist`, for a cryptographic operation, which the fault `throttle` can affect. */
 export const persistCrypto: typeof persist = (application, hsmSession, persistence, attempt) => {
   const excess = application.cluster.env.throttle?.begin(application)
+  application.cluster.env.noteHsmOfCall?.()?.(hsmSession.link.member.hsmId, 'operation')
   const answer = persist(application, hsmSession, { ...persistence, excess }, attempt)
   return excess === undefined ? answer : answer.finally(excess.end)
 }

@@ -1,20 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyChange } from '@hsmlab/domain/hsm'
+import type { ProgramIdentity } from '@hsmlab/ports'
 import type { Application, ClientResult } from '../api.ts'
 import { isRefusal } from '../failure.ts'
 import type { ApplicationState } from '../state.ts'
 import type { AuditedRequest, KeyUser } from '../use-counter.ts'
 
 /** Call this at the start of a request, because a logout may happen before the response. */
-const userOf = ({ cluster, identity }: ApplicationState, program: string): KeyUser => ({
+const userOf = ({ cluster, identity }: ApplicationState, program: ProgramIdentity): KeyUser => ({
   clusterId: cluster.clusterId ?? '',
   user: identity?.username ?? '',
-  program,
+  ...program,
 })
 
 /** Implements `Application.beginRequest`. A change that took effect is in the logs of the HSMs. */
 export const requestBeginner =
-  (application: ApplicationState, program: string): Application['beginRequest'] =>
+  (application: ApplicationState, program: ProgramIdentity): Application['beginRequest'] =>
   (request) => {
     const who = userOf(application, program)
     return (failure) => {
@@ -23,7 +24,11 @@ export const requestBeginner =
   }
 
 /** Wraps the application so that it returns a secret key's value only after the read is stored. The HSM does the same for a wrap. */
-export const storingReads = (application: Application, state: ApplicationState, program: string): Application => ({
+export const storingReads = (
+  application: Application,
+  state: ApplicationState,
+  program: ProgramIdentity,
+): Application => ({
   ...application,
   revealKey: async (handle, known) => {
     const who = userOf(state, program)

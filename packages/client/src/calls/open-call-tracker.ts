@@ -1,5 +1,5 @@
 import type { HasClock, MayTrace } from '@hsmlab/ports'
-import { latestRefusals, type RecordedCall } from '@hsmlab/protocol/local'
+import { errorKindOf, latestRefusals, type RecordedCall } from '@hsmlab/protocol/local'
 import type { CallTracker, CallNotes } from './call-notes.ts'
 import { type EndedCall, stepsOf } from './call-steps.ts'
 import { recordOf, refusalOf } from './record-of.ts'
@@ -18,10 +18,6 @@ const WATCHED_MILLIS = 5000
 
 /** The wait for the HSM's timings, which arrive with its next heartbeat. */
 const TIMES_MILLIS = 200
-
-/** True for errors that programs provoke on purpose, to learn a buffer length or which attributes an object has. */
-export const isProbingError = (call: string | undefined, { _tag }: Readonly<{ _tag: string }>): boolean =>
-  _tag === 'CKR_BUFFER_TOO_SMALL' || (_tag === 'CKR_ATTRIBUTE_TYPE_INVALID' && call === 'C_GetAttributeValue')
 
 /** The samples of one kind of call, and their representative. */
 type Samples = { all: ReadonlyArray<EndedCall>; usual: EndedCall }
@@ -96,7 +92,10 @@ export const openCallTracker = ({ clock, tracer }: HasClock & MayTrace): OpenCal
   const wasAskedAgain = ({ attempts = [] }: CallNotes): boolean => attempts.some(({ failure }) => failure !== undefined)
 
   const end: CallTracker['end'] = (notes, refusal) => {
-    if (refusal === undefined ? !notes.isSampled : isProbingError(notes.name, refusal)) return
+    if (
+      refusal === undefined ? !notes.isSampled : errorKindOf({ call: notes.name ?? '', code: refusal._tag }) === 'query'
+    )
+      return
     const endedAt = clock.monotonicMillis()
     const atMicros = clock.wallMicros() - (endedAt - notes.startedAt) * 1000
     count += 1

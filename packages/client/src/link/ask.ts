@@ -63,6 +63,7 @@ export const ask = async <Name extends OperationName>(
   const { code: operation, isSecret: secret } = OPERATIONS[name]
   const bodies = bodiesOf(name)
   const body = bodies.request.encode(request)
+  cluster.env.noteHsmOfCall?.()?.(link.member.hsmId, 'other')
   const outcome =
     body.length > BODY_SIZE_MAX ? undefined : await outcomeOf(cluster, link, { operation, body, secret }, options)
   if (secret) body.fill(0)

@@ -20,7 +20,7 @@ import { keyHandlers } from './key-handlers.ts'
 import { mtlsHandlers } from './mtls-handlers.ts'
 import { quorumHandlers } from './quorum-handlers.ts'
 import { replicateHandlers } from './replicate-handlers.ts'
-import { type HandlerResult, watchCliRequest } from './watch-cli-request.ts'
+import { CLI_PROGRAM, type HandlerResult, watchCliRequest } from './watch-cli-request.ts'
 
 type Handlers = Omit<LocalHandlers<ClientMethods>, 'announce'>
 /** `watch` injects faults into calls and records them. */
@@ -153,7 +153,7 @@ const watched = (
   const announce: LocalHandlers<ClientMethods>['announce'] = async ({ uptimeMillis }) => {
     if (!isAnnounced && uptimeMillis !== undefined) onSingleCommand(uptimeMillis)
     isAnnounced = true
-    programWatch?.identify('cloudhsm-cli', 'cli')
+    programWatch?.identify(CLI_PROGRAM, 'cli')
     return E.right({})
   }
   const all = Object.entries<AnyHandler>(handlersOf(applications)).map(([method, handler]): [string, AnyHandler] => [
@@ -163,7 +163,7 @@ const watched = (
       const handle = (): Promise<HandlerResult> => handler(params, events)
       const run = (): Promise<HandlerResult> =>
         isAnnounced && watch?.isOn() === true
-          ? watchCliRequest(watch, applications, { method, params }, handle)
+          ? watchCliRequest(watch, applications, { method, params }, handle, programWatch)
           : handle()
       const traced = (): Promise<HandlerResult> =>
         tracer?.run({ name }, run, (answer) => (E.isLeft(answer) ? answer.left.code : undefined)) ?? run()

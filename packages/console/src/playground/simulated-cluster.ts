@@ -134,6 +134,7 @@ export const startSimulatedCluster = async ({
     ...NO_LOGS,
     ...refusalHandlers(latestRefusals(world.clock.wallMicros)),
     logStatus: async () => E.right({ losses: [], repairs: [], problems: [] }),
+    awsPrograms: async () => E.right({ programs: [] }),
     charts: async (query) => readCharts(history, query),
   }
   const chaos = startChaos({
@@ -195,6 +196,7 @@ export const startSimulatedCluster = async ({
     handlers: {
       ...handlers,
       env: refuse,
+      followCalls: refuse,
       clock: refuse,
       clockForward: refuse,
       readyMadeLogins: refuse,

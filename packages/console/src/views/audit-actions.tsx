@@ -1,7 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { ALL_SESSION_KEYS, type AllActions, countOf, isOfKind, type NamedAction } from '@hsmlab/audit/replay'
+import {
+  ALL_SESSION_KEYS,
+  type AllActions,
+  countOf,
+  isOfKind,
+  type NamedAction,
+  throughName,
+} from '@hsmlab/audit/replay'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { LocalError } from '@hsmlab/protocol/local'
 import { auditReport } from '../commands.ts'
@@ -39,7 +46,9 @@ const actionsUntil = async (
 
 const rowOf = (action: NamedAction, position: number): Row => {
   const { by, through, what, operation, detail, key, keyNames, clusterId } = action
-  const text = [by, through, what, operation, detail, key, keyNames?.name, clusterId].join(' ').toLowerCase()
+  const text = [by, through, throughName(action), what, operation, detail, key, keyNames?.name, clusterId]
+    .join(' ')
+    .toLowerCase()
   return { ...action, id: `${position} ${action.reference}`, text }
 }
 
@@ -91,7 +100,7 @@ const Pane = ({ row }: Readonly<{ row: Row }>): JSX.Element => (
       <dt>Who</dt>
       <dd>{row.by || 'automatic'}</dd>
       <dt>Through</dt>
-      <dd>{row.through || '-'}</dd>
+      <dd>{throughName(row) || '-'}</dd>
       <dt>Key</dt>
       <dd>{row.keyNames === undefined ? '-' : <Key {...row} />}</dd>
     </dl>

@@ -15,6 +15,7 @@ import { nameOf } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { valueOf } from '../loadable.ts'
 import { regionClock } from '../region-time.ts'
+import { CallList } from './call-list.tsx'
 
 /** A row key that stays stable when a newer call of the same kind replaces this call. */
 const keyOf = ({ kind, name, mechanism = '', code = '', id }: RecordedCall): string =>
@@ -106,7 +107,7 @@ const leadText = (calls: ReadonlyArray<RecordedCall>): string => {
   return `The usual ${usual.name} takes ${durationText(usual.micros)} from the program into an HSM and back.`
 }
 
-/** The calls of programs step by step, with the time spent on the round trip to an HSM. */
+/** The list of calls, and then samples step by step, with the time spent on the round trip to an HSM. */
 export const Calls = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   useEffect(() => watchProgramCalls(call), [])
   const all = valueOf(programCalls.value)
@@ -115,8 +116,11 @@ export const Calls = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   return (
     <>
       <Head title="HSM calls" command={CALLS}>
-        {all && (chosen === undefined ? noneText(all.length) : leadText(calls))}
+        Every call of your programs since you opened this view, newest first.
       </Head>
+      <CallList call={call} />
+      <h2>Where calls spend their time</h2>
+      <p class="f steps-lead">{all && (chosen === undefined ? noneText(all.length) : leadText(calls))}</p>
       <Loaded state={programCalls.value} name="the calls">
         {() =>
           chosen && (

@@ -1,5 +1,12 @@
+import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
-import type { Finding, FindingsReport, Remediation } from '@hsmlab/audit/replay'
+import {
+  type Finding,
+  type FindingGroup,
+  findingGroups,
+  type FindingsReport,
+  type Remediation,
+} from '@hsmlab/audit/replay'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import { listFindings, fixCommand, prove } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
@@ -11,16 +18,22 @@ import { useAnswer } from '../use-answer.ts'
 import { ClusterCell, clusterHeads, ClusterLine, NarrowCluster } from '../components/cluster-name.tsx'
 import { isInSelectedCluster } from '../selected-cluster.ts'
 import { dateAndClock } from '../time-text.ts'
-import { type SearchableItem, SearchList } from './search-list.tsx'
+import { ListFrame } from './list-frame.tsx'
 
 const HEADS = [{ text: 'Severity' }, { text: 'Finding' }, { text: 'About', isOptional: true }]
 const SEVERITIES = ['high', 'medium', 'low'] as const
 const TONES = { high: 'bad', medium: 'mid', low: 'low' } as const
 
-const rowOf = (finding: Finding): Finding & SearchableItem => {
-  const { id, title, severity, subject, who } = finding
-  return { ...finding, text: [id, title, severity, subject.name, subject.clusterId, who].join(' ').toLowerCase() }
-}
+type Row = Readonly<{ id: string; group: FindingGroup }>
+
+const textOf = ({ id, title, severity, subject, who }: Finding): string =>
+  [id, title, severity, subject.name, subject.clusterId, who].join(' ').toLowerCase()
+
+const namesOf = (group: FindingGroup): string =>
+  `${group[0].subject.name}${group.length === 1 ? '' : ` and ${(group.length - 1).toLocaleString('en')} more`}`
+
+const clusterOf = ([{ subject }, ...others]: FindingGroup): string | undefined =>
+  others.every((each) => each.subject.clusterId === subject.clusterId) ? subject.clusterId : undefined
 
 const About = ({ subject: { key, name }, discarded }: Pick<Finding, 'subject' | 'discarded'>): JSX.Element =>
   key === undefined ? <>{discarded ? `${name} (before a reset)` : name}</> : <KeyLink name={key}>{name}</KeyLink>
@@ -73,6 +86,28 @@ const Pane = ({ title, subject, message, who, evidence, mend: fix, discarded }: 
   </>
 )
 
+/** One finding of a rule, with a choice of the others. */
+const GroupPane = ({ group }: Pick<Row, 'group'>): JSX.Element => {
+  const chosenId = useSignal('')
+  const chosen = group.find(({ id }) => id === chosenId.value) ?? group[0]
+  return (
+    <>
+      {group.length > 1 && (
+        <select
+          aria-label="Subject"
+          value={chosen.id}
+          onChange={({ currentTarget }) => (chosenId.value = currentTarget.value)}
+        >
+          {group.map(({ id, subject }, i) => (
+            <option key={id} value={id}>{`${i + 1} of ${group.length}: ${subject.name}`}</option>
+          ))}
+        </select>
+      )}
+      <Pane {...chosen} />
+    </>
+  )
+}
+
 const summaryOf = ({ findings, notes }: FindingsReport, listed: number, omitted: number): string =>
   [
     findings.length === 0
@@ -83,14 +118,20 @@ const summaryOf = ({ findings, notes }: FindingsReport, listed: number, omitted:
     ...notes,
   ].join(' ')
 
-/** The security findings, each with its evidence and the command that fixes it. */
+/** The security findings by rule, each with its evidence and the command that fixes it. */
 export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const atMicros = pastRegionMicros.value
   const { answer, state, isReading, askAgain } = useAnswer(String(atMicros), (until) =>
     call('findings', atMicros === undefined ? {} : { atMicros: Math.round(atMicros) }, undefined, until),
   )
   const report = answer?.report as FindingsReport | undefined
-  const rows = report?.findings.filter(({ subject }) => isInSelectedCluster(subject)).map(rowOf) ?? []
+  const rows = report?.findings.filter(({ subject }) => isInSelectedCluster(subject)) ?? []
+  const [search, kind, chosenId] = [useSignal(''), useSignal('all'), useSignal('')]
+  const words = search.value.toLowerCase().split(/\s+/)
+  const found = rows.filter(
+    (each) => ['all', each.severity].includes(kind.value) && words.every((word) => textOf(each).includes(word)),
+  )
+  const items = findingGroups(found).map((group): Row => ({ id: `${group[0].severity} ${group[0].rule}`, group }))
   return (
     <>
       <Head title="Findings" command={listFindings(atMicros)}>
@@ -99,8 +140,12 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
       {report?.broken.map(({ log, message }) => (
         <p key={log} class="notice">{`Findings may be missing. ${message}`}</p>
       ))}
-      <SearchList
-        items={rows}
+      <ListFrame
+        slice={{ items, from: 0, total: items.length }}
+        chosen={items.find(({ id }) => id === chosenId.value) ?? items[0]}
+        choose={(id) => (chosenId.value = id)}
+        search={search}
+        kind={kind}
         state={state}
         name="the findings"
         heads={[...HEADS, ...clusterHeads()]}
@@ -114,13 +159,12 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             count: rows.filter(({ severity }) => severity === value).length,
           })),
         ]}
-        isOf={({ severity }, kind) => severity === kind}
         besideSearch={
           <button type="button" onClick={askAgain} disabled={isReading}>
             Read again
           </button>
         }
-        cells={({ severity, title, subject, discarded }, choose) => (
+        cells={({ group, group: [{ severity, title, subject, discarded }] }, choose) => (
           <>
             <td>
               <span class={`dot ${TONES[severity]}`}>{severity}</span>
@@ -129,16 +173,16 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
               <button type="button" class="plain cut title" onClick={choose} title={title}>
                 {title}
               </button>
-              <small class="narrow f cut">{subject.name}</small>
-              {subject.kind !== 'cluster' && <NarrowCluster clusterId={subject.clusterId} />}
+              <small class="narrow f cut">{namesOf(group)}</small>
+              {subject.kind !== 'cluster' && <NarrowCluster clusterId={clusterOf(group)} />}
             </td>
             <td class="opt answer cut">
-              <About subject={subject} discarded={discarded} />
+              {group.length === 1 ? <About subject={subject} discarded={discarded} /> : namesOf(group)}
             </td>
-            <ClusterCell clusterId={subject.clusterId} />
+            <ClusterCell clusterId={clusterOf(group)} />
           </>
         )}
-        pane={(row) => <Pane {...row} />}
+        pane={({ id, group }) => <GroupPane key={id} group={group} />}
       />
     </>
   )

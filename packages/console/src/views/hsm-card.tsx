@@ -30,19 +30,22 @@ export const HsmCard = ({ hsm, top, call }: Readonly<{ hsm: DrawnHsm; top: numbe
         <span class={`dot ${tone}`}>{condition}</span>
       </div>
       <Why subject="hsm" word={condition} />
-      <dl>
-        <Row name="Address">{eniIp}</Row>
-        <Row name="Keys">{keys?.toLocaleString('en')}</Row>
-        <Row name="Records">{position?.toLocaleString('en')}</Row>
-        {isLive.value ? (
-          <>
-            <Row name="Lag">{lag?.toLocaleString('en')}</Row>
-            <Row name="Digest">{digest && <span class="m">{digest.slice(0, DIGEST_LENGTH)}</span>}</Row>
-          </>
-        ) : (
-          <Row name="Users">{users}</Row>
-        )}
-      </dl>
+      <details>
+        <summary class="f">
+          {[eniIp ?? [], keys === undefined ? [] : groupedCountText(keys, 'key')].flat().join(', ') || 'Details'}
+        </summary>{' '}
+        <dl>
+          <Row name="Records">{position?.toLocaleString('en')}</Row>
+          {isLive.value ? (
+            <>
+              <Row name="Lag">{lag?.toLocaleString('en')}</Row>
+              <Row name="Digest">{digest && <span class="m">{digest.slice(0, DIGEST_LENGTH)}</span>}</Row>
+            </>
+          ) : (
+            <Row name="Users">{users}</Row>
+          )}
+        </dl>
+      </details>
       <Why subject="figures" word="hsm" />
       <Curve
         seconds={seconds}

@@ -1,13 +1,14 @@
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import {
-  type KeyHistory,
   type Action,
   type ActionTotal,
   countOf,
   custodyTable,
   isOfKind,
+  type KeyHistory,
   personText,
+  throughName,
 } from '@hsmlab/audit/replay'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import { Choice } from '../components/choice.tsx'
@@ -40,14 +41,14 @@ const Table = ({
 const Deed = ({
   kind,
   by,
-  through,
   what,
   detail,
   place = '',
+  ...action
 }: (Action | ActionTotal) & Readonly<{ place?: string }>): JSX.Element => (
   <>
     <td class="who" title={by}>
-      {personText(by)} <span class="f">{through}</span>
+      {personText(by)} <span class="f">{throughName(action)}</span>
     </td>
     <td class="what">
       <b class={kind === 'refusal' ? 'bad' : ''}>

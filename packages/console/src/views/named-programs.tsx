@@ -1,11 +1,27 @@
 import type { JSX } from 'preact'
 import { groupedCountText } from '@hsmlab/event-sourcing'
-import type { NamedProgram } from '@hsmlab/protocol/local'
+import type { AwsProgram, NamedProgram } from '@hsmlab/protocol/local'
 import { status } from '../live.ts'
+import { nameOfAwsProgram } from '../rates.ts'
 import { hrefOf } from '../route.ts'
+import { personName } from '../texts.ts'
 import { isLive } from '../time.ts'
 
 const VERDICTS = { yes: 'Would start again', no: 'Would not start again', unknown: 'Restart could not be checked' }
+
+const Failed = ({ count }: Readonly<{ count: number }>): JSX.Element =>
+  count === 0 ? <>none failed</> : <a class="bad" href={hrefOf('refusals')}>{`${count.toLocaleString('en')} failed`}</a>
+
+const AwsEntry = ({ name, caller = '', calls, failed, lastFailure }: AwsProgram): JSX.Element => (
+  <li>
+    <b>{name}</b>{' '}
+    <span class="f" title={caller}>
+      {`aws, ${personName(caller)}, ${groupedCountText(calls, 'call')}, `}
+      <Failed count={failed} />
+    </span>
+    {lastFailure && <p>{`${lastFailure.call}: ${lastFailure.code}`}</p>}
+  </li>
+)
 
 const Entry = ({ name, client, users, connected, calls, failed, restart }: NamedProgram): JSX.Element => (
   <li>
@@ -14,11 +30,7 @@ const Entry = ({ name, client, users, connected, calls, failed, restart }: Named
         <b>{name}</b>{' '}
         <span class="f">
           {`${[client, ...users, `${connected} connected`, groupedCountText(calls, 'call')].join(', ')}, `}
-          {failed === 0 ? (
-            'none failed'
-          ) : (
-            <a class="bad" href={hrefOf('refusals')}>{`${failed.toLocaleString('en')} failed`}</a>
-          )}
+          <Failed count={failed} />
         </span>
       </span>
       <b class={restart.verdict === 'no' ? 'bad' : 'f'}>{VERDICTS[restart.verdict]}</b>
@@ -30,14 +42,19 @@ const Entry = ({ name, client, users, connected, calls, failed, restart }: Named
 
 /** The programs that are connected or were refused recently. The logs do not have them, so the past shows none. */
 export const NamedPrograms = (): JSX.Element | null => {
-  const programs = status.value?.namedPrograms ?? []
-  if (!isLive.value || programs.length === 0) return null
+  const { namedPrograms: programs = [], awsPrograms = [] } = status.value ?? {}
+  if (!isLive.value || programs.length + awsPrograms.length === 0) return null
   return (
-    <section class="card pane named-programs" aria-label="Programs">
+    <section class="card pane named-programs" aria-label="Programs" tabIndex={0}>
       <ul class="entries">
         {programs.map((program) => (
           <Entry key={`${program.client} ${program.name}`} {...program} />
         ))}
+        {awsPrograms
+          .toSorted((a, b) => Math.sign(b.failed) - Math.sign(a.failed))
+          .map((program) => (
+            <AwsEntry key={nameOfAwsProgram(program)} {...program} />
+          ))}
       </ul>
     </section>
   )

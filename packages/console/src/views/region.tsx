@@ -109,13 +109,13 @@ export const Region = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
       </Head>
       <div class="region">
         <div>
-          <NamedPrograms />
           {clusters?.length === 0 ? isLive.value && <NoCluster /> : <Programs />}
           {clusters?.map((cluster) => (
             <Cluster key={cluster.clusterId} cluster={cluster} call={call} />
           ))}
         </div>
         <aside>
+          <NamedPrograms />
           <Faults call={call} />
           <Happened />
         </aside>

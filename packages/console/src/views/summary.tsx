@@ -19,6 +19,8 @@ const Outcome = (): JSX.Element => {
     return <b class="bad">{`${groupedCountText(failed, 'call')} failed in the last ${seconds.length} s.`}</b>
   if (status.value?.unchecked?.some(({ service }) => service.startsWith('client-proxy')) === true)
     return <b class="bad">A client proxy does not answer, so its programs are unknown.</b>
+  if (status.value?.awsPrograms === undefined)
+    return <b class="bad">The AWS endpoint does not answer, so its programs are unknown.</b>
   return <b>{seconds.some(({ calls }) => calls > 0) ? 'No call fails.' : 'No calls at the moment.'}</b>
 }
 

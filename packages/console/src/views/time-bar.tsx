@@ -4,6 +4,7 @@ import type { Ask } from '../history/ask.ts'
 import { marks } from '../history/events.ts'
 import { isReading, reading, timeMoves } from '../history/past.ts'
 import { faults } from '../live.ts'
+import { failureTimes } from '../rates.ts'
 import { beginMicros, centre, isZoomed, range, zoom } from '../time-range.ts'
 import { clock, date, dateAndClock, span, timeZone } from '../time-text.ts'
 import { isLive, moment, now, viewedMicros } from '../time.ts'
@@ -144,7 +145,7 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
         <i class="mark key" /> key created or deleted
       </span>
       <span>
-        <i class="mark refused" /> refused
+        <i class="mark refused" /> refused or failed
       </span>
     </span>
     <button type="button" aria-pressed={isLive.value} onClick={() => go(undefined)}>
@@ -206,6 +207,21 @@ const Marks = (): JSX.Element => (
   </>
 )
 
+/** Closer marks would overlap. */
+const FAILURE_PLACES = 120
+
+const FailureMarks = (): JSX.Element => {
+  const fractions = failureTimes.value.map(fractionOf).filter((each) => each >= 0 && each <= 1)
+  const places = new Set(fractions.map((each) => Math.round(each * FAILURE_PLACES) / FAILURE_PLACES))
+  return (
+    <>
+      {[...places].map((place) => (
+        <i key={place} class="mark refused" style={{ left: percent(place) }} />
+      ))}
+    </>
+  )
+}
+
 /** The time bar. Its slider selects the time that all views show. */
 export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
   const { from, to } = range.value
@@ -218,6 +234,7 @@ export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
           <FaultBars />
           <span class="lane" />
           <Marks />
+          <FailureMarks />
           {!isLive.value && <span class="to-come" style={{ left: percent(fractionOf(at)) }} />}
           {ticks.value.map((tick) => (
             <span key={tick.at} class="tick" style={{ left: percent(fractionOf(tick.at)) }}>

@@ -129,8 +129,13 @@ export const instanceAccess = (dataDirectory: string, contents: ContentCache, si
       }),
     heal: async () => void (await control('heal its faults', heal)),
     healOthers: async () => void (await control("heal the suite's faults", ({ call }) => call('chaosHeal', {}))),
-    recording: () =>
-      control('read the recorded calls', ({ call }) => wholeRecording((page) => call('recordedCalls', page))),
+    recording: async () => {
+      const { calls, dropped } = await control('read the recorded calls', ({ call }) =>
+        wholeRecording((page) => call('recordedCalls', page)),
+      )
+      // The search addresses each call by its number.
+      return { calls: calls.filter(({ nth }) => nth > 0), dropped }
+    },
     resources: () => readResources(dataDirectory, contents, signal),
     forwardClock: async (millis) =>
       void (await control('move its clock', ({ call }) => call('clockForward', { millis }))),

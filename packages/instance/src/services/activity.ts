@@ -35,6 +35,7 @@ const READS: ReadonlySet<string> = new Set<keyof ControlMethods>([
   'clientSettings',
   'clock',
   'env',
+  'followCalls',
   'hostLosses',
   'logKey',
   'logs',

@@ -16,6 +16,7 @@ import { abandon, closeAll, type Closers } from '../closers.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
 import { keyUsesLog, withLogName } from './key-uses-log.ts'
+import { nodeCallMemory } from './node-call-memory.ts'
 import { operatorServer, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
 import { openRunMarker } from './run-marker.ts'
 import type { Service } from './service.ts'
@@ -35,9 +36,10 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const {
     watch,
     recorder,
+    noteHsmOfCall,
     set: setCallFaults,
     close: releaseCalls,
-  } = watchCalls('pkcs11', env, profiler, host.callMemories?.pkcs11)
+  } = watchCalls('pkcs11', env, profiler, host.callMemories?.pkcs11 ?? nodeCallMemory('pkcs11', env.clock))
   const starts = startFaults()
   const setPortFaults = (state: FaultState): void => {
     faulty.set(state)
@@ -60,7 +62,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     marker,
   )
   const proxy = startClientProxy(
-    { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root), isDiscarding: host.isDiscarding },
+    { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root), isDiscarding: host.isDiscarding, noteHsmOfCall },
     {
       controllerKey,
       strictness: profiler.strictness(options),

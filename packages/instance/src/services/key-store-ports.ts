@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type CallHold, connectCluster, type ThrottleFault } from '@hsmlab/client'
+import { type ClientEnv, connectCluster } from '@hsmlab/client'
 import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import type { FaultyService } from '@hsmlab/faults'
 import type { KmsEnv, OpenClient } from '@hsmlab/aws-kms'
@@ -9,7 +9,7 @@ import { READY_MADE } from '../ready-made/facts.ts'
 import type { ServiceHost } from './open-service.ts'
 
 type KeyStorePorts = Pick<KmsEnv, 'openClient' | 'isIssuedBy' | 'readyMade'>
-type ClientFaults = Readonly<{ hold: CallHold; throttle: ThrottleFault }>
+type ClientFaults = Pick<ClientEnv, 'hold' | 'throttle' | 'noteHsmOfCall'>
 type KeyStoreClients = Readonly<{ open: OpenClient; close: () => Promise<void> }>
 
 /** KMS connects to clusters like any client: over the bus, from the subnets of its network interfaces. */

@@ -28,6 +28,7 @@ import { openEndpointTls } from './endpoint-tls.ts'
 import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
 import { keyStorePorts } from './key-store-ports.ts'
 import { openIam } from './open-iam.ts'
+import { nodeCallMemory } from './node-call-memory.ts'
 import { operatorServer, type ServiceHost, type ServiceOptions, readOwnKeys, type OpenService } from './open-service.ts'
 import { protectUnnamedFiles } from './protect-unnamed-files.ts'
 import { remoteNeighbours } from './service-calls.ts'
@@ -48,6 +49,7 @@ const regionApi = (opened: Region, engine: ServiceHost['env']['engine']) => ({
   ...opened.awsCalls,
   ...opened.cloudwatch,
   ...opened.fixtures,
+  awsPrograms: async () => E.right({ programs: opened.programs() }),
   verifyFiles: opened.verifyFiles,
   readObject: opened.readObject,
 })
@@ -71,9 +73,10 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const {
     watch,
     recorder,
+    noteHsmOfCall,
     set: setCallFaults,
     close: releaseCalls,
-  } = watchCalls('aws', env, profiler, host.callMemories?.aws)
+  } = watchCalls('aws', env, profiler, host.callMemories?.aws ?? nodeCallMemory('aws', env.clock))
   const throttle = throttleFault(env.clock)
   const delays = faultDelays(env.clock)
   const short = shortSessions(delays)
@@ -91,7 +94,11 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const openingTls = openEndpointTls(host)
   const dataPoints = join(paths.regionLog('cloudwatch'), 'data-points')
   const hold = callHold(env.clock)
-  const keyStores = keyStorePorts(host, faulty, controller, fromBase64(controllerSigningKey), { hold, throttle })
+  const keyStores = keyStorePorts(host, faulty, controller, fromBase64(controllerSigningKey), {
+    hold,
+    throttle,
+    noteHsmOfCall,
+  })
   const runMarker = await openRunMarker(paths, EVENTS_LOG, env.logger)
   const opened = await openRegion({
     ...env,

@@ -77,6 +77,7 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
         return DONE
       }
       if (operations[kind] !== undefined) return OPERATION_ACTIVE
+      session.mechanisms[kind] = mechanism.type
       return whenDone(make(session, mechanism), (created) => {
         if (E.isLeft(created)) return created
         operations[kind] = created.right
@@ -91,16 +92,16 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
     key: number,
     make: (operation: KeyOperation) => OperationOf<K>,
   ): Reply<void> =>
-    init(handle, kind, mechanism, (session, given) =>
-      withCheckedKey(session, kind, key, () => {
-        const begun = beginKeyOperation(beginContext(connection, session), session, kind, given, key)
+    init(handle, kind, mechanism, (session, given) => {
+      const begin = () => beginKeyOperation(beginContext(connection, session), session, kind, given, key)
+      return whenDone(withCheckedKey(session, kind, key, begin), (begun) => {
         const use = beginUse(session, kind, key)
         session.uses[kind] = use
         if (E.isRight(begun)) return E.right(make(begun.right))
         use(begun)
         return begun
-      }),
-    )
+      })
+    })
 
   /** Runs a call on the active operation. `then` finishes the operation or keeps it active. */
   const on = <K extends Kind, A>(

@@ -140,6 +140,7 @@ export const sessionCalls = (connection: Connection): SessionCalls => {
       operations: noOperations(),
       uses: {},
       keys: {},
+      mechanisms: {},
       isLaterPart: false,
       madeSessionKeys: false,
       running: false,

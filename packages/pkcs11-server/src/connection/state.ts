@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterClient, NeedsWatch } from '@hsmlab/client'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
+import type { ProgramIdentity } from '@hsmlab/ports'
 import type { CallResult, Reply } from '../call-result.ts'
 import { type ListedSlot, SDK_5_SLOT_BASE } from '../infos.ts'
 import { NO_SESSION, NOT_INITIALIZED } from '../refusals.ts'
@@ -28,7 +29,7 @@ export type Connection = {
   readonly settings: CryptokiSettings
   readonly ofClusters: ReadonlyArray<Partial<CryptokiSettings>>
   /** The name that the program has reported. */
-  program: string | undefined
+  program: ProgramIdentity | undefined
   initialized: boolean
   /** The program knows the token's limits for PINs. */
   hasReadTokenInfo: boolean

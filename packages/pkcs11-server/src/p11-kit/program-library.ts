@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { refuse } from '@hsmlab/pkcs11'
-import type { CallWatch, Logger, Tracer } from '@hsmlab/ports'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
+import type { CallWatch, Logger, ProgramIdentity, Tracer } from '@hsmlab/ports'
 import type { CallResult, Reply } from '../call-result.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
-import { watchedConnection } from '../watched-connection.ts'
+import { type WatchedConnection, watchedConnection } from '../watched-connection.ts'
 import type { CallName } from './calls.ts'
 import { notSupported, type Request } from './served-calls.ts'
 
@@ -11,8 +11,9 @@ import { notSupported, type Request } from './served-calls.ts'
 export interface ProgramLibrary {
   readonly current: () => CryptokiConnection
   readonly hasOwnSettings: () => boolean
-  /** Passes the program's name to the library. Without `name`, the earlier name applies. */
-  readonly nameProgram: (name: string | undefined) => void
+  /** Passes the program's name to the library. */
+  readonly nameProgram: (name: ProgramIdentity) => void
+  readonly noteRefusal: WatchedConnection['noteRefusal']
   /** Runs the handler of a call. It never throws. */
   readonly start: (request: Request) => Reply<unknown>
   /** Switches to the library that `open` resolves to, and runs the call there. */
@@ -29,11 +30,12 @@ export const programLibrary = (
   logger: Logger,
   tracer: Tracer | undefined,
   watch: CallWatch | undefined,
+  withOwnFix?: (refusal: Rejection) => Rejection,
 ): ProgramLibrary => {
   let cryptoki = opened
-  let watched: CryptokiConnection | undefined
+  let watched: WatchedConnection | undefined
   let hasOwnSettings = false
-  let programName: string | undefined
+  let programName: ProgramIdentity | undefined
   let isOpen = true
 
   const defect: ProgramLibrary['defect'] = (name, cause) => {
@@ -41,11 +43,17 @@ export const programLibrary = (
     return refuse('CKR_GENERAL_ERROR', 'The call failed because of a defect in hsmlab.', 'See: hsmlab logs')
   }
 
+  const ifWatched = (): WatchedConnection | undefined =>
+    watch?.isOn() === true ? (watched ??= watchedConnection(cryptoki, watch, withOwnFix)) : undefined
+
   const startNow = ({ served, values }: Request): Reply<unknown> => {
-    if (served.handler === undefined) return E.left(notSupported(served.name))
+    if (served.handler === undefined) {
+      const refusal = notSupported(served.name)
+      ifWatched()?.noteRefusal(served.name, refusal)
+      return E.left(refusal)
+    }
     try {
-      const library = watch?.isOn() === true ? (watched ??= watchedConnection(cryptoki, watch)) : cryptoki
-      return served.handler(library, ...values)
+      return served.handler(ifWatched() ?? cryptoki, ...values)
     } catch (cause) {
       return defect(served.name, cause)
     }
@@ -55,9 +63,10 @@ export const programLibrary = (
     current: () => cryptoki,
     hasOwnSettings: () => hasOwnSettings,
     nameProgram: (name) => {
-      programName = name ?? programName
-      if (programName !== undefined) cryptoki.nameProgram(programName)
+      programName = name
+      cryptoki.nameProgram(name)
     },
+    noteRefusal: (name, refusal) => ifWatched()?.noteRefusal(name, refusal),
     start:
       tracer === undefined
         ? startNow

@@ -25,12 +25,12 @@ import type { CallNotes, CallWatchers } from '@hsmlab/client'
 import { invariant } from '@hsmlab/event-sourcing'
 import { rejection } from '@hsmlab/pkcs11'
 import type { ByteConnection, ByteReceiver, ByteServer, CallWatch, Logger } from '@hsmlab/ports'
+import { keyOfCall } from '../call-key.ts'
 import type { CallResult, Reply } from '../call-result.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
-import { keyOfCall } from './call-key.ts'
 import type { CallName, ResponseOf } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation, generationOf } from './dialect.ts'
-import { readFrameOptions } from './frame-options.ts'
+import { type FrameOptions, readFrameOptions } from './frame-options.ts'
 import { BODY_SIZE_MAX, createFrameReader, type FrameSink } from './frames.ts'
 import { programNotes } from './note-calls.ts'
 import { type ProgramLibrary, programLibrary } from './program-library.ts'
@@ -114,7 +114,7 @@ const createResponder = (
 
   const count = (request: Request, outcome: CallResult<unknown>, notes: CallNotes | undefined): void => {
     if (E.isRight(outcome)) return programWatch?.succeeded()
-    const key = keyOfCall(library.current(), request)
+    const key = keyOfCall(library.current(), request.served.name, request.values)
     const { _tag: code, reasonCode } = outcome.left
     const refused = programWatch?.failed({ call: request.served.name, code, reasonCode, key })
     if (notes !== undefined) notes.refused = refused
@@ -128,6 +128,7 @@ const createResponder = (
       return
     }
     const logLine = report(name, E.left(refusal))
+    library.noteRefusal(name, refusal)
     if (state.isOpen) peer.send(errorFrame(writer, code, state.dialect, refusal, logLine))
     const refused = programWatch?.failed({ call: name, code: refusal._tag })
     program?.end({ ...program.begin(name), refused }, E.left(refusal))
@@ -180,7 +181,7 @@ const serveClient = (
 ): ByteReceiver => {
   const state: ConnectionState = { dialect: DIALECTS[0][0], code: 0, isOpen: true, isResumed: false, isReplayed: false }
   const watch = observers.watch && watchOfPeer(observers.watch, peer, state)
-  const library = programLibrary(opened, logger, observers.tracer, watch)
+  const library = programLibrary(opened, logger, observers.tracer, watch, observers.programWatch?.withOwnFix)
   const { arrived, run, refuseBeforeHandler } = createResponder(peer, state, library, observers)
   const frames = createFrameReader()
   const reader = createWireReader()
@@ -203,10 +204,16 @@ const serveClient = (
     else refused()
   }
 
+  const identify = ({ program, script, tool }: FrameOptions): void => {
+    if (program === undefined) return
+    const identity = { program, ...(script !== undefined && { script }) }
+    library.nameProgram(identity)
+    observers.programWatch?.identify(identity, tool)
+  }
+
   const applyFrameOptions: FrameSink = (_, source, from, to, length) => {
     const options = readFrameOptions(source.subarray(from - length, from))
-    library.nameProgram(options.program)
-    if (options.program !== undefined) observers.programWatch?.identify(options.script ?? options.program, options.tool)
+    identify(options)
     state.isResumed ||= options.isResumed === true
     state.isReplayed = options.isResumed === true || options.isReplayed === true
     const step = options.isLaterPart && beginningOf(reader, source, from, to, state.dialect)
@@ -220,7 +227,7 @@ const serveClient = (
     // p11-kit's library sends options of its own. Only a C_Initialize from `serverSwitch` or from our own client has ours.
     else if (options > 0 && !library.current().isInitialized()) {
       const { program, isResumed } = readFrameOptions(source.subarray(from - options, from))
-      if (program !== undefined) observers.programWatch?.identify(program, undefined)
+      if (program !== undefined) identify({ program })
       state.isResumed = isResumed === true
       state.isReplayed = state.isResumed
     }

@@ -53,6 +53,8 @@ export type Session = {
   readonly uses: Partial<Record<keyof Operations, KeyUse>>
   /** The key of the most recently started operation of each kind. */
   readonly keys: Partial<Record<KeyFunction, KeyObject | undefined>>
+  /** The same for its mechanism. */
+  readonly mechanisms: Partial<Record<string, number>>
   /** The next operation continues a message whose use is counted already. */
   isLaterPart: boolean
   madeSessionKeys: boolean

@@ -1,5 +1,5 @@
 import type { CallDetails, CallingProcess, Clock, Extension, Leniency, RequestQuota, WatchedCall } from '@hsmlab/ports'
-import { type CallCounts, isCliCall } from '@hsmlab/protocol/local'
+import { type CallCounts, isCliCall, isFailure, programName } from '@hsmlab/protocol/local'
 import { kindOf } from './call-kind.ts'
 import { addSetupStep, SETUP_CALLS, type SetupStep } from './missing-waits.ts'
 import { programUsages } from './program-usage.ts'
@@ -56,11 +56,11 @@ export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCoun
     isStruck: boolean,
     details: CallDetails,
   ): void => {
-    const program = details.process && programs.nameOf(details.process)
-    const key = `${call.name} ${program ?? details.fingerprint?.()}`
+    const program = details.process && programs.identityOf(details.process)
+    const key = `${call.name} ${(program && programName(program)) ?? details.fingerprint?.()}`
     if (code === undefined) return retries.succeeded(key)
     if (program !== undefined && !isStruck && !RETRIED_CODES.includes(code)) return
-    const callers = (): number => (program === undefined ? 1 : Math.max(1, programs.sessionsOf(program)))
+    const callers = (): number => (program === undefined ? 1 : Math.max(1, programs.sessionsOf(programName(program))))
     retries.failed(key, { ...call, code, program, callers })
   }
 
@@ -86,7 +86,11 @@ export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCoun
         countEnd(named, micros, error?.code)
         if (error === undefined) noteSuccess(name)
         if (caller !== undefined && !gone.has(caller)) programs.add(caller, name, kind, error === undefined, search)
-        overTime.add(atMicros + micros, error === undefined ? kind : 'failed', programs.held)
+        overTime.add(
+          atMicros + micros,
+          error !== undefined && isFailure({ call: name, code: error.code }) ? 'failed' : kind,
+          programs.held,
+        )
         if (error !== undefined || (named.failed > 0 && retries.isAny()))
           trackRetry({ name, atMicros, micros }, error?.code, isStruck, details)
       }

@@ -1,5 +1,5 @@
-import type { CallingProcess } from '@hsmlab/ports'
-import { addedCounts, mostHeld, type ProgramUsage } from '@hsmlab/protocol/local'
+import type { CallingProcess, ProgramIdentity } from '@hsmlab/ports'
+import { addedCounts, mostHeld, programName, type ProgramUsage } from '@hsmlab/protocol/local'
 import type { CallKind } from './call-kind.ts'
 import { heldCount, type HeldCount, NOTHING_HELD } from './held-count.ts'
 
@@ -48,8 +48,8 @@ export interface ProgramUsages {
   readonly remove: (caller: CallingProcess) => void
   /** Ends all processes and their histories, because a reset forces programs to log in and search again. Returns the processes. */
   readonly reset: () => ReadonlyArray<CallingProcess>
-  /** The name under which a process is counted. */
-  readonly nameOf: (caller: CallingProcess) => string
+  /** The program under which a process is counted. */
+  readonly identityOf: (caller: CallingProcess) => ProgramIdentity
   /** The open sessions of all processes of a program. */
   readonly sessionsOf: (program: string) => number
   /** What all processes hold together. */
@@ -58,9 +58,9 @@ export interface ProgramUsages {
   readonly finish: () => ReadonlyArray<ProgramUsage>
 }
 
-const newProgram = (program: string): Program => ({
+const newProgram = (program: ProgramIdentity): Program => ({
   usage: {
-    program,
+    ...program,
     starts: 0,
     operations: 0,
     searches: 0,
@@ -108,13 +108,13 @@ export const programUsages = (): ProgramUsages => {
   const processes = new Map<CallingProcess, Process>()
   const held = { sessions: 0, sessionKeys: 0 }
 
-  const nameOf = (caller: CallingProcess): string => {
-    const { program = 'unnamed program' } = caller.state()
-    return programs.has(program) || programs.size < PROGRAMS_MAX ? program : 'other programs'
+  const identityOf = (caller: CallingProcess): ProgramIdentity => {
+    const { program = { program: programName() } } = caller.state()
+    return programs.has(programName(program)) || programs.size < PROGRAMS_MAX ? program : { program: 'other programs' }
   }
   const open = (caller: CallingProcess): Process => {
-    const name = nameOf(caller)
-    const program = programs.get(name) ?? newProgram(name)
+    const name = programName(identityOf(caller))
+    const program = programs.get(name) ?? newProgram(identityOf(caller))
     programs.set(name, program)
     const history = program.ended.pop() ?? { searches: new Set(), hasOperated: false }
     const repeated = { searches: 0, logins: 0 }
@@ -156,10 +156,10 @@ export const programUsages = (): ProgramUsages => {
       for (const { ended } of programs.values()) ended.length = 0
       return callers
     },
-    nameOf,
+    identityOf,
     sessionsOf: (name) =>
       [...processes.values()].reduce(
-        (sum, own) => sum + (own.program.usage.program === name ? own.sessions.current() : 0),
+        (sum, own) => sum + (programName(own.program.usage) === name ? own.sessions.current() : 0),
         0,
       ),
     held,

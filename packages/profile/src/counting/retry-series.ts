@@ -1,3 +1,4 @@
+import type { ProgramIdentity } from '@hsmlab/ports'
 import { isRetryStorm, type RetryAttempt, type RetrySeries } from '@hsmlab/protocol/local'
 
 /** Beyond this number, the series whose last failure is oldest ends. */
@@ -7,7 +8,7 @@ const ATTEMPTS_KEPT_MAX = 1_000
 
 /** A failed call. `callers` is how many threads may have made such calls at the start of the series. */
 export type Failure = Required<RetryAttempt> &
-  Readonly<{ name: string; code: string; program: string | undefined; callers: () => number }>
+  Readonly<{ name: string; code: string; program: ProgramIdentity | undefined; callers: () => number }>
 
 type Series = {
   readonly first: Failure
@@ -38,7 +39,7 @@ export const retryTracker = (): RetryTracker => {
     // The callers share the attempts that were not kept too.
     if (!isRetryStorm(attempts, Math.max(1, (callers * kept.length) / count))) return
     const facts = { name, code, attempts: count, atMicros, micros: endMicros - atMicros }
-    longest.set(name, program === undefined ? facts : { ...facts, program })
+    longest.set(name, { ...facts, ...program })
   }
   const end = (key: string): void => {
     const series = open.get(key)

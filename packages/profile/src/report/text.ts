@@ -1,5 +1,6 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
+import { isFailure, programName } from '@hsmlab/protocol/local'
 import { type CheckedLimit, PER_OPERATION } from '../rules/limits.ts'
 import type { ProfileFigures, Profile } from '../rules/profile.ts'
 import { sumOf } from '../rules/usage.ts'
@@ -12,20 +13,30 @@ const figure = (value: number): string =>
 const millis = (micros: number): string =>
   (micros / 1000).toLocaleString('en', { minimumFractionDigits: 2, maximumFractionDigits: 2 })
 
+/** `count` includes the errors that are no failures. */
+const failuresText = (call: string, count: number, errors: Readonly<Record<string, number>>): string => {
+  const codes = Object.keys(errors).filter((code) => isFailure({ call, code }))
+  const failed = Object.entries(errors).reduce(
+    (left, [code, each]) => (codes.includes(code) ? left : left - each),
+    count,
+  )
+  return failed === 0 ? '0' : `${figure(failed)} (${codes.join(', ')})`
+}
+
 const callRows = ({ calls }: ProfileFigures): Table['rows'] => [
   ['Call', 'Count', 'Total ms', 'Mean ms', 'Max ms', 'Failed'],
   ...calls.map(({ name, count, micros, microsMax, failed, errors }) => [
     name,
     figure(count),
     ...[micros, micros / count, microsMax].map(millis),
-    failed === 0 ? '0' : `${figure(failed)} (${Object.keys(errors).join(', ')})`,
+    failuresText(name, failed, errors),
   ]),
 ]
 
 const programRows = ({ programs }: ProfileFigures): Table['rows'] => [
   ['Program', 'Operations', 'Searches', 'Logins', 'Sessions', 'Sessions left', 'Session keys left'],
   ...programs.map((usage) => [
-    usage.program,
+    programName(usage),
     figure(usage.operations),
     ...PER_OPERATION.map(
       (kind) => figure(usage[kind]) + (usage.operations === 0 ? '' : ` (${figure(usage[kind] / usage.operations)})`),

@@ -3,6 +3,7 @@ import {
   type CallCounts,
   type Interval,
   mostHeld,
+  programName,
   type ProgramUsage,
   type QuotaPeak,
   widerIntervals,
@@ -31,7 +32,7 @@ const added = (one: NamedCalls, other: NamedCalls): NamedCalls => ({
 })
 
 const addedUsage = (one: ProgramUsage, other: ProgramUsage): ProgramUsage => ({
-  program: one.program,
+  ...one,
   starts: one.starts + other.starts,
   operations: one.operations + other.operations,
   searches: one.searches + other.searches,
@@ -53,7 +54,7 @@ const byName = <A extends Readonly<{ name: string } | { program: string }>>(
 ): A[] => {
   const merged = new Map<string, A>()
   for (const each of all) {
-    const name = 'name' in each ? each.name : each.program
+    const name = 'name' in each ? each.name : programName(each)
     const before = merged.get(name)
     merged.set(name, before === undefined ? each : add(before, each))
   }

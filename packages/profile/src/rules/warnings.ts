@@ -1,7 +1,13 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
 import { EXTENSIONS, type Leniency } from '@hsmlab/ports'
-import type { HeldPeaks, ProgramUsage, QuotaPeak, RetrySeries } from '@hsmlab/protocol/local'
+import {
+  type HeldPeaks,
+  programName,
+  type ProgramUsage,
+  type QuotaPeak,
+  type RetrySeries,
+} from '@hsmlab/protocol/local'
 import { EXTENSION_TEXTS } from './extension-texts.ts'
 import { LENIENCY_TEXTS } from './leniency-texts.ts'
 import type { Usage } from './usage.ts'
@@ -66,35 +72,38 @@ const leakText = ({ left, atReset, grown }: HeldPeaks, what: string, leftMax: nu
 
 const ofProgram = (usage: ProgramUsage): ReadonlyArray<Warning> => {
   const { program, starts, operations, afterRepeatedSearch, afterRepeatedLogin } = usage
+  const name = programName(usage)
   const ofAll = `of its ${countText(operations, 'operation')}.${starts > 1 ? ` It initialized the library ${starts} times.` : ''}`
   const sessions = leakText(usage.heldSessions, 'session', LEAK.sessions)
   const keys = leakText(usage.heldSessionKeys, 'session key', LEAK.sessionKeys)
   const unusable = Object.entries(usage.unusableKeys).map(([call, count]) => `${countText(count, 'key')} with ${call}`)
   return [
     unusable.length > 0 &&
-      warning('unusable-key', program, `${program} created keys without a usage attribute: ${unusable.join(', ')}.`),
+      warning('unusable-key', program, `${name} created keys without a usage attribute: ${unusable.join(', ')}.`),
     isHabit(afterRepeatedSearch, operations) &&
-      warning(
-        'repeated-search',
-        program,
-        `${program} repeated an earlier search before ${afterRepeatedSearch} ${ofAll}`,
-      ),
+      warning('repeated-search', program, `${name} repeated an earlier search before ${afterRepeatedSearch} ${ofAll}`),
     isHabit(afterRepeatedLogin, operations) &&
-      warning('repeated-login', program, `${program} logged in again before ${afterRepeatedLogin} ${ofAll}`),
-    sessions !== undefined && warning('session-leak', program, `${program} did not close ${sessions}`),
-    keys !== undefined && warning('session-key-leak', program, `${program} did not destroy ${keys}`),
+      warning('repeated-login', program, `${name} logged in again before ${afterRepeatedLogin} ${ofAll}`),
+    sessions !== undefined && warning('session-leak', program, `${name} did not close ${sessions}`),
+    keys !== undefined && warning('session-key-leak', program, `${name} did not destroy ${keys}`),
   ].filter((each) => each !== false)
 }
 
 /** A habit in one instance gets a warning even if a careful program of the same name dilutes it in the sums. */
 const ofPrograms = ({ programs, programsOfServices }: Usage): ReadonlyArray<Warning> => {
-  const all = [...programs, ...programsOfServices].flatMap(ofProgram)
-  const first = new Map(all.toReversed().map((each) => [`${each.rule} ${each.subject}`, each]))
-  return all.filter((each) => first.get(`${each.rule} ${each.subject}`) === each)
+  const first = new Map<string, Warning>()
+  for (const usage of [...programs, ...programsOfServices]) {
+    for (const each of ofProgram(usage)) {
+      const key = `${each.rule} ${programName(usage)}`
+      if (!first.has(key)) first.set(key, each)
+    }
+  }
+  return [...first.values()]
 }
 
-const ofRetries = ({ name, code, attempts, atMicros, micros, program }: RetrySeries): Warning => {
-  const call = program === undefined ? `${name} with the same input` : `${name} of ${program}`
+const ofRetries = (series: RetrySeries): Warning => {
+  const { name, code, attempts, atMicros, micros, program } = series
+  const call = program === undefined ? `${name} with the same input` : `${name} of ${programName(series)}`
   const evidence = `${call} failed ${attempts} times in a row within ${seconds(micros / 1000)}, mostly without a pause. The first error was ${code}.`
   return { ...warning('retry-storm', name, evidence), atMicros }
 }

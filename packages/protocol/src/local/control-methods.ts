@@ -25,7 +25,8 @@ import { HsmTraffic, ProgramTraffic } from './traffic.ts'
 import { SignedAuditHead } from './signed-audit-head.ts'
 import { ClientSettings, FILE_METHODS, STORED_LOG_METHODS } from './stored-methods.ts'
 import { VOLUME_METHODS } from './volume-methods.ts'
-import { NamedProgram } from './named-programs.ts'
+import { FOLLOW_METHODS } from './followed-calls.ts'
+import { AwsProgram, NamedProgram } from './named-programs.ts'
 
 const Nothing = t.strict({})
 const optional = <Members extends t.Props>(members: Members) => t.exact(t.partial(members))
@@ -95,8 +96,8 @@ export const EndedFault = t.intersection([ActiveFault, t.strict({ endedMicros: t
 export type EndedFault = t.TypeOf<typeof EndedFault>
 
 /**
- * The status in version 1 of the HTTP API. `keysInOneZone` counts the token keys that exist in only one Availability Zone, and would
- * be lost with it. It leaves out clusters with an unreachable HSM, which may hold the missing copies.
+ * The status in version 1 of the HTTP API. `keysInOneZone` counts the token keys that the running HSMs have in only one
+ * Availability Zone. It leaves out clusters with an unreachable HSM, which may hold the missing copies.
  */
 export const ApiStatus = t.intersection([
   t.strict({
@@ -131,6 +132,8 @@ export const ApiStatus = t.intersection([
     programs: t.readonlyArray(ProgramTraffic),
     /** The programs that are connected or were refused recently, and whether each would start again. */
     namedPrograms: t.readonlyArray(NamedProgram),
+    /** The programs that have called the AWS endpoint in the last five minutes. */
+    awsPrograms: t.readonlyArray(AwsProgram),
     /** The URL of the console, with its token. */
     console: t.string,
     /** Lost audit records, if there are any. */
@@ -385,6 +388,7 @@ export const CONTROL_METHODS = {
   ...REFUSAL_METHODS,
   ...METRIC_METHODS,
   ...RECORDING_METHODS,
+  ...FOLLOW_METHODS,
   ...PROFILE_METHODS,
   ...HOLD_METHODS,
   ...VOLUME_METHODS,

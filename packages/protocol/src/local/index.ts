@@ -158,7 +158,21 @@ export {
   ProxyTraffic,
   SigningTime,
 } from './traffic.ts'
-export type { ClusterAtStart, NamedProgram, ProxyProgram, Restart } from './named-programs.ts'
+export { errorKindOf, isFailure, isProbe } from './error-kind.ts'
+export { awsProgramName, programName } from './program-name.ts'
+export {
+  type CallCursor,
+  type CallFilter,
+  callMarks,
+  endMicrosOf,
+  type FeedApi,
+  type FollowedCall,
+  type FollowedPage,
+  hsmsText,
+  matchesFilter,
+  pageRoom,
+} from './followed-calls.ts'
+export type { AwsProgram, ClusterAtStart, NamedProgram, ProxyProgram, Restart } from './named-programs.ts'
 export { type VolumeMethods } from './volume-methods.ts'
 export { unknownAction } from './unknown-action.ts'
 export {
@@ -167,7 +181,6 @@ export {
   causeTitle,
   type EarlierRefusals,
   earlierRefusals,
-  isProbe,
   mergedCauses,
   probesLines,
   type RefusalCauses,

@@ -13,7 +13,7 @@ const COUNTED = {
   users: t.readonlyArray(t.string),
   connected: t.number,
   calls: t.number,
-  /** The calls that returned an error, except the probes of libraries. */
+  /** See `isFailure`. */
   failed: t.number,
 }
 
@@ -41,3 +41,10 @@ export const ProxyProgram = t.strict({
   clusters: t.readonlyArray(ClusterAtStart),
 })
 export type ProxyProgram = t.TypeOf<typeof ProxyProgram>
+
+/** The AWS calls with one caller and name. See `awsProgramName`. `caller` is missing if the calls were not authenticated. */
+export const AwsProgram = struct(
+  { name: t.string, calls: t.number, failed: t.number },
+  { caller: t.string, lastFailure: t.strict({ call: t.string, code: t.string }) },
+)
+export type AwsProgram = t.TypeOf<typeof AwsProgram>

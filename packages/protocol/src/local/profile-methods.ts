@@ -39,30 +39,33 @@ export const addedCounts = (one: Counts, other: Counts): Counts =>
   Object.fromEntries(Object.keys({ ...one, ...other }).map((name) => [name, (one[name] ?? 0) + (other[name] ?? 0)]))
 
 /** The PKCS#11 calls of all processes with one name. Only successful calls count. */
-const ProgramUsage = t.strict({
-  program: t.string,
-  /** Calls of C_Initialize. */
-  starts: t.number,
-  /** Signatures, verifications, encryptions, decryptions, wrappings, unwrappings and derivations. */
-  operations: t.number,
-  searches: t.number,
-  logins: t.number,
-  sessions: t.number,
-  /** The operations that followed the repetition of an earlier search. */
-  afterRepeatedSearch: t.number,
-  /** The operations that followed another login. */
-  afterRepeatedLogin: t.number,
-  heldSessions: HeldPeaks,
-  heldSessionKeys: HeldPeaks,
-  /** The keys without a usage attribute, by the call that created them. */
-  unusableKeys: t.record(t.string, t.number),
-})
+const ProgramUsage = struct(
+  {
+    program: t.string,
+    /** Calls of C_Initialize. */
+    starts: t.number,
+    /** Signatures, verifications, encryptions, decryptions, wrappings, unwrappings and derivations. */
+    operations: t.number,
+    searches: t.number,
+    logins: t.number,
+    sessions: t.number,
+    /** The operations that followed the repetition of an earlier search. */
+    afterRepeatedSearch: t.number,
+    /** The operations that followed another login. */
+    afterRepeatedLogin: t.number,
+    heldSessions: HeldPeaks,
+    heldSessionKeys: HeldPeaks,
+    /** The keys without a usage attribute, by the call that created them. */
+    unusableKeys: t.record(t.string, t.number),
+  },
+  { script: t.string },
+)
 export type ProgramUsage = t.TypeOf<typeof ProgramUsage>
 
 /** The longest series of failures of one call that were retried without a pause. AWS calls have no `program`. */
 const RetrySeries = struct(
   { name: t.string, code: t.string, attempts: t.number, atMicros: t.number, micros: t.number },
-  { program: t.string },
+  { program: t.string, script: t.string },
 )
 export type RetrySeries = t.TypeOf<typeof RetrySeries>
 

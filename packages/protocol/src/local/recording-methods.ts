@@ -16,7 +16,7 @@ export const ProgramCall = struct(
     api: t.keyof({ pkcs11: null, aws: null, cli: null }),
     /** `C_Sign`, `kms:Decrypt`, `cloudhsm-cli:sign`. */
     name: t.string,
-    /** Its number among the calls of that name, from 1: the `nth` of a fault that is set when the recording starts. */
+    /** Its number among the calls of that name, from 1: the `nth` of a fault that is set when the recording starts. 0 for a failed call that no fault can select. */
     nth: t.number,
     /** When it arrived, in microseconds of Unix time. */
     atMicros: t.number,
@@ -24,6 +24,8 @@ export const ProgramCall = struct(
   {
     /** `OK`, a PKCS#11 return value, or an AWS error code. Missing while the call is in progress. */
     result: t.string,
+    /** See `programName`. */
+    program: t.string,
     /** From arrival to answer. */
     micros: t.number,
     /** Why the call failed, if hsmlab has more detail than the code. */

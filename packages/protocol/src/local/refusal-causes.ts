@@ -33,20 +33,6 @@ const PRINTED_MAX = 20
 /** Further calls of a cause are counted, but not named. */
 const CALLS_MAX = 8
 
-/** Calls that libraries such as pkcs11-provider and NSS try, with the return value that they expect and ignore. */
-const PROBES: Readonly<Record<string, string>> = {
-  C_Initialize: 'CKR_CRYPTOKI_ALREADY_INITIALIZED',
-  C_GetMechanismInfo: 'CKR_MECHANISM_INVALID',
-  C_Login: 'CKR_USER_ALREADY_LOGGED_IN',
-  C_Logout: 'CKR_USER_NOT_LOGGED_IN',
-  C_GenerateRandom: 'CKR_USER_NOT_LOGGED_IN',
-  C_SeedRandom: 'CKR_FUNCTION_NOT_SUPPORTED',
-  C_GetOperationState: 'CKR_FUNCTION_NOT_SUPPORTED',
-  C_WaitForSlotEvent: 'CKR_FUNCTION_NOT_SUPPORTED',
-}
-
-export const isProbe = ({ call, code }: Readonly<{ call: string; code: string }>): boolean => PROBES[call] === code
-
 /** Identifiers that differ between calls with the same cause. Numbers of mechanisms and attributes are shorter than key handles. */
 const IDENTIFIERS = new RegExp(
   [

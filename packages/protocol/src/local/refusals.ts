@@ -1,6 +1,7 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
-import { causeCounter, isProbe, type RefusalCause, RefusalCauses } from './refusal-causes.ts'
+import { isProbe } from './error-kind.ts'
+import { causeCounter, type RefusalCause, RefusalCauses } from './refusal-causes.ts'
 
 /** A refused call of a program or to the AWS endpoint, with the reason. It contains no secret. */
 export const Refusal = struct(

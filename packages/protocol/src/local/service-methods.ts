@@ -12,6 +12,8 @@ import { CONTROL_METHODS, HeldToken, LoginState } from './control-methods.ts'
 import { Fault } from './faults.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
 import { PROFILE_METHODS } from './profile-methods.ts'
+import { FEED_METHODS } from './followed-calls.ts'
+import { AwsProgram } from './named-programs.ts'
 import { HOLD_METHODS, RECORDING_METHODS } from './recording-methods.ts'
 import { ProxyTraffic } from './traffic.ts'
 import { LOG_STATUS_METHODS, LogProblem } from './log-status.ts'
@@ -138,6 +140,7 @@ export type ClusterSummary = t.TypeOf<typeof ClusterSummary>
 /** The methods of the client proxy, for the operator. */
 export const PROXY_METHODS = {
   ...CALL_METHODS,
+  ...FEED_METHODS,
   ...REFUSAL_METHODS,
   ...RECORDING_METHODS,
   ...PROFILE_METHODS,
@@ -232,6 +235,8 @@ export const REGION_METHODS = {
   ...PROFILE_METHODS,
   ...HOLD_METHODS,
   ...REFUSAL_METHODS,
+  ...FEED_METHODS,
+  awsPrograms: { params: Nothing, result: t.strict({ programs: t.readonlyArray(AwsProgram) }) },
   /** Expires the role sessions that were issued so far. */
   expireCredentials: { params: Nothing, result: Nothing },
 } as const

@@ -1,12 +1,12 @@
+import { errorKindOf } from '@hsmlab/protocol/local'
 import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
 import type { CallsReport } from './report.ts'
 
 /** A report lists all calls up to this limit. Above it, the report lists only calls that failed or were hit by a fault. */
 const LISTED_MAX = 200
 
-/** CKR_BUFFER_TOO_SMALL is not a failure, because programs use it to query the size of a result. */
-export const isFailure = ({ result = 'OK' }: Pick<SeenCall, 'result'>): boolean =>
-  result !== 'OK' && result !== 'CKR_BUFFER_TOO_SMALL'
+export const isFailure = ({ name, result = 'OK' }: Pick<SeenCall, 'name' | 'result'>): boolean =>
+  result !== 'OK' && errorKindOf({ call: name, code: result }) === 'failure'
 
 /** Summarizes the PKCS#11 and AWS calls that hsmlab received during the load. */
 export const callsReport = ({ calls, unrecorded, recordingFailure }: Evidence): CallsReport => {

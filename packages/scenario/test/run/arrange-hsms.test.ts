@@ -48,5 +48,5 @@ test('another number of HSMs keeps the addresses that it can', async (t) => {
 })
 
 test('the last HSM is not deleted to make room', async (t) => {
-  t.regex(await arranged('a2', placesOf('a1'), 1), /^a2: .*raise HSMLAB_HSM_QUOTA/)
+  t.regex(await arranged('a2', placesOf('a1'), 1), /^a2: .*HSMLAB_HSM_QUOTA/)
 })

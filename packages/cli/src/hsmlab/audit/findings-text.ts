@@ -19,6 +19,10 @@ import { textTable } from '../table.ts'
 
 type NameOf = (finding: Finding) => string
 
+/** Of a larger group, only some examples are printed. */
+const GROUP_MAX = 10
+const EXAMPLES = 3
+
 const evidenceText = ({ text, atMicros, reference }: Evidence): string =>
   [atMicros === undefined ? [] : secondText(atMicros), reference ?? [], text].flat().join('  ')
 
@@ -39,7 +43,8 @@ const overviewRow = (group: FindingGroup, nameOf: NameOf, colour: Colour): Reado
 ]
 
 /** Prints the text that all findings of a group share once, and then the rest of each finding. */
-const groupText = (group: FindingGroup, nameOf: NameOf, colour: Colour): string => {
+const groupText = (group: FindingGroup, nameOf: NameOf, colour: Colour, isWhole: boolean): string => {
+  const shown = isWhole || group.length <= GROUP_MAX ? group : group.slice(0, EXAMPLES)
   const [first] = group
   const { shared, ownOf } = groupTexts(group)
   const findingLines = (each: Finding): ReadonlyArray<string> => {
@@ -59,7 +64,8 @@ const groupText = (group: FindingGroup, nameOf: NameOf, colour: Colour): string 
   return [
     `${severityText(first, colour)}  ${first.rule}: ${first.title}`,
     ...indented('  ', [shared.message, ...headed('Who', [shared.who]), ...headed('Fix', [shared.fix])]),
-    ...group.flatMap(findingLines),
+    ...shown.flatMap(findingLines),
+    ...(shown === group ? [] : [`  And ${group.length - EXAMPLES} more. To list them, add --all.`]),
   ].join('\n')
 }
 
@@ -86,7 +92,7 @@ const hintsOf = ({ findings }: FindingsReport): ReadonlyArray<string> =>
 /** Formats an overview, and then the findings by rule, the most severe first. The last line repeats the totals. */
 export const findingsText = (
   report: FindingsReport,
-  { at, accepted = '' }: Readonly<{ at?: string; accepted?: string }>,
+  { at, accepted = '', all = false }: Readonly<{ at?: string; accepted?: string; all?: boolean }>,
   colour: Colour,
 ): string => {
   const [groups, nameOf] = [findingGroups(report.findings), subjectNamer(report)]
@@ -106,7 +112,7 @@ export const findingsText = (
   const rows = groups.map((group) => overviewRow(group, nameOf, colour))
   return [
     [summary, textTable(rows, '  '), ...incomplete, ...clockNotes(report)].join('\n'),
-    ...groups.map((group) => groupText(group, nameOf, colour)),
+    ...groups.map((group) => groupText(group, nameOf, colour, all)),
     closing.map(visible).join('\n'),
   ].join('\n\n')
 }

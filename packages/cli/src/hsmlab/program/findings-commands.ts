@@ -20,7 +20,8 @@ and may end with a comment:
 
 Exit codes:
   0  no finding reaches the severity of --fail-on
-  1  a log or file cannot be read, or discarded history was not evaluated
+  1  a log or file cannot be read, evidence is lost, or discarded history was
+     not evaluated
   4  a finding reaches that severity`
 
 /** `audit findings` and `audit inventory`. */
@@ -29,6 +30,7 @@ export const addFindingsCommands = (audit: Command, context: Context): void => {
   commandUnder(audit, 'findings', 'Find unsafe keys, users and clusters, and show how to fix them')
     .option('--at <PLACE>', AT)
     .option('--current', 'leave out the findings from history that resets have discarded')
+    .option('--all', 'print every finding of a rule that has more than ten')
     .option('--accepted <FILE>', 'file with accepted findings, one per line')
     .option(
       '--key-manager <USER>',

@@ -2,9 +2,13 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Routing } from '@hsmlab/instance'
 import type { Limit } from '@hsmlab/profile'
+import type { CallFilter } from '@hsmlab/protocol/local'
+import { colourFor } from '../colour.ts'
 import { LIMIT_EXPECTED, readLimit } from '../profile/limit-argument.ts'
 import { refusalObserver } from '../profile/run-refusals.ts'
-import { RUN_EXIT, runCommand, type RunEnd } from '../run-command.ts'
+import { type Observer, RUN_EXIT, runCommand, type RunEnd } from '../run-command.ts'
+import { writeText } from '../write-text.ts'
+import { addCallFilters, callFilterOf } from './calls-command.ts'
 import { servicesOption } from './services-option.ts'
 import type { Common, Context } from './context.ts'
 import { addPrivateOptions, privateOptionsOf } from './private-options.ts'
@@ -12,7 +16,14 @@ import { REPORTS } from './scenario-commands.ts'
 import { limitsOfSettings } from './with-settings.ts'
 
 type RunFlags = Common &
-  Readonly<{ services?: Routing['services']; profile?: boolean; max?: ReadonlyArray<Limit>; report?: string }>
+  CallFilter &
+  Readonly<{
+    calls?: true
+    services?: Routing['services']
+    profile?: boolean
+    max?: ReadonlyArray<Limit>
+    report?: string
+  }>
 
 const RUN_HELP = `
 The command gets the variables of "hsmlab env". The instance uses free ports and
@@ -61,14 +72,25 @@ const runTyped = async (
   const options = await privateOptionsOf(run, { environment: context.io.environment, warn: context.warn })
   if (E.isLeft(options)) return { exit: RUN_EXIT.notStarted, problem: options.left }
   const plain = { services, warn: context.warn, launched: context.io.hostForRun }
+  const observed = async (inner: Observer): Promise<RunEnd> => {
+    const { errors, environment } = context.io
+    const print = (text: string): void => void writeText(errors, text)
+    const following = {
+      filter: callFilterOf(typed),
+      json,
+      colour: colourFor(errors.isTTY === true, environment),
+      print,
+    }
+    const observe = typed.calls ? (await import('../calls/follow.ts')).withCalls(inner, following) : inner
+    return runCommand(args, options.right, { ...plain, observe })
+  }
   const ofFile = profile === false ? E.right([]) : await limitsOfSettings(run)
   if (E.isLeft(ofFile)) return { exit: RUN_EXIT.notStarted, problem: ofFile.left }
   const limits = [...ofFile.right.filter(({ name }) => !max.some((each) => each.name === name)), ...max]
-  if (profile !== true && limits.length === 0)
-    return runCommand(args, options.right, { ...plain, observe: refusalObserver(json, context) })
+  if (profile !== true && limits.length === 0) return observed(refusalObserver(json, context))
   const { profileRun } = await import('../profile/profile-run.ts')
   const observe = await profileRun({ command: args[0] ?? '', limits, folder, json }, context)
-  return E.isLeft(observe) ? observe.left : runCommand(args, options.right, { ...plain, observe: observe.right })
+  return E.isLeft(observe) ? observe.left : observed(observe.right)
 }
 
 /** `run`. */
@@ -78,7 +100,7 @@ export const addRunCommands = (program: Command, context: Context): void => {
     .description('Run a command with a temporary instance')
     .usage('[options] -- COMMAND...')
     .argument('<COMMAND...>', 'a program and its arguments')
-    .option('--json', "print hsmlab's own errors, the refused calls and the profile as JSON")
+    .option('--json', "print hsmlab's own errors, the calls and the profile as JSON")
     .option('--profile', 'report how the command used the HSMs and KMS')
     .option('--no-profile', 'ignore the limits in hsmlab.yaml, which imply --profile')
     .addOption(
@@ -92,7 +114,8 @@ export const addRunCommands = (program: Command, context: Context): void => {
       }),
     )
     .addOption(servicesOption())
-  addPrivateOptions(run)
+    .option('--calls', 'print every PKCS#11, Java, cloudhsm-cli and AWS call to standard error')
+  addPrivateOptions(addCallFilters(run, 'calls'))
     .addHelpText('after', RUN_HELP)
     .action(async (args: ReadonlyArray<string>, typed: RunFlags) => {
       const { exit, problem } = await runTyped(run, args, typed, context)

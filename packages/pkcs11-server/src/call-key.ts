@@ -1,6 +1,5 @@
-import type { CryptokiConnection } from '../cryptoki-connection.ts'
-import type { KeyObject } from '../session/object-table.ts'
-import type { Request } from './served-calls.ts'
+import type { CryptokiConnection } from './cryptoki-connection.ts'
+import type { KeyObject } from './session/object-table.ts'
 
 const KEY_IS_SECOND = /^C_(?:[GS]etAttributeValue|DestroyObject|CopyObject)$/
 const KEY_IS_THIRD = /^C_(?:(?:Sign|Verify|Encrypt|Decrypt)Init|(?:Unwrap|Derive)Key)$/
@@ -9,7 +8,8 @@ const OPERATIONS = ['sign', 'verify', 'encrypt', 'decrypt'] as const
 /** The key that a call is about. For C_WrapKey, that is the key to wrap. */
 export const keyOfCall = (
   library: CryptokiConnection,
-  { served: { name }, values }: Request,
+  name: string,
+  values: ReadonlyArray<unknown>,
 ): KeyObject | undefined => {
   const [first] = values
   // A joined call begins with the arguments of its Init call.

@@ -1,0 +1,65 @@
+/** Describes PKCS#11 calls for the list of calls. Of a call's arguments, it reads only handles, types and labels. */
+
+import * as E from 'fp-ts/lib/Either.js'
+import { handleText } from '@hsmlab/domain'
+import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
+import { CKA, CKM, nameOf, type Rejection } from '@hsmlab/pkcs11'
+import type { CallDescription, CallError } from '@hsmlab/ports'
+import type { Attribute, AttributeReadings, AttributeRoom } from './attribute.ts'
+import { keyOfCall } from './call-key.ts'
+import type { CallMechanism } from './call-mechanism.ts'
+import type { CallResult } from './call-result.ts'
+import type { CryptokiConnection } from './cryptoki-connection.ts'
+
+const WITHOUT_SESSION = /^C_(?:Initialize|Finalize|Get(?:Info|Slot|Token|Mechanism)|OpenSession|CloseAll)/
+const WITH_MECHANISM = /^C_(?:(?!Find)\w+Init|GenerateKey(?:Pair)?|(?:Wrap|Unwrap|Derive)Key)$/
+const STEP = /^C_(Encrypt|Decrypt|Digest|Sign|Verify)(?:Update|Final)?$/
+
+export const callErrorOf = ({ _tag: code, message, reasonCode, cure }: Rejection): CallError => ({
+  code,
+  message,
+  reasonCode,
+  reason: { cause: message, cure },
+})
+
+const mechanismOf = (
+  connection: CryptokiConnection,
+  name: string,
+  [session, second]: ReadonlyArray<unknown>,
+): number | undefined => {
+  if (name === 'C_GetMechanismInfo') return second as number
+  if (WITH_MECHANISM.test(name)) return (second as CallMechanism | undefined)?.type
+  const operation = STEP.exec(name)?.[1]?.toLowerCase()
+  return operation === undefined ? undefined : connection.latestMechanism(session as number, operation)
+}
+
+/** Call it before the call runs, which may destroy the key. */
+export const describeCall = (
+  connection: CryptokiConnection,
+  name: string,
+  values: ReadonlyArray<unknown>,
+): CallDescription => {
+  const [key, mechanism] = [keyOfCall(connection, name, values), mechanismOf(connection, name, values)]
+  const template = (values.findLast(Array.isArray) ?? []) as ReadonlyArray<Partial<Attribute & AttributeRoom>>
+  const isLengthQuery = name === 'C_GetAttributeValue' && template.every(({ room }) => room === undefined)
+  const label =
+    key === undefined
+      ? template.find(({ type }) => type === CKA.CKA_LABEL)?.value
+      : key.attributes.CKA_LABEL && fromBase64(key.attributes.CKA_LABEL)
+  return {
+    session: WITHOUT_SESSION.test(name) ? undefined : (values[0] as number),
+    mechanism: mechanism === undefined ? undefined : nameOf(CKM, mechanism),
+    key: (label instanceof Uint8Array && utf8Text(label)) || (key && handleText(key.handle)),
+    detail: (isLengthQuery ? 'only the length: ' : '') + template.map(({ type = 0 }) => nameOf(CKA, type)).join(','),
+  }
+}
+
+export const describeAnswer = (name: string, answer: CallResult<unknown>): CallDescription => {
+  if (E.isLeft(answer)) return {}
+  if (name === 'C_OpenSession') return { session: answer.right as number }
+  if (Array.isArray(answer.right)) return { detail: `${answer.right.length} found` }
+  if (typeof answer.right === 'number' && (STEP.test(name) || name === 'C_WrapKey'))
+    return { detail: `only the length: ${answer.right}` }
+  const refusal = name === 'C_GetAttributeValue' ? (answer.right as AttributeReadings).refusal : undefined
+  return { error: refusal && callErrorOf(refusal) }
+}
