@@ -249,5 +249,6 @@ test('hsmlab run --calls prints every call of its command, and the survivors sha
     ([, hsm]) => hsm,
   )
   t.deepEqual([hsms.length, stderr.match(/ C_SignInit /g)?.length], [3000, 3000])
+  t.regex(stderr, /C_FindObjectsInit .*CKA_CLASS=CKO_PRIVATE_KEY[^]*0 found[^]*C_GenerateKeyPair .*CKA_SIGN=true/)
   t.true(Math.abs(hsms.filter((hsm) => hsm === hsms[0]).length - 1500) < 100)
 })

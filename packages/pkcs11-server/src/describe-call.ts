@@ -1,4 +1,4 @@
-/** Describes PKCS#11 calls for the list of calls. Of a call's arguments, it reads only handles, types and labels. */
+/** Describes PKCS#11 calls for the list of calls. Of a call's arguments, it reads only handles, types, flags, labels and ids. */
 
 import * as E from 'fp-ts/lib/Either.js'
 import { handleText } from '@hsmlab/domain'
@@ -10,9 +10,11 @@ import { keyOfCall } from './call-key.ts'
 import type { CallMechanism } from './call-mechanism.ts'
 import type { CallResult } from './call-result.ts'
 import type { CryptokiConnection } from './cryptoki-connection.ts'
+import { attributeName, toKeyValue } from './keys/attribute-values.ts'
 
 const WITHOUT_SESSION = /^C_(?:Initialize|Finalize|Get(?:Info|Slot|Token|Mechanism)|OpenSession|CloseAll)/
 const WITH_MECHANISM = /^C_(?:(?!Find)\w+Init|GenerateKey(?:Pair)?|(?:Wrap|Unwrap|Derive)Key)$/
+const ID_BYTES_MAX = 32
 const STEP = /^C_(Encrypt|Decrypt|Digest|Sign|Verify)(?:Update|Final)?$/
 
 export const callErrorOf = ({ _tag: code, message, reasonCode, cure }: Rejection): CallError => ({
@@ -33,6 +35,18 @@ const mechanismOf = (
   return operation === undefined ? undefined : connection.latestMechanism(session as number, operation)
 }
 
+/** A flag is named with its value, as are the class and the id, by which programs search. Any other value may be a secret. */
+const attributeText = ({ type = 0, value }: Partial<Attribute>): string => {
+  const name = nameOf(CKA, type)
+  if (type === CKA.CKA_ID && value instanceof Uint8Array)
+    return `${name}=${Array.from(value.subarray(0, ID_BYTES_MAX), (byte) => byte.toString(16).padStart(2, '0')).join('')}`
+  const known = attributeName(type)
+  const decoded = known === undefined || value === undefined ? undefined : toKeyValue(known, value)
+  return typeof decoded === 'boolean' || (known === 'CKA_CLASS' && typeof decoded === 'string')
+    ? `${name}=${decoded}`
+    : name
+}
+
 /** Call it before the call runs, which may destroy the key. */
 export const describeCall = (
   connection: CryptokiConnection,
@@ -50,7 +64,7 @@ export const describeCall = (
     session: WITHOUT_SESSION.test(name) ? undefined : (values[0] as number),
     mechanism: mechanism === undefined ? undefined : nameOf(CKM, mechanism),
     key: (label instanceof Uint8Array && utf8Text(label)) || (key && handleText(key.handle)),
-    detail: (isLengthQuery ? 'only the length: ' : '') + template.map(({ type = 0 }) => nameOf(CKA, type)).join(','),
+    detail: (isLengthQuery ? 'only the length: ' : '') + template.map(attributeText).join(','),
   }
 }
 
