@@ -126,7 +126,9 @@ test.serial("the findings match the command's output, and link to their keys", a
   await region(page, 'How to fix it').waitFor()
   t.deepEqual(
     await region(page, 'Findings').getByRole('button').allInnerTexts(),
-    findingGroups(findings).map(([{ title }]) => title),
+    findingGroups(findings).flatMap((group) =>
+      [...new Set(group.map(({ subject }) => subject.clusterId))].map(() => group[0].title),
+    ),
   )
   t.deepEqual(await barriers(page), [])
   await page.getByRole('searchbox').fill('loose')

@@ -75,6 +75,7 @@ test.serial(
     await page.getByText(/^Clock moved forward by 3 days, to 20\d\d-/).waitFor()
     for (const view of ['Region', 'Keys', 'Audit', 'Findings']) {
       await openView(page, view)
+      if (view === 'Findings') await page.getByRole('searchbox').fill('[31m')
       await page.getByText(ESCAPED).locator('visible=true').first().waitFor()
       t.notRegex(await page.content(), UNSEEN, view)
     }

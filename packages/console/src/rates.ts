@@ -11,7 +11,7 @@ const SECONDS_MAX = 240
 
 export const nameOfPrograms = ({ name, username = 'nobody' }: ProgramTraffic): string => `${name} as ${username}`
 
-export const nameOfAwsProgram = ({ name, caller }: AwsProgram): string => `aws ${name} ${caller}`
+export const nameOfAwsProgram = ({ name, caller }: AwsProgram): string => `${name} of ${caller}`
 
 /** The seconds in which this page saw a call of a program fail, in microseconds. */
 export const failureTimes = signal<ReadonlyArray<number>>([])

@@ -30,7 +30,9 @@ const incidentAt = async (lab: ModelLab, isServer: boolean, call: Call, mode: 'e
   const run = async () => {
     await lab.pause(1)
     const running = isServer ? lab.startRequest() : await lab.startProgram()
-    return Promise.race([running.ended, lab.pause(10_000).then(() => ({ code: NO_ANSWER }))]).finally(running.kill)
+    return Promise.race([running.ended, lab.pause(10_000).then(() => ({ code: NO_ANSWER }))]).finally(
+      () => void running.kill(),
+    )
   }
   const stage: IncidentStage = {
     ...lab,

@@ -32,8 +32,16 @@ const textOf = ({ id, title, severity, subject, who }: Finding): string =>
 const namesOf = (group: FindingGroup): string =>
   `${group[0].subject.name}${group.length === 1 ? '' : ` and ${(group.length - 1).toLocaleString('en')} more`}`
 
-const clusterOf = ([{ subject }, ...others]: FindingGroup): string | undefined =>
-  others.every((each) => each.subject.clusterId === subject.clusterId) ? subject.clusterId : undefined
+/** One row for each rule and cluster. */
+const rowsOf = (findings: ReadonlyArray<Finding>): ReadonlyArray<Row> =>
+  findingGroups(findings).flatMap((ofRule) =>
+    [...new Set(ofRule.map(({ subject }) => subject.clusterId))].flatMap((clusterId) =>
+      findingGroups(ofRule.filter(({ subject }) => subject.clusterId === clusterId)).map((group) => ({
+        id: `${group[0].severity} ${group[0].rule} ${clusterId}`,
+        group,
+      })),
+    ),
+  )
 
 const About = ({ subject: { key, name }, discarded }: Pick<Finding, 'subject' | 'discarded'>): JSX.Element =>
   key === undefined ? <>{discarded ? `${name} (before a reset)` : name}</> : <KeyLink name={key}>{name}</KeyLink>
@@ -131,7 +139,7 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const found = rows.filter(
     (each) => ['all', each.severity].includes(kind.value) && words.every((word) => textOf(each).includes(word)),
   )
-  const items = findingGroups(found).map((group): Row => ({ id: `${group[0].severity} ${group[0].rule}`, group }))
+  const items = rowsOf(found)
   return (
     <>
       <Head title="Findings" command={listFindings(atMicros)}>
@@ -174,12 +182,12 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
                 {title}
               </button>
               <small class="narrow f cut">{namesOf(group)}</small>
-              {subject.kind !== 'cluster' && <NarrowCluster clusterId={clusterOf(group)} />}
+              {subject.kind !== 'cluster' && <NarrowCluster clusterId={subject.clusterId} />}
             </td>
             <td class="opt answer cut">
               {group.length === 1 ? <About subject={subject} discarded={discarded} /> : namesOf(group)}
             </td>
-            <ClusterCell clusterId={clusterOf(group)} />
+            <ClusterCell clusterId={subject.clusterId} />
           </>
         )}
         pane={({ id, group }) => <GroupPane key={id} group={group} />}
