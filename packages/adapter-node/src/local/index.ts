@@ -1,6 +1,12 @@
 export { endOnBrokenPipe } from './broken-pipe.ts'
 export { dataDirectory, type Environment, isDataFolder } from './data-directory.ts'
-export { nearestDataDirectory, readInstanceFile, removeInstanceFile, writeInstanceFile } from './instance.ts'
+export {
+  findInstance,
+  nearestDataDirectory,
+  readInstanceFile,
+  removeInstanceFile,
+  writeInstanceFile,
+} from './instance.ts'
 export { connectControl, connectToInstance, type ControlClient, withControl } from './connect-to-instance.ts'
 export { homeRegionAt } from './home-region-at.ts'
 export { isLoopback } from '../http/peers.ts'

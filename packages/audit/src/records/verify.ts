@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { isRemote, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, AuditGap, AuditRepair, HostLoss, LogRepair } from '@hsmlab/protocol/local'
+import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
@@ -48,6 +49,7 @@ const NO_AUDIT: KeptAudit = { records: [], heads: [], forked: [], repairs: [] }
 export const verifyAudit = async (
   instance: InstanceAddress,
   onProgress: OnFilesProgress | 'logs only' = () => undefined,
+  progress?: Progress,
 ): AsyncResult<AuditReport> => {
   const read = await keptAudit(instance)
   const auditDamage = E.isLeft(read) && isDamage(read.left) ? read.left.message : undefined
@@ -64,7 +66,7 @@ export const verifyAudit = async (
       )
     }
     const clock = regionClock(await timeMovesIn(logs))
-    const { verdicts: region, logRepairs } = await verifyRegion(logs, clock)
+    const { verdicts: region, logRepairs } = await verifyRegion(withProgress(logs, progress), clock)
     const files = E.sequenceArray([await filesOf('s3'), await filesOf('ebs')])
     if (E.isLeft(files)) return files
     const [objects, blocks] = files.right

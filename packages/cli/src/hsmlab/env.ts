@@ -18,6 +18,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { type EnvFormat, envText } from './env-format.ts'
 import { type Outcome, exactResult } from './outcome.ts'
 import { trustVariables } from './trust-env.ts'
+import { unsetVariables } from './unset-variables.ts'
 
 type Variables = Promise<E.Either<Problem, ReadonlyArray<Variable>>>
 
@@ -80,6 +81,7 @@ export type EnvOptions = Readonly<{
   format: EnvFormat
   remote?: string | true
   https?: true
+  unset?: true
   json?: boolean
   services?: Routing['services']
 }>
@@ -92,9 +94,11 @@ export const env = async (
   warn: Warn,
 ): Promise<Outcome> => {
   const { format, remote } = options
-  const all = await (remote === undefined
-    ? shellVariables(instance, options, environment, warn)
-    : variablesForOtherHosts(instance, remote === true ? undefined : remote, warn))
+  const all = options.unset
+    ? E.right(unsetVariables(environment))
+    : await (remote === undefined
+        ? shellVariables(instance, options, environment, warn)
+        : variablesForOtherHosts(instance, remote === true ? undefined : remote, warn))
   if (E.isLeft(all)) return all
   const variables = all.right
   if (format === 'cmd' && variables.some(({ value }) => /[^\0-~]/.test(value))) {

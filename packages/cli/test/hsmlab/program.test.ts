@@ -280,8 +280,16 @@ test('long lists of commands are grouped by purpose, and the main help ends with
   t.is((await hsmlab(data, 'help status')).output, (await hsmlab(data, 'status --help')).output)
 })
 
+test('the help of the search and of the incidents refers to the options of the instance', async (t) => {
+  for (const line of ['chaos explore', 'chaos run']) {
+    const { output } = await hsmlab(temporaryFolder(t), `${line} --help`)
+    t.regex(output, /--check [^]*the options of "hsmlab up --help"/, line)
+    t.notRegex(output, /Initial state:/, line)
+  }
+})
+
 test('commands that start an instance list its options in groups, with the usual ones first', async (t) => {
-  for (const line of ['up', 'run', 'chaos explore']) {
+  for (const line of ['up', 'run']) {
     const { output } = await hsmlab(temporaryFolder(t), `${line} --help`)
     t.regex(output, /\nOptions:\n[^]*\nInitial state:\n {2}--fixtures [^]*\nPorts and access:\n/, line)
     t.notRegex(output, /default: \[\]/)

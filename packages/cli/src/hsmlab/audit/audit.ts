@@ -16,6 +16,7 @@ import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { warnOfResets, withResets } from '../with-resets.ts'
 import { auditPrinter } from './print.ts'
+import { whileReading } from './reading.ts'
 
 export type AuditOutput = Readonly<{ print: (text: string) => void; warn: (text: string) => void; json: boolean }>
 
@@ -64,11 +65,12 @@ export const auditTail = async (
 /** Implements `hsmlab audit verify`. If `errors` is a terminal, it shows a progress bar while files are read. */
 export const auditVerify = async (instance: InstanceAddress, errors: HsmlabIo['errors']): Promise<Outcome> => {
   const bar = new SingleBar({ stream: errors, format: '{what} {bar} {value}/{total} files', clearOnComplete: true })
-  const report = await verifyAudit(instance, (what, done, total) => {
+  const showFiles = (what: string, done: number, total: number): void => {
     if (done === 1) bar.start(total, 0, { what })
     if (done === total) bar.stop()
     else bar.update(done)
-  })
+  }
+  const report = await whileReading(errors, (progress) => verifyAudit(instance, showFiles, progress))
   if (E.isLeft(report)) return report
   const { repairs, auditLost, ...verdicts } = report.right
   const json = { ...verdicts, ...(repairs.length > 0 && { repairs }), ...(auditLost.length > 0 && { auditLost }) }

@@ -19,7 +19,7 @@ the newest records may be gone.
 
 A damaged HSM needs no repair, because the controller replaces it.`
 
-type Logs = Common & Readonly<{ follow?: true; lines: number }>
+type Logs = Common & Readonly<{ follow?: true; lines: number; tail?: number | true }>
 
 /** Registers `logs`, `save`, `repair`, `checkpoint` and `reset`. */
 export const addDataCommands = (program: Command, context: Context): void => {
@@ -27,9 +27,11 @@ export const addDataCommands = (program: Command, context: Context): void => {
   commandUnder(program, 'logs', "Print hsmlab's own log")
     .option('-f, --follow', 'keep printing new lines')
     .option('-n, --lines <N>', 'number of lines to print', wholeNumber(0, LINES_MAX), LINES_DEFAULT)
+    .option('--tail [N]', 'the same as --lines; without N, the same as --follow', wholeNumber(0, LINES_MAX))
     .addHelpText('after', '\nhsmlab does not have to be running. --json prints the lines unchanged.')
     .action(async (options: Logs) => {
-      const { follow = false, lines, json = false } = options
+      const { tail, follow = tail === true, json = false } = options
+      const lines = typeof tail === 'number' ? tail : options.lines
       // Imported lazily, so that other commands start quickly.
       const { logs } = await import('../logs/logs.ts')
       const { onStopSignal } = io

@@ -4,6 +4,7 @@ import { routingNotice } from '@hsmlab/instance'
 import type { ExploreFlags } from '../chaos/explore.ts'
 import { EXIT } from '../outcome.ts'
 import { type Common, type Context, wholeNumber } from './context.ts'
+import { referToUp } from './help.ts'
 import { addPrivateOptions, EXCLUSIVE, typedArguments } from './private-options.ts'
 import {
   addDeploymentOptions,
@@ -132,8 +133,9 @@ export const addExploreCommand = (chaos: Command, context: Context): void => {
   addServerOptions(addProgramOptions(command), "when the request's port is open, or the request succeeds")
   addGateOptions(addSearchOptions(addDeploymentOptions(command))).optionsGroup('Options:')
   const own = command.options.length
-  addPrivateOptions(command, EXCLUSIVE).addHelpText('after', HELP)
-  const upArguments = typedArguments(command, command.options.slice(own))
+  const ofInstance = addPrivateOptions(command, EXCLUSIVE).options.slice(own)
+  referToUp(command, ofInstance).addHelpText('after', HELP)
+  const upArguments = typedArguments(command, ofInstance)
   command.action(async (args: ReadonlyArray<string>, options: Common & ExploreFlags) => {
     // Imported lazily, so that other commands start quickly.
     const { runExplore } = await import('../chaos/explore.ts')

@@ -21,6 +21,10 @@ const optionDescription = ({ description, argChoices, defaultValue, defaultValue
   ].join(' ')
 }
 
+/** Commander orders the groups by registration, and not by the order of the visible items. */
+const inOwnOrder = <A>(visible: ReadonlyArray<A>, groupOf: (item: A) => string): Map<string, A[]> =>
+  new Map(visible.map(groupOf).map((group) => [group, visible.filter((item) => groupOf(item) === group)]))
+
 /** The layout of all help. Subcommands inherit it from the program. */
 export const HELP_LAYOUT: HelpConfiguration = {
   optionDescription: (option) => withDefaultSpelledOut(optionDescription(option)),
@@ -31,9 +35,7 @@ export const HELP_LAYOUT: HelpConfiguration = {
     new Help()
       .visibleOptions(command)
       .toSorted((a, b) => SHARED_OPTIONS.indexOf(a.long ?? '') - SHARED_OPTIONS.indexOf(b.long ?? '')),
-  // Commander orders the groups by registration, and not by the order of the visible items.
-  groupItems: (_all, visible, groupOf) =>
-    new Map(visible.map(groupOf).map((group) => [group, visible.filter((item) => groupOf(item) === group)])),
+  groupItems: (_all, visible, groupOf) => inOwnOrder(visible, groupOf),
   padWidth: (command, helper) => Math.min(new Help().padWidth(command, helper), TERM_WIDTH_MAX),
   formatItem: (term, width, description, helper) => {
     const line = (start: string): string => Help.prototype.formatItem.call(helper, start, width, description, helper)
@@ -51,3 +53,20 @@ export const groupCommands = (parent: Command, groups: CommandGroups): void => {
   const others = parent.commands.filter((each) => commands.includes(each) && !grouped.includes(each))
   parent.configureHelp({ ...HELP_LAYOUT, visibleCommands: () => [...grouped, ...others] })
 }
+
+const OF_THE_INSTANCE = `
+The instance takes the options of "hsmlab up --help" too, such as --fixtures,
+--from, --mode and --iam, except for ports and NATS. It also reads hsmlab.yaml.`
+
+/** Replaces these options of `up` in the help with a reference. They still count for completion and for suggestions. */
+export const referToUp = (command: Command, options: ReadonlyArray<Option>): Command =>
+  command
+    .configureHelp({
+      ...HELP_LAYOUT,
+      groupItems: (_all, visible, groupOf) =>
+        inOwnOrder(
+          visible.filter((item) => !options.includes(item as Option)),
+          groupOf,
+        ),
+    })
+    .addHelpText('after', OF_THE_INSTANCE)

@@ -66,7 +66,7 @@ const joinHere = async (context: Context, token: string | undefined, options: Jo
 const addJoinCommand = (program: Command, context: Context): void => {
   const join = commandUnder(program, 'join', 'Run a service of another instance on this host')
     .argument('[TOKEN]', 'the token from "hsmlab invite"; only the first start needs it [HSMLAB_JOIN_TOKEN]')
-    .option('--detach', 'run in the background, until "hsmlab down"')
+    .option('-d, --detach', 'run in the background, until "hsmlab down"')
     .option('--restore', 'start from a backup of the data folder, and record that later changes are lost')
     .option('--listen <ADDRESS>', 'for a proxy: accept programs on port 2223 of this address', listenAddressArgument)
     .option(
@@ -89,7 +89,7 @@ const addJoinCommand = (program: Command, context: Context): void => {
     const token = typed ?? (context.io.environment['HSMLAB_JOIN_TOKEN'] || undefined)
     if (options.detach !== true) return joinHere(context, token, options)
     const folder = context.dataHere(options)
-    const args = program.args.filter((argument) => argument !== '--detach' && argument !== '--json')
+    const args = program.args.filter((argument) => !/^(?:-d+|--detach|--json)$/.test(argument))
     context.printOutcome(await runDetached(folder, [...args, '--data', folder], () => joinedOn(folder)), options)
   })
 }

@@ -106,7 +106,7 @@ const upInBackground = async (
   settled: ResolvedSettings,
 ): Promise<void> => {
   const folder = context.dataHere(options)
-  const others = [...typed, ...settled.args].filter((argument) => argument !== '--detach' && argument !== '--json')
+  const others = [...typed, ...settled.args].filter((argument) => !/^(?:-d+|--detach|--json)$/.test(argument))
   const { args, variables } = hideLogins(
     [...others, '--no-config', '--data', folder],
     [...options.nats, ...options.natsMonitor],
@@ -238,6 +238,12 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
     .option(
       '--remote [HOST]',
       'print the URL, token and CA that another host needs; HOST is the name by which it reaches this host [the hostname]',
+    )
+    .addOption(
+      new Option(
+        '-u, --unset',
+        "remove hsmlab's variables instead; values that they replaced do not come back",
+      ).conflicts(['https', 'remote', 'services']),
     )
     .addHelpText('after', ENV_EXAMPLES)
     .action(async (options: Common & EnvOptions) =>

@@ -74,7 +74,7 @@ const runTyped = async (
   const plain = { services, warn: context.warn, launched: context.io.hostForRun }
   const observed = async (inner: Observer): Promise<RunEnd> => {
     const { errors, environment } = context.io
-    const print = (text: string): void => void writeText(errors, text)
+    const print = (text: string): void => writeText(errors, text)
     const following = {
       filter: callFilterOf(typed),
       json,

@@ -5,6 +5,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { FolderNeeded } from '../instance-address.ts'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'
+import { watchSilence } from '../silent-instance.ts'
 import { writeText } from '../write-text.ts'
 import { addBenchCommand } from './bench-command.ts'
 import { addCallsCommand } from './calls-command.ts'
@@ -68,11 +69,17 @@ class CommandRefused extends Error {
   }
 }
 
+const WITHOUT_REQUESTS = ['up', 'join', 'logs']
+
+const folderOf = (context: Context, command: Command): string | undefined => {
+  const instance = command.options.some(({ long }) => long === '--data') && context.instance(command.opts<Common>())
+  return typeof instance === 'string' ? instance : undefined
+}
+
 /** No command may see the data folder in the middle of a reset that was killed. */
 const finishReset = async (context: Context, command: Command): Promise<void> => {
-  const options = command.opts<Common>()
-  const instance = command.options.some(({ long }) => long === '--data') ? context.instance(options) : undefined
-  const problem = typeof instance === 'string' ? await finishInterruptedReset(instance) : undefined
+  const folder = folderOf(context, command)
+  const problem = folder === undefined ? undefined : await finishInterruptedReset(folder)
   if (problem !== undefined) throw new CommandRefused(problem)
 }
 
@@ -118,8 +125,12 @@ export const programOf = (context: Context): Command => {
 /** Runs `hsmlab` with `args`, and resolves to its exit code. */
 export const runHsmlab = async (args: ReadonlyArray<string>, io: HsmlabIo): Promise<ExitCode> => {
   const context = contextOf(io, await withDataOfSettings(io.environment), args)
+  let endWatch: (() => void) | undefined
   try {
-    const program = programOf(context)
+    const program = programOf(context).hook('preAction', (_program, command) => {
+      const folder = WITHOUT_REQUESTS.includes(command.name()) ? undefined : folderOf(context, command)
+      if (folder !== undefined) endWatch = watchSilence(folder, context.warn)
+    })
     refuseUnknownCommand(program, args)
     await program.parseAsync([...args], { from: 'user' })
     return context.exit()
@@ -132,5 +143,7 @@ export const runHsmlab = async (args: ReadonlyArray<string>, io: HsmlabIo): Prom
     else if (isSystemError(error)) context.fail({ code: error.code, message: systemErrorMessage(error) }, options)
     else throw error
     return context.exit()
+  } finally {
+    endWatch?.()
   }
 }

@@ -5,6 +5,7 @@ import { routingNotice } from '@hsmlab/instance'
 import type { GateFlags } from '../chaos/run-scenarios.ts'
 import { commandResult } from '../outcome.ts'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
+import { referToUp } from './help.ts'
 import { addPrivateOptions, EXCLUSIVE, typedArguments } from './private-options.ts'
 import {
   addDeploymentOptions,
@@ -146,6 +147,7 @@ export const addScenarioCommands = (
     .filter((option) => option.attributeName() !== 'config')
   dockerOption.conflicts(['fresh', ...ofInstance.map((option) => option.attributeName())])
   const upArguments = typedArguments(run, ofInstance)
+  referToUp(run, run.options.slice(ownCount))
   run.addHelpText('after', RUN_HELP).action(async (all: ReadonlyArray<string>, options: RunCommandOptions) => {
     const { runScenarios } = await import('../chaos/run-scenarios.ts')
     const behind = args.includes('--') ? args.slice(args.indexOf('--') + 1) : []

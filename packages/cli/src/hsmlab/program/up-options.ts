@@ -194,7 +194,7 @@ const addDistributedOptions = (up: Command): Command => {
 /** Adds `up` with its options, without an action. The help lists the groups of options in this order. */
 export const addUpCommand = (program: Command): Command => {
   const up = commandUnder(program, 'up', 'Start hsmlab; Ctrl-C stops it')
-    .option('--detach', 'run in the background, until "hsmlab down"')
+    .option('-d, --detach', 'run in the background, until "hsmlab down"')
     .option('--config <FILE>', 'read options from this file [hsmlab.yaml]')
     .option('--no-config', 'do not read hsmlab.yaml')
     .option('--require-hit', 'make the test kits fail a test whose fault hit no call')
