@@ -29,8 +29,10 @@ const namesAfter = (mark: string, text: string): ReadonlyArray<string> =>
 
 const rows = filesUnder('docs/reference/fidelity')
   .flatMap((page) => read(page).split('\n\n'))
-  .filter((block) => /^\|.*\| Source +\|.*\| Test +\|\n/.test(block))
+  .filter((block) => /^\|.*\| Source +\|.*\| hsmlab +\|\n/.test(block))
   .flatMap(tableRows)
+  // A comment at the end of a row names its tests: in test/ or chaos/, or else relative to packages/.
+  .map((cells) => cells.flatMap((cell) => cell.split(' <!-- ')))
   .map(([aws = '', source = '', sign = '', hsmlab = '', tests = '']) => ({
     aws,
     source,

@@ -131,14 +131,19 @@ test('every test that a page names exists', (t) => {
 const unnamedIn = (page: string, names: ReadonlyArray<string>): ReadonlyArray<string> =>
   names.filter((name) => !read(page).includes(`\`${name}\``))
 
-test('the architecture page names every package', (t) => {
+test('the index of packages names every package', (t) => {
   t.deepEqual(
     unnamedIn(
-      'docs/internals/architecture.md',
+      'packages/README.md',
       packages.map((folder) => basename(folder)),
     ),
     [],
   )
+})
+
+test('the index of tests names every folder', (t) => {
+  const folders = filesUnder('test').flatMap((path) => /^test\/([^/]+)\//.exec(path)?.[1] ?? [])
+  t.deepEqual(unnamedIn('test/README.md', [...new Set(folders)]), [])
 })
 
 test('the page of commands names every program', (t) => {

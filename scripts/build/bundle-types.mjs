@@ -20,7 +20,7 @@ process.on('exit', () => rmSync(outDir, { recursive: true }))
 /** Writes a project that finds our packages in `folder`, and returns its path. */
 const writeProject = (folder) => {
   const paths = {}
-  for (const each of readdirSync(PACKAGES)) {
+  for (const each of readdirSync(PACKAGES).filter((name) => name !== 'README.md')) {
     const { name, exports = {} } = JSON.parse(readFileSync(join(PACKAGES, each, 'package.json'), 'utf8'))
     for (const [subpath, target] of Object.entries(exports))
       paths[name + subpath.slice(1)] = [join(folder, each, target.default.replace('dist/', ''))]

@@ -39,7 +39,9 @@ const findingsIn = ({ rootFiles, program, checker }) =>
   })
 
 const openProjects = ['packages', 'services'].flatMap((group) =>
-  readdirSync(join(root, group)).map((name) => join(root, group, name, 'tsconfig.json')),
+  readdirSync(join(root, group))
+    .filter((name) => name !== 'README.md')
+    .map((name) => join(root, group, name, 'tsconfig.json')),
 )
 const api = new API({ cwd: root })
 const findings = api.updateSnapshot({ openProjects }).getProjects().flatMap(findingsIn)

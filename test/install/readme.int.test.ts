@@ -26,7 +26,7 @@ test('every section of the README that has commands is run by a test', (t) => {
   const [, ...sections] = read('README.md').split('\n## ')
   t.deepEqual(
     sections.filter((section) => section.includes('```')).map((section) => section.split('\n')[0]),
-    [COMPOSE, SEARCH, INCIDENTS, ...ZONE_AND_AUDIT],
+    ['Use it in your project', COMPOSE, SEARCH, INCIDENTS, ...ZONE_AND_AUDIT],
   )
   for (const [line] of read('README.md').matchAll(/^docker .*/gm))
     t.true(read('docs/guides/compose.md').includes(`$ ${line}`), line)
@@ -49,21 +49,24 @@ test('every start page is run by a test', (t) => {
   }
 })
 
-test.serial("the README's keys survive a lost zone, and it mentions every warning of pkcs11-tool", async (t) => {
-  const instance = await startInstance(t)
-  await followSection(t, instance, 'README.md', ZONE_AND_AUDIT, {
-    tools: ['aws', 'openssl', 'pkcs11-tool'],
-    preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,
-    varying: VARYING,
-  })
-  const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
-  if (programs === undefined) return
-  const { stderr } = await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '-a', 'second', '-d', '02')
-  const warned = [...stderr.matchAll(/^warning: .*$/gm)].map(([line]) => line)
-  t.true(warned.length > 0)
-  const readme = read('README.md')
-  for (const line of warned) {
-    const [, attribute] = /C_GetAttributeValue\((\w+)\) failed: rv = CKR_ATTRIBUTE_TYPE_INVALID/.exec(line) ?? []
-    t.true(readme.includes(`\`${attribute}\``), line)
-  }
-})
+test.serial(
+  "the README's keys survive a lost zone, and the manual mentions every warning of pkcs11-tool",
+  async (t) => {
+    const instance = await startInstance(t)
+    await followSection(t, instance, 'README.md', ZONE_AND_AUDIT, {
+      tools: ['aws', 'openssl', 'pkcs11-tool'],
+      preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,
+      varying: VARYING,
+    })
+    const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
+    if (programs === undefined) return
+    const { stderr } = await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '-a', 'second', '-d', '02')
+    const warned = [...stderr.matchAll(/^warning: .*$/gm)].map(([line]) => line)
+    t.true(warned.length > 0)
+    const page = read('docs/guides/troubleshooting.md')
+    for (const line of warned) {
+      const [, attribute] = /C_GetAttributeValue\((\w+)\) failed: rv = CKR_ATTRIBUTE_TYPE_INVALID/.exec(line) ?? []
+      t.true(page.includes(`\`${attribute}\``), line)
+    }
+  },
+)

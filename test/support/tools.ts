@@ -124,6 +124,7 @@ const finders = {
   certtool: () => onPath('certtool'),
   cosign: inApplications('cosign'),
   curl: () => onPath('curl'),
+  jq: () => onPath('jq'),
   /** The Compose plugin of the Docker client. `docker-compose` is its predecessor. */
   'compose v2': inTools('compose/bin/docker-compose'),
   'docker-compose': () => onPath('docker-compose'),

@@ -1,0 +1,46 @@
+import test from 'ava'
+import { NODE } from '@hsmlab/ports/programs'
+import { makeProject } from '../kits/project.ts'
+import { startInstance } from '../support/instance.ts'
+import { followText } from '../support/page.ts'
+import { filesUnder, read } from '../support/repository.ts'
+
+test('the commands of the guide to users and keys work, up to a change with a quorum', async (t) => {
+  await followText(t, await startInstance(t), 'users', read('docs/guides/users-and-keys.md'), {
+    tools: ['openssl', 'jq'],
+    checks: '$ ! cloudhsm-cli user create --username eve --role crypto-user --password password3',
+  })
+})
+
+test('the commands of the troubleshooting page explain a failure, and start afresh with the same key', async (t) => {
+  const instance = await startInstance(t, { permanent: true })
+  t.teardown(() => instance.hsmlab('down'))
+  await followText(t, { ...instance, data: instance.folder }, 'trouble', read('docs/guides/troubleshooting.md'), {
+    tools: ['pkcs11-tool'],
+    failing: /^pkcs11-tool/,
+    preparation: `echo '{ port: 0, console-port: 0 }' > hsmlab.yaml
+      export CLOUDHSM_ROLE=crypto-user CLOUDHSM_PIN=user1:password1
+      cloudhsm-cli key generate-symmetric aes --label kept --key-length-bytes 32 > /dev/null`,
+    checks: '$ cloudhsm-cli key list | grep kept',
+  })
+})
+
+test("the README's test passes, and fails without the SDK's retries", async (t) => {
+  const runWith = async (AWS_MAX_ATTEMPTS: string) => {
+    const project = await makeProject(t, { AWS_MAX_ATTEMPTS })
+    await project.writeFilesOf('README.md')
+    return (await project.run(NODE, '--test')).text
+  }
+  t.regex(await runWith('3'), /pass 1\n. fail 0/)
+  t.regex(await runWith('1'), /fail 1/)
+})
+
+test('the table of defaults has every variable that the manual names for users', (t) => {
+  const namesIn = (page: string) => read(page).match(/\bHSMLAB_(?!NATS_)\w*[A-Z\d]\b/g) ?? []
+  const listed = new Set(namesIn('docs/reference/defaults.md'))
+  const named = ['docs/start', 'docs/guides', 'docs/reference'].flatMap(filesUnder).flatMap(namesIn)
+  t.deepEqual(
+    [...new Set(named)].filter((name) => !listed.has(name)),
+    [],
+  )
+})
