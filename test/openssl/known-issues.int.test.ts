@@ -47,7 +47,10 @@ for (const isStrict of [false, true]) {
     `OAEP in the engine, ECDSA with SHA-1, and the provider without OpenSSL 3.2 or HSMs ${isStrict ? 'fail with --strict' : 'work'}`,
     async (t) => {
       if (!hasTools(t, ...TOOLS)) return
-      const { home, older, openssl, configure } = await prepare(t, isStrict ? ['--strict'] : [])
+      const { home, older, openssl, configure } = await prepare(
+        t,
+        isStrict ? ['--strict', '--allow-rule', 'client-address,cluster-ca'] : [],
+      )
       const withKey = 'pkeyutl -engine cloudhsm -inkey rsa.key'
       t.is(await openssl('pkey -in rsa.key -pubout -out rsa.pub'), '')
       for (const padding of [OAEP, OAEP_SHA256, '-pkeyopt rsa_padding_mode:pkcs1']) {
