@@ -108,6 +108,11 @@ test('every AWS CLI command of a page sets an endpoint that cannot be empty, and
   t.deepEqual(unsafe, [])
 })
 
+test('a page defines awslab before it uses that function', (t) => {
+  const firstUses = pages.flatMap((page) => /awslab[ (].*/.exec(read(page))?.[0] ?? [])
+  t.deepEqual([...new Set(firstUses)], ['awslab() { aws --endpoint-url "${AWS_ENDPOINT_URL:?}" "$@"; }'])
+})
+
 test('every test that a page names exists', (t) => {
   const files = ['test', 'packages'].flatMap(filesUnder)
   const exists = (name: string): boolean =>

@@ -104,7 +104,10 @@ export const followSection = (
 ) => {
   const sections = [headings].flat().map((heading) => sectionOf(read(path), heading))
   t.false(sections.includes(''), `${path} lacks one of these sections: ${String(headings)}`)
-  return followText(t, instance, basename(path, '.md'), sections.join('\n'), options)
+  // A page defines this function once, for all its sections.
+  const awslab = /awslab\(\) .*/.exec(read(path))?.[0]
+  const preparation = [awslab, options.preparation].join('\n')
+  return followText(t, instance, basename(path, '.md'), sections.join('\n'), { ...options, preparation })
 }
 
 /**
