@@ -1,6 +1,6 @@
 import type { Logs, LogSource } from './log-source.ts'
 
-/** Receives the number of records read from a log. `total` is unknown while the instance is stopped. */
+/** Receives the number of records read from a log. `total` is unknown for the audit log, and while the instance is stopped. */
 export type Progress = (log: string, done: number, total: number | undefined) => void
 
 /** Wraps the logs so that reading them reports to `progress`. */

@@ -60,7 +60,7 @@ export const signLogs = async (
   if (E.isLeft(checkpoints)) return checkpoints
   const earlier = { checkpoints: checkpoints.right, resets: resets.right }
   const names = options.only && [...options.only.keys()]
-  const kept = (names?.some(HsmIdCodec.is) ?? true) ? await keptAudit(dataDirectory) : undefined
+  const kept = (names?.some(HsmIdCodec.is) ?? true) ? await keptAudit(dataDirectory, options.progress) : undefined
   if (kept !== undefined && E.isLeft(kept)) return kept
   const ofHsms = kept === undefined ? [] : hsmLogs(kept.right)
   if (names?.every(HsmIdCodec.is) === true) return signEach(dataDirectory, ofHsms, earlier, options)

@@ -4,6 +4,7 @@ import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { serviceAway } from '../logs/out-of-reach.ts'
+import type { Progress } from '../logs/progress.ts'
 import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { isAway } from '../problem.ts'
 import { type KeptAudit, storedAudit } from './stored-audit.ts'
@@ -21,17 +22,21 @@ export const namingSink = async <A>(control: ControlClient, answer: E.Either<Pro
 export const collectAudit = async (
   control: ControlClient,
   selection: AuditSelection,
+  progress?: Progress,
 ): AsyncResult<ReadonlyArray<ChainedAuditRecord>> => {
   const records: ChainedAuditRecord[] = []
-  const answer = await control.call('audit', { ...selection, follow: false }, (event) => records.push(...event.records))
+  const answer = await control.call('audit', { ...selection, follow: false }, (event) => {
+    records.push(...event.records)
+    progress?.('audit', records.length, undefined)
+  })
   return E.isLeft(answer) ? answer : E.right(records)
 }
 
 /** The heads are read first: the log only grows, so the records that are read afterwards reach every head. */
-const runningAudit = async (control: ControlClient): AsyncResult<KeptAudit> => {
+const runningAudit = async (control: ControlClient, progress?: Progress): AsyncResult<KeptAudit> => {
   const signed = await control.call('auditHeads', { fresh: true })
   if (E.isLeft(signed)) return signed
-  const records = await collectAudit(control, {})
+  const records = await collectAudit(control, {}, progress)
   if (E.isLeft(records)) return records
   const repairs = await control.call('auditRepairs', {})
   if (E.isLeft(repairs)) return repairs
@@ -40,5 +45,9 @@ const runningAudit = async (control: ControlClient): AsyncResult<KeptAudit> => {
 }
 
 /** Reads the whole audit log from the running instance, or from disk if the instance is stopped. */
-export const keptAudit = (instance: InstanceAddress): AsyncResult<KeptAudit> =>
-  withRunningOrStopped(instance, async (control) => namingSink(control, await runningAudit(control)), storedAudit)
+export const keptAudit = (instance: InstanceAddress, progress?: Progress): AsyncResult<KeptAudit> =>
+  withRunningOrStopped(
+    instance,
+    async (control) => namingSink(control, await runningAudit(control, progress)),
+    (dataDirectory) => storedAudit(dataDirectory, progress),
+  )

@@ -3,6 +3,7 @@ import { connectControl, type ControlClient, type InstanceAddress } from '@hsmla
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { type AsyncResult, LOCAL_ERROR } from '@hsmlab/protocol/local'
+import type { Progress } from '../logs/progress.ts'
 import { withLogs } from '../open/with-logs.ts'
 import { momentAtMachineTime, timeMovesIn } from '../replay/moment.ts'
 import { isWithin, type Period, spanOf } from '../replay/when.ts'
@@ -32,10 +33,11 @@ export const auditRecords = async (
   instance: InstanceAddress,
   selection: AuditSelection = {},
   period: Period = {},
+  progress?: Progress,
 ): AsyncResult<ReadonlyArray<ChainedAuditRecord>> => {
   const isInPeriod = await periodTest(instance, period)
   if (E.isLeft(isInPeriod)) return isInPeriod
-  const kept = await keptAudit(instance)
+  const kept = await keptAudit(instance, progress)
   if (E.isLeft(kept)) return kept
   return E.right(
     byTime(kept.right.records.filter((chained) => isSelected(selection, chained) && isInPeriod.right(chained))),

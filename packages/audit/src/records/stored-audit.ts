@@ -17,6 +17,7 @@ import {
 } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
 import { keptElsewhere, servicesElsewhere } from '../logs/out-of-reach.ts'
+import type { Progress } from '../logs/progress.ts'
 
 /** The audit records of all HSMs in the order in which they arrived, the heads that HSMs signed, and past repairs. */
 export type KeptAudit = Readonly<{
@@ -45,7 +46,7 @@ const withKept = (
 }
 
 /** Reads the audit log of a data folder from disk, without modifying it. */
-export const storedAudit = async (dataDirectory: string): AsyncResult<KeptAudit> => {
+export const storedAudit = async (dataDirectory: string, progress?: Progress): AsyncResult<KeptAudit> => {
   const paths = instancePaths(dataDirectory)
   if ((await servicesElsewhere(dataDirectory)).includes('audit-sink')) {
     return E.left(keptElsewhere('audit-sink', 'the audit log'))
@@ -78,6 +79,7 @@ export const storedAudit = async (dataDirectory: string): AsyncResult<KeptAudit>
         else if (event.right.type === 'RecordsKept') kept.push(...event.right.audit)
         else if (event.right.type === 'LogForked') forked.push(event.right.hsmId)
         else if (event.right.type === 'LogRepaired') repairs.push(event.right)
+        progress?.('audit', records.length, undefined)
       },
     },
   })()

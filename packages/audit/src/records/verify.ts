@@ -51,7 +51,7 @@ export const verifyAudit = async (
   onProgress: OnFilesProgress | 'logs only' = () => undefined,
   progress?: Progress,
 ): AsyncResult<AuditReport> => {
-  const read = await keptAudit(instance)
+  const read = await keptAudit(instance, progress)
   const auditDamage = E.isLeft(read) && isDamage(read.left) ? read.left.message : undefined
   const kept = auditDamage === undefined ? read : E.right(NO_AUDIT)
   if (E.isLeft(kept)) return kept

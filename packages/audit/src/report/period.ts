@@ -40,7 +40,7 @@ export const auditPeriod = async (
   progress?: Progress,
 ): AsyncResult<AuditPeriod> => {
   const cutMicros = Date.now() * 1000
-  const kept = await keptAudit(instance)
+  const kept = await keptAudit(instance, progress)
   if (E.isLeft(kept)) return kept
   const read = await withAllLogs(instance, async (logs) => {
     const listed = await activityIn(withProgress(logs, progress), period, ({ kind }) => kind !== 'read')
@@ -52,9 +52,9 @@ export const auditPeriod = async (
   const { span, actions, index } = activity
   const { records: chained, heads } = kept.right
   const hsmIds = new Set([...chained.map(({ record }) => record.hsmId), ...heads.map(({ head }) => head.hsmId)])
-  const signed = await checkpointLogs(instance, [...hsmIds])
+  const signed = await checkpointLogs(instance, [...hsmIds], progress)
   if (E.isLeft(signed)) return signed
-  const verified = await verifyAudit(instance, 'logs only')
+  const verified = await verifyAudit(instance, 'logs only', progress)
   if (E.isLeft(verified)) return verified
   const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
   const records = attributedRecords(chained)

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { emptyAuditHead, HSM_RETURN } from '@hsmlab/domain/hsm'
+import type { Progress } from '../../src/logs/progress.ts'
 import { hsmLogs } from '../../src/provable/provable-logs.ts'
 import { attributedRecords } from '../../src/records/attributed-records.ts'
 import { auditRecords } from '../../src/records/records.ts'
@@ -139,6 +140,20 @@ test('a data folder passes its verification only with all logs, and without a lo
   const report = right(await verifyAudit(root))
   t.like(report, { sound: false, hostLosses: [loss] })
   t.regex(auditReportText(report), /key-uses-2 +NOT CHECKED.*us-east-1b +NOT CHECKED.*kms +NOT CHECKED/s)
+})
+
+test('every reader of the audit log reports its progress', async (t) => {
+  const root = await dataFolder(t, [generate(1, 'first'), generate(2, 'second')])
+  const readers: ReadonlyArray<(progress: Progress) => Promise<unknown>> = [
+    (progress) => auditRecords(root, {}, {}, progress),
+    (progress) => verifyAudit(root, 'logs only', progress),
+    (progress) => auditPeriod(root, {}, progress),
+  ]
+  for (const read of readers) {
+    const counts = new Map<string, number>()
+    await read((log, done) => counts.set(log, done))
+    t.is(counts.get('audit'), right(await auditRecords(root)).length)
+  }
 })
 
 test('the report has the records of its period, and calls the logs intact only if every check passes', async (t) => {

@@ -37,8 +37,9 @@ export const auditShow = async (
   selection: AuditSelection,
   period: Period,
   { print, warn, json }: AuditOutput,
+  errors: HsmlabIo['errors'],
 ): ExitResult => {
-  const records = await auditRecords(instance, selection, period)
+  const records = await whileReading(errors, (progress) => auditRecords(instance, selection, period, progress))
   if (E.isLeft(records)) return records
   records.right.forEach(auditPrinter(print, json, selection.hsmId !== undefined))
   await warnOfClock(instance, warn)

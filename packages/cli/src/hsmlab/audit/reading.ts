@@ -3,42 +3,50 @@ import type { Progress } from '@hsmlab/audit'
 import type { HsmlabIo } from '../program/context.ts'
 import { writeText } from '../write-text.ts'
 
-const QUIET_MILLIS = 1000
-const LINE_MILLIS = { first: 2000, later: 10_000 }
-/** A short history is slow only on a busy machine, and its output should be the same there. */
-const QUIET_RECORDS = 5000
+const QUIET_MILLIS = { terminal: 1000, log: 2000 }
+const LINE_MILLIS = 10_000
+/** A short log is slow only on a busy machine, and a script should get the same output there. */
+const QUIET_RECORDS = 1000
 
-const textOf = (...[log, done, total]: Parameters<Progress>): string =>
-  total === undefined ? `${log}: ${done} records` : `${log}: ${Math.floor((100 * done) / total)} %`
+type Display = Readonly<{ show: (text: string, done: number) => void; close: () => void }>
 
-const inLines = (errors: HsmlabIo['errors']): Progress => {
-  let [records, dueAt] = [0, Date.now() + LINE_MILLIS.first]
-  return (...read) => {
-    records += 1
-    if (records < QUIET_RECORDS || Date.now() < dueAt) return
-    dueAt = Date.now() + LINE_MILLIS.later
-    writeText(errors, `Reading ${textOf(...read)}\n`)
+const inLines = (errors: HsmlabIo['errors'], now: () => number): Display => {
+  let dueAt = 0
+  return {
+    show: (text, done) => {
+      if (done < QUIET_RECORDS || now() < dueAt) return
+      dueAt = now() + LINE_MILLIS
+      writeText(errors, `Reading ${text}\n`)
+    },
+    close: () => undefined,
   }
 }
 
-/** Runs a task that reads logs. If it takes long, a terminal gets a progress bar, and a log gets a line now and then. */
+const inBar = (errors: HsmlabIo['errors']): Display => {
+  const bar = new SingleBar({ stream: errors, format: 'Reading {text}', clearOnComplete: true })
+  return {
+    show: (text) => (bar.isActive ? bar.update(0, { text }) : bar.start(1, 0, { text })),
+    close: () => bar.stop(),
+  }
+}
+
+/**
+ * Runs a task that reads logs. If it takes long, a terminal gets a progress bar, and a log gets a line now and then. `now` returns
+ * milliseconds.
+ */
 export const whileReading = async <A>(
   errors: HsmlabIo['errors'],
-  work: (progress?: Progress) => Promise<A>,
+  work: (progress: Progress) => Promise<A>,
+  now: () => number = Date.now,
 ): Promise<A> => {
-  if (errors.isTTY !== true) return work(inLines(errors))
-  const bar = new SingleBar({ stream: errors, format: 'Reading {text}', clearOnComplete: true })
-  const begun = Date.now()
-  let isVisible = false
+  const display = errors.isTTY === true ? inBar(errors) : inLines(errors, now)
+  const dueAt = now() + QUIET_MILLIS[errors.isTTY === true ? 'terminal' : 'log']
   try {
     return await work((log, done, total) => {
-      if (Date.now() - begun < QUIET_MILLIS) return
-      const text = textOf(log, done, total)
-      if (!isVisible) bar.start(1, 0, { text })
-      isVisible = true
-      bar.update(0, { text })
+      if (now() < dueAt) return
+      display.show(`${log}: ${total === undefined ? `${done} records` : `${Math.floor((100 * done) / total)} %`}`, done)
     })
   } finally {
-    bar.stop()
+    display.close()
   }
 }

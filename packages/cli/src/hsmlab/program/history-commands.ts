@@ -73,7 +73,8 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
     .option('--to <TIME>', 'end at this time, including its whole day, minute or second', timeArgument('to'))
     .action(async (options: Selection) => {
       const { auditShow } = await import('../audit/audit.ts')
-      end(await auditShow(instance(options), selectionOf(options), periodOf(options), printing(options)), options)
+      const selection = selectionOf(options)
+      end(await auditShow(instance(options), selection, periodOf(options), printing(options), io.errors), options)
     })
   selecting('tail', 'Print the latest records, and follow new ones until Ctrl-C')
     .option('-n, --lines <N>', 'number of records to print first', wholeNumber(0, 1_000_000), NEWEST_DEFAULT)
