@@ -83,7 +83,8 @@ const valueSetting = (option: Option, node: unknown, folder: string): E.Either<s
     const pitfall = pitfallIn(takesPath(option), each)
     if (pitfall !== undefined) return E.left(pitfall)
     const text = takesPath(option) ? pathOf(each, folder) : textOf(each)
-    if (text === undefined) return E.left(collects(option) ? 'A value, or a list of values.' : 'One value.')
+    if (text === undefined)
+      return E.left(collects(option) ? 'Give a value, or a list of values.' : 'Give exactly one value after the colon.')
     const next = parsed(option, text, value)
     if (E.isLeft(next)) return next
     value = next.right
