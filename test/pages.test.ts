@@ -10,7 +10,9 @@ const pages = [
   'CHANGELOG.md',
   'CONTRIBUTING.md',
   'SECURITY.md',
-  ...['chaos', 'docs', 'examples', 'packages', 'services'].flatMap(filesUnder).filter((path) => path.endsWith('.md')),
+  ...['chaos', 'docs', 'examples', 'packages', 'services', 'test']
+    .flatMap(filesUnder)
+    .filter((path) => path.endsWith('.md')),
 ]
 
 const INDEX = 'docs/README.md'
@@ -121,9 +123,10 @@ test('every test that a page names exists', (t) => {
     )
   const missing = [
     ...FIDELITY,
-    'docs/internals/fault-tests.md',
+    'test/faults/README.md',
     'docs/internals/reliability.md',
-    'docs/internals/vectors.md',
+    'test/README.md',
+    'packages/crypto/test/README.md',
   ].flatMap((page) =>
     [...read(page).matchAll(/`((?:[\w-]+\/)*(?:test|src\/contract)(?:\/[\w./-]+)?)`/g)]
       .map(([, path = '']) => path)
@@ -131,6 +134,18 @@ test('every test that a page names exists', (t) => {
       .map((path) => `${page}: ${path}`),
   )
   t.deepEqual(missing, [])
+})
+
+test("the manual shows no path of hsmlab's own tests", (t) => {
+  const shown = pages
+    .filter((page) => page.startsWith('docs/'))
+    .flatMap(
+      (page) =>
+        proseOf(page)
+          .replaceAll(/<!--.*?-->/gs, '')
+          .match(/`(?:[\w-]+\/)*test\/[\w./-]+`/g) ?? [],
+    )
+  t.deepEqual(shown, [])
 })
 
 const unnamedIn = (page: string, names: ReadonlyArray<string>): ReadonlyArray<string> =>

@@ -28,7 +28,7 @@ Builds, runs tests, and stores each file's output, result and time in ${OUTPUT}.
   --record            store the times of the passed long parts as their usual times
   --no-build          use the programs and libraries of the last build
 
-HSMLAB_SEED is the seed of generated tests. docs/internals/reliability.md lists the variables of the long parts.
+HSMLAB_SEED is the seed of generated tests. test/README.md lists the variables of the long parts.
 Exits with 1 if a test failed or none ran, and with 2 if the arguments are wrong.`
 
 /** @type {(code: number, message: string) => never} */

@@ -69,7 +69,7 @@ export const s3Service = (s3: S3): Service => {
   )
   const options = {
     denied: 'AccessDenied',
-    offers: 'docs/guides/s3.md lists what it has.',
+    offers: 'docs/reference/storage.md lists what it has.',
     edge: s3Edge({ ...s3.env, bucketOf }),
     trail: s3Trail(s3),
     unsupported: UNSUPPORTED,
