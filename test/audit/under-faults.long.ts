@@ -12,8 +12,9 @@ const startRound = auditRounds(sharedOwner(test))
 
 for (const name of faultNames) {
   test.serial(`${name} changes no verdict of the audit`, async (t) => {
-    const { needsNats } = FAULT_PLANS[name]
-    const own = needsNats && (await startOverNats(t))
+    const { needsNats, loses } = FAULT_PLANS[name]
+    // A loss of evidence outlasts a reset, so it would affect the later rounds of a shared instance.
+    const own = needsNats ? await startOverNats(t) : loses && (await startInstance(t))
     if (needsNats && own === undefined) return
     const round = await startRound(t, own)
     if (round !== undefined) await checkUnder(t, round, name)

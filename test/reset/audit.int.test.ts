@@ -130,7 +130,7 @@ test('the findings after a suite cover all its tests, and no key that a test use
   const incomplete = await hsmlab('audit', 'findings', '--fail-on', 'never')
   t.is(incomplete.status, 1)
   t.regex(incomplete.text, /INCOMPLETE: The findings of 1 discarded period are not all known/)
-  t.notRegex(incomplete.text, /unused-key/)
+  t.notRegex(incomplete.text, /unused-key: /)
 })
 
 test('the findings under hsmlab run cover the instances that it has lent', async (t) => {

@@ -80,7 +80,7 @@ export const evaluateFacts = (
   ]
   const all = [...current, ...findingsOfDiscarded(discarded, current)].sort((a, b) => rankOf(a) - rankOf(b))
   const lacking = [
-    ...undecidedRulesOf(facts),
+    ...undecidedRulesOf(facts, lacksUses),
     ...unreadSettings.map((why) =>
       undecidedRule('availability-check-off', 'settings', `A client's settings are not evaluated: ${why}`),
     ),

@@ -248,6 +248,5 @@ export const kmsFindings = (all: Facts, skipsUnused: boolean): ReadonlyArray<Fin
   ]
 }
 
-/** Whether only a gap in the record of calls keeps a key from being reported as unused. */
-export const mayBeUnused = (key: KmsKeyFacts): boolean =>
-  key.key.manager === 'CUSTOMER' && key.mayLackUses === true && unused(key).length > 0
+/** Whether the key is unused, unless the record of calls has a gap. */
+export const mayBeUnused = (key: KmsKeyFacts): boolean => key.key.manager === 'CUSTOMER' && unused(key).length > 0

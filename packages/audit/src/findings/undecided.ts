@@ -13,13 +13,15 @@ export const undecidedRule = (rule: RuleName, source: string, why: string): Unde
   why,
 })
 
-/** The rules that may have a finding whose evidence is lost. */
-export const undecidedRulesOf = (facts: Facts): ReadonlyArray<UndecidedRule> => {
+/** The rules that may have a finding whose evidence is lost. `lacksUses`: discarded history may have used any key. */
+export const undecidedRulesOf = (facts: Facts, lacksUses: boolean): ReadonlyArray<UndecidedRule> => {
   const { broken, gaps = [], lostReads = [], clusters, kmsKeys } = facts
+  const hasLoss = gaps.length + broken.length > 0
   const hasUnknownUse = clusters.some((cluster) =>
-    [...cluster.keys.values()].some((key) => !key.hasAllUses && seemsUnused(cluster, key)),
+    [...cluster.keys.values()].some((key) => (lacksUses || (hasLoss && !key.hasAllUses)) && seemsUnused(cluster, key)),
   )
-  const isUnusedHidden = (hasUnknownUse && gaps.length + broken.length > 0) || kmsKeys.some(mayBeUnused)
+  const isUnusedHidden =
+    hasUnknownUse || kmsKeys.some((key) => (lacksUses || key.mayLackUses === true) && mayBeUnused(key))
   return [
     ...broken
       .filter((each) => !isCurrent(each))

@@ -79,8 +79,13 @@ test('a report covers discarded history, and is incomplete after an unevaluated 
     const report = right(await findings(root, options))
     t.deepEqual(ofKeys(report), [...expected])
     t.is(report.isIncomplete !== true, isComplete)
+    const isDecided = ofKeys(report).includes('unused-key/idle')
+    t.deepEqual(
+      report.undecided?.map(({ id }) => id),
+      isDecided ? undefined : ['unused-key/missing:uses'],
+    )
     t.like(findingsSarif(report, { version: '', uri: '' }), {
-      runs: [{ invocations: [{ executionSuccessful: isComplete }] }],
+      runs: [{ invocations: [{ executionSuccessful: isComplete && isDecided }] }],
     })
   }
   put(root, 'resets.json', '{')
