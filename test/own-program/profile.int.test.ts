@@ -27,5 +27,6 @@ test('planted habits get warnings and exceed a limit, and no output has the PIN'
     ['json', 'html'].map((type) => readFile(home.file(`hsmlab-reports/profile.${type}`), 'utf8')),
   )
   t.deepEqual(JSON.parse(json), profile)
+  t.regex(page, /repeated-search: habits\.py</)
   t.false([result.text, json, page].some((text) => text.includes(PIN)))
 })

@@ -22,8 +22,8 @@ const badgeOf = (profile: Profile): Markup => {
     : html`<span class="badge">Command failed</span>`
 }
 
-const warningCard = ({ rule, subject, evidence, advice }: Warning, index: number): Markup =>
-  html`<h3>${index + 1}. ${rule}: ${subject}</h3>
+const warningCard = ({ rule, subject, script, evidence, advice }: Warning, index: number): Markup =>
+  html`<h3>${index + 1}. ${rule}: ${script ?? subject}</h3>
     <section class="card warning">
       <p>${evidence}</p>
       <p><b>Advice.</b> ${advice}</p>

@@ -25,8 +25,17 @@ export const RULES = [
 ] as const
 type Rule = (typeof RULES)[number]
 
-/** `subject` is the program, call, quota, leniency or extension. `atMicros` is the Unix time of the evidence, if it has one. */
-export type Warning = Readonly<{ rule: Rule; subject: string; evidence: string; advice: string; atMicros?: number }>
+export type Warning = Readonly<{
+  rule: Rule
+  /** The program, call, quota, leniency or extension. */
+  subject: string
+  /** What the program runs, if it is an interpreter. */
+  script?: string
+  evidence: string
+  advice: string
+  /** The Unix time of the evidence, if it has one. */
+  atMicros?: number
+}>
 
 /** Fewer repetitions are no habit. The share allows for several operations in one request of a server. */
 const REPEATED = { count: 10, share: 0.25 }
@@ -71,7 +80,7 @@ const leakText = ({ left, atReset, grown }: HeldPeaks, what: string, leftMax: nu
 }
 
 const ofProgram = (usage: ProgramUsage): ReadonlyArray<Warning> => {
-  const { program, starts, operations, afterRepeatedSearch, afterRepeatedLogin } = usage
+  const { program, script, starts, operations, afterRepeatedSearch, afterRepeatedLogin } = usage
   const name = programName(usage)
   const ofAll = `of its ${countText(operations, 'operation')}.${starts > 1 ? ` It initialized the library ${starts} times.` : ''}`
   const sessions = leakText(usage.heldSessions, 'session', LEAK.sessions)
@@ -86,7 +95,7 @@ const ofProgram = (usage: ProgramUsage): ReadonlyArray<Warning> => {
       warning('repeated-login', program, `${name} logged in again before ${afterRepeatedLogin} ${ofAll}`),
     sessions !== undefined && warning('session-leak', program, `${name} did not close ${sessions}`),
     keys !== undefined && warning('session-key-leak', program, `${name} did not destroy ${keys}`),
-  ].filter((each) => each !== false)
+  ].flatMap((each) => (each === false ? [] : { ...each, ...(script !== undefined && { script }) }))
 }
 
 /** A habit in one instance gets a warning even if a careful program of the same name dilutes it in the sums. */
