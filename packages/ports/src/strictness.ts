@@ -83,9 +83,14 @@ export const OF_ONE_REPORT: ReadonlyArray<Leniency> = [
   'change-during-join',
 ]
 
-/** The end of every message with which strict mode refuses a request. The Java and C clients have the same text. */
-export const ruleNote = (rule: Leniency): string =>
-  `[strict rule ${rule}${OF_ONE_REPORT.includes(rule) ? ', which rests on a single report' : ''}; --allow-rule turns it off]`
+/**
+ * The note in every message with which strict mode refuses a request. The Java and C clients have the same text. A `hint` without a full
+ * stop follows the note: it ends with a command or a setting, which users copy up to the end of the line.
+ */
+export const ruleNote = (rule: Leniency, hint = ''): string => {
+  const note = `[strict rule ${rule}${OF_ONE_REPORT.includes(rule) ? ', which rests on a single report' : ''}; --allow-rule turns it off]`
+  return hint.endsWith('.') ? `${hint} ${note}` : `${note} ${hint}`.trim()
+}
 
 /** Adds the note to the hint of a client's failure. Its message stays, because it may be AWS's. */
 export const byRule = <F extends Readonly<{ message: string; cure?: string | undefined }>>(
@@ -93,7 +98,7 @@ export const byRule = <F extends Readonly<{ message: string; cure?: string | und
   failure: F,
 ): F => ({
   ...failure,
-  cure: `${failure.cure ?? ''} ${ruleNote(rule)}`.trim(),
+  cure: ruleNote(rule, failure.cure),
 })
 
 /** Like `byRule`, for a result. */

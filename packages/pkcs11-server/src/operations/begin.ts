@@ -124,7 +124,7 @@ const NO_DECRYPTION: Pick<Application, 'decrypt'> = {
     refuse(
       'CKR_ENCRYPTED_DATA_INVALID',
       'A FIPS cluster does not decrypt with PKCS#1 v1.5.',
-      `Use CKM_RSA_PKCS_OAEP. ${NON_FIPS_HINT} ${ruleNote('pkcs1-decryption')}`,
+      ruleNote('pkcs1-decryption', `Use CKM_RSA_PKCS_OAEP. ${NON_FIPS_HINT}`),
     ),
 }
 
