@@ -8,6 +8,7 @@ import { hsmsOf } from '../support/cluster.ts'
 import { ADMIN, type Instance, type Owner, PIN } from '../support/instance.ts'
 import { labelsOf } from '../support/nats-services.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
+import { until } from '../support/until.ts'
 
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
@@ -33,6 +34,11 @@ export const openScene = async (t: Owner, instance: Instance, listen: string): P
   await s3.putObject({ Bucket: 'kept', Key: 'small', Body: 'before' })
   await s3.putObject({ Bucket: 'kept', Key: 'large', Body: Buffer.alloc(LARGE_SIZE) })
   await kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext: Buffer.from('connects the key store') })
+  // An HSM that answers late, as on a busy machine, gets kmsuser in the background.
+  await until(
+    () => instance.cloudhsmCli(ADMIN, 'user', 'list'),
+    ({ status, text }) => status === 0 && !text.includes('inconsistent'),
+  )
   const hsmIds = (await hsmsOf(instance)).map(({ hsmId }) => hsmId)
   const [hsm] = hsmIds
   if (hsm === undefined) throw new Error('the cluster has no HSM')
