@@ -34,7 +34,7 @@ type Profile = Readonly<{ calls: ReadonlyArray<Readonly<{ name: string; count: n
 export const makeProject = async (t: Owner, variables: NodeJS.ProcessEnv = {}): Promise<Project> => {
   const home = await makeHome(t)
   const { file, folder } = home
-  for (const name of ['tmp', 'node_modules/.bin']) await mkdir(file(name), { recursive: true })
+  for (const name of ['.tmp', 'node_modules/.bin']) await mkdir(file(name), { recursive: true })
   await symlink(root, file('node_modules/hsmlab'))
   await symlink(join(root, 'node_modules/@aws-sdk'), file('node_modules/@aws-sdk'))
   await symlink(bin('hsmlab'), file('node_modules/.bin/hsmlab'))
@@ -50,7 +50,8 @@ export const makeProject = async (t: Owner, variables: NodeJS.ProcessEnv = {}): 
   const url = `http://127.0.0.1:${(stray.address() as AddressInfo).port}`
   const env = {
     ...process.env,
-    TMPDIR: file('tmp'),
+    // Test runners search a visible folder, in which the files of an instance come and go.
+    TMPDIR: file('.tmp'),
     AWS_PROFILE: 'production',
     AWS_CONFIG_FILE: file('aws-config'),
     AWS_EC2_METADATA_DISABLED: 'true',
@@ -89,7 +90,7 @@ export const makeProject = async (t: Owner, variables: NodeJS.ProcessEnv = {}): 
       const { calls } = JSON.parse(text) as Profile
       return { ...result, countOf: (call) => calls.find(({ name }) => name === call)?.count ?? 0 }
     },
-    instanceFolders: async () => (await readdir(file('tmp'))).filter((name) => name.startsWith('hsmlab')),
+    instanceFolders: async () => (await readdir(file('.tmp'))).filter((name) => name.startsWith('hsmlab')),
   }
 }
 

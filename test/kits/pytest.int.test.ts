@@ -148,6 +148,17 @@ test.serial('no instance starts for --collect-only, or for a project without --h
   t.regex((await other?.pytest())?.text ?? '', /needs the option --hsmlab.*1 passed, 1 error/s)
 })
 
+test.serial('the collection leaves out the folder of an instance when TMPDIR is inside the project', async (t) => {
+  const project = await pytestProject(t, { TMPDIR: 'build-files' })
+  if (project === undefined) return
+  await project.write('build-files/hsmlab-run-tests/test_own.py', 'def test_own(): pass\n')
+  await project.write(
+    'conftest.py',
+    'import os, pathlib\npathlib.Path(os.environ["HSMLAB_DATA"], "test_inside.py").write_text("assert False")\n',
+  )
+  t.regex((await project.pytest('--hsmlab')).text, /= 1 passed/)
+})
+
 test.serial('a start that fails is reported with its cause, also by workers', async (t) => {
   const project = await pytestProject(t, { PATH: dirname(NODE) })
   if (project === undefined) return

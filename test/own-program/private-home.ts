@@ -17,13 +17,13 @@ const SEARCH_MILLIS_MAX = 600_000
 /** A home in which `hsmlab` uses a separate temporary folder. */
 export const privateHome = async (t: Owner, more: NodeJS.ProcessEnv = {}): Promise<PrivateHome> => {
   const home = await makeHome(t)
-  await mkdir(home.file('tmp'))
-  const options = { cwd: home.folder, env: { ...process.env, TMPDIR: home.file('tmp'), ...more } }
+  await mkdir(home.file('.tmp'))
+  const options = { cwd: home.folder, env: { ...process.env, TMPDIR: home.file('.tmp'), ...more } }
   return {
     ...home,
     hsmlab: (...args): Promise<CommandResult> =>
       run(NODE, [bin('hsmlab'), ...args], { ...options, millisMax: SEARCH_MILLIS_MAX }),
     launch: (...args) => launch(NODE, [bin('hsmlab'), ...args], options),
-    leftBehind: () => readdir(home.file('tmp')),
+    leftBehind: () => readdir(home.file('.tmp')),
   }
 }

@@ -2,6 +2,7 @@
 
 import contextlib
 import os
+import re
 import sys
 
 import pytest
@@ -18,6 +19,7 @@ CLEANUP = pytest.StashKey[contextlib.ExitStack]()
 
 # With these options, pytest runs no test and no fixture.
 LISTINGS = ["collectonly", "help", "version", "markers", "showfixtures", "show_fixtures_per_test", "setupplan", "cacheshow"]
+INSTANCE_FOLDER = re.compile(r"hsmlab-run-[0-9a-f]{12}")
 NOT_ENABLED = "The fixture hsmlab needs the option --hsmlab. Add this line to pytest's configuration: addopts = --hsmlab"
 
 
@@ -103,6 +105,11 @@ def pytest_sessionstart(session):
     messages = config.stash[INSTANCE]._take_messages() if INSTANCE in config.stash else ""
     if messages and os.environ.get("PYTEST_XDIST_WORKER", "gw0") == "gw0":
         print(messages, file=sys.stderr)
+
+
+def pytest_ignore_collect(collection_path):
+    """TMPDIR may be inside the project, and the collection fails on a file that an instance has just removed."""
+    return True if INSTANCE_FOLDER.fullmatch(collection_path.name) else None
 
 
 @pytest.hookimpl(tryfirst=True)
