@@ -6,8 +6,8 @@ import { newWorld } from '../src/cluster/world.ts'
 import { newKmsMachine } from '../src/kms/kms-machine.ts'
 import { ground } from '../src/ground.ts'
 
-/** Uses alias/hsmlab with one HSM, starts the others, and kills the first one `millis` later. */
-const useAfterLoss = async (millis: number): Promise<string> => {
+/** Uses alias/hsmlab with one HSM, starts the others, and kills `victim` `millis` later. */
+const useAfterLoss = async (victim: 'first HSM' | 'controller', millis: number): Promise<string> => {
   const world = newWorld(ground, 'first-use', 'stand-in')
   const options = { syncPeriodMillis: 500, waivedFor: [], hasSecondProxy: false, snapshots: true }
   const { cluster, image } = await drive(world, buildCluster(world, options))
@@ -25,10 +25,18 @@ const useAfterLoss = async (millis: number): Promise<string> => {
   await world.clock.advance(2000)
   for (const machine of others) machine.start()
   await world.clock.advance(millis)
-  first?.killProcess()
+  if (victim === 'controller') cluster.controller.killProcess()
+  else first?.killProcess()
   return `${before}, ${await use()}`
 }
 
 test('alias/hsmlab survives the loss of its first HSM while the others are getting kmsuser', async (t) => {
-  for (let millis = 40; millis < 260; millis += 9) t.is(await useAfterLoss(millis), 'works, works', `${millis} ms`)
+  for (let millis = 40; millis < 260; millis += 9)
+    t.is(await useAfterLoss('first HSM', millis), 'works, works', `${millis} ms`)
+})
+
+test('alias/hsmlab works without the controller after further HSMs have got kmsuser', async (t) => {
+  for (const millis of [100, 200, 500, 3000]) {
+    t.is(await useAfterLoss('controller', millis), 'works, works', `${millis} ms`)
+  }
 })

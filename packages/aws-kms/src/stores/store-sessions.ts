@@ -26,7 +26,7 @@ export interface StoreSessions {
   /** The number of Availability Zones in which the store's session reaches an HSM now. */
   readonly reachedZones: (storeId: string) => number
   readonly close: (storeId: string) => Promise<void>
-  /** Like `close`, but also ends a login that is in progress. */
+  /** Ends the store's login, also one that is in progress, and its calls. The next call logs in again. */
   readonly renew: (storeId: string) => Promise<void>
   readonly closeAll: () => Promise<void>
 }
@@ -59,15 +59,12 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
     await session?.client.close()
   }
 
-  const open = async (store: KeyStore, enter: typeof logIn): Promise<SessionResult> => {
-    const { storeId, clusterId, trustAnchor, attachment, account } = store
-    await close(storeId)
-    const client = openClient({ clusterId, trustAnchor }, placesOf(attachment, account))
+  const enterWith = async (client: ClusterClient, store: KeyStore, enter: typeof logIn): Promise<SessionResult> => {
     const application = openKmsApplication(client)
     const entered = await enter(application, passwordsOf(kmsOf(), store))
     if (E.isRight(entered)) {
       const session = { client, application }
-      sessions.set(storeId, session)
+      sessions.set(store.storeId, session)
       return E.right(session)
     }
     await application.close()
@@ -75,12 +72,26 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
     return entered
   }
 
+  const open = async (store: KeyStore, enter: typeof logIn): Promise<SessionResult> => {
+    const { storeId, clusterId, trustAnchor, attachment, account } = store
+    await close(storeId)
+    return enterWith(openClient({ clusterId, trustAnchor }, placesOf(attachment, account)), store, enter)
+  }
+
+  /** Keeps the client, because a new one must ask the controller for the HSMs, and the controller may be down. */
+  const logInAgain = async (store: KeyStore, { client, application }: Session): Promise<SessionResult> => {
+    sessions.delete(store.storeId)
+    await application.close()
+    return enterWith(client, store, logIn)
+  }
+
   const sessionOf = (store: KeyStore): Session | Promise<SessionResult> => {
     const session = sessions.get(store.storeId)
     if (session?.application.loggedIn() !== undefined) return session
     const before = opening.get(store.storeId)
     if (before !== undefined) return before
-    const next = open(store, logIn).finally(() => opening.delete(store.storeId))
+    const login = session === undefined ? open(store, logIn) : logInAgain(store, session)
+    const next = login.finally(() => opening.delete(store.storeId))
     opening.set(store.storeId, next)
     return next
   }
@@ -88,7 +99,7 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
   const renew = async (storeId: string): Promise<void> => {
     // The result of that login goes to the calls that wait for it.
     void (await opening.get(storeId))
-    await close(storeId)
+    await sessions.get(storeId)?.application.close()
   }
 
   const closeAll = async (): Promise<void> => {
