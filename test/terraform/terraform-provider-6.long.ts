@@ -80,6 +80,7 @@ for (const [how, names, expectedOutput] of [
   ['does not know', '', /^http:\/\/127\.0\.0\.1:\d+\/%25\//m],
 ] as const) {
   test(`provider 6 sets and changes the tags of a bucket on a machine that ${how} the account's host name`, async (t) => {
+    t.timeout(2 * APPLY_MILLIS_MAX)
     if (optionalTool(t, 'root') === undefined || !hasTools(t, 'unshare', 'mount')) return
     const prepared = await prepare(t)
     if (prepared === undefined) return
@@ -87,7 +88,7 @@ for (const [how, names, expectedOutput] of [
     await writeFile(join(cwd, 'main.tf'), BUCKET)
     await writeFile(join(cwd, 'hosts'), `127.0.0.1 localhost ${names}\n`)
     const args = ['--mount', '--propagation', 'private', SH, '-c', WITH_HOSTS, 'sh', NODE, bin('hsmlab'), terraform]
-    const { text } = await run(toolOf(t, 'unshare'), args, { cwd, env })
+    const { text } = await run(toolOf(t, 'unshare'), args, { cwd, env, millisMax: APPLY_MILLIS_MAX })
     t.regex(text, expectedOutput)
     t.regex(text, /1 added[^]*1 changed[^]*No changes\./)
     t.is(await aws('s3api', 'get-bucket-tagging', '--bucket', 'tagged'), 'TAGSET\tb\t3')
