@@ -90,7 +90,7 @@ test('chaos run starts no scenario if a later argument is invalid', async (t) =>
   const cases = [
     ['sh job', /put -- before it/],
     ['--junit aws-config/a.xml', /Cannot create the folder/],
-    ['--html tmp', /is a folder/],
+    ['--html node_modules', /is a folder/],
   ] as const
   for (const [args, message] of cases) {
     const { status, text } = await type(SH, '-c', `node_modules/.bin/hsmlab chaos run --fresh az-outage ${args}`)
