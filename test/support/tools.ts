@@ -141,6 +141,8 @@ const finders = {
   jest: inRunners('jest/bin/jest.js'),
   junit5: () => ['/usr/share/java/junit-platform-console.jar'].find((file) => existsSync(file)),
   keytool: () => onPath('keytool'),
+  /** The folder of the packages early-kms, nock and msw. */
+  'kit clients': inTools('kit-clients/node_modules'),
   knotd: inSbin('knotd'),
   'nats-server': findNatsServer,
   /** The folder of the packages npm10, npm12 and pnpm. */
