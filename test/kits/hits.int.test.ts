@@ -9,7 +9,7 @@ import { makeProject } from './project.ts'
 const SUGGESTION = /did you mean ThrottlingException/
 const OUTAGE = /1 fault hit no call\.\s+- kill-az/
 
-test('pytest checks the fault of a fixture at the end of its scope, and refuses a client from before the start', async (t) => {
+test('pytest checks the fault of a fixture at the end of its scope, and redirects a client from before the start', async (t) => {
   if (!hasTools(t, 'pytest with PyKCS11', 'boto3')) return
   const project = await makeProject(t, {
     PYTHONPATH: `${join(root, 'packages/testing/pytest')}:${toolOf(t, 'boto3')}`,
@@ -17,7 +17,8 @@ test('pytest checks the fault of a fixture at the end of its scope, and refuses 
   })
   await project.copy('test/kits/python/test_hits.py')
   await project.write('hsmlab.yaml', 'require-hit: true')
-  const client = 'boto3.client("kms", "us-east-1", endpoint_url=os.environ["AWS_ENDPOINT_URL"])'
+  const client =
+    'boto3.client("kms", "us-east-1", endpoint_url=os.environ["AWS_ENDPOINT_URL"], aws_access_key_id="a", aws_secret_access_key="b")'
   await project.write('conftest.py', `import boto3, os\nearly = ${client}\npytest_plugins = ["pytest_hsmlab.plugin"]\n`)
   const { text } = await project.run(toolOf(t, 'pytest with PyKCS11'), '-B', '-m', 'pytest', '--hsmlab')
   for (const part of [/= 7 passed, 1 skipped, .*1 error/, OUTAGE, /None of these calls used the HSMs/, SUGGESTION])
@@ -25,13 +26,14 @@ test('pytest checks the fault of a fixture at the end of its scope, and refuses 
   t.is(project.strayRequests(), 0)
 })
 
-test('JUnit checks the fault of a class at its end, and starts before a static client', async (t) => {
+test('JUnit checks the fault of a class at its end, and sets its properties from before a static client until the exit', async (t) => {
   if (!hasTools(t, 'junit5', 'cloudhsm-jce.jar')) return
   const project = await makeProject(t)
   await project.copy('test/kits/java/HitsTest.java')
   await compile(t, project, 'HitsTest.java')
   const { text } = await project.run(toolOf(t, 'java'), '-Dhsmlab.options=--require-hit', ...launcher('HitsTest'))
-  for (const part of [/ 2 tests successful/, / 1 containers failed/, OUTAGE, SUGGESTION]) t.regex(text, part)
+  for (const part of [/ 2 tests successful/, / 1 containers failed/, OUTAGE, SUGGESTION, /kept at exit: true/])
+    t.regex(text, part)
 })
 
 const NODE_SUITE = `import assert from 'node:assert/strict'

@@ -51,9 +51,15 @@ test.serial('the suite of the manual runs with two workers, and a profile counts
   if (project === undefined) return
   await project.writeFilesOf(PAGE)
   await project.write('conftest.py', CONFTEST)
-  const { status, text, countOf } = await project.profile(project.python, ...PYTEST, '-n2', '--junitxml=junit.xml')
+  const { status, text, countOf } = await project.profile(
+    project.python,
+    ...PYTEST,
+    '--hsmlab',
+    '-n2',
+    '--junitxml=junit.xml',
+  )
   t.is(status, 1, text)
-  t.is(missingOutput(PAGE, 'pytest -n 2', text), undefined, text)
+  t.is(missingOutput(PAGE, 'pytest --hsmlab -n 2 test_orders.py', text), undefined, text)
   t.regex((await project.results())['test_this_one_is_refused'] ?? '', /Fix: +Enable it with/)
   t.deepEqual([countOf('kms:Encrypt'), countOf('kms:Decrypt'), countOf('kms:ScheduleKeyDeletion')], [2, 2, 1])
   const imports = (await readFile(project.file('imports'), 'utf8')).trim().split('\n')
@@ -67,7 +73,7 @@ test.serial('the first test of the manual fails without its retry', async (t) =>
   await project.writeFilesOf(PAGE)
   await project.removeRetry('test_orders.py')
   t.regex(
-    (await project.pytest('-k', 'survives')).text,
+    (await project.pytest('--hsmlab', '-k', 'survives')).text,
     /kms:Decrypt: KMSInvalidStateException.*1 failed, 2 deselected/s,
   )
 })
@@ -137,15 +143,19 @@ test.serial('no instance starts for --collect-only, or for a project without --h
   if (project === undefined) return
   await project.writeFilesOf(PAGE)
   await project.write('conftest.py', CONFTEST)
-  const collected = await project.pytest('--collect-only', '-o', 'hsmlab_command=./missing')
+  const collected = await project.pytest('--hsmlab', '--collect-only', '-o', 'hsmlab_command=./missing')
   t.regex(collected.text, /3 tests collected/)
 
-  const other = await pytestProject(t)
+  const other = await pytestProject(t, { AWS_PROFILE: 'default' })
+  await other?.writeFilesOf(PAGE)
   await other?.write(
     'test_other.py',
-    'import os\ndef test_plain(): assert os.environ["AWS_PROFILE"] == "production"\ndef test_asks(hsmlab): pass\n',
+    'import os\ndef test_plain(): assert os.environ["AWS_PROFILE"] == "default"\ndef test_asks(hsmlab): pass\n',
   )
-  t.regex((await other?.pytest())?.text ?? '', /needs the option --hsmlab.*1 passed, 1 error/s)
+  t.regex(
+    (await other?.pytest())?.text ?? '',
+    /needs the option --hsmlab.*: pytest --hsmlab test_other\.py\n.*1 passed, 3 skipped, 1 error/s,
+  )
 })
 
 test.serial('the collection leaves out the folder of an instance when TMPDIR is inside the project', async (t) => {

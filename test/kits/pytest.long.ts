@@ -34,8 +34,11 @@ for (const [name, sourceFor] of Object.entries(SOURCES)) {
     await project.writeFilesOf(PAGE)
     const env = { ...project.env, PYTHONPATH: [project.file('site'), toolOf(t, 'boto3')].join(delimiter) }
     for (const round of ['first', 'second']) {
-      const { text } = await run(python, ['-m', 'pytest', '-n', '2'], { cwd: project.folder, env })
-      t.is(missingOutput(PAGE, 'pytest -n 2', text), undefined, `${round} run: ${text}`)
+      const { text } = await run(python, ['-m', 'pytest', '--hsmlab', '-n', '2', 'test_orders.py'], {
+        cwd: project.folder,
+        env,
+      })
+      t.is(missingOutput(PAGE, 'pytest --hsmlab -n 2 test_orders.py', text), undefined, `${round} run: ${text}`)
     }
     t.deepEqual([project.strayRequests(), await project.instanceFolders()], [0, []])
   })

@@ -176,6 +176,8 @@ const finders = {
   /** The client of PostgreSQL. */
   psql: () => onPath('psql'),
   /** Debian's Python. */
+  /** A Python with recent versions of pytest and botocore, and with moto, vcr and other mocks. */
+  'pytest with mocks': inTools('pytest-mocks/bin/python3'),
   'pytest with PyKCS11': debianPythonWith('pytest, PyKCS11'),
   'pytest with xdist': debianPythonWith('pytest, PyKCS11, xdist, pip'),
   python3: () => onPath('python3'),

@@ -14,6 +14,16 @@ class HitsTest {
 
   @RegisterExtension static final HsmlabExtension HSMLAB = new HsmlabExtension();
 
+  static {
+    Runtime.getRuntime().addShutdownHook(new Thread(HitsTest::reportAtExit));
+  }
+
+  private static void reportAtExit() {
+    // Shutdown hooks run in parallel, and the extension's hook stops the instance.
+    ProcessHandle.current().children().forEach(child -> child.onExit().join());
+    System.out.println("kept at exit: " + EARLY_ENDPOINT.equals(System.getProperty("aws.endpointUrlKms")));
+  }
+
   @BeforeAll
   static void outage() {
     HSMLAB.inject("kill-az", Map.of("zone", "us-east-1a"));

@@ -3,7 +3,6 @@
 import boto3
 import pytest
 from conftest import early
-from pytest_hsmlab import HsmlabError
 
 kms = boto3.client("kms")
 
@@ -18,9 +17,8 @@ def slow_kms(hsmlab):
     hsmlab.inject("aws", action="kms:ListKeys", latency="1ms")
 
 
-def test_an_early_client_is_refused():
-    with pytest.raises(HsmlabError, match="created before hsmlab started"):
-        early.list_keys()
+def test_an_early_client_reaches_the_cluster():
+    assert early.describe_key(KeyId="alias/hsmlab")
 
 
 def test_no_call_is_expected(hsmlab):

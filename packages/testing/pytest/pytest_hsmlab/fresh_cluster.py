@@ -186,6 +186,12 @@ class FreshCluster:
     def pytest_runtest_protocol(self, nextitem):
         self.next_item = nextitem
 
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_sessionfinish(self):
+        """After -x or Ctrl-C, pytest ends the remaining fixtures in this hook, where a failed check of their faults would crash it."""
+        for fixture in self.fixtures.values():
+            fixture.is_cut_short = True
+
     def missed_after(self, item, report):
         """The tests of a shared group may hit each other's faults, so the last one reports them."""
         is_last = self.next_item is None or unit_of(self.next_item) is not unit_of(item)
@@ -201,6 +207,9 @@ class FreshCluster:
             refusals = self.instance("GET", "refusals")["summary"].rstrip() if report.failed else ""
         except HsmlabError as error:
             missed, refusals = {"summary": str(error), "isFailure": False}, ""
+        except (Exception, pytest.fail.Exception) as error:
+            # An exception in this hook would end the whole session.
+            missed, refusals = {"summary": f"hsmlab could not check this test, perhaps because of a mock: {error!r}", "isFailure": True}, ""
         text = f"{refusals}\n\n{missed['summary']}".strip()
         if not text or text in str(report.longrepr):
             return

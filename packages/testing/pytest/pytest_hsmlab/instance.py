@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import os
 import re
 import shutil
 import subprocess
 import tempfile
-import urllib.error
-import urllib.parse
-import urllib.request
 import warnings
 from datetime import timedelta
-from http.client import HTTPException
 from pathlib import Path
+from time import sleep
 from typing import Any
+from urllib.parse import quote
 
-CALL_SECONDS_MAX = 300
+from .channel import Channel
+
+POLLS_PER_SECOND = 50
 STOP_SECONDS_MAX = 60
 # A dying instance closes its connections shortly before its command exits.
 EXIT_SECONDS_MAX = 2
@@ -95,6 +94,7 @@ class Hsmlab:
             self.environment = json.loads(line)
         except ValueError:
             raise HsmlabError(f"hsmlab did not start. {self._stop() or line.decode(errors='replace')}") from None
+        self._channel = Channel(self.environment["HSMLAB_API_URL"], self.environment["HSMLAB_API_TOKEN"])
 
     @property
     def region(self) -> str:
@@ -107,21 +107,13 @@ class Hsmlab:
     def __call__(self, method: str, path: str, body: Any = None) -> Any:
         """Calls the HTTP API, as in `hsmlab("GET", "status")`. Raises `HsmlabError` with the reason of a rejection."""
         __tracebackhide__ = True
-        request = urllib.request.Request(
-            f"{self.environment['HSMLAB_API_URL']}/v1/{path}",
-            method=method,
-            data=None if body is None else json.dumps(body).encode(),
-            headers={"Authorization": f"Bearer {self.environment['HSMLAB_API_TOKEN']}", "Content-Type": "application/json"},
-        )
         try:
-            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=CALL_SECONDS_MAX) as response:
-                return json.load(response)
-        except urllib.error.HTTPError as rejection:
-            with rejection:
-                message = json.load(rejection)["message"]
-        except (OSError, HTTPException) as cause:
-            message = self._why_no_answer(cause)
-        raise HsmlabError(message)
+            status, result = self._channel.call(method, path, body)
+        except OSError as cause:
+            raise HsmlabError(self._why_no_answer(cause)) from None
+        if status >= 300:
+            raise HsmlabError(result["message"])
+        return result
 
     def inject(self, fault: str, *, duration: timedelta | None = None, **options: Any) -> str:
         """Injects a fault of `hsmlab chaos`, and returns its id. `--one-way` is `one_way=True`, and `--from` is `from_`."""
@@ -142,7 +134,7 @@ class Hsmlab:
     def heal(self, what: str | None = None) -> None:
         """Heals all faults, or those with this id, place or kind."""
         __tracebackhide__ = True
-        self("DELETE", "faults" if what is None else f"faults/{urllib.parse.quote(what, safe='')}")
+        self("DELETE", "faults" if what is None else f"faults/{quote(what, safe='')}")
 
     def forward_clock(self, duration: timedelta, *, keep_sessions: bool = False) -> None:
         """Moves the simulated time forward, and returns when the work that became due is done. `keep_sessions` spares role sessions."""
@@ -158,19 +150,23 @@ class Hsmlab:
         self._printed_bytes = self._stderr.tell()
         return messages
 
+    def _exits_within(self, seconds: int) -> bool:
+        """`Popen.wait` reads a clock that a test may have frozen."""
+        for _ in range(seconds * POLLS_PER_SECOND):
+            if self._process.poll() is not None:
+                return True
+            sleep(1 / POLLS_PER_SECOND)
+        return False
+
     def _why_no_answer(self, cause: Exception) -> str:
-        with contextlib.suppress(subprocess.TimeoutExpired):
-            self._process.wait(EXIT_SECONDS_MAX)
-        if self._process.returncode is None:
+        if not self._exits_within(EXIT_SECONDS_MAX):
             return f"hsmlab does not answer: {cause}. {self._messages()}".strip()
         return f"hsmlab has stopped with the exit code {self._process.returncode}. {self._messages()}".strip()
 
     def _stop(self) -> str:
         """Stops the instance, and returns its standard error."""
         self._process.stdin.close()
-        try:
-            self._process.wait(STOP_SECONDS_MAX)
-        except subprocess.TimeoutExpired:
+        if not self._exits_within(STOP_SECONDS_MAX):
             self._process.terminate()
         self._process.stdout.close()
         with self._stderr:

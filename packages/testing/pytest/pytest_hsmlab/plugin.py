@@ -8,19 +8,21 @@ import sys
 import pytest
 
 from . import environment
+from .botocore_patches import BOTOCORE_PATCHES
 from .fresh_cluster import FreshCluster
+from .guard import GUARD
 from .instance import Hsmlab, HsmlabError, find_command
 from .units import SHARED, name_of, unit_of
 
 INSTANCE = pytest.StashKey[Hsmlab]()
 START_FAILURE = pytest.StashKey[str]()
-# Closes everything that the plug-in has started or changed.
+# Closes everything that the plug-in has started or changed, except the guard.
 CLEANUP = pytest.StashKey[contextlib.ExitStack]()
 
 # With these options, pytest runs no test and no fixture.
 LISTINGS = ["collectonly", "help", "version", "markers", "showfixtures", "show_fixtures_per_test", "setupplan", "cacheshow"]
 INSTANCE_FOLDER = re.compile(r"hsmlab-run-[0-9a-f]{12}")
-NOT_ENABLED = "The fixture hsmlab needs the option --hsmlab. Add this line to pytest's configuration: addopts = --hsmlab"
+NOT_ENABLED = "The fixture hsmlab needs the option --hsmlab. Run the tests that use hsmlab on their own: pytest --hsmlab {path}"
 
 
 def pytest_addoption(parser):
@@ -53,17 +55,17 @@ def _start(config):
     environment.remove_placeholders()
     try:
         instance = Hsmlab(_command(config), config.getini("hsmlab_options"), config.rootpath)
-    except HsmlabError as error:
+    except Exception as error:
+        message = str(error) if isinstance(error, HsmlabError) else f"hsmlab did not start: {error!r}. Check hsmlab_command and hsmlab_options."
         if "PYTEST_XDIST_WORKER" not in os.environ:
-            raise pytest.UsageError(str(error)) from None
+            raise pytest.UsageError(message) from None
         # xdist would report a crash and start the worker again, so the collection reports the failure.
-        config.stash[START_FAILURE] = str(error)
+        config.stash[START_FAILURE] = message
         cleanup.enter_context(environment.placeholders())
         return
     cleanup.callback(_stop, instance)
     cleanup.enter_context(environment.applied(instance.environment))
-    endpoints = [value for name, value in os.environ.items() if name.startswith("AWS_ENDPOINT_URL")]
-    cleanup.enter_context(environment.early_clients_refused(endpoints))
+    cleanup.enter_context(GUARD.cluster(instance.environment))
     config.stash[INSTANCE] = instance
     config.pluginmanager.register(FreshCluster(instance), "hsmlab-fresh-cluster")
 
@@ -71,7 +73,8 @@ def _start(config):
 def _prepare(config, options):
     cleanup = config.stash[CLEANUP] = contextlib.ExitStack()
     config.add_cleanup(cleanup.close)
-    cleanup.enter_context(environment.botocore_redirected())
+    environment.guard_shell()
+    BOTOCORE_PATCHES.install()
     has_workers = (getattr(options, "numprocesses", None) or getattr(options, "tx", None)) and not _has_one_instance()
     if _only_lists(options) or (has_workers and "PYTEST_XDIST_WORKER" not in os.environ):
         cleanup.enter_context(environment.placeholders())
@@ -128,19 +131,18 @@ def pytest_collection_modifyitems(config, items):
     items[:] = [item for item in items if name_of(unit_of(item)) == selected]
 
 
-@pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item):
-    """Without --hsmlab, a test that wants the fixture fails before its other fixtures can call AWS."""
+    """Without --hsmlab, a test that wants the fixture fails before its other fixtures can call AWS. Skip marks come first."""
     if INSTANCE in item.config.stash or _only_lists(item.config.option):
         return
     definitions = getattr(getattr(item, "_fixtureinfo", None), "name2fixturedefs", {}).get("hsmlab")
     if definitions and definitions[-1].func.__module__ == __name__:
-        pytest.fail(NOT_ENABLED, pytrace=False)
+        pytest.fail(NOT_ENABLED.format(path=item.config.cwd_relative_nodeid(item.nodeid).partition("::")[0]), pytrace=False)
 
 
 @pytest.fixture(scope="session")
 def hsmlab(pytestconfig) -> Hsmlab:
     """The instance of this process: `inject`, `heal`, `forward_clock`, and the HTTP API as in `hsmlab("GET", "status")`."""
     if INSTANCE not in pytestconfig.stash:
-        pytest.fail(NOT_ENABLED, pytrace=False)
+        pytest.fail(NOT_ENABLED.format(path="PATH"), pytrace=False)
     return pytestconfig.stash[INSTANCE]

@@ -1,0 +1,63 @@
+"""Recognizes the addresses at which a request could change the user's account."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+from collections.abc import Iterable
+from pathlib import Path
+from urllib.parse import urlsplit
+
+# These cover the suffixes in botocore's partitions.json. FIPS and VPC endpoints are subdomains of them.
+AWS_DOMAIN = re.compile(r"\.((amazonaws|amazonwebservices)\.(com|com\.cn|eu)|aws|aws\.scloud|ic\.gov|sc2s\.sgov\.gov|adc-e\.uk):\d+$")
+LOOPBACK = re.compile(r"(^|(?<=\.))(127\.0\.0\.1|0\.0\.0\.0|::1)$")
+ENDPOINT_VARIABLE = re.compile(r"AWS_ENDPOINT_URL(_\w+)?|AWS_(KMS|STS)_ENDPOINT")
+ENDPOINT_SETTING = re.compile(r"^\s*endpoint_url\s*[=:]\s*(\S+)", re.MULTILINE | re.IGNORECASE)
+# The ends of the endpoint variables of hsmlab's services, by their names in signatures. S3 Control signs as S3, with a header of its own.
+SERVICES = {
+    **{name: name.upper() for name in ["cloudtrail", "ebs", "ec2", "iam", "kms", "ram", "rds", "redshift", "s3", "sts"]},
+    "cloudhsm": "CLOUDHSM_V2",
+    "logs": "CLOUDWATCH_LOGS",
+    "monitoring": "CLOUDWATCH",
+    "s3control": "S3_CONTROL",
+}
+# A test that clears the environment makes botocore read the default files.
+SETTINGS_FILES = {"AWS_CONFIG_FILE": "~/.aws/config", "AWS_SHARED_CREDENTIALS_FILE": "~/.aws/credentials"}
+
+
+def address_of(url: str) -> str:
+    """Returns `host:port` in one spelling, or an empty text for an invalid URL."""
+    try:
+        parts = urlsplit(url)
+        port = parts.port or (443 if parts.scheme == "https" else 80)
+    except ValueError:
+        return ""
+    return f"{LOOPBACK.sub('localhost', parts.hostname.rstrip('.'))}:{port}" if parts.hostname else ""
+
+
+def is_aws(address: str) -> bool:
+    return AWS_DOMAIN.search(address) is not None
+
+
+def is_among(address: str, addresses: Iterable[str]) -> bool:
+    """Subdomains count, because botocore puts a bucket or an account in front of an endpoint's host."""
+    return any(f".{address}".endswith(f".{each}") for each in addresses)
+
+
+def shell_addresses() -> list[str]:
+    """The endpoints in the present variables, and in all profiles of the AWS settings files."""
+    urls = [value for name, value in os.environ.items() if ENDPOINT_VARIABLE.fullmatch(name)]
+    for variable, default in SETTINGS_FILES.items():
+        for path in {default, os.environ.get(variable, default)}:
+            # botocore cannot take an endpoint from an unreadable file either.
+            with contextlib.suppress(OSError):
+                urls += ENDPOINT_SETTING.findall(Path(os.path.expanduser(os.path.expandvars(path))).read_text("utf-8", "replace"))
+    return sorted({address_of(url) for url in urls} - {""})
+
+
+def shell_emulators() -> list[str]:
+    """The endpoints outside AWS in the variables of services that hsmlab lacks, such as AWS_ENDPOINT_URL_SQS."""
+    own = {f"AWS_ENDPOINT_URL_{service}" for service in SERVICES.values()}
+    addresses = [address_of(url) for name, url in os.environ.items() if name.startswith("AWS_ENDPOINT_URL_") and name not in own]
+    return [address for address in addresses if address and not is_aws(address)]
