@@ -55,7 +55,8 @@ const TRIGGERS: Readonly<Partial<Record<Fault['fault'], Trigger>>> = {
   'short-session': 'session',
 }
 
-const NO_CALL = 'Inject the fault before the call, and check that the client is no mock and reaches this instance.'
+const NO_CALL =
+  'If the client failed before it sent its call, fix that error. Otherwise, inject the fault earlier, and check that the client is no mock and reaches this instance.'
 const OF_THE_KIT = 'The client of cluster.login() does not use PKCS#11. Call your own code, or another PKCS#11 program.'
 const HINTS: Readonly<Record<Trigger, string>> = {
   strike: 'Name one of these calls in the fault, and check its nth, rate and duration.',
