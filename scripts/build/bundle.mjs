@@ -109,15 +109,23 @@ const bundlePrograms = (file, members, sourceMaps, plugins = []) =>
     alias: { 'fp-ts/lib': 'fp-ts/es6' },
   })
 
+/** jest would give the kit a suite's mocks of Node's modules, and its fake timers. The bundle requires no other modules. */
+const WITHOUT_MOCKS =
+  "require = process.getBuiltinModule ?? require; const { setTimeout, clearTimeout } = require('node:timers');"
+
 /** `hsmlab/testing`, for `import` and for runners that load packages by `require`. */
 const bundleTesting = () =>
   [
-    { outfile: join(BUNDLE, 'testing.js'), format: 'esm' },
+    {
+      outfile: join(BUNDLE, 'testing.js'),
+      format: 'esm',
+      banner: { js: 'const { setTimeout, clearTimeout } = globalThis' },
+    },
     {
       outfile: 'packages/testing/dist/bundle/index.cjs',
       format: 'cjs',
       define: { 'import.meta.url': 'hereUrl' },
-      banner: { js: "const hereUrl = require('node:url').pathToFileURL(__filename).href" },
+      banner: { js: `${WITHOUT_MOCKS} const hereUrl = require('node:url').pathToFileURL(__filename).href` },
     },
   ].map((options) => build({ ...common, entryPoints: [TESTING], plugins: [directImports], ...options }))
 

@@ -5,9 +5,8 @@ import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { makeProject } from './project.ts'
 
-const CHECKS_AT_EXIT = `const state = () => ({ ...process.env, request: require('node:https').request })
-const before = state()
-process.on('exit', () => require('node:assert').deepStrictEqual(state(), before))`
+const CHECKS_AT_EXIT = `const before = { ...process.env }
+process.on('exit', () => require('node:assert').deepStrictEqual({ ...process.env }, before))`
 
 const SUITES = [
   [

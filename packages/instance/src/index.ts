@@ -33,7 +33,14 @@ export { type Variable, variablesForOtherHosts, type Warn } from './variables/re
 export { resolvesAccounts, s3ControlUrl } from './variables/s3-control-url.ts'
 export { withBoundProfile } from './variables/bound-files.ts'
 export { byName, PROFILE_VARIABLES, programEnvironment, programVariables } from './variables/program-environment.ts'
-export { type Routing, routingNotice, SERVICE_ENDPOINTS, type ServiceName } from './variables/service-endpoints.ts'
+export {
+  configuredEndpoints,
+  GLOBAL_ENDPOINT,
+  type Routing,
+  routingNotice,
+  SERVICE_ENDPOINTS,
+  type ServiceName,
+} from './variables/service-endpoints.ts'
 export { kitVariables } from './private/kit-variables.ts'
 export { variablesOf } from './variables/variables.ts'
 export { awsModels } from '@hsmlab/region'

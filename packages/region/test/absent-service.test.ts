@@ -32,7 +32,7 @@ test('an AWS JSON error for an absent service names the service and its endpoint
   t.deepEqual(JSON.parse(answer.body), {
     __type: 'UnknownOperationException',
     message:
-      'hsmlab does not have Amazon DynamoDB Streams. To send its calls to AWS instead, set AWS_ENDPOINT_URL_DYNAMODB_STREAMS=https://streams.dynamodb.eu-west-1.amazonaws.com, or give that address to aws --endpoint-url.',
+      'hsmlab does not have Amazon DynamoDB Streams. To send its calls to AWS instead, set AWS_ENDPOINT_URL_DYNAMODB_STREAMS=https://streams.dynamodb.eu-west-1.amazonaws.com, or give that address to aws --endpoint-url. The kits for Node and pytest let a call reach AWS only with the option "services".',
   })
 })
 

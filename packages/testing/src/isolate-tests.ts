@@ -8,8 +8,8 @@
  */
 
 import { checkpointIn, type ControlMethods, type MissedFaults, type ResultOf, revisionOf } from '@hsmlab/protocol/local'
-import { enterRoute, leaveRoute } from './process-environment.ts'
-import { registerLast, type RunningTest, runningTest } from './running-test.ts'
+import { openRoute, type Route } from './route.ts'
+import { fileEndOf, isTopOfNodeTest, registerLast, type RunningTest, runningTest } from './running-test.ts'
 import { internalsOf, reportMissed } from './start-cluster.ts'
 import type { TestCluster } from './test-cluster.ts'
 
@@ -55,9 +55,9 @@ const snapshotOf = async (cluster: TestCluster): Promise<Snapshot> => {
   }
 }
 
-const scopesOf = async (cluster: TestCluster) => {
-  const { operator, route, setUps, isStopped } = internalsOf(cluster)
-  enterRoute(route)
+const scopesOf = async (cluster: TestCluster, route: Route) => {
+  const { operator, setUps, isStopped } = internalsOf(cluster)
+  route.enter()
   const inSlot = (method: 'checkpoint' | 'reset', slot: number) => operator(method, checkpointIn(slot))
   /** The slot from which tests start, and the slot that the main checkpoint equals. */
   let [top, current] = [0, 0]
@@ -87,9 +87,8 @@ const scopesOf = async (cluster: TestCluster) => {
       top -= 1
       if (!isStopped()) reportMissed(await operator<MissedFaults>('takeMissedFaults', slot))
     },
-    leave: () => leaveRoute(route),
     restore: async (): Promise<void> => {
-      enterRoute(route)
+      route.enter()
       const dropped = last === undefined ? [] : await droppedFaults(last)
       last = undefined
       await operator('reset', checkpointIn(current === top ? undefined : top))
@@ -112,8 +111,9 @@ const scopesOf = async (cluster: TestCluster) => {
 }
 
 /**
- * Points the AWS clients of this process at the cluster, and resets it before each test. It also reports the faults that hit no call, and adds
- * the refused calls of a test to its failure. Call it once, at the top of the file.
+ * Points the AWS clients of this process at the cluster, and resets it before each test. From this call on, a signed request for AWS or for
+ * the shell's endpoint goes to the cluster or fails. The function also reports the faults that hit no call, and adds the refused calls of a
+ * test to its failure. Call it once, at the top of the file.
  */
 export const isolateTests = (cluster: TestCluster | Promise<TestCluster>, runner: TestRunner): IsolatedTests => {
   const [before, after] = 'beforeAll' in runner ? [runner.beforeAll, runner.afterAll] : [runner.before, runner.after]
@@ -124,21 +124,22 @@ export const isolateTests = (cluster: TestCluster | Promise<TestCluster>, runner
     }
     Reflect.apply(hook, undefined, [withoutParameters, 'beforeAll' in runner ? HOOK_MILLIS_MAX : undefined])
   }
+  const route = openRoute(cluster, fileEndOf(runner))
   let opened: ReturnType<typeof scopesOf> | undefined
   let queueTail: Promise<unknown> = Promise.resolve()
   /** node:test starts the hooks at the top of a file without waiting for earlier ones. */
   const inTurn = (step: (scopes: Awaited<ReturnType<typeof scopesOf>>) => unknown): Promise<unknown> => {
-    const done = queueTail.then(async () => step(await (opened ??= scopesOf(await cluster))))
+    const done = queueTail.then(async () => step(await (opened ??= scopesOf(await cluster, route))))
     queueTail = done.catch(() => undefined)
     return done
   }
   let running: RunningTest | undefined
 
-  // Modules that the file imports next may read the variables, or make a call.
-  if (!('then' in cluster)) enterRoute(internalsOf(cluster).route)
   register(before, () => inTurn(() => undefined))
-  // The suite's own clean-up must not reach AWS.
-  registerLast(!('beforeAll' in runner), () => register(after, () => inTurn((scopes) => scopes.leave())))
+  // The suite's own clean-up needs the variables. Under node:test, a hook from after a top-level await runs even later than ours.
+  const leave = (context: unknown) =>
+    inTurn(() => (isTopOfNodeTest(context) ? process.prependOnceListener('exit', route.leave) : route.leave()))
+  registerLast(!('beforeAll' in runner), () => register(after, leave))
   register(runner.beforeEach, async (context) => {
     const test = runningTest(context)
     if (test.isConcurrent)

@@ -1,74 +1,39 @@
-/**
- * Points the AWS clients of this process at a cluster.
- *
- * A client of the SDK reads the environment at its first call, so the variables also reach a client that already exists. Version 2 and early
- * releases of version 3 ignore `AWS_ENDPOINT_URL`, however, and a client keeps the endpoint of its first call. Their signed requests to
- * AWS's hosts are therefore redirected, if the variables send that service to the cluster.
- */
+/** The variables that steer the clients of this process, and its children, to a cluster. The protection is in `guard/`. */
 
-import http from 'node:http'
-import https from 'node:https'
-import { syncBuiltinESMExports } from 'node:module'
-import { SERVICE_ENDPOINTS } from '@hsmlab/instance'
+import type { Environment } from '@hsmlab/adapter-node/local'
 
-/** `changes`: an empty value unsets the variable. */
-export type Route = Readonly<{ endpoint: string; changes: Readonly<Record<string, string>> }>
+/** An empty value unsets the variable. */
+export type Changes = Readonly<Record<string, string>>
 
-const AWS_HOST = /\.(?:amazonaws\.com(?:\.cn)?|api\.aws)$/
+/** Tests have no reason to change this variable, so its loss shows that one has restored or cleared the whole environment. */
+const MARKER = 'HSMLAB_DATA'
 
-/** The services whose names in a signature differ from those in the AWS CLI. */
-const SIGNING_NAMES: Readonly<Record<string, string>> = { cloudhsm: 'cloudhsmv2', monitoring: 'cloudwatch' }
-
-const isFor = (endpoint: string, { host, hostname = host, headers = {} }: https.RequestOptions): boolean => {
-  if (!AWS_HOST.test(hostname ?? '')) return false
-  const [, authorization] = Object.entries(headers).find(([name]) => name.toLowerCase() === 'authorization') ?? []
-  const [, signed = ''] = /\/([\w-]+)\/aws4_request/.exec(String(authorization)) ?? []
-  const [, variable] =
-    Object.entries(SERVICE_ENDPOINTS).find(([name]) => name === (SIGNING_NAMES[signed] ?? signed)) ?? []
-  return variable !== undefined && (process.env[variable] || process.env['AWS_ENDPOINT_URL']) === endpoint
-}
-
-const redirectRequests = (endpoint: string): (() => void) => {
-  const { request: original } = https
-  const { hostname, port } = new URL(endpoint)
-  const target = { protocol: 'http:', hostname: hostname.replaceAll(/[[\]]/g, ''), port, agent: false }
-  const redirecting = (options: unknown, ...rest: ReadonlyArray<unknown>): http.ClientRequest =>
-    (typeof options === 'object' && options !== null && isFor(endpoint, options)
-      ? Reflect.apply(http.request, http, [{ ...options, ...target }, ...rest])
-      : Reflect.apply(original, https, [options, ...rest])) as http.ClientRequest
-  https.request = redirecting
-  syncBuiltinESMExports()
-  return () => {
-    // A mocking library may have wrapped the function since. Without the variables, ours then passes everything on.
-    if (https.request === redirecting) https.request = original
-    syncBuiltinESMExports()
-  }
-}
+let applied: Readonly<{ changes: Changes; before: Environment }> | undefined
 
 const setVariable = (name: string, value: string | undefined): void => {
   if (value === undefined) Reflect.deleteProperty(process.env, name)
   else process.env[name] = value
 }
 
-let current: Readonly<{ route: Route; undo: () => void }> | undefined
+/** The environment with the user's own AWS settings, also while those of a cluster are applied. */
+export const shellEnvironment = (): Environment => ({
+  ...process.env,
+  ...Object.fromEntries(Object.entries(applied?.before ?? {}).filter(([name]) => name.startsWith('AWS_'))),
+})
 
-/** Restores the environment, if this route is in use. */
-export const leaveRoute = (route: Route): void => {
-  if (current?.route !== route) return
-  current.undo()
-  current = undefined
+/** Restores the environment, if these changes are applied. */
+export const restoreVariables = (changes: Changes): void => {
+  if (applied?.changes !== changes) return
+  for (const [name, value] of Object.entries(applied.before)) setVariable(name, value)
+  applied = undefined
 }
 
-/** Applies a route in the place of any other. */
-export const enterRoute = (route: Route): void => {
-  if (current?.route === route) return
-  current?.undo()
-  const before = Object.keys(route.changes).map((name) => [name, process.env[name]] as const)
-  for (const [name, value] of Object.entries(route.changes)) setVariable(name, value || undefined)
-  const stopRedirecting = redirectRequests(route.endpoint)
-  const undo = (): void => {
-    stopRedirecting()
-    for (const [name, value] of before) setVariable(name, value)
-  }
-  current = { route, undo }
+/** Applies changes in the place of any others. A repeated call keeps the values that the suite has chosen since. */
+export const applyVariables = (changes: Changes): void => {
+  if (applied?.changes !== changes) {
+    if (applied !== undefined) restoreVariables(applied.changes)
+    applied = { changes, before: Object.fromEntries(Object.keys(changes).map((name) => [name, process.env[name]])) }
+  } else if (process.env[MARKER] === changes[MARKER]) return
+  for (const [name, value] of Object.entries(changes))
+    if ([undefined, applied.before[name]].includes(process.env[name])) setVariable(name, value || undefined)
 }

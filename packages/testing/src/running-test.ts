@@ -75,6 +75,16 @@ export const registerLast = (isNodeTest: boolean, register: () => void): void =>
   void Promise.resolve().then(() => hooks.push(...hooks.splice(hooks.indexOf(own), 1)))
 }
 
+/** Whether a hook belongs to a whole file of node:test, and not to a block. */
+export const isTopOfNodeTest = (context: unknown): boolean =>
+  'diagnostic' in Object(context) && (context as NodeContext).name === '<root>'
+
+/** Returns a function that tells whether the file has ended, if the runner has one. */
+export const fileEndOf = (runner: object): (() => boolean) | undefined =>
+  'jest' in runner
+    ? (runner.jest as Readonly<{ isEnvironmentTornDown?: () => boolean }>).isEnvironmentTornDown
+    : undefined
+
 const ofJest = (): RunningTest => {
   const test = jestState()?.currentlyRunningTest
   if (!test) throw new Error('isolateTests needs vitest, jest or node:test. Call cluster.reset() in other runners.')

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { Socket } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Call, type HostProcess, INSTANCE_ENDED, launchHost } from '@hsmlab/instance'
+import { type Call, type HostProcess, INSTANCE_ENDED, launchHost, SERVICE_ENDPOINTS } from '@hsmlab/instance'
 import {
   type InstanceStatus,
   MAIN_CHECKPOINT,
@@ -11,10 +11,11 @@ import {
   type WorkDone,
 } from '@hsmlab/protocol/local'
 import { HsmError } from './application-methods.ts'
+import { noteCluster } from './guard/process-guard.ts'
 import { hsmClient } from './hsm-client.ts'
 import { CLOCK_JUMP, lostSetUp } from './lost-set-up.ts'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
-import { leaveRoute, type Route } from './process-environment.ts'
+import { type Changes, shellEnvironment } from './process-environment.ts'
 import type { ChaosResult, Login, StartOptions, TestCluster } from './test-cluster.ts'
 
 const CHILD = fileURLToPath(new URL('../bundle/cluster-process.js', import.meta.url))
@@ -39,7 +40,7 @@ type ClusterHost = HostProcess<ClusterOptions, ClusterFacts>
 
 type Operator = <A>(method: string, params: object) => Promise<A>
 /** `setUps`: the checkpoints whose missed faults `stop` must report. */
-type Internals = Readonly<{ operator: Operator; route: Route; isStopped: () => boolean; setUps: Set<string> }>
+type Internals = Readonly<{ operator: Operator; changes: Changes; isStopped: () => boolean; setUps: Set<string> }>
 const internals = new WeakMap<TestCluster, Internals>()
 
 /** The parts of a cluster that only `isolateTests` uses. */
@@ -48,6 +49,11 @@ export const internalsOf = (cluster: TestCluster): Internals => {
   if (found === undefined) throw new Error('The first argument of isolateTests must be the result of startCluster().')
   return found
 }
+
+const requested = new WeakMap<object, ReadonlyArray<string>>()
+
+/** The option `services` of a cluster that is still starting, by the promise of `startCluster`. */
+export const requestedServices = (started: object): ReadonlyArray<string> | undefined => requested.get(started)
 
 const warn = (text: string): void => void process.stderr.write(`${text}\n`)
 
@@ -94,17 +100,12 @@ const callsTo = ({ child, call }: ClusterHost) => {
   }
 }
 
-/**
- * Starts a cluster that is ready to sign, on free ports and in a temporary folder. It runs in its own process, so a PKCS#11 module can
- * safely block the caller's process. It stops on `stop`, or when the caller's process exits. Under `hsmlab run` and
- * `hsmlab chaos explore`, the cluster belongs to that run. Rejects with the reason if an option is unknown or invalid, or if the start fails.
- */
-export const startCluster = async ({
+const launchCluster = async ({
   patience = TIMEOUT_MILLIS,
   timeout: timeoutMillis = patience,
   ...options
-}: StartOptions = {}): Promise<TestCluster> => {
-  const host: ClusterHost = launchHost(CHILD)
+}: StartOptions): Promise<TestCluster> => {
+  const host: ClusterHost = launchHost(CHILD, shellEnvironment())
   // JSON drops the members that are undefined, and turns URLs and dates into text.
   const { variables, changes, isHitRequired, notices, ...facts } = await startIn(
     host,
@@ -119,7 +120,8 @@ export const startCluster = async ({
   const operator = <A>(method: string, params: object): Promise<A> => call('operator', method, [params]) as Promise<A>
   const setUp = lostSetUp()
   const { endpoint, region } = facts
-  const [route, setUps] = [{ endpoint, changes }, new Set([MAIN_CHECKPOINT])]
+  noteCluster(endpoint, 'running')
+  const setUps = new Set([MAIN_CHECKPOINT])
   let [hasInjected, isStopped] = [false, false]
   const takeMissed = async (name?: string): Promise<Omit<MissedFaults, 'faults'>> =>
     hasInjected && !isStopped
@@ -186,12 +188,25 @@ export const startCluster = async ({
       const timer = setTimeout(() => host.child.kill('SIGKILL'), ANSWER_MILLIS_MAX)
       const missed = await Promise.all([undefined, ...setUps].map(takeMissed))
       clearTimeout(timer)
+      if (!isStopped) noteCluster(endpoint, 'stopped')
       isStopped = true
       await host.close()
-      leaveRoute(route)
       reportMissed(...missed)
     },
   }
-  internals.set(cluster, { operator, route, setUps, isStopped: () => isStopped })
+  internals.set(cluster, { operator, changes, setUps, isStopped: () => isStopped })
   return cluster
+}
+
+/**
+ * Starts a cluster that is ready to sign, on free ports and in a temporary folder. It runs in its own process, so a PKCS#11 module can
+ * safely block the caller's process. It stops on `stop`, or when the caller's process exits. Under `hsmlab run` and
+ * `hsmlab chaos explore`, the cluster belongs to that run. Rejects with the reason if an option is unknown or invalid, or if the start fails.
+ */
+export const startCluster = (options: StartOptions = {}): Promise<TestCluster> => {
+  const started = launchCluster(options)
+  const services = String(options.services).split(',')
+  // A misspelt name fails the start, and must not let its service pass until then.
+  if (services.every((name) => Object.hasOwn(SERVICE_ENDPOINTS, name))) requested.set(started, services)
+  return started
 }

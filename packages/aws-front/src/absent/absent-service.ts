@@ -30,7 +30,7 @@ export const absenceOf = (service: KnownService, request: HttpRequest): string =
   const region = signatureScope(request)?.region ?? DEFAULT_REGION
   const address = `https://${service.host.replace('{region}', region)}`
   const wayOut = WAYS_OUT[service.serviceId]
-  return `hsmlab does not have ${service.title}. ${wayOut === undefined ? '' : `${wayOut} `}To send its calls to AWS instead, set ${variableOf(service)}=${address}, or give that address to aws --endpoint-url.`
+  return `hsmlab does not have ${service.title}. ${wayOut === undefined ? '' : `${wayOut} `}To send its calls to AWS instead, set ${variableOf(service)}=${address}, or give that address to aws --endpoint-url. The kits for Node and pytest let a call reach AWS only with the option "services".`
 }
 
 type Form = Readonly<{ contentType: string; body: string | Uint8Array; headers?: Record<string, string> }>

@@ -48,3 +48,9 @@ export const regionOfProfile = (inherited: Environment): string | undefined =>
     )
     .map((section) => /^[ \t]*region\s*[=:]\s*["']?([\w-]+)/im.exec(section)?.[1])
     .find(Boolean)
+
+/** The endpoints of all profiles and services in AWS's shared files. */
+export const endpointsOfProfiles = (inherited: Environment): ReadonlyArray<string> =>
+  sharedSections(inherited).flatMap((section) =>
+    [...section.matchAll(/^[ \t]*endpoint_url[ \t]*[=:][ \t]*["']?([^\s"']+)/gim)].map(([, url = '']) => url),
+  )

@@ -1,4 +1,5 @@
 import type { Environment } from '@hsmlab/adapter-node/local'
+import { endpointsOfProfiles } from './aws-profiles.ts'
 import type { Variable } from './remote-variables.ts'
 
 export const GLOBAL_ENDPOINT = 'AWS_ENDPOINT_URL'
@@ -59,6 +60,22 @@ export const ignoredEndpoints = (inherited: Environment, { isForKit = false }: R
   const addresses = new Set(KEY_SERVICES.map((service) => inherited[SERVICE_ENDPOINTS[service]]))
   const standard = Object.values(SERVICE_ENDPOINTS).filter((name) => isForKit || addresses.has(inherited[name]))
   return [...standard, ...OLDER_ENDPOINTS].filter((name) => inherited[name])
+}
+
+/** `isOfAbsentService`: the URL is the value of the variable of one service that hsmlab lacks. */
+type ConfiguredEndpoint = Readonly<{ url: string; isOfAbsentService: boolean }>
+
+/** All endpoints that the user's variables and shared files name. */
+export const configuredEndpoints = (inherited: Environment): ReadonlyArray<ConfiguredEndpoint> => {
+  const own = new Set([GLOBAL_ENDPOINT, ...Object.values(SERVICE_ENDPOINTS), ...OLDER_ENDPOINTS])
+  return [
+    ...Object.entries(inherited).flatMap(([name, url]) =>
+      url && (own.has(name) || name.startsWith(`${GLOBAL_ENDPOINT}_`))
+        ? [{ url, isOfAbsentService: !own.has(name) }]
+        : [],
+    ),
+    ...endpointsOfProfiles(inherited).map((url) => ({ url, isOfAbsentService: false })),
+  ]
 }
 
 /** A URL may contain a password or a token, which a message must not show. */

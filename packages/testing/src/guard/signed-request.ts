@@ -1,0 +1,45 @@
+import { URL } from 'node:url'
+
+/** A request with AWS credentials. `address`: see `addressOf`. `service`: its name in the signature. */
+export type SignedRequest = Readonly<{ address: string; service: string }>
+
+/** The DNS suffixes in partitions.json of AWS's SDKs. `aws` is AWS's own top-level domain. */
+const AWS_DOMAINS = [
+  'aws',
+  'amazonaws.com',
+  'amazonaws.com.cn',
+  'amazonaws.eu',
+  'amazonwebservices.com.cn',
+  'amazonwebservices.eu',
+  'aws.hci.ic.gov',
+  'aws.ic.gov',
+  'aws.scloud',
+  'c2s.ic.gov',
+  'cloud-aws.adc-e.uk',
+  'cloud.adc-e.uk',
+  'csp.hci.ic.gov',
+  'sc2s.sgov.gov',
+]
+
+/** The host and port of a URL, with one name for loopback. A Host header has no scheme, so the ports 80 and 443 are both left out. */
+export const addressOf = (url: string): string => {
+  const whole = url.includes('://') ? url : `http://${url}`
+  if (!URL.canParse(whole)) return url
+  const { hostname, port } = new URL(whole)
+  const name = hostname.replace(/\.$/, '').replace(/^(?:127\.0\.0\.1|0\.0\.0\.0|\[::1\])$/, 'localhost')
+  return ['', '80', '443'].includes(port) ? name : `${name}:${port}`
+}
+
+/** Clients put a bucket or an account before the host of their endpoint. */
+export const isWithin = (address: string, endpoints: Iterable<string>): boolean =>
+  [...endpoints].some((endpoint) => address === endpoint || address.endsWith(`.${endpoint}`))
+
+export const isAws = (address: string): boolean => isWithin(address.replace(/:\d+$/, ''), AWS_DOMAINS)
+
+/** Reads a signature from the Authorization header, or from a presigned `path`. `undefined` if the request has none. */
+export const signedRequest = (origin: string, path: string, authorization: string): SignedRequest | undefined => {
+  const [, named] = /\/([\w-]+)\/aws4_request/.exec(`${authorization} ${path.replaceAll(/%2f/gi, '/')}`) ?? []
+  // Version 2 of the SDK still uses Signature Version 2 for S3, which names no service.
+  const service = named ?? (authorization.startsWith('AWS ') || /[?&]AWSAccessKeyId=/.test(path) ? 's3' : undefined)
+  return service === undefined ? undefined : { address: addressOf(origin), service }
+}
