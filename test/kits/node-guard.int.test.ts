@@ -70,12 +70,15 @@ test('a service that is not in `services` passes at all times, and children keep
 const DYNAMO_DB = "'https://dynamodb.us-east-1.amazonaws.com'"
 const AFTER_THE_MOCK = `await assert.rejects(refused['SDK 2, DynamoDB'], /hsmlab does not have/)`
 
-test('nock and msw still answer for a service that hsmlab lacks, and nothing leaves through them or after them', (t) =>
+test('nock and msw still answer where the cluster cannot, and nothing leaves through them or after them', (t) =>
   passes(t, 'node:test', [
     `${HEAD}
     const nock = require(process.env.KIT_CLIENTS + '/nock')
     isolate()
+    nock('https://kms.us-east-1.amazonaws.com').post('/').reply(200, {})
+    const withoutCluster = redirected.https()
     runner.test('nock', async () => {
+      await withoutCluster
       ${AFTER_THE_MOCK}
       await redirected['SDK 2']()
       nock(${DYNAMO_DB}).post('/').reply(200, { TableNames: ['a'] })

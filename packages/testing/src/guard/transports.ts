@@ -94,7 +94,9 @@ const guardHttp = (guards: Guards, module: object, name: 'request' | 'get'): voi
     const [headers, given] = [headersOf(options.headers), options.hostname || options.host || 'localhost']
     const host = (isIPv6(given) ? `[${given}]` : given) + (options.port ? `:${options.port}` : '')
     const found = intercept(guards, args, signedRequest(host, options.path ?? '', headerOf(headers, 'authorization')))
-    if (found === undefined || (!found.isSimulated && isLeftToMocks(guards))) return proceed()
+    if (found === undefined) return proceed()
+    const isServed = found.isSimulated && found.endpoint !== undefined
+    if (!isServed && isLeftToMocks(guards)) return proceed()
     if (found.endpoint === undefined) throw errorOf(found)
     const { hostname, port } = urlToHttpOptions(new URL(found.endpoint))
     const { method, path, signal, timeout } = options
