@@ -41,8 +41,8 @@ def _redirected(request: Any, url: str) -> Any:
     original = urlsplit(request.url)
     result = copy(request)
     result.url, result.headers = url, request.headers.copy()
-    # The signature covers the host without a default port, and the host may name a bucket.
-    host = original.netloc.rpartition("@")[2]
+    # The signature covers the host in lower case and without a default port, and the host may name a bucket.
+    host = original.netloc.rpartition("@")[2].lower()
     has_default_port = (original.scheme, original.port) in [("http", 80), ("https", 443)]
     result.headers.setdefault("Host", host.rpartition(":")[0] if has_default_port else host)
     return result

@@ -68,10 +68,10 @@ def test_moto_answers_only_while_it_is_active(monkeypatch):
 )
 def test_vcr_replays_but_does_not_reach_aws(tmp_path, options, is_replayed):
     request = {"method": "POST", "uri": KMS, "body": "{}", "headers": {}}
-    response = {"status": {"code": 200, "message": "OK"}, "headers": {}, "body": {"string": '{"Keys": []}'}}
+    response = {"status": {"code": 200, "message": "OK"}, "headers": {}, "body": {"string": '{"NextMarker": "recorded"}'}}
     (tmp_path / "kms.yaml").write_text(json.dumps({"version": 1, "interactions": [{"request": request, "response": response}]}))
     with vcr.use_cassette(tmp_path / "kms.yaml", **options):
-        assert (boto3.client("kms", endpoint_url=KMS).list_keys()["Keys"] == []) == is_replayed
+        assert (boto3.client("kms", endpoint_url=KMS).list_keys().get("NextMarker") == "recorded") == is_replayed
 
 
 @mock.patch.dict(os.environ, {name: os.environ[name] for name in ["HOME", "HTTP_PROXY"]}, clear=True)
