@@ -1,3 +1,5 @@
+//go:build hsmlab
+
 package orders
 
 import (

@@ -54,7 +54,7 @@ export const ENTRY_POINTS: Readonly<Record<string, EntryPoint>> = {
   },
   'the recipe for Go': {
     tool: 'go',
-    line: 'cp node_modules/hsmlab/examples/go/go.mod node_modules/hsmlab/examples/go/hsmlab_test.go . && "$TOOL" test -vet=off',
+    line: 'cp node_modules/hsmlab/examples/go/go.mod node_modules/hsmlab/examples/go/hsmlab_test.go . && "$TOOL" test -tags hsmlab -vet=off',
     files: {
       'probe_test.go': `package orders
 import ("os"; "os/exec"; "testing")

@@ -72,7 +72,7 @@ test('the recipe for Go fails a test whose fault hits nothing', async (t) => {
   await project.copy('examples/go/go.mod', 'examples/go/hsmlab_test.go')
   await project.write('kms_test.go', read('examples/go/kms_test.go').replace('kms:Encrypt', 'kms:Decrypt'))
   await project.write('hsmlab.yaml', 'require-hit: true')
-  const { text } = await project.run(SH, '-c', 'PATH=$PWD/node_modules/.bin:$PATH "$GO" test -vet=off')
+  const { text } = await project.run(SH, '-c', 'PATH=$PWD/node_modules/.bin:$PATH "$GO" test -tags hsmlab -vet=off')
   t.deepEqual(text.match(/--- FAIL: \w+/g), ['--- FAIL: TestEncryptionSurvivesAFailedCall'], text)
   t.regex(text, /hit no call/)
 })
