@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+// Runs only with -Phsmlab, in its own JVM. SunPKCS11 initializes the library, so replace it if you have another PKCS#11 binding.
 class HsmlabTest {
   @RegisterExtension static final HsmlabExtension HSMLAB = new HsmlabExtension();
   static final int ATTEMPTS = 3;

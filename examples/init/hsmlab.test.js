@@ -7,7 +7,7 @@ const started = startCluster()
 isolateTests(started, runner)
 runner.after(async () => (await started).stop())
 
-// Replace this client and function with your own code. The key alias/hsmlab is in the simulated HSMs.
+// Replace this client and function with your own code. The symmetric key alias/hsmlab is in the simulated HSMs.
 const kms = new KMS({})
 const ATTEMPTS = 3
 async function encryptOrder() {

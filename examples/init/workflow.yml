@@ -8,7 +8,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
-      - run: npm ci --allow-git=root
+      - run: npm ci
       - run: echo "$PWD/node_modules/.bin" >> "$GITHUB_PATH"
       - run: npm test
       # Remove the incidents if your program uses only standard KMS keys, because they cannot hit it.

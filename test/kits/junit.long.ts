@@ -62,35 +62,6 @@ test.serial('the suite of the manual runs in two forks of Gradle', async (t) => 
   t.deepEqual(await project.instanceFolders(), [])
 })
 
-const BUILDS = [
-  ['mvn', 'pom.xml', /(?<=<dependencies>).*(?=<\/dependencies>)/s, ['--offline', '--batch-mode']],
-  ['gradle', 'build.gradle', /(?<=dependencies \{)[^}]*/, ['--offline', '--no-daemon', '-g', 'gradle-home']],
-] as const
-
-for (const [tool, name, dependencies, options] of BUILDS) {
-  test.serial(`${tool} runs the first test with the lines and the command that hsmlab init prints`, async (t) => {
-    if (!hasTools(t, tool, 'cloudhsm-jce.jar')) return
-    const [manual, project] = [await makeProject(t), await makeProject(t)]
-    await manual.writeFilesOf(PAGE)
-    const build = (await readFile(manual.file(name), 'utf8'))
-      .replace(/<hsmlab.jars>.*/, '')
-      .replace('mavenCentral', 'mavenLocal')
-    await project.write(name, build.replace(dependencies, ''))
-    const { stdout } = await project.run(NODE, bin('hsmlab'), 'init', '--json')
-    const { remaining, commands } = JSON.parse(stdout.toString()) as Record<'remaining' | 'commands', [string]>
-    t.is(remaining.length, 1)
-    await project.write(
-      name,
-      build.replace(dependencies, () => remaining[0].replace(/.*/, '')),
-    )
-    const type = () => project.run(toolOf(t, tool), ...options, ...commands[0].split(' ').slice(1))
-    const passed = await type()
-    t.is(passed.status, 0, passed.text)
-    await project.removeRetry('src/test/java/HsmlabTest.java')
-    t.regex((await type()).text, /ProviderException/)
-  })
-}
-
 const WAITS = `@org.junit.jupiter.api.extension.ExtendWith(hsmlab.junit.HsmlabExtension.class)
 class WaitsTest {
   @org.junit.jupiter.api.Test

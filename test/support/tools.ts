@@ -144,6 +144,7 @@ const finders = {
   /** The folder of the packages early-kms, nock and msw. */
   'kit clients': inTools('kit-clients/node_modules'),
   knotd: inSbin('knotd'),
+  mocha: inRunners('mocha/bin/mocha.js'),
   'nats-server': findNatsServer,
   /** The folder of the packages npm10, npm12 and pnpm. */
   'package managers': inTools('managers/node_modules'),

@@ -19,25 +19,71 @@ const folderWith = (t: ExecutionContext, files: Readonly<Record<string, string>>
 }
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8')
 const OF_HSMLAB = { 'package.json': '{"devDependencies":{"hsmlab":"file:hsmlab.tgz"}}' }
+const INSTALLED = { 'node_modules/hsmlab/package.json': '', 'node_modules/@aws-sdk/client-kms/package.json': '' }
 
 const PROJECTS = [
   ['vitest', { 'package.json': '\uFEFF{"scripts":{"test":"vitest run"}}', 'src/a.spec.ts': '' }, 'src/hsmlab.spec.ts'],
   ['jest', { 'package.json': '{"jest":{}}', 'node_modules/b/b.test.ts': '' }, 'hsmlab.test.js'],
   ['node:test', { 'package.json': '{"scripts":{"test":"node --test"}}', 'test/a.js': '' }, 'test/hsmlab.test.mjs'],
   ['pytest', { ...OF_HSMLAB, 'setup.py': '', 'tests/unit/a_test.py': '' }, 'tests/unit/test_hsmlab.py'],
-  ['maven', { ...OF_HSMLAB, 'pom.xml': '' }, 'src/test/java/HsmlabTest.java'],
-  ['gradle', { ...OF_HSMLAB, 'build.gradle.kts': '' }, 'src/test/java/HsmlabTest.java'],
+  ['maven', { ...OF_HSMLAB, 'pom.xml': '' }, 'src/hsmlab/java/HsmlabTest.java'],
+  ['gradle', { ...OF_HSMLAB, 'build.gradle.kts': '' }, 'src/hsmlab/java/HsmlabTest.java'],
 ] as const
 
 for (const [runner, files, path] of PROJECTS) {
   test(`init recognizes ${runner}, and a second run changes no file`, async (t) => {
-    const folder = folderWith(t, files)
+    const folder = folderWith(t, { ...INSTALLED, ...files })
     const paths = ['hsmlab.yaml', path, 'hsmlab-scenario.yaml', '.github/workflows/hsmlab.yml']
     t.like(await init(folder, ['true'], { ci: true }, {}), { right: { json: { runner, created: paths } } })
     t.like(parse(read(folder, paths[3]!)), { name: 'hsmlab' })
     for (const each of paths) writeFileSync(join(folder, each), '# edited')
     t.like(await init(folder, ['true'], { ci: true }, {}), { right: { json: { kept: paths } } })
     for (const each of paths) t.is(read(folder, each), '# edited')
+  })
+}
+
+const withScript = (script: string, files: Readonly<Record<string, string>> = {}) => ({
+  ...INSTALLED,
+  'package.json': JSON.stringify({ scripts: { test: script } }),
+  ...files,
+})
+const handler = (version: string) => ({
+  'node_modules/@smithy/node-http-handler/package.json': `{"version":"${version}"}`,
+})
+const SEPARATE = /node --test hsmlab-check\.mjs.*outside your suite/s
+
+const ADVICE = [
+  ['a missing hsmlab', { 'package.json': '{"jest":{}}' }, SEPARATE],
+  ['an unknown runner', withScript('uvu', { 'test/a.js': '' }), SEPARATE],
+  ['mocha beside jest', withScript('mocha && jest', { 'jest.config.js': '' }), SEPARATE],
+  ['a mocked SDK', withScript('jest', { '__mocks__/@aws-sdk/client-kms.js': '' }), SEPARATE],
+  ['a blocked network', withScript('vitest', { 'test/setup.ts': 'nock.disableNetConnect()' }), SEPARATE],
+  ['jsdom', withScript('jest', { 'jest.config.js': "testEnvironment: 'jsdom'" }), SEPARATE],
+  ['an HTTP handler that jest refuses', withScript('jest', handler('4.9.12')), SEPARATE],
+  [
+    'a later HTTP handler',
+    withScript('jest', handler('4.9.13')),
+    /npm test -- hsmlab\.test\.js\n +hsmlab run --strict -- npm test\n/,
+  ],
+  ['pnpm', withScript('vitest', { 'pnpm-lock.yaml': '' }), /pnpm test --run hsmlab\.test\.js/],
+  ['a minimum coverage in jest', withScript('jest', { 'jest.config.js': 'coverageThreshold' }), /npm test --\n/],
+  ['a loader', withScript('A=1 node --import tsx --test src && tsc'), /A=1 node --import tsx --test hsmlab\.test\.mjs/],
+  ['a minimum coverage in pytest', { 'pytest.ini': 'addopts =\n  --cov' }, /test_hsmlab\.py --no-cov/],
+  ['moto', { 'requirements.txt': 'moto[kms]' }, /moto mocks nothing/],
+  ['unittest', { 'test_a.py': 'import unittest' }, /--hsmlab hsmlab_test\.py/],
+  ['norecursedirs', { 'pytest.ini': 'norecursedirs = docs' }, /Add node_modules to norecursedirs/],
+  ['a project of uv', { 'pyproject.toml': '', 'uv.lock': '' }, /uv pip install.*uv run pytest --hsmlab/s],
+  ['an environment of uv', { 'setup.py': '', '.venv/pyvenv.cfg': 'uv = 0.9.0' }, /uv pip install/],
+  ['the Java test of 0.7.0', { 'pom.xml': '', 'src/test/java/HsmlabTest.java': '' }, /Move hsmlab's tests/],
+  ['Go', { 'go.mod': '' }, /docs\/guides\/go\.md.*go test -count=1.*RSA or EC/s],
+  ['an ignored tarball', { ...OF_HSMLAB, '.gitignore': '*.tgz' }, /git add --force hsmlab\.tgz/],
+  ['a tarball elsewhere', { 'package.json': '{"devDependencies":{"hsmlab":"file:../a.tgz"}}' }, /Other machines lack/],
+] as const
+
+for (const [subject, files, advice] of ADVICE) {
+  test(`the advice of init fits ${subject}`, async (t) => {
+    const outcome = await init(folderWith(t, files), [], {}, {})
+    t.regex(E.isRight(outcome) ? outcome.right.text : outcome.left.message, advice)
   })
 }
 
@@ -68,11 +114,11 @@ test('the scenario has the arguments of the command as they were typed', async (
 })
 
 test('in a subfolder, init keeps the project file above, and puts the workflow at the top', async (t) => {
-  const top = folderWith(t, { '.git/HEAD': '', 'hsmlab.yml': 'project: yes', 'api/pom.xml': '' })
+  const top = folderWith(t, { '.git/HEAD': '', 'hsmlab.yml': 'project: yes', 'api/pom.xml': '<release>21</release>' })
   t.like(await init(join(top, 'api'), [], { ci: true }, {}), { right: { json: { kept: ['../hsmlab.yml'] } } })
   const workflow = read(top, '.github/workflows/hsmlab.yml')
   t.like(parse(workflow), { defaults: { run: { 'working-directory': 'api' } } })
-  t.true(workflow.endsWith('- run: mvn test\n'))
+  t.regex(workflow, /setup-java.*java-version: 21\n.*npm ci.*- run: mvn test -Phsmlab\n/s)
 })
 
 test('a settings file is used or named, unless a nearer one of its kind replaces it', async (t) => {

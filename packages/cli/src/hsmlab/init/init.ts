@@ -2,37 +2,21 @@ import { lstatSync } from 'node:fs'
 import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { dirname, join, posix, relative } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { stringify } from 'yaml'
 import { type Environment, tryFile } from '@hsmlab/adapter-node/local'
 import { DEFAULT_HOME_REGION, regionProblem } from '@hsmlab/domain/cluster'
 import { regionOfProfile } from '@hsmlab/instance'
 import { commandResult, type Outcome } from '../outcome.ts'
 import { findSettings } from '../program/find-settings.ts'
 import { type InitOptions, RUNNER_NAMES } from '../program/init-command.ts'
-import { openProject, type Project, template } from './project.ts'
-import { type FirstTest, PACKAGE_JSON, packageManagerOf, RUNNERS, stepIf } from './runners.ts'
-
-type NewFile = Readonly<{ path: string; text: string }>
+import { stepIf } from './first-test.ts'
+import { dependencyOf, installationSteps } from './package-json.ts'
+import { hsmlabIn, type NewFile, openProject, template } from './project.ts'
+import { RUNNERS } from './runners.ts'
+import { workflowOf } from './workflow.ts'
 
 const SCENARIO = 'hsmlab-scenario.yaml'
-
-/** A workflow must be at the top of the repository, also if the project is in a subfolder. */
-const workflowOf = (project: Project, test: FirstTest | undefined, hasScenario: boolean): NewFile => {
-  const [top, manager] = [project.folderWith('.git') ?? project.folder, packageManagerOf(project)]
-  const below = relative(top, project.folder).replaceAll('\\', '/')
-  const steps = [...(test?.ciSteps ?? []), ...(test === undefined ? [] : [test.command])]
-  const text = template('workflow.yml')
-    .replace(/npm ci.*/, manager === 'npm' ? '$&' : `corepack enable && ${manager} install`)
-    .replace(/(.*- run: )npm test\n/, (_, start: string) =>
-      steps.map((step) => start + stringify(step, { lineWidth: 0 })).join(''),
-    )
-    .replace(/ *# Remove the incidents.*/s, hasScenario ? '$&' : '')
-    .replace('path: hsmlab-reports\n', () => `path: ${stringify(posix.join(below, 'hsmlab-reports'))}`)
-    .replace('jobs:', () =>
-      below === '' ? 'jobs:' : `${stringify({ defaults: { run: { 'working-directory': below } } })}jobs:`,
-    )
-  return { path: relative(project.folder, join(top, '.github/workflows/hsmlab.yml')), text }
-}
+const STRICT_RUN = `Run your existing tests once under "hsmlab run --strict". Calls that AWS would refuse
+then fail, without any fault. A client that ignores AWS_ENDPOINT_URL is not redirected.`
 
 /** A part of a file would be kept by the next `init`, so a failed write removes it. */
 const create = async (path: string, text: string): Promise<void> => {
@@ -68,14 +52,16 @@ export const init = async (
     })
   const project = openProject(folder)
   const runner = options.runner ?? RUNNER_NAMES.find((name) => RUNNERS[name].isUsed(project))
-  const test = runner && RUNNERS[runner].firstTest(project)
+  const test = runner && RUNNERS[runner].firstTest(project, options.runner !== undefined)
   const { settings } = await findSettings(undefined, false, folder)
   const settingsPath = settings === undefined ? 'hsmlab.yaml' : relative(folder, settings.file)
+  const [guides, isGo] = [posix.join(hsmlabIn(project), 'docs/guides'), project.files.includes('go.mod')]
+  const goStep = stepIf(isGo, `For tests in Go, follow ${guides}/go.md`)
   const hasScenario = command.length > 0 || project.files.includes(SCENARIO)
   if (options.ci === true && test === undefined && !hasScenario)
     return E.left({
       code: 'InvalidArgument',
-      message: 'The CI job would test nothing. Add --runner NAME, or your program after --.',
+      message: ['The CI job would test nothing. Add --runner NAME, or your program after --.', ...goStep].join(' '),
     })
   const files: ReadonlyArray<NewFile> = [
     { path: settingsPath, text: template('hsmlab.yaml').replace(DEFAULT_HOME_REGION, region) },
@@ -95,7 +81,6 @@ export const init = async (
         message: `${written.left}. Remove that cause, and run hsmlab init again.`,
       })
   }
-  const manifest = project.read(PACKAGE_JSON)
   const isTracked = ['.git', 'node_modules'].every((name) => project.folderWith(name) === folder)
   const remaining = [
     ...stepIf(
@@ -106,31 +91,33 @@ export const init = async (
       settings !== undefined && options.region !== undefined,
       `Set this in ${settingsPath}:\nregion: ${region}`,
     ),
-    ...(test?.steps ?? [
-      `No test runner was recognized. For a first test, add --runner with one of: ${RUNNER_NAMES.join(', ')}`,
-    ]),
+    ...goStep,
+    ...(test?.steps ??
+      stepIf(
+        !isGo,
+        `No test runner was recognized. For a first test, add --runner with one of: ${RUNNER_NAMES.join(', ')}`,
+      )),
+    ...installationSteps(project),
     ...stepIf(
-      /"hsmlab":\s*"git/.test(manifest) && !project.read(/^\.npmrc$/).includes('allow-git'),
-      'For later installations with npm 12, add this to .npmrc:\nallow-git=root',
-    ),
-    ...stepIf(
-      options.ci === true && !manifest.includes('"hsmlab"'),
-      'The CI job installs hsmlab from package.json. Add it there, and commit the lock file.',
+      options.ci === true && dependencyOf(project, 'hsmlab') === undefined,
+      'The CI job installs hsmlab from package.json. Add it there, and commit its tarball and the lock file.',
     ),
     ...stepIf(isTracked && !project.read(/^\.gitignore$/).includes('node_modules'), 'Add node_modules to .gitignore.'),
   ]
   const commands = [
-    test === undefined ? 'hsmlab run -- YOUR-TESTS' : `${test.command} ${test.selector}`,
+    ...(test === undefined ? [] : [test.command]),
     ...(hasScenario ? ['explore', 'run incidents'].map((name) => `hsmlab chaos ${name} --scenario ${SCENARIO}`) : []),
+    `hsmlab run --strict -- ${test?.usualCommand ?? (isGo ? 'go test -count=1 ./...' : 'YOUR-TESTS')}`,
   ]
-  const notes = new Map([
-    [settingsPath, ` (strict, in ${region})`],
-    [test?.path, ` (for ${runner})`],
-  ])
+  const notes = [
+    STRICT_RUN,
+    ...(test?.notes ?? []),
+    `The ready-made key alias/hsmlab is symmetric. For RSA or EC keys and your own aliases,\nsee ${guides}/fixtures.md`,
+  ]
   const text = [
     ...section(
       'Created:',
-      created.map(({ path }) => path + (notes.get(path) ?? '')),
+      created.map(({ path }) => path + (path === settingsPath ? ` (strict, in ${region})` : '')),
     ),
     ...section('Already there, and left unchanged:', kept),
     ...section(
@@ -138,8 +125,15 @@ export const init = async (
       remaining.map((step, index) => `${index + 1}. ${step.replaceAll('\n', '\n     ')}`),
     ),
     ...section('Run:', commands),
+    ...section(
+      'Notes:',
+      notes.map((note) => `- ${note.replaceAll('\n', '\n  ')}`),
+    ),
   ]
   return E.right(
-    commandResult({ runner, created: created.map(({ path }) => path), kept, remaining, commands }, text.join('\n\n')),
+    commandResult(
+      { runner, created: created.map(({ path }) => path), kept, remaining, commands, notes },
+      text.join('\n\n'),
+    ),
   )
 }

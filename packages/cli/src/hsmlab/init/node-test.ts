@@ -1,0 +1,96 @@
+/**
+ * The first test for Node. It cannot skip itself when hsmlab is missing, because the hooks and tests that the user adds would then call AWS.
+ * It therefore joins the project's suite only if it can pass there. Otherwise it is a file for node:test, with a name that no runner searches.
+ */
+
+import { posix } from 'node:path'
+import { type FirstTest, stepIf } from './first-test.ts'
+import { jestLikeCommands, type NodeRunner, nodeTestCommands, RUNNER_SETTINGS, runnerCallOf } from './node-commands.ts'
+import { dependencyOf, hasPackage, PACKAGE_JSON, packageManagerOf, scriptsOf } from './package-json.ts'
+import { hsmlabIn, neighbourIn, type Project, template } from './project.ts'
+
+const NODE_TEST = /\.(?:test|spec)\.[cm]?[jt]s$/
+const SEPARATE_TEST = 'hsmlab-check.mjs'
+const CLIENT = '@aws-sdk/client-kms'
+const HANDLER = '@smithy/node-http-handler'
+/** 4.5.0 to 4.9.12 load node:http with import(), which jest refuses by default (smithy-typescript issue 1929). */
+const HANDLER_WITH_IMPORT = /"version":\s*"4\.(?:[5-8]\.\d+|9\.(?:\d|1[0-2]))"/
+const OTHER_RUNNERS = ['mocha', 'ava', 'jasmine', 'tap', 'tape']
+
+const isInstalled = (project: Project, name: string): boolean =>
+  project.folderWith(`node_modules/${name}`) !== undefined
+
+const hasOtherRunner = (project: Project, runner: NodeRunner): boolean =>
+  [...OTHER_RUNNERS, 'jest', 'vitest'].some((name) => name !== runner && hasPackage(project, name)) ||
+  (scriptsOf(project).has('test') && runnerCallOf(project, runner) === undefined)
+
+const hasGlobalMocks = ({ files, read }: Project): boolean =>
+  files.some((path) => path.includes('__mocks__/@aws-sdk/')) ||
+  /env\w*\W+(?:jsdom|happy-dom)|(?:automock|enableGlobally)\W+true/i.test(read(RUNNER_SETTINGS)) ||
+  /aws-sdk|\b(?:nock|msw|useFakeTimers)\b/.test(read(/setup[^/]*\.[cm]?[jt]s$/i))
+
+const hasRefusedHandler = (project: Project): boolean =>
+  runnerCallOf(project, 'jest')?.line.includes('vm-modules') !== true &&
+  ['node_modules', 'node_modules/.pnpm/node_modules'].some((folder) =>
+    HANDLER_WITH_IMPORT.test(project.readNearest(`${folder}/${HANDLER}/package.json`)),
+  )
+
+/** Says why the test could fail or disturb other tests in the suite. `isChosen`: the user has named the runner. */
+const obstacleIn = (project: Project, runner: NodeRunner, isChosen: boolean): string | undefined => {
+  if (runner === 'node:test' && hasOtherRunner(project, runner)) return 'the project has another test runner.'
+  const again = `\nFor a test inside the suite, run "hsmlab init --runner ${runner}"`
+  const missing = ['hsmlab', CLIENT].find((name) => !isInstalled(project, name))
+  if (missing !== undefined) return `${missing} is not installed.${again} after the installation.`
+  if (isChosen) return undefined
+  if (hasOtherRunner(project, runner)) return `another runner than ${runner} might load it.${again}.`
+  if (hasGlobalMocks(project)) return `the suite seems to have global mocks or a simulated browser.${again}.`
+  if (runner === 'jest' && hasRefusedHandler(project))
+    return `your ${HANDLER} needs --experimental-vm-modules under jest.${again} after an update of that package.`
+  return undefined
+}
+
+const pathInSuite = (project: Project, runner: NodeRunner): string => {
+  const neighbour =
+    neighbourIn(project, NODE_TEST) ??
+    `${project.files.find((path) => /^tests?\//.test(path))?.split('/')[0] ?? '.'}/a.test.js`
+  // Plain Node may be too old for TypeScript.
+  const ending = runner === 'node:test' ? '.test.mjs' : (NODE_TEST.exec(neighbour)?.[0] ?? '')
+  return posix.join(posix.dirname(neighbour), `hsmlab${ending}`)
+}
+
+const sourceFor = (project: Project, runner: NodeRunner, path: string): string => {
+  const scripts = scriptsOf(project)
+  const isLinted = ['pretest', 'test', 'posttest'].some((name) => /lint|standard/.test(scripts.get(name) ?? ''))
+  const source = `${isLinted ? '/* eslint-disable */\n' : ''}${template('hsmlab.test.js')}`
+    .replace('node:test', runner === 'jest' ? '@jest/globals' : runner)
+    .replace('.after(', runner === 'node:test' ? '$&' : '.afterAll(')
+  const isModule = /"type":\s*"module"/.test(project.read(PACKAGE_JSON))
+  const isCommonJs = runner === 'jest' && (path.endsWith('.cjs') || (path.endsWith('.js') && !isModule))
+  return isCommonJs ? source.replaceAll(/^import (?:\* as )?(.*) from (.*)/gm, 'const $1 = require($2)') : source
+}
+
+export const nodeTest = (project: Project, runner: NodeRunner, isChosen: boolean): FirstTest => {
+  const isMissing = (name: string): boolean => !isInstalled(project, name) || dependencyOf(project, name) === undefined
+  const steps = [
+    ...stepIf(isMissing('hsmlab'), `Add hsmlab to devDependencies: see ${hsmlabIn(project)}/docs/start/install.md`),
+    ...stepIf(
+      dependencyOf(project, CLIENT) === undefined,
+      `Install the client of the first test:\n${packageManagerOf(project)} add -D ${CLIENT}`,
+    ),
+  ]
+  const path = pathInSuite(project, runner)
+  const obstacle = project.files.includes(path) ? undefined : obstacleIn(project, runner, isChosen)
+  if (obstacle !== undefined)
+    return {
+      path: SEPARATE_TEST,
+      text: sourceFor(project, 'node:test', SEPARATE_TEST),
+      steps,
+      notes: [`The first test is outside your suite, because ${obstacle}`],
+      ...nodeTestCommands(project, SEPARATE_TEST),
+    }
+  const commands =
+    runner === 'node:test'
+      ? nodeTestCommands(project, path, runnerCallOf(project, runner))
+      : jestLikeCommands(project, path, runner)
+  return { path, text: sourceFor(project, runner, path), steps, notes: [], ...commands }
+}
