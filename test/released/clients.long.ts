@@ -94,8 +94,8 @@ for (const [release, commit] of Object.entries(COMMITS)) {
     signWithClientsOf(t, commit))
 }
 
-test('the installed client of release 0.6.0 signs and lists keys over the socket and over the network', async (t) => {
-  const sources = await sourcesOf(t, '807b934')
+const useInstalledClientOf = async (t: ExecutionContext, commit: string): Promise<void> => {
+  const sources = await sourcesOf(t, commit)
   if (sources === undefined) return
   await npm(['ci', '--prefer-offline'], sources.folder, { CC: sources.file('module-cc') })
   const remote = await makeHome(t)
@@ -117,4 +117,9 @@ test('the installed client of release 0.6.0 signs and lists keys over the socket
   for (const tool of ['pkcs11', 'jce', 'cli'])
     await typeIn(t, remote)(command(`configure-${tool}`), `-a ${address} --hsm-ca-cert ${ca}`)
   await works(remote, 1)
-})
+}
+
+for (const [release, commit] of Object.entries({ '0.6.0': '807b934', '0.7.0': '4c16f10' })) {
+  test(`the installed client of release ${release} signs and lists keys over the socket and over the network`, (t) =>
+    useInstalledClientOf(t, commit))
+}

@@ -34,6 +34,7 @@ const LABELS = {
   '0.4.0': ['released-4-ec', 'released-4-ec', 'released-4-rsa', 'released-4-rsa'],
   '0.5.0': ['released-5-ec', 'released-5-ec', 'released-5-kek', 'released-5-read'],
   '0.6.0': ['released-6-ec', 'released-6-ec', 'released-6-read', 'released-6-shared'],
+  '0.7.0': ['released-7-ec', 'released-7-ec'],
 }
 export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.1.0': ['admin', 'app_user', 'auditor2', 'user1'],
@@ -42,6 +43,7 @@ export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.4.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
   '0.5.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'user1'],
   '0.6.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'user1'],
+  '0.7.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'released7', 'user1'],
 }
 
 type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
@@ -160,6 +162,8 @@ export const hasAllData = async (t: ExecutionContext, instance: Instance, releas
   const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs !== undefined) await keysWork(t, instance, programs)
   if (programs !== undefined && release >= '0.4.0') await pairsSign(t, instance, programs, release)
+  // 0.7.0 stored a cheaper hash for the published password.
+  if (release >= '0.7.0') await programs?.succeeds('--login', '--pin', 'released7:password1', '--list-objects')
   // 0.6.0 was killed once.
   const verdict = release < '0.6.0' ? 'complete and unaltered' : 'unaltered, with 1 gap'
   t.is(/^key-uses {2}\d+ records: (.*)$/m.exec((await instance.hsmlab('audit', 'verify')).text)?.[1], verdict)
@@ -184,3 +188,16 @@ export const opensWhole = async (t: ExecutionContext, release: string, args: Arg
   await replayGivesTheLiveState(t, home, release < '0.5.0' ? 3 : 6)
   await auditIsComplete(t, home)
 }
+
+export const SAVED_STATES = Object.keys(USERS).filter((release) => release >= '0.3.0')
+
+export const savedState = (release: string): string => join(root, `test/released/${release}.hsmlab`)
+
+export const startsWhole = async (t: ExecutionContext, instance: Instance, release: string): Promise<void> => {
+  await hasAllData(t, instance, release)
+  await succeeds(t, instance, 'replay', '--verify')
+  await succeeds(t, instance, 'audit', 'verify')
+}
+
+export const startsInFolder = async (t: ExecutionContext, release: string): Promise<void> =>
+  startsWhole(t, await upOnWarmHost(t, await makeHome(t), '--from', savedState(release)), release)

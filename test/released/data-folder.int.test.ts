@@ -1,13 +1,22 @@
 import { join } from 'node:path'
 import { KMS } from '@aws-sdk/client-kms'
-import test, { type ExecutionContext } from 'ava'
+import test from 'ava'
 import { privateHome } from '../own-program/private-home.ts'
 import { succeeds } from '../support/cluster.ts'
-import { bin, type Instance, makeHome, startInstance, up, upOnWarmHost } from '../support/instance.ts'
+import { bin, makeHome, startInstance, up } from '../support/instance.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { read, root } from '../support/repository.ts'
 import { hasTools } from '../support/tools.ts'
-import { hasAllData, opensWhole, pairsSign, unpacked, USERS } from './data-folder-setup.ts'
+import {
+  opensWhole,
+  pairsSign,
+  SAVED_STATES,
+  savedState,
+  startsInFolder,
+  startsWhole,
+  unpacked,
+  USERS,
+} from './data-folder-setup.ts'
 
 /**
  * Each archive is a data folder that a release wrote on top of the previous release's folder. Every later release must open it and find all
@@ -38,20 +47,13 @@ test.serial('a data folder of 0.6.0 in eu-west-1 starts there without --region, 
   await succeeds(t, instance, 'audit', 'verify')
 })
 
-const savedState = (release: string): string => join(root, `test/released/${release}.hsmlab`)
+// data-folder.long.ts does this with every saved state.
+test.serial('the newest saved state starts in a permanent folder with all its data and history', (t) =>
+  startsInFolder(t, SAVED_STATES.at(-1) ?? ''),
+)
 
-const startsWhole = async (t: ExecutionContext, instance: Instance, release: string): Promise<void> => {
-  await hasAllData(t, instance, release)
-  await succeeds(t, instance, 'replay', '--verify')
-  await succeeds(t, instance, 'audit', 'verify')
-}
-
-for (const release of ['0.3.0', '0.4.0', '0.5.0', '0.6.0']) {
+for (const release of SAVED_STATES) {
   const args = ['--from', savedState(release)]
-
-  test.serial(`the saved state of ${release} starts in a permanent folder with all its data and history`, async (t) => {
-    await startsWhole(t, await upOnWarmHost(t, await makeHome(t), ...args), release)
-  })
 
   test.serial(
     `the saved state of ${release} starts in a temporary instance with all its data and history`,

@@ -114,7 +114,7 @@ const laterLogsAreIntact = async (t: ExecutionContext, instance: Instance, store
   const { identity, alarm, logGroup, keyPair, uses } = stored
   if (!identity || !alarm || !logGroup || !keyPair || !uses) return
   const { totals } = await historyOf(instance, uses.key, '--to', uses.before)
-  t.true(totals.some(({ through }) => through === uses.program))
+  t.true(totals.some(({ through, script }) => (script ?? through) === uses.program))
   const sdk = sdkFor(t, instance.ready.endpoint)
   if (sdk === undefined) return
   const iam = sdk('IAM')
