@@ -1,6 +1,16 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -25,6 +35,20 @@ It runs in a git checkout on Linux, after npm ci. It needs zig for macOS, a JDK 
 
 Exits with 1 if a part cannot be built, and writes no tarball then. Exits with 2 if the arguments are wrong.`
 
+const LOCAL_HELP = `Usage: npm run tarball -- [--out DIR] [--json]
+
+Makes hsmlab-VERSION.tgz, which npm and pnpm install without a script or the registry. It needs only Node, and installs the
+clone's packages first if necessary. The PKCS#11 module needs a C compiler, and the jars a JDK 17 or newer. Without them, the
+tarball lacks these parts, and a warning names them. For the libraries of all systems, see: npm run release -- --help
+
+  --out DIR  where to write the tarball (default dist)
+  --json     print its path, its size, its systems and the missing parts as JSON`
+
+/** `npm run tarball` packs the parts that this machine can build, while a release must have all of them. */
+const isLocal = process.argv.includes('--local')
+const NAME = isLocal ? 'tarball' : 'release'
+const HERE = `${process.platform}-${process.arch}`
+const C_PACKAGES = ['pkcs11-module', 'adapter-postgres']
 const JAR = 'packages/jce-provider/dist/cloudhsm-jce.jar'
 const MANUAL = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'docs', 'examples']
 /** Files that are needed only to compile the libraries at installation. `install-client` and `bench` need the other C files. */
@@ -57,16 +81,21 @@ const LOADED = {
 }
 
 const fail = (why, code = 1) => {
-  console.error(`release: ${why}`)
+  console.error(`${NAME}: ${why}`)
   process.exit(code)
 }
 
 const readArguments = () => {
-  const options = { out: { type: 'string' }, json: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } }
+  const options = {
+    out: { type: 'string' },
+    json: { type: 'boolean' },
+    local: { type: 'boolean' },
+    help: { type: 'boolean', short: 'h' },
+  }
   try {
     return parseArgs({ options }).values
   } catch (error) {
-    return fail(`${error.message.split('. ')[0]}. See: npm run release -- --help`, 2)
+    return fail(`${error.message.split('. ')[0]}. See: npm run ${NAME} -- --help`, 2)
   }
 }
 
@@ -76,11 +105,31 @@ const run = (command, words, cwd = root) => {
   if (status === 0) return stdout
   process.stderr.write(stdout ?? '')
   return fail(
-    `there is no release, because this failed: ${[command, ...words].join(' ')}. ${error?.message ?? 'See above.'}`,
+    `there is no ${NAME}, because this failed: ${[command, ...words].join(' ')}. ${error?.message ?? 'See above.'}`,
   )
 }
 
-const build = () => {
+/**
+ * On Windows, `npm` is a batch file, which Node does not start.
+ * @type {(args: string[], cwd?: string) => string}
+ */
+const npm = (args, cwd) => {
+  const { npm_execpath: script = '' } = process.env
+  return basename(script) === 'npm-cli.js' ? run(process.execPath, [script, ...args], cwd) : run('npm', args, cwd)
+}
+
+/** @type {(path: string) => number} */
+const modifiedMillis = (path) => statSync(join(root, path), { throwIfNoEntry: false })?.mtimeMs ?? 0
+
+/** The options of npm overrule the user's settings, such as NODE_ENV=production. No package needs its install script. */
+const installPackages = () => {
+  const isCurrent = modifiedMillis('node_modules/.package-lock.json') >= modifiedMillis('package-lock.json')
+  if (isCurrent && existsSync(join(root, 'node_modules/esbuild'))) return
+  console.error("hsmlab: installing the clone's packages")
+  npm(['ci', '--ignore-scripts', '--include=dev', '--include=optional', '--loglevel', 'error'])
+}
+
+const buildForAllSystems = () => {
   if (!existsSync(join(root, 'node_modules/typescript')))
     fail('the compiler for TypeScript is not installed. Type: npm ci')
   run(process.execPath, ['packages/jce-provider/build.mjs', '--check'])
@@ -89,21 +138,23 @@ const build = () => {
       'there is no release, because javac is missing. Install a JDK 17 or newer (Debian: apt-get install default-jdk-headless).',
     )
   }
-  for (const name of ['pkcs11-module', 'adapter-postgres']) {
+  for (const name of C_PACKAGES) {
     run(process.execPath, [`packages/${name}/build.mjs`, '--ready-made', 'all'])
   }
-  run(process.execPath, ['scripts/build/build.mjs', '--pack'])
 }
 
+/** npm 12 prints an object, and earlier versions an array. */
 const pack = (folder, ...words) =>
-  JSON.parse(run('npm', ['pack', '--json', '--loglevel', 'error', ...words], folder))[0]
+  Object.values(JSON.parse(npm(['pack', '--json', '--loglevel', 'error', ...words], folder)))[0]
 const readManifest = (folder) => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
 const writeManifest = (folder, manifest) =>
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, undefined, 2)}\n`)
 
-const copyProgram = (stage) => {
-  const packed = pack(root, '--dry-run', '--ignore-scripts').files.map(({ path }) => path)
-  const paths = packed.filter((path) => !MANUAL.includes(path.split('/')[0]))
+/** @type {(path: string) => boolean} */
+const isManual = (path) => MANUAL.includes(path.split('/')[0])
+
+const copyProgram = (stage, packed) => {
+  const paths = packed.filter((path) => !isManual(path))
   for (const path of paths) if (!FOR_COMPILING.test(path)) cpSync(join(root, path), join(stage, path))
   const manifest = readManifest(root)
   const kept = Object.fromEntries(KEPT.map((name) => [name, manifest[name]]))
@@ -121,11 +172,27 @@ const copyDependencies = (stage) => {
   }
 }
 
-/** Copies only files that git tracks, because running an example leaves state and secrets in its folder. */
-const copyManual = (stage) => {
-  const paths = run('git', ['ls-files', '-z', '--', ...MANUAL])
-    .split('\0')
-    .slice(0, -1)
+/**
+ * Only Linux with glibc builds portable libraries for itself. Other systems pack those that they have compiled for the clone.
+ * @type {(stage: string) => void}
+ */
+const copyOwnLibraries = (stage) => {
+  for (const dist of C_PACKAGES.map((name) => `packages/${name}/dist`)) {
+    for (const name of readdirSync(join(root, dist)).filter((each) => /\.(so|dylib|dll|exe)$/.test(each)))
+      cpSync(join(root, dist, name), join(stage, dist, 'ready-made', HERE, name), { force: false })
+  }
+}
+
+/**
+ * Copies only files that git tracks, because running an example leaves state and secrets in its folder. Without git, it copies only the
+ * pages and the templates of `hsmlab init`.
+ */
+const copyManual = (stage, packed) => {
+  const { stdout } = spawnSync('git', ['ls-files', '-z', '--', ...MANUAL], { cwd: root, encoding: 'utf8' })
+  if (!stdout && !isLocal) fail('there is no release, because git lists no files here. Install git, and use a clone.')
+  const paths = stdout
+    ? stdout.split('\0').slice(0, -1)
+    : packed.filter((path) => isManual(path) && !/^examples\/(?!init\/)/.test(path))
   for (const path of paths) cpSync(join(root, path), join(stage, path))
   return paths
 }
@@ -161,47 +228,76 @@ const packArchive = (stage, out, runtime) => {
   return archive
 }
 
-const release = async (out) => {
-  mkdirSync(out, { recursive: true })
-  build()
-  const runtime = (await import('@hsmlab/adapter-node/local')).nodeRuntime()
-  if (runtime._tag === 'Left') fail(`there is no release: ${runtime.left}.`)
+/**
+ * Builds hsmlab, and packs it from a temporary folder, the `stage`.
+ * @type {(out: string) => { stage: string, tarball: string, bytes: number }}
+ */
+const packTarball = (out) => {
+  run(process.execPath, ['scripts/build/build.mjs', '--pack'])
   console.error('hsmlab: packing')
   const stage = mkdtempSync(join(tmpdir(), 'hsmlab-release-'))
   process.on('exit', () => rmSync(stage, { recursive: true, force: true }))
-  const paths = new Set([...copyProgram(stage), ...copyManual(stage)])
+  const packed = pack(root, '--dry-run', '--ignore-scripts').files.map(({ path }) => path)
+  const paths = new Set([...copyProgram(stage, packed), ...copyManual(stage, packed)])
   copyDependencies(stage)
+  if (isLocal) copyOwnLibraries(stage)
   for (const path of paths) if (path.endsWith('.md') && !FOR_COMPILING.test(path)) fixLinks(stage, path)
   const { filename, size } = pack(stage, '--pack-destination', out)
-  const tarball = join(out, filename)
-  const sha256 = writeChecksum(tarball)
+  return { stage, tarball: join(out, filename), bytes: size }
+}
+
+/** @type {(out: string) => Promise<{ result: object, text: string }>} */
+const release = async (out) => {
+  buildForAllSystems()
+  const { stage, tarball, bytes } = packTarball(out)
+  const runtime = (await import('@hsmlab/adapter-node/local')).nodeRuntime()
+  if (runtime._tag === 'Left') {
+    rmSync(tarball)
+    fail(`there is no release: ${runtime.left}.`)
+  }
+  const archive = packArchive(stage, out, runtime.right)
   return {
-    tarball,
-    checksumFile: `${tarball}.sha256`,
-    sha256,
-    bytes: size,
-    archive: packArchive(stage, out, runtime.right),
+    result: { tarball, checksumFile: `${tarball}.sha256`, sha256: writeChecksum(tarball), bytes, archive },
+    text: `Made ${tarball} (${(bytes / 1e6).toFixed(1)} MB), ${archive}, and their checksums
+Try each with: node scripts/release/tour.mjs FILE`,
+  }
+}
+
+/** @type {(out: string) => { result: object, text: string }} */
+const localTarball = (out) => {
+  installPackages()
+  const { stage, tarball, bytes } = packTarball(out)
+  const libraries = 'packages/pkcs11-module/dist/ready-made'
+  const systems = existsSync(join(stage, libraries)) ? readdirSync(join(stage, libraries)) : []
+  const missing = [
+    [`${libraries}/${HERE}`, 'the PKCS#11 module and the other C libraries, which need a C compiler'],
+    [JAR, 'the JCE provider and the JUnit extension, which need a JDK 17 or newer'],
+    ['examples/signers', 'the examples, which need git and a clone'],
+  ].flatMap(([path, part]) => (existsSync(join(stage, path)) ? [] : [part]))
+  for (const part of missing) console.error(`warning: The tarball lacks ${part}.`)
+  return {
+    result: { tarball, bytes, systems, missing },
+    text: `Made ${tarball}${systems.length > 0 ? `, with the PKCS#11 module for ${systems.join(', ')}` : ''}
+Copy it into your project, and type there: npm install --save-dev ./${basename(tarball)}`,
   }
 }
 
 const { out, json, help } = readArguments()
 if (help) {
-  console.log(HELP)
-} else if (process.platform !== 'linux') {
+  console.log(isLocal ? LOCAL_HELP : HELP)
+} else if (process.platform !== 'linux' && !isLocal) {
   fail(
-    'a release is made on Linux, which has the compilers for all systems. Use a container, WSL 2, or the workflow "release".',
+    'a release is made on Linux, which has the compilers for all systems. For this system alone, type: npm run tarball',
   )
 } else {
   try {
     // npm runs its scripts in the root, whichever folder it was started in.
-    const made = await release(
-      out === undefined ? join(root, 'dist/release') : resolve(process.env.INIT_CWD ?? '', out),
-    )
-    const text = `Made ${made.tarball} (${(made.bytes / 1e6).toFixed(1)} MB), ${made.archive}, and their checksums
-Try each with: node scripts/release/tour.mjs FILE`
-    console.log(json ? JSON.stringify(made, undefined, 2) : text)
+    const folder = resolve(process.env.INIT_CWD ?? '', out ?? join(root, isLocal ? 'dist' : 'dist/release'))
+    mkdirSync(folder, { recursive: true })
+    const { result, text } = isLocal ? localTarball(folder) : await release(folder)
+    console.log(json ? JSON.stringify(result, undefined, 2) : text)
   } catch (error) {
     if (error.syscall === undefined) throw error
-    fail(`there is no release: ${error.message}`)
+    fail(`there is no ${NAME}: ${error.message}`)
   }
 }

@@ -3,12 +3,31 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import test from 'ava'
-import { ownProgram } from '@hsmlab/ports/programs'
+import { ownProgram, SH } from '@hsmlab/ports/programs'
 import { finding } from '../support/findings.ts'
 import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { makeFolder, NODE_EXTRA_CA_CERTS } from './installed.ts'
+
+const installCommand = (): string =>
+  `${/^npm install .*(?=git\+https)/m.exec(read('docs/reference/installation.md'))?.[0]} 'git+file://${root}'`
+
+test('after an installation from git with ignore-scripts, hsmlab names the cause and the tarball', async (t) => {
+  if (!hasTools(t, 'git')) return
+  const cwd = await makeFolder(t)
+  await writeFile(join(cwd, 'package.json'), '{}')
+  const env = {
+    ...process.env,
+    NODE_EXTRA_CA_CERTS,
+    npm_config_ignore_scripts: 'true',
+    npm_config_prefer_offline: 'true',
+  }
+  const script = `${installCommand()} && node_modules/.bin/hsmlab --version`
+  const { status, text } = await run(SH, ['-c', script], { cwd, env, millisMax: 900_000 })
+  t.regex(text, /hsmlab: not built.*ignore-scripts=true.*npm run tarball/s)
+  t.is(status, 1)
+})
 
 test('installing from git shows progress on the terminal, and the manual explains every warning', async (t) => {
   if (!hasTools(t, 'script', 'git', 'cc', 'javac', 'aarch64-linux-gnu-gcc')) return
@@ -22,11 +41,7 @@ test('installing from git shows progress on the terminal, and the manual explain
     npm_config_loglevel: 'notice',
     npm_config_prefer_offline: 'true',
   }
-  const commands = [...read('docs/start/install.md').matchAll(/^\$ (.*)/gm)].map(([, command]) => command)
-  const script = commands
-    .join(' && ')
-    .replace(/git\+https:\S+/, `'git+file://${root}'`)
-    .replace('up --detach', '$& --port 0')
+  const script = `${installCommand()} && PATH=$PWD/node_modules/.bin:$PATH && hsmlab up --detach --port 0 && hsmlab status && hsmlab down`
   const typed = ['-qefc', script, '/dev/null']
   const { status, text } = await run(toolOf(t, 'script'), typed, { cwd, env, millisMax: 1_800_000 })
   const screen = stripVTControlCharacters(text)

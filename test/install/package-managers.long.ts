@@ -1,47 +1,150 @@
-import { mkdir, readFile, symlink } from 'node:fs/promises'
+import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import test from 'ava'
+import test, { type ExecutionContext } from 'ava'
 import { parse } from 'yaml'
-import { runWorkflowJob, type Machine } from '../support/ci/run-job.ts'
+import { runWorkflowJob } from '../support/ci/run-job.ts'
 import type { WorkflowJob } from '../support/ci/page-files.ts'
+import { commandsUnder } from '../support/compose/terminal.ts'
 import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { makeFolder, NODE_EXTRA_CA_CERTS } from './installed.ts'
+import { pathWith } from './release-setup.ts'
 
-/** Installs the last commit as the manual says, runs `hsmlab init --ci`, and then the job that it has written. */
+/** Follows the install page from a fresh clone of the last commit to a colleague's checkout. */
 
-const MANAGERS = [
-  ['npm 10', 'npm10', /npm install .*git\+https.*/],
-  ['npm 12', 'npm12', /npm install .*git\+https.*/],
-  ['pnpm', 'npm12', /npm pack .*\npnpm add .*/],
-] as const
+const PAGE = 'docs/start/install.md'
+const MAKE = commandsUnder(PAGE, 'Make the tarball')
+const ADD = commandsUnder(PAGE, 'Add it to your project').replace('up --detach', '$& --port 0 --console-port 0')
 
-for (const [name, npm, commands] of MANAGERS) {
-  test(`with ${name}, the install page leads to a first test that passes in CI`, async (t) => {
-    if (!hasTools(t, 'package managers', 'node 24', 'git', 'cc', 'bash')) return
-    const [bin, folder, managers] = [await makeFolder(t), await makeFolder(t), toolOf(t, 'package managers')]
-    await symlink(join(managers, npm, 'bin/npm-cli.js'), join(bin, 'npm'))
-    await symlink(join(managers, '.bin/pnpm'), join(bin, 'pnpm'))
-    // pnpm is on the PATH already.
-    await symlink('/bin/true', join(bin, 'corepack'))
-    await mkdir(join(folder, '.git'))
-    const PATH = [bin, dirname(toolOf(t, 'node 24')), process.env['PATH']].join(':')
-    const shell = Object.entries(process.env).filter(([variable]) => !/^npm_(?!config_registry)/.test(variable))
-    const env = { ...Object.fromEntries(shell), PATH, NODE_EXTRA_CA_CERTS, npm_config_prefer_offline: 'true' }
-    const lines = [
-      'npm init --yes',
-      `${name.split(' ')[0]} add @aws-sdk/client-kms`,
-      commands.exec(read('docs/start/install.md'))![0].replace(/git\+https:\S+/, `'git+file://${root}'`),
-      `node_modules/.bin/hsmlab run -- sh -c 'echo "$HSMLAB_PKCS11_MODULE"' | grep libhsmlab_pkcs11`,
-      'node_modules/.bin/hsmlab init --ci',
-      'rm -r node_modules',
-    ]
-    const machine: Machine = { folder, env, bash: toolOf(t, 'bash'), enter: (program, args) => [program, args] }
-    const installed = await run(machine.bash, ['-ec', lines.join('\n')], { cwd: folder, env, millisMax: 900_000 })
-    t.is(installed.status, 0, installed.text)
-    const workflow = await readFile(join(folder, '.github/workflows/hsmlab.yml'), 'utf8')
-    const job = await runWorkflowJob((parse(workflow) as { jobs: { test: WorkflowJob } }).jobs.test, machine)
-    t.deepEqual([job.status, job.text.includes('pass 1')], [0, true], job.text)
-  })
+const MANAGERS = {
+  'npm 10': { npm: 'npm10/bin/npm-cli.js' },
+  'npm 12': { npm: 'npm12/bin/npm-cli.js' },
+  'pnpm 10': { pnpm: 'pnpm10/bin/pnpm.cjs' },
+  'pnpm 12': { pnpm: 'pnpm/pnpm' },
+}
+type Manager = keyof typeof MANAGERS
+
+const NO_SCRIPTS = { npm_config_ignore_scripts: 'true', pnpm_config_ignore_scripts: 'true' }
+const PYTHON_TEST = `import os, subprocess
+def test_module(hsmlab):
+    login = "--login --pin user1:password1 --keypairgen --private --key-type EC:prime256v1".split()
+    module = os.environ["HSMLAB_PKCS11_MODULE"]
+    assert "libhsmlab_pkcs11" in module
+    subprocess.run(["pkcs11-tool", "--module", module, *login], check=True)
+`
+
+const owner = sharedOwner(test)
+
+const hasAllTools = (t: ExecutionContext): boolean =>
+  hasTools(t, 'package managers', 'node 24', 'git', 'cc', 'bash', 'javac', 'junit5', 'pkcs11-tool', 'pytest with xdist')
+
+const shellWith = async (
+  t: ExecutionContext,
+  manager: Manager,
+  variables: NodeJS.ProcessEnv,
+): Promise<NodeJS.ProcessEnv> => {
+  const bin = await makeFolder(t)
+  for (const [name, path] of Object.entries(MANAGERS[manager]))
+    await symlink(join(toolOf(t, 'package managers'), path), join(bin, name))
+  // pnpm is on the PATH already.
+  await symlink('/bin/true', join(bin, 'corepack'))
+  const PATH = [bin, dirname(toolOf(t, 'node 24')), process.env['PATH']].join(':')
+  const shell = Object.entries(process.env).filter(([variable]) => !/^npm_(?!config_registry)/.test(variable))
+  return { ...Object.fromEntries(shell), PATH, NODE_EXTRA_CA_CERTS, npm_config_prefer_offline: 'true', ...variables }
+}
+
+const type = async (t: ExecutionContext, cwd: string, env: NodeJS.ProcessEnv, lines: string): Promise<string> => {
+  const { status, text } = await run(toolOf(t, 'bash'), ['-ec', lines], { cwd, env, millisMax: 1_800_000 })
+  t.is(status, 0, `${lines}\n${text}`)
+  return text
+}
+
+let cloned: Promise<string> | undefined
+
+/** A clone that has made its tarball with Node alone, against settings that hinder a build. */
+const bareClone = (t: ExecutionContext): Promise<string> =>
+  (cloned ??= makeFolder(owner).then(async (clone) => {
+    const env = await shellWith(t, 'npm 10', { ...NO_SCRIPTS, NODE_ENV: 'production' })
+    const text = await type(t, clone, env, `git clone '${root}' . && PATH=${await pathWith(t)} ${MAKE}`)
+    t.regex(text, /lacks the PKCS#11 module.*C compiler.*lacks the JCE provider.*JDK.*lacks the examples/s)
+    await type(t, clone, env, 'mkdir -p dist/bare/dist && mv dist/*.tgz dist/bare/dist')
+    return clone
+  }))
+
+let built: Promise<string> | undefined
+
+/** The same clone, after it has made the tarball again with compilers. */
+const builtClone = (t: ExecutionContext): Promise<string> =>
+  (built ??= bareClone(t).then(async (clone) => {
+    t.notRegex(await type(t, clone, await shellWith(t, 'npm 12', NO_SCRIPTS), MAKE), /lacks|installing/)
+    return clone
+  }))
+
+const projectBeside = async (t: ExecutionContext, clone: string): Promise<string> => {
+  const folder = await makeFolder(t)
+  await symlink(clone, join(folder, 'hsmlab'))
+  await mkdir(join(folder, 'app'))
+  await writeFile(join(folder, 'app/package.json'), '{ "name": "app" }')
+  await writeFile(join(folder, 'app/.gitignore'), 'node_modules\n*.tgz\n')
+  return join(folder, 'app')
+}
+
+const addWith = (manager: Manager): string =>
+  manager.startsWith('npm') ? ADD : ADD.replace(/^npm .*/m, /^pnpm add .*/m.exec(read(PAGE))?.[0] ?? 'false')
+
+for (const manager of Object.keys(MANAGERS) as ReadonlyArray<Manager>) {
+  const [command] = manager.split(' ')
+
+  test.serial(
+    `${manager} installs a tarball that Node alone has made, and then a new one of the same name`,
+    async (t) => {
+      if (!hasAllTools(t)) return
+      const [clone, env] = [await builtClone(t), await shellWith(t, manager, {})]
+      const app = await projectBeside(t, clone)
+      const bare = addWith(manager).replace('/dist/', '/dist/bare/dist/')
+      t.regex(await type(t, app, env, `${bare}${command} install`), /ACTIVE/)
+      const update = addWith(manager).split('\n', 2).join('\n')
+      await type(t, app, env, `${update}\nls node_modules/hsmlab/packages/jce-provider/dist/hsmlab-junit.jar`)
+    },
+  )
+
+  test.serial(
+    `with ${manager} and ignore-scripts, the CI job and all test kits pass in a colleague's checkout`,
+    async (t) => {
+      if (!hasAllTools(t)) return
+      const env = await shellWith(t, manager, NO_SCRIPTS)
+      const [app, folder] = [await projectBeside(t, await builtClone(t)), await makeFolder(t)]
+      const lines = `git init
+      ${addWith(manager)}
+      ${command} add @aws-sdk/client-kms
+      hsmlab init --ci
+      ${/git add --force [^`]+/.exec(read(PAGE))?.[0]} && git add .
+      git -c user.name=test -c user.email=test@example.com commit --message 'Add hsmlab'
+      git clone . '${folder}'
+      rm ../hsmlab *.tgz`
+      await type(t, app, env, lines)
+
+      const workflow = await readFile(join(folder, '.github/workflows/hsmlab.yml'), 'utf8')
+      t.regex(workflow, command === 'npm' ? /npm ci/ : /pnpm install/)
+      const { jobs } = parse(workflow) as { jobs: { test: WorkflowJob } }
+      await type(t, folder, env, command === 'npm' ? 'npm ci' : 'pnpm install --frozen-lockfile')
+      const job = await runWorkflowJob(jobs.test, {
+        folder,
+        env,
+        bash: toolOf(t, 'bash'),
+        enter: (program, args) => [program, args],
+      })
+      t.is(job.status, 0, job.text)
+
+      await writeFile(join(folder, 'test_module.py'), PYTHON_TEST)
+      const python = toolOf(t, 'pytest with xdist')
+      const kits = `PATH=$PWD/node_modules/.bin:$PATH
+      ${python} -m pip install --no-index --no-deps --target plugin ./node_modules/hsmlab
+      PYTHONPATH=plugin ${python} -m pytest --hsmlab test_module.py
+      sh node_modules/hsmlab/examples/junit/run`
+      t.regex(await type(t, folder, env, kits), /1 passed.* [1-9]\d* tests successful/s)
+    },
+  )
 }

@@ -37,7 +37,7 @@ const START_PAGES = {
   'docs/start/audit.md': ['test/audit/key-history.int.test.ts'],
   'docs/start/client.md': ['test/install/start-pages.long.ts'],
   'docs/start/explore.md': ['test/install/start-pages.long.ts'],
-  'docs/start/install.md': ['test/install/from-git.long.ts', 'test/install/release.long.ts'],
+  'docs/start/install.md': ['test/install/package-managers.long.ts', 'test/install/release.long.ts'],
   'docs/start/own-program.md': ['test/install/start-pages.long.ts'],
   'docs/start/testing.md': ['test/kits/vitest.long.ts'],
 }

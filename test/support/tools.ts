@@ -146,7 +146,7 @@ const finders = {
   knotd: inSbin('knotd'),
   mocha: inRunners('mocha/bin/mocha.js'),
   'nats-server': findNatsServer,
-  /** The folder of the packages npm10, npm12 and pnpm. */
+  /** The folder of the packages npm10, npm12, pnpm10 and pnpm. */
   'package managers': inTools('managers/node_modules'),
   nft: inSbin('nft'),
   nginx: inSbin('nginx'),

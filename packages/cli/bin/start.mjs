@@ -17,10 +17,12 @@ const obstacle = (bundle) => {
   if (existsSync(bundle)) return undefined
   const root = join(home, '../..')
   if (!existsSync(join(root, 'tsconfig.json'))) {
-    return `${bundle} is missing. Install hsmlab again. From git, install without --ignore-scripts, so that npm builds it.`
+    return `not built: ${bundle} is missing. An installation from git is not built if scripts are off, as with ignore-scripts=true.
+Install a tarball instead, which needs no scripts. To make one, type in a clone of hsmlab: npm run tarball
+See ${join(root, 'docs/start/install.md')}`
   }
   const isInstalled = existsSync(join(root, 'node_modules/typescript'))
-  return `not built yet. Type, in ${root}: ${isInstalled ? 'npm run build' : 'npm ci'}`
+  return `not built yet. Type, in ${root}: ${isInstalled ? 'npm run build' : 'npm ci, and then npm run build'}`
 }
 
 const heldTicks = []
