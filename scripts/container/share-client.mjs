@@ -35,3 +35,7 @@ symlinkSync('../customerCA.crt', join(VOLUME, 'etc/customerCA.crt'))
 for (const name of ['etc', 'run']) chmodSync(join(VOLUME, name), 0o1777)
 cluster.hsm_ca_file = 'customerCA.crt'
 write('lib/cloudhsm-default.cfg', { is_default: true, ...settings })
+
+// compose/client.yml explains the profile without a name.
+writeFileSync(join(VOLUME, 'aws-config'), '[default]\n[profile ""]\n')
+cpSync(new URL('check-mounts.sh', import.meta.url), join(VOLUME, 'check-mounts'))

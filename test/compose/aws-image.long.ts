@@ -10,7 +10,7 @@ import { hasTools, toolOf } from '../support/tools.ts'
 const EXAMPLE = 'examples/compose/java'
 
 const LOGIN = 'pkcs11-tool --module /opt/cloudhsm/lib/libcloudhsm_pkcs11.so --login --pin user1:password1 -O'
-const CONFIGURE_CLI = 'cp customerCA.crt etc && bin/configure-cli -a 10.0.1.10'
+const CONFIGURE_CLI = 'ln -s ../customerCA.crt etc/ && bin/configure-cli -a 10.0.1.10'
 /** An image that is configured in its Dockerfile, with an address that no HSM has. */
 const BUILT_IN = `FROM ${DEBIAN_IMAGE}
 COPY --from=hsmlab /opt/cloudhsm /opt/cloudhsm
@@ -57,7 +57,7 @@ test('a Java image for AWS survives the incidents behind a proxy, and each conta
   const builtIn =
     'docker compose -f compose.yaml -f compose.override.yaml -f built-in.yaml run --rm --no-deps --entrypoint sh app'
   t.regex(
-    await type(`! ${builtIn} -c 'cd /opt/cloudhsm; cp customerCA.crt etc && ${LOGIN}'`),
+    await type(`! ${builtIn} -c 'cd /opt/cloudhsm; ln -sf ../customerCA.crt etc/ && ${LOGIN}'`),
     /10\.0\.1\.99.*rule stale-address/,
   )
   await type('HSMLAB_JCE_JAR=cloudhsm-jce-5.99.0.jar docker compose run --rm instance')

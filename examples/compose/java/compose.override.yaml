@@ -6,7 +6,9 @@ services:
     environment: { HSM_USER: user1, HSM_PASSWORD: password1 }
     entrypoint:
       - sh
-      - -c
-      - HSM_CA=$$(cat /opt/cloudhsm/customerCA.crt) HSM_CLUSTER_ID=$$(cat /opt/cloudhsm/cluster-id) exec sh /app/start.sh
+      - -ec
+      - |
+        sh /opt/cloudhsm/check-mounts
+        HSM_CA=$$(cat /opt/cloudhsm/customerCA.crt) HSM_CLUSTER_ID=$$(cat /opt/cloudhsm/cluster-id) exec sh /app/start.sh
     build:
       args: { CLIENT_URL: '' } # Saves the download of AWS's client, which hsmlab's would hide.

@@ -32,7 +32,13 @@ export { remoteInstanceOf } from './variables/remote-instance.ts'
 export { type Variable, variablesForOtherHosts, type Warn } from './variables/remote-variables.ts'
 export { resolvesAccounts, s3ControlUrl } from './variables/s3-control-url.ts'
 export { withBoundProfile } from './variables/bound-files.ts'
-export { byName, PROFILE_VARIABLES, programEnvironment, programVariables } from './variables/program-environment.ts'
+export {
+  byName,
+  overridingVariables,
+  PROFILE_VARIABLES,
+  programEnvironment,
+  programVariables,
+} from './variables/program-environment.ts'
 export {
   configuredEndpoints,
   GLOBAL_ENDPOINT,

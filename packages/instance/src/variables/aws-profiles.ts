@@ -5,6 +5,10 @@ import type { Environment } from '@hsmlab/adapter-node/local'
 
 const SETTINGS = ['use_fips_endpoint', 'use_dualstack_endpoint']
 
+const variableOf = (setting: string): string => `AWS_${setting.toUpperCase()}`
+
+export const endpointVariantVariables = (): ReadonlyArray<string> => SETTINGS.map(variableOf)
+
 /** The sections of AWS's two shared files. The SDKs also take an unreadable file as empty. */
 const sharedSections = (inherited: Environment): ReadonlyArray<string> => {
   const home = inherited['HOME'] || inherited['USERPROFILE'] || '~'
@@ -34,7 +38,7 @@ export const endpointVariantsInUse = (
 ): ReadonlyArray<string> => {
   const sections = sharedSections(inherited).filter((section) => profiles.includes(profileOf(section)))
   return SETTINGS.flatMap((setting) => {
-    const variable = `AWS_${setting.toUpperCase()}`
+    const variable = variableOf(setting)
     const switchedOn = new RegExp(`^[ \\t]*${setting}\\s*[=:]\\s*["']?true`, 'im')
     return inherited[variable] || sections.some((section) => switchedOn.test(section)) ? [variable] : []
   })

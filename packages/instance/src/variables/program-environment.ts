@@ -4,9 +4,15 @@
  * in the clear. Every command and test kit therefore builds a program's environment here.
  */
 import type { Environment } from '@hsmlab/adapter-node/local'
-import { endpointVariantsInUse } from './aws-profiles.ts'
+import { endpointVariantsInUse, endpointVariantVariables } from './aws-profiles.ts'
 import type { Variable } from './remote-variables.ts'
-import { GLOBAL_ENDPOINT, ignoredEndpoints, onlyServices, type Routing } from './service-endpoints.ts'
+import {
+  GLOBAL_ENDPOINT,
+  ignoredEndpoints,
+  keyEndpointVariables,
+  onlyServices,
+  type Routing,
+} from './service-endpoints.ts'
 
 export const PROFILE_VARIABLES: ReadonlyArray<string> = ['AWS_PROFILE', 'AWS_DEFAULT_PROFILE']
 
@@ -72,6 +78,13 @@ export const programVariables = (
     ...overriding.filter((name) => inherited[name] !== undefined && !has(name)).map((name) => ({ name, value: '' })),
   ]
 }
+
+/** The variables that a container must not take from its image, because they would override the `environment` of a program. */
+export const overridingVariables = (environment: Environment): ReadonlyArray<string> => [
+  ...keyEndpointVariables(),
+  ...endpointVariantVariables(),
+  ...(environment['AWS_ACCESS_KEY_ID'] ? OF_AN_ACCOUNT : []),
+]
 
 export const byName = (variables: ReadonlyArray<Variable>): Readonly<Record<string, string>> =>
   Object.fromEntries(variables.map(({ name, value }) => [name, value]))

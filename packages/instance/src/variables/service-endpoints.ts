@@ -38,6 +38,12 @@ const KEY_SERVICES: ReadonlyArray<ServiceName> = ['cloudhsmv2', 'kms', 'sts']
 /** Vault and Terraform prefer these older variables to the standard ones. */
 const OLDER_ENDPOINTS = ['AWS_KMS_ENDPOINT', 'AWS_STS_ENDPOINT']
 
+/** The variables that can send keys or credentials past `AWS_ENDPOINT_URL`. */
+export const keyEndpointVariables = (): ReadonlyArray<string> => [
+  ...KEY_SERVICES.map((service) => SERVICE_ENDPOINTS[service]),
+  ...OLDER_ENDPOINTS,
+]
+
 /** Replaces the endpoint of all services with one endpoint for each of `services`. */
 export const onlyServices = (
   variables: ReadonlyArray<Variable>,

@@ -11,6 +11,7 @@ import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
 import { system } from '@hsmlab/adapter-node/local'
+import { overridingVariables } from '@hsmlab/instance'
 
 /** The containers that one command runs. */
 export type CommandContainers = Readonly<{
@@ -29,6 +30,7 @@ const CONTROL_MILLIS_MAX = 60_000
 /**
  * The container gets what a process on the host has: the loopback ports, the data folder with its owner's rights, the module, the standard
  * input, and the variables except those that name other files. Without an init process, the program would ignore signals.
+ * `--env` with the name of an unset variable removes the image's value.
  * Docker adds the proxy of its config.json, which the host's variables may not show, so loopback is always added to the exceptions.
  */
 const WRAPPER = String.raw`
@@ -44,6 +46,7 @@ if [ -n "$connects" ]; then
   for name in $(env | sed -nE 's/^((AWS|HSMLAB|CLOUDHSM|P11_KIT)_[A-Z0-9_]+|PORT)=.*/\1/p'); do
     case $name in *_FILE | *_FILENAME | AWS_CA_BUNDLE) ;; *) set -- --env "$name" "$@" ;; esac
   done
+  for name in $overriding; do set -- --env "$name" "$@"; done
   config=$DOCKER_CONFIG
   [ -n "$config" ] || config=$HOME/.docker
   listed=$(sed -nE 's/.*"noProxy"[[:space:]]*:[[:space:]]*"([^"]*)".*/\1/p' "$config/config.json" 2>/dev/null)
@@ -108,7 +111,9 @@ export const commandContainers = (env: NodeJS.ProcessEnv): CommandContainers | u
     cleanup: { run: ['/bin/sh', ...control, 'remove'], remove: folder },
     open: () => {
       mkdirSync(folder, { mode: 0o700 })
-      writeFileSync(join(folder, 'docker'), header + WRAPPER, { mode: 0o700 })
+      writeFileSync(join(folder, 'docker'), `${header} overriding='${overridingVariables(env).join(' ')}'${WRAPPER}`, {
+        mode: 0o700,
+      })
       return { ...env, PATH: `${folder}${delimiter}${PATH}` }
     },
     control: async (action) => {
