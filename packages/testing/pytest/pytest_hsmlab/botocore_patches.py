@@ -65,7 +65,7 @@ def _patch_http_session(module: Any) -> None:
     original = module.ProxyConfiguration.proxy_url_for
 
     def proxy_url_for(self: Any, url: str) -> str | None:
-        # vcr would apply its filters to the proxy's address, and might then send the request.
+        # An older vcr, such as 4.2, would apply its filters to the proxy's address, and might then send the request.
         is_direct = GUARD.is_cluster(url) or (GUARD.covers(url) and _replaying_cassette() is not None)
         return None if is_direct else original(self, url)
 
