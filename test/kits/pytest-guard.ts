@@ -112,7 +112,9 @@ export const checkMoments = async (t: ExecutionContext, tools: Python, mode: (ty
   for (const process of mode.processes) {
     const isRunner = process === mode.runner
     for (const moment of [...OF_A_PROCESS, ...(isRunner ? OF_A_TEST : [])]) {
-      const calls = result.calls.filter((call) => call.process === process && call.moment === moment)
+      const calls: ReadonlyArray<Call> = result.calls.filter(
+        (call) => call.process === process && call.moment === moment,
+      )
       t.deepEqual(
         calls.map(({ change }) => change),
         CHANGES,
