@@ -1,4 +1,5 @@
 import test, { type ExecutionContext } from 'ava'
+import { read } from '../support/repository.ts'
 import { projectBesideAws, type Runner, SHELL_ENDPOINT } from './guard/beside-aws.ts'
 import { controlCase, guardedCase } from './guard/template-cases.ts'
 
@@ -32,7 +33,7 @@ const passes = async (t: ExecutionContext, runner: Runner, files: string[], expe
   for (const [index, text] of files.entries()) await project.write(`${index}.test.js`, text)
   const { status, text, received } = await project.runSuite(
     runner,
-    ...(runner === 'jest' ? ['--testSequencer=./in-order.cjs'] : []),
+    ...(runner === 'jest' ? ['--testSequencer=./in-order.cjs', '--testNamePattern=^(?!deselected)'] : []),
   )
   t.deepEqual([status, received.map((line) => line.split('.').at(-1))], [0, expected], text)
   t.regex(text, /pass [1-9]|\d passed/)
@@ -108,16 +109,9 @@ test("under jest, a file's mocks do not break the kit, and its guard does not af
     t,
     'jest',
     [
-      `for (const name of ['fs', 'fs/promises', 'child_process', 'crypto', 'net', 'os', 'http', 'https', 'http2']) jest.mock('node:' + name)
-      jest.useFakeTimers()
-      const { isolateTests, startCluster } = require('hsmlab/testing')
-      const started = startCluster()
-      isolateTests(started, require('@jest/globals'))
-      jest.runAllTimers()
-      afterAll(async () => (await started).stop())
-      test('logs in', async () => void (await (await started).login()))`,
+      read('test/kits/guard/mocks-of-jest.cjs'),
       withoutKit,
-      `${HEAD}isolate(); test.skip('runs no hook', () => {})`,
+      `${HEAD}isolate(); test('deselected, so that no hook runs', () => {})`,
       withoutKit,
       `${HEAD}isolate(); test('is guarded', () => redirected['SDK 2']().then(() => assert.rejects(refusedBySocket['fetch, kept'])))`,
     ],

@@ -66,7 +66,7 @@ const isLeftToMocks = ({ latest, request }: Guards): boolean =>
 const errorOf = ({ refusal }: Interception): Error =>
   Object.defineProperties(new Error(refusal), {
     stack: { value: `Error: ${refusal}`, writable: true },
-    retryable: { get: () => false, set: () => undefined },
+    retryable: { get: () => false, set: () => {} },
   })
 
 /** Node takes headers as an object, as pairs, or as a flat list. */
