@@ -58,6 +58,7 @@ const ADVICE = [
   ['mocha beside jest', withScript('mocha && jest', { 'jest.config.js': '' }), SEPARATE],
   ['a mocked SDK', withScript('jest', { '__mocks__/@aws-sdk/client-kms.js': '' }), SEPARATE],
   ['a blocked network', withScript('vitest', { 'test/setup.ts': 'nock.disableNetConnect()' }), SEPARATE],
+  ['files that share a process', withScript('vitest --no-isolate'), SEPARATE],
   ['jsdom', withScript('jest', { 'jest.config.js': "testEnvironment: 'jsdom'" }), SEPARATE],
   ['an HTTP handler that jest refuses', withScript('jest', handler('4.9.12')), SEPARATE],
   [

@@ -29,6 +29,10 @@ const hasGlobalMocks = ({ files, read }: Project): boolean =>
   /env\w*\W+(?:jsdom|happy-dom)|(?:automock|enableGlobally)\W+true/i.test(read(RUNNER_SETTINGS)) ||
   /aws-sdk|\b(?:nock|msw|useFakeTimers)\b/.test(read(/setup[^/]*\.[cm]?[jt]s$/i))
 
+/** Without isolation, the kit's guard would also stop the AWS requests of other files. */
+const lacksIsolation = ({ read }: Project): boolean =>
+  /--no-isolate|\bisolate\W+false|test-isolation\W+none|single(?:Fork|Thread)\W+true/.test(read(RUNNER_SETTINGS))
+
 const hasRefusedHandler = (project: Project): boolean =>
   runnerCallOf(project, 'jest')?.line.includes('vm-modules') !== true &&
   ['node_modules', 'node_modules/.pnpm/node_modules'].some((folder) =>
@@ -44,6 +48,7 @@ const obstacleIn = (project: Project, runner: NodeRunner, isChosen: boolean): st
   if (isChosen) return undefined
   if (hasOtherRunner(project, runner)) return `another runner than ${runner} might load it.${again}.`
   if (hasGlobalMocks(project)) return `the suite seems to have global mocks or a simulated browser.${again}.`
+  if (lacksIsolation(project)) return `the suite's files share a process.${again}.`
   if (runner === 'jest' && hasRefusedHandler(project))
     return `your ${HANDLER} needs --experimental-vm-modules under jest.${again} after an update of that package.`
   return undefined
