@@ -1,5 +1,5 @@
 /** The ways in which a suite sends a signed request. A test file loads this module before it calls `isolateTests`. */
-const { once } = require('node:events')
+const events = require('node:events')
 const http2 = require('node:http2')
 const https = require('node:https')
 const { KMS } = require('@aws-sdk/client-kms')
@@ -19,10 +19,10 @@ const post = { method: 'POST', headers }
 const kept = { request: https.request, connect: http2.connect, fetch }
 const shared = new KMS()
 
-const answered = async (request) => (await once(request, 'response'))[0].resume()
+const answered = async (request) => (await events.once(request, 'response'))[0].resume()
 const overHttp2 = async (connect, own) => {
   const session = connect(URL_OF_KMS)
-  await once(
+  await events.once(
     session
       .request({ ':method': 'POST', ...headers, ...own })
       .end('{}')

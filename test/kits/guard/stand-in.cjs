@@ -1,6 +1,6 @@
 /** Runs Node with its arguments beside servers that stand for AWS and for a shell's endpoint. Each request adds a line to `received`. */
 const { spawn } = require('node:child_process')
-const { once } = require('node:events')
+const events = require('node:events')
 const { appendFileSync, readFileSync } = require('node:fs')
 const { createServer } = require('node:http')
 const { createSecureServer } = require('node:http2')
@@ -15,6 +15,6 @@ const servers = [
   createServer(answer).listen(4566, '127.0.0.1'),
 ]
 
-void Promise.all(servers.map((server) => once(server, 'listening'))).then(() =>
+void Promise.all(servers.map((server) => events.once(server, 'listening'))).then(() =>
   spawn(process.execPath, process.argv.slice(2), { stdio: 'inherit' }).on('exit', (code) => process.exit(code ?? 1)),
 )
