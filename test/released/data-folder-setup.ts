@@ -150,7 +150,7 @@ const keysHaveHistories = async (t: ExecutionContext, home: Home, release: strin
 }
 
 /** Asserts that a running instance has all the data that the release stored. */
-export const hasAllData = async (t: ExecutionContext, instance: Instance, release: string): Promise<void> => {
+const hasAllData = async (t: ExecutionContext, instance: Instance, release: string): Promise<void> => {
   t.like(instance.ready.clusters, [{ clusterId: CLUSTER, state: 'ACTIVE' }])
   await agreement(instance, 3)
   t.true((await backupCount(instance)) >= 2)
