@@ -86,7 +86,7 @@ test('a Smithy RPC v2 request gets its error as a CBOR map', async (t) => {
   const { headers, bytes } = await ask({ service: 'monitoring', path, headers: { 'smithy-protocol': 'rpc-v2-cbor' } })
   t.is(headers['smithy-protocol'], 'rpc-v2-cbor')
   const text = Buffer.from(bytes ?? []).toString('latin1')
-  t.true(text.startsWith('\xa2\x66__type\x78\x32com.amazon.coral.service#UnknownOperationException\x67message\x78'))
+  t.true(text.startsWith('\xa2\x66__type\x78\x32com.amazon.coral.service#UnknownOperationException\x67message\x79'))
   t.regex(text, /AWS_ENDPOINT_URL_CLOUDWATCH=/)
 })
 
