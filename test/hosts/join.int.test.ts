@@ -83,7 +83,9 @@ step('the host of a zone does not receive the signing key of the controller', as
 })
 
 step('a copy of the folder of a running service does not start', async (t, { zone, third }) => {
-  await cp(join(zone.data, 'services'), join(third.data, 'services'), { recursive: true })
+  // The running service replaces this file through temporary ones, which vanish during the copy.
+  const filter = (path: string) => !path.includes('checkpoints.json.')
+  await cp(join(zone.data, 'services'), join(third.data, 'services'), { recursive: true, filter })
   await expectRefusal(t, third, 'AlreadyRunning', 'join')
   await expectRefusal(t, third, 'FolderOfService', 'up', '--port', '0')
 })
