@@ -7,7 +7,7 @@ import { startHere } from '@hsmlab/instance'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 type KeyPair = Readonly<{ private_key: Readonly<Record<'key-reference', string>> }>
-type Life = Readonly<{ life: ReadonlyArray<Readonly<{ what: string; hsmId: string }>> }>
+type Life = Readonly<{ life: ReadonlyArray<Readonly<{ what: string; detail: string; hsmId: string }>> }>
 type VerifyOutput = Readonly<{
   same: boolean
   compared: boolean
@@ -41,8 +41,10 @@ test('replay and audit cover a real instance in which a key was created and a zo
   t.is(verified.logs.filter(({ log }) => log.startsWith('hsm-')).length, 3)
 
   const { life } = (await hsmlab(data, `replay --key ${reference} --json`)).json as Life
+  // The HSMs may synchronize the key before the client replicates it.
+  const ofClient = life.filter(({ what, detail }) => what !== 'inserted' || detail.startsWith('from client'))
   t.deepEqual(
-    life.slice(0, 2).map(({ what }) => what),
+    ofClient.slice(0, 2).map(({ what }) => what),
     ['generated', 'extracted'],
   )
   t.true(life.some(({ what }) => what === 'deleted'))
