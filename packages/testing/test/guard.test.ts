@@ -71,3 +71,9 @@ test('a signature is recognized in each of its forms', (t) => {
   t.is(serviceOf('/a', 'AWS OWN:0'), 's3')
   t.is(serviceOf('/ip-ranges.json'), undefined)
 })
+
+test('S3 Control is told from S3 by its host, because both sign as s3', (t) => {
+  const target = { ...STARTED, services: ['s3control'] }
+  t.is(outcomeOf('111122223333.s3-control.us-east-1.amazonaws.com', 's3', target), STARTED.endpoint)
+  t.is(outcomeOf('s3-control.s3.amazonaws.com', 's3', target), 'passes')
+})

@@ -53,8 +53,10 @@ export const regionOfProfile = (inherited: Environment): string | undefined =>
     .map((section) => /^[ \t]*region\s*[=:]\s*["']?([\w-]+)/im.exec(section)?.[1])
     .find(Boolean)
 
-/** The endpoints of all profiles and services in AWS's shared files. */
+/** The endpoints of all profiles and services in AWS's shared files, and in the default files that a cleared environment selects. */
 export const endpointsOfProfiles = (inherited: Environment): ReadonlyArray<string> =>
-  sharedSections(inherited).flatMap((section) =>
-    [...section.matchAll(/^[ \t]*endpoint_url[ \t]*[=:][ \t]*["']?([^\s"']+)/gim)].map(([, url = '']) => url),
-  )
+  [inherited, { ...inherited, AWS_CONFIG_FILE: '', AWS_SHARED_CREDENTIALS_FILE: '' }]
+    .flatMap(sharedSections)
+    .flatMap((section) =>
+      [...section.matchAll(/^[ \t]*endpoint_url[ \t]*[=:][ \t]*["']?([^\s"']+)/gim)].map(([, url = '']) => url),
+    )

@@ -23,6 +23,9 @@ export type Interception = Readonly<{ refusal: string; endpoint?: string; isSimu
 /** The services whose names in a signature differ from those in the AWS CLI. */
 const SIGNING_NAMES: Readonly<Record<string, string>> = { cloudhsm: 'cloudhsmv2', monitoring: 'cloudwatch' }
 
+/** S3 Control signs as S3. Its hosts begin with the account. */
+const S3_CONTROL_HOST = /^\d{12}\.s3-control[.-]/
+
 const REASONS = {
   starting:
     'The cluster is still starting. Await the result of startCluster() first. If a module calls AWS while it is loaded, import it after that.',
@@ -40,7 +43,7 @@ export const decide = (
   { target, running, ofTargets, ofShell, emulators }: GuardState,
   { address, service }: SignedRequest,
 ): Interception | undefined => {
-  const name = SIGNING_NAMES[service] ?? service
+  const name = S3_CONTROL_HOST.test(address) ? 's3control' : (SIGNING_NAMES[service] ?? service)
   const isSimulated = Object.hasOwn(SERVICE_ENDPOINTS, name)
   if (isWithin(address, running)) return undefined
   if (!isWithin(address, ofTargets)) {
