@@ -14,6 +14,10 @@ export type Connection = Readonly<{
   nats: NatsConnection
   /** Messages that are published while this is false are lost without an error. */
   isUp: () => boolean
+  /** The host and port of the current server, or of the one that was lost. */
+  lastServer: () => string
+  /** Whether the connection has been down for long enough to try every server. */
+  hasTriedAll: () => boolean
   /** Calls back each time the connection breaks. */
   onLost: (run: () => void) => Unsubscribe
   /** Resolves with true once connected, or with false after `millis` or when the connection is closed permanently. */
@@ -22,6 +26,7 @@ export type Connection = Readonly<{
 }>
 
 const RETRY_MILLIS = 250
+const DIAL_MILLIS_MAX = 3000
 const CLOSE_MILLIS_MAX = 1000
 const CREDENTIALS_REFUSED: ReadonlySet<string> = new Set([
   ErrorCode.AuthorizationViolation,
@@ -47,7 +52,7 @@ const clientOptions = (options: NatsBusOptions): ConnectionOptions => ({
   reconnectJitterTLS: RETRY_MILLIS,
   pingInterval: 3000,
   maxPingOut: 2,
-  timeout: 3000,
+  timeout: DIAL_MILLIS_MAX,
   noAsyncTraces: true,
   ...securityOptions(options),
 })
@@ -92,6 +97,7 @@ const watched = (nats: NatsConnection, options: NatsBusOptions): Connection => {
   const { logger } = options
   let up = true
   let closed = false
+  let [lastServer, lostAtMillis] = [nats.getServer(), 0]
   const lostListeners = new Set<() => void>()
   const upListeners = new Set<() => void>()
 
@@ -99,6 +105,7 @@ const watched = (nats: NatsConnection, options: NatsBusOptions): Connection => {
     for (const run of listeners) run()
   }
   const lose = (): void => {
+    if (up) lostAtMillis = performance.now()
     up = false
     callAll(lostListeners)
   }
@@ -115,6 +122,7 @@ const watched = (nats: NatsConnection, options: NatsBusOptions): Connection => {
       }
       if (type === Events.Reconnect) {
         up = true
+        lastServer = nats.getServer()
         lastError = ''
         logger.log('info', 'NATS connection is back', { server: what })
         callAll(upListeners)
@@ -136,6 +144,8 @@ const watched = (nats: NatsConnection, options: NatsBusOptions): Connection => {
   return {
     nats,
     isUp: () => up && !nats.isClosed(),
+    lastServer: () => lastServer,
+    hasTriedAll: () => !up && performance.now() - lostAtMillis > options.servers.length * DIAL_MILLIS_MAX,
     onLost: (run) => {
       lostListeners.add(run)
       return () => void lostListeners.delete(run)

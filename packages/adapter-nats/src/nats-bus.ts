@@ -1,4 +1,5 @@
 import { type Bus, MESSAGE_BYTES_MAX } from '@hsmlab/ports'
+import type { NatsConnection } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { type Connection, openConnection } from './connection.ts'
@@ -6,6 +7,7 @@ import { noFeed, openFeed } from './feed/nats-feed.ts'
 import { natsDatagrams } from './nats-datagrams.ts'
 import { natsRequests } from './nats-requests.ts'
 import { NAMESPACE, type NatsBusOptions } from './options.ts'
+import { probeAnyServer } from './probe-server.ts'
 import { isRecentEnough } from './server-version.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
@@ -13,6 +15,8 @@ export type NatsBus = Bus &
   Readonly<{
     /** Whether the connection is up. While it is down, requests find no responder and datagrams are lost. */
     isConnected: () => boolean
+    /** Finds out within a second which of its servers answer. */
+    probeServers: () => Promise<ReadonlyArray<NatsConnection>>
     /** Resolves after a round trip to the server, when all earlier messages in both directions have arrived. */
     flush: () => Promise<void>
     /** Deletes all entries of the feed. Rejects if the servers deny that. */
@@ -59,6 +63,7 @@ export const natsBus =
       ...natsDatagrams(connection, logger, subjectOf),
       ...feed.right,
       isConnected: connection.isUp,
+      probeServers: () => probeAnyServer(connection, options.servers),
       flush: () => connection.nats.flush(),
       close: connection.close,
     })

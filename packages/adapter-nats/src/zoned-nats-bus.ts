@@ -9,6 +9,7 @@ import { checkServer, natsBus, type NatsBus } from './nats-bus.ts'
 import { natsDatagrams } from './nats-datagrams.ts'
 import { natsRequests } from './nats-requests.ts'
 import { NAMESPACE, type NatsBusOptions } from './options.ts'
+import { answersPing, serverNameOf } from './probe-server.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
 export type ZonedNatsBusOptions = NatsBusOptions &
@@ -141,6 +142,13 @@ export const zonedNatsBus =
         ),
       serve: (at, answer) => subscribe(at, (messaging) => messaging.serve(at, answer)),
       isConnected: () => connections.some((lane) => lane.isOpen()),
+      probeServers: () =>
+        Promise.all(
+          connections.map(async ({ server, connection }) => ({
+            server: serverNameOf(server),
+            isConnected: await answersPing(connection),
+          })),
+        ),
       flush: async () => {
         const open = connections.filter((lane) => lane.isOpen())
         await Promise.all(open.map(async (lane) => lane.connection()?.nats.flush()))

@@ -16,6 +16,8 @@ export type PlacedBusOptions = Readonly<{
 
 export type PlacedBus = Readonly<{
   bus: Bus
+  /** Whether the rules let the client send to this subject. */
+  isReachable: (at: Subject) => boolean
   /** Stops polling the controller. The bus keeps using the last response. */
   close: () => void
 }>
@@ -33,7 +35,7 @@ const framesAfter = (to: Subject, request: Uint8Array): string | undefined => {
  */
 export const placedBus = (env: FollowEnv, { places, controllerKey }: PlacedBusOptions): PlacedBus => {
   const { bus, clock } = env
-  if (places.length === 0) return { bus, close: () => undefined }
+  if (places.length === 0) return { bus, isReachable: () => true, close: () => undefined }
   const { isReachable, set } = reachableSubjects()
   /** Maps the subject on which the client receives a channel's frames to the HSM's subject. */
   const peers = new Map<string, Subject>()
@@ -45,6 +47,7 @@ export const placedBus = (env: FollowEnv, { places, controllerKey }: PlacedBusOp
     }),
   )
   return {
+    isReachable,
     close: () => {
       for (const end of ends) end()
     },

@@ -15,7 +15,7 @@ import {
   serveMetrics,
 } from '@hsmlab/adapter-node/service'
 import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
-import { faultHandlers, healthHandlers, metricsRoute } from '@hsmlab/operator'
+import { faultHandlers, healthHandlers, metricsRoute, observeHandler } from '@hsmlab/operator'
 import { type Logger, type MetricSource, sleep } from '@hsmlab/ports'
 import type { NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from '../closers.ts'
@@ -194,7 +194,11 @@ const runService = async (
     ...(digest && { digest }),
     ...(endpoint && { endpoint: boundUrl(endpoint, settings.host) }),
   } as const
-  const common = { ...healthHandlers(bus.isConnected, running.metrics), ...faultHandlers(running.setFaults) }
+  const common = {
+    ...healthHandlers(bus.isConnected, running.metrics),
+    ...faultHandlers(running.setFaults),
+    observe: observeHandler(systemClock, running, bus),
+  }
   const servers = {
     [STREAMS.methods]: servingLines(running.forOperator(common)),
     ...Object.fromEntries(

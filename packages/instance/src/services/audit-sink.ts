@@ -5,7 +5,7 @@ import { faultyService } from '@hsmlab/faults'
 import { auditHandlers, auditMetrics, localAuditReader } from '@hsmlab/operator'
 import { inTime } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
-import { AUDIT_METHODS, AUDIT_READER_METHODS, AuditSinkKeys } from '@hsmlab/protocol/local'
+import { AUDIT_METHODS, AUDIT_READER_METHODS, AuditSinkKeys, type Observation } from '@hsmlab/protocol/local'
 import { anyHsm } from './any-subject.ts'
 import type { Service } from './service.ts'
 import { operatorServer, serverOf, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
@@ -42,8 +42,12 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   }
   const auditReader = localAuditReader({ ...sink.right, flush })
   const audit = auditHandlers(sink.right, auditReader)
+  const facts = (): Partial<Observation> => ({
+    auditPositions: Object.fromEntries([...sink.right.state.logs].map(([hsmId, { length }]) => [hsmId, length])),
+  })
   return E.right({
     apis: { audit },
+    vantage: { ...faulty, facts },
     auditReader,
     setFaults: faulty.set,
     release: faulty.release,

@@ -121,6 +121,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
 
   return E.right({
     apis: { proxies: [api] },
+    vantage: { ...faulty, isReachable: placed.isReachable },
     setFaults,
     metrics,
     forOperator: operatorServer(PROXY_METHODS, api),

@@ -14,7 +14,7 @@ import {
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { isDamage, logProblem } from '@hsmlab/event-store'
 import { type FaultyService, faultyService } from '@hsmlab/faults'
-import { type ControllerHandle, localController, stoppedController } from '@hsmlab/operator'
+import { answeringProbes, type ControllerHandle, localController, stoppedController } from '@hsmlab/operator'
 import { strictnessOf } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys } from '@hsmlab/protocol/local'
@@ -70,7 +70,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const opened = await openController(
     {
       ...env,
-      ...faulty.ports,
+      ...answeringProbes(faulty.ports),
       disk: faulty.disk(disk),
       replacement,
       vault: faulty.disk(logs.storageIn(paths.vault).disk),
@@ -87,6 +87,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   )()
   const serviceOf = (controller: ControllerHandle, side: ControllerSide) => ({
     apis: { controller },
+    vantage: faulty,
     setFaults: faulty.set,
     release: faulty.release,
     metrics: side.metrics,

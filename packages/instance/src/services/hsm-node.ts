@@ -6,7 +6,7 @@ import { defaultVpc } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyHsmNode } from '@hsmlab/faults'
 import { CAPACITIES, DEFAULT_HSM_SETTINGS, type HsmEnv, type PasswordCache, passwordCache } from '@hsmlab/hsm-node'
-import { type HsmNodeHandle, hsmNodeMetrics, localHsmNode, type ServicePower } from '@hsmlab/operator'
+import { answeringProbes, type HsmNodeHandle, hsmNodeMetrics, localHsmNode, type ServicePower } from '@hsmlab/operator'
 import { subjects } from '@hsmlab/protocol'
 import { HSM_NODE_METHODS, HsmNodeKeys } from '@hsmlab/protocol/local'
 import { READY_MADE } from '../ready-made/facts.ts'
@@ -31,7 +31,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   faulty.set(host.faults)
   const hsmEnv: HsmEnv = {
     ...env,
-    ...faulty.ports,
+    ...answeringProbes(faulty.ports),
     hardware: hardwareIssuer(hardware),
     settings: {
       ...DEFAULT_HSM_SETTINGS,
@@ -50,12 +50,13 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       hsmNodeKey: rawPair(channelKey),
       controllerKey: fromBase64(controllerPublicKey),
       storage: faulty.storage(storage),
-      envOf: (hsmId: HsmId): HsmEnv => ({ ...hsmEnv, ...faulty.device(hsmId, engine) }),
+      envOf: (hsmId: HsmId): HsmEnv => ({ ...hsmEnv, ...answeringProbes(faulty.device(hsmId, engine)) }),
     },
     { set: faulty.set, storage, harmFiles: (hsmId, harm) => logs.harm(join(hsms, hsmId), harm) },
   )
   return E.right({
     apis: { hsmNodes: [hsmNode] },
+    vantage: faulty,
     setFaults: faulty.set,
     release: faulty.release,
     metrics: () => hsmNodeMetrics(availabilityZone, hsmNode.descriptions()),

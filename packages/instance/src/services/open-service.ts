@@ -9,7 +9,7 @@ import type { Controller, ControllerIdentity, ControllerSettings } from '@hsmlab
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import type { CallMemory } from '@hsmlab/faults'
 import type { HsmEnv } from '@hsmlab/hsm-node'
-import type { ServiceApis } from '@hsmlab/operator'
+import type { ServiceApis, Vantage } from '@hsmlab/operator'
 import type { Leniency, MetricSource, Unsubscribe } from '@hsmlab/ports'
 import type { CallProfiler } from '@hsmlab/profile'
 import {
@@ -136,6 +136,7 @@ export type OpenServer = Readonly<{ close: () => Promise<unknown>; endpoint?: st
 export type OpenService = Readonly<{
   /** Its API for an operator in this process. */
   apis: Partial<ServiceApis>
+  vantage: Vantage
   setFaults: (state: FaultState) => void
   metrics: MetricSource
   /** Serves the same API to an operator in another process. */

@@ -183,6 +183,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   }
   return E.right({
     apis: { region: api },
+    vantage: faulty,
     setFaults,
     metrics: opened.right.metrics,
     forOperator: operatorServer(REGION_METHODS, api),

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ServiceKeysFailure } from '@hsmlab/adapter-node/local'
 import { callClient, serveCalls } from '@hsmlab/control-channel'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { remoteAuditReader } from '@hsmlab/operator'
+import { answeringProbes, remoteAuditReader } from '@hsmlab/operator'
 import { AUDIT_READER_METHODS, AWS_METHODS, CalledKeys, CallerKeys } from '@hsmlab/protocol/local'
 import { remoteControllerSide } from '@hsmlab/region'
 import { rawPair } from './keys.ts'
@@ -21,7 +21,7 @@ export const answeringRegion = (
   const keys = readOwnKeys(host, CalledKeys)
   if (E.isLeft(keys)) return keys
   const [ownKey, callerKey] = [rawPair(keys.right.callKey), fromBase64(keys.right.regionCallKey)]
-  return E.right((serve) => () => serveCalls(host.env, { service, ownKey, callerKey, serve: serve() }))
+  return E.right((serve) => () => serveCalls(answeringProbes(host.env), { service, ownKey, callerKey, serve: serve() }))
 }
 
 /** Clients of the controller and the audit sink, for a region in its own process. */

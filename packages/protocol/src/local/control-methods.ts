@@ -8,6 +8,7 @@ import { CHART_METHODS } from './chart-methods.ts'
 import { AWS_CALL_METHODS } from './aws-call-methods.ts'
 import { CALL_METHODS } from './call-methods.ts'
 import { AuditGap, AuditRepair } from './audit-repair.ts'
+import { Diagnosis } from './diagnosis.ts'
 import { Fault, FAULT_MILLIS_MAX } from './faults.ts'
 import { HISTORY_METHODS } from './history-methods.ts'
 import { KeyTaskParams } from './key-task.ts'
@@ -118,6 +119,8 @@ export const ApiStatus = t.intersection([
     allowedRules: t.readonlyArray(t.string),
     /** The controller does not answer, so the clusters are unknown. */
     controllerAway: t.boolean,
+    /** The state of each component, the causes of an outage, and their effect on programs. */
+    diagnosis: Diagnosis,
     /** The services, if each runs in its own process. */
     services: t.readonlyArray(ServiceStatus),
     /** Client proxies on other hosts that were removed with `forget`. Their key usage counts are lost. */
@@ -208,7 +211,8 @@ export const FORWARD_MILLIS_MAX = 3650 * 86_400_000
 
 /** The methods of `control.sock`, for `hsmlab`. */
 export const CONTROL_METHODS = {
-  status: { params: Nothing, result: InstanceStatus },
+  /** With `diagnose`, the result has a new diagnosis, and the call waits at most two seconds for a service. */
+  status: { params: optional({ diagnose: t.boolean }), result: InstanceStatus },
   /** Streams the current status and every change, until the client disconnects. */
   watch: { params: Nothing, event: InstanceStatus, result: Nothing },
   /** The lines of `hsmlab env`, in the order in which they are printed. `listener`: the address that the console listens on, and its CA in PEM. */

@@ -62,7 +62,7 @@ export const API_OPERATIONS = {
     method: 'GET',
     path: '/v1/refusals',
     summary: 'List the latest refused PKCS#11 and AWS calls, with cause and fix, and summarize them as text',
-    result: t.strict({ ...CONTROL_METHODS.refusals.result.type.props, summary: t.string }),
+    result: t.strict({ ...CONTROL_METHODS.refusals.result.types[0].type.props, summary: t.string }),
   },
   getClock: { method: 'GET', path: '/v1/clock', summary: "Show the Region's time", result: clock.result },
   forwardClock: {

@@ -218,3 +218,14 @@ export type { AuditReader } from './audit-reader.ts'
 export { checkpointIn, revisionOf } from './fixture-scopes.ts'
 export { MAIN_CHECKPOINT, type MissedFault, type MissedFaults, missedFaultsOf } from './missed-faults.ts'
 export { misspeltError } from './misspelt-error.ts'
+export {
+  type Capability,
+  CAPABILITY_TITLES,
+  type ComponentState,
+  type Diagnosis,
+  isAtFault,
+  type OutageCause,
+  STATE_LABELS,
+  VERDICT_LABELS,
+} from './diagnosis.ts'
+export type { ExpectedHsm, NatsConnection, Observation, ObserveMethods, Probe } from './observation.ts'

@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
+import { OutageCause } from './diagnosis.ts'
 import { isProbe } from './error-kind.ts'
 import { causeCounter, type RefusalCause, RefusalCauses } from './refusal-causes.ts'
 
@@ -26,15 +27,23 @@ export const Refusal = struct(
     keyLabel: t.string,
     /** The faults that were active at the latest occurrence. */
     faults: t.readonlyArray(t.string),
+    /** For a call that could not reach a component: the causes that `hsmlab status` named at that time. */
+    outages: t.readonlyArray(t.string),
   },
 )
 export type Refusal = t.TypeOf<typeof Refusal>
 
 export const REFUSAL_METHODS = {
-  /** The latest refusals, oldest first. `silent` lists the services that did not respond, whose refusals are missing. */
+  /**
+   * The latest refusals, oldest first. `silent` lists the services that did not respond, whose refusals are missing. `outages` are the
+   * current outages that keep calls from arriving, so that they leave no refusal.
+   */
   refusals: {
     params: t.strict({}),
-    result: t.strict({ refusals: t.readonlyArray(Refusal), silent: t.readonlyArray(t.string) }),
+    result: struct(
+      { refusals: t.readonlyArray(Refusal), silent: t.readonlyArray(t.string) },
+      { outages: t.readonlyArray(OutageCause) },
+    ),
   },
   /**
    * All refusals since the last reset, grouped by cause. With `sinceMicros`, the time at which the caller began to
@@ -50,7 +59,7 @@ const REFUSALS_MAX = 200
 const TEXT_LENGTH_MAX = 1500
 
 type Optional = 'cure' | 'caller' | 'resource' | 'program' | 'keyLabel'
-export type NewRefusal = Omit<Refusal, 'atMicros' | 'count' | 'faults' | Optional> &
+export type NewRefusal = Omit<Refusal, 'atMicros' | 'count' | 'faults' | 'outages' | Optional> &
   Readonly<{ [Name in Optional]?: string | undefined }>
 
 /** The latest refusals of one service, in memory. */

@@ -11,6 +11,7 @@ import { CALL_METHODS } from './call-methods.ts'
 import { CONTROL_METHODS, HeldToken, LoginState } from './control-methods.ts'
 import { Fault } from './faults.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
+import { OBSERVE_METHODS } from './observation.ts'
 import { PROFILE_METHODS } from './profile-methods.ts'
 import { FEED_METHODS } from './followed-calls.ts'
 import { AwsProgram } from './named-programs.ts'
@@ -85,7 +86,7 @@ const FAULT_METHODS = { setFaults: { params: FaultState, result: Nothing } } as 
 export type FaultMethods = typeof FAULT_METHODS
 
 /** Every service in its own process serves these methods in addition to its own table. */
-export const COMMON_METHODS = { ...HEALTH_METHODS, ...FAULT_METHODS } as const
+export const COMMON_METHODS = { ...HEALTH_METHODS, ...FAULT_METHODS, ...OBSERVE_METHODS } as const
 export type CommonMethods = typeof COMMON_METHODS
 
 /** The methods of a service that has scheduled tasks. All times are microseconds since 1970. */

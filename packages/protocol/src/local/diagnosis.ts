@@ -1,0 +1,92 @@
+import * as t from 'io-ts'
+import { HsmIdCodec } from '@hsmlab/domain'
+import { struct } from '@hsmlab/event-sourcing'
+import { NatsConnection } from './observation.ts'
+
+/** The state of a service, a NATS server or an HSM. docs/reference/status.md defines each one. */
+export const ComponentState = t.keyof({
+  ok: null,
+  down: null,
+  paused: null,
+  silent: null,
+  'cut-off': null,
+  impaired: null,
+  waiting: null,
+  unknown: null,
+})
+export type ComponentState = t.TypeOf<typeof ComponentState>
+
+/** `components` are the names of the services, NATS servers or HSMs at fault. `summary` has a few words, and `text` whole sentences. */
+export const OutageCause = struct(
+  { components: t.readonlyArray(t.string), summary: t.string, text: t.string },
+  { fix: t.string },
+)
+export type OutageCause = t.TypeOf<typeof OutageCause>
+
+/** The kinds of calls whose fate a diagnosis states, with their titles. */
+export const CAPABILITY_TITLES = {
+  useHsmKeys: 'Use keys through the client proxy',
+  createHsmKeys: 'Create keys through the client proxy',
+  useStoreKeys: 'Use KMS keys of a connected key store',
+  createStoreKeys: 'Create KMS keys in a connected key store',
+  useStandardKeys: 'Use and create standard KMS keys',
+  manageClusters: 'Call CloudHSM, EC2 and RAM',
+} as const
+
+/** `verdict` says whether the components that such a call needs can be reached. `limit` explains `partly`. */
+export const Capability = struct(
+  { name: t.keyof(CAPABILITY_TITLES), verdict: t.keyof({ yes: null, partly: null, no: null, unknown: null }) },
+  { limit: t.string },
+)
+export type Capability = t.TypeOf<typeof Capability>
+
+/** `sinceMicros`: when the operator first observed this state, on the machine's clock. */
+const COMPONENT = { name: t.string, state: ComponentState, sinceMicros: t.number }
+
+/** The conclusions from the observations of all services. */
+export const Diagnosis = struct(
+  {
+    causes: t.readonlyArray(OutageCause),
+    /** Calls that need a cluster are left out while there is no active one. */
+    capabilities: t.readonlyArray(Capability),
+    /** `nats` is missing in one process, and for a service that does not answer. */
+    services: t.readonlyArray(struct(COMPONENT, { nats: t.readonlyArray(NatsConnection) })),
+    /** The lists have the services that do and do not get an answer from the server. */
+    natsServers: t.readonlyArray(
+      t.strict({ ...COMPONENT, reachedBy: t.readonlyArray(t.string), missedBy: t.readonlyArray(t.string) }),
+    ),
+    hsms: t.readonlyArray(t.strict({ hsmId: HsmIdCodec, state: ComponentState })),
+  },
+  {
+    /**
+     * The records that the audit sink has not read yet. Missing if that is unknown. `isEstimate`: the audit sink or an HSM does not
+     * answer, so its last known position was used.
+     */
+    auditLag: t.strict({ records: t.number, isEstimate: t.boolean }),
+  },
+)
+export type Diagnosis = t.TypeOf<typeof Diagnosis>
+
+/** The states as people read them. */
+export const STATE_LABELS: Readonly<Record<ComponentState, string>> = {
+  ok: 'ok',
+  down: 'down',
+  paused: 'paused',
+  silent: 'no answer',
+  'cut-off': 'cut off',
+  impaired: 'impaired',
+  waiting: 'waiting',
+  unknown: 'unknown',
+}
+
+/** A diagnosis does not cover passwords, policies or quotas. So it says "not affected", and not "works". */
+export const VERDICT_LABELS: Readonly<Record<Capability['verdict'], string>> = {
+  yes: 'not affected',
+  partly: 'limited',
+  no: 'fails',
+  unknown: 'unknown',
+}
+
+/** Whether a component in this state is a cause of an outage. */
+export const isAtFault = (state: ComponentState): boolean =>
+  state !== 'ok' && state !== 'waiting' && state !== 'unknown'

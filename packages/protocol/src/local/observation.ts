@@ -1,0 +1,56 @@
+import * as t from 'io-ts'
+import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
+import { struct } from '@hsmlab/event-sourcing'
+import { HsmDescription } from '../control/commands.ts'
+
+/** An HSM that should be running. */
+export const ExpectedHsm = t.strict({
+  hsmId: HsmIdCodec,
+  availabilityZone: AvailabilityZoneCodec,
+  clusterId: ClusterIdCodec,
+})
+export type ExpectedHsm = t.TypeOf<typeof ExpectedHsm>
+
+/** `server`: the name of a container, or a host and a port. `isConnected`: the server has just answered. */
+export const NatsConnection = t.strict({ server: t.string, isConnected: t.boolean })
+export type NatsConnection = t.TypeOf<typeof NatsConnection>
+
+/** `target`: the id of an HSM, or the title of a service. `blocked`: the rules of the simulated VPC forbid the connection. */
+export const Probe = t.strict({
+  target: t.string,
+  result: t.keyof({ answered: null, unanswered: null, blocked: null }),
+})
+export type Probe = t.TypeOf<typeof Probe>
+
+/** The facts that one service knows about itself, and about the components that it calls. It contains no conclusion. */
+export const Observation = struct(
+  {
+    /** Its timers and messages are held, although its process answers. */
+    isPaused: t.boolean,
+    probes: t.readonlyArray(Probe),
+  },
+  {
+    /** Missing if the bus is in memory. A service with one connection lists only that server. */
+    nats: t.readonlyArray(NatsConnection),
+    /** Its own logs that are damaged or cannot be written. */
+    failingLogs: t.readonlyArray(t.string),
+    /** From an HSM node. */
+    hsms: t.readonlyArray(HsmDescription),
+    /** From the controller. */
+    expectedHsms: t.readonlyArray(ExpectedHsm),
+    /** From the audit sink: the number of records that it has read from each HSM's log. */
+    auditPositions: t.record(t.string, t.number),
+    /** From a region in its own process: probes on the path by which it forwards AWS calls to other services. */
+    forwarding: t.readonlyArray(Probe),
+  },
+)
+export type Observation = t.TypeOf<typeof Observation>
+
+export const OBSERVE_METHODS = {
+  /** Probes those of the given HSMs and HSM nodes that the service calls. It takes a second if any of them is silent. */
+  observe: {
+    params: t.strict({ hsms: t.readonlyArray(ExpectedHsm), zones: t.readonlyArray(AvailabilityZoneCodec) }),
+    result: Observation,
+  },
+} as const
+export type ObserveMethods = typeof OBSERVE_METHODS
