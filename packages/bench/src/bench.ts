@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { NATS_SERVER_HINT } from '@hsmlab/adapter-nats/server'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
 import type { LocalError } from '@hsmlab/protocol/local'
 import { type BenchNats, startBenchNats } from './bench-nats.ts'
@@ -61,7 +62,7 @@ const MANY_KEYS: ReadonlyArray<ClusterSize> = [
   { keys: 16_666, records: 200_000 },
 ]
 
-const NO_NATS = 'No nats-server (2.10.23 or newer) is installed, and --nats names none'
+const NO_NATS = 'No suitable nats-server is installed, and --nats names none'
 /** The ratios over NATS fluctuate from second to second, so they are measured in more and shorter rounds. */
 const DISTRIBUTED_ROUNDS = 7
 
@@ -119,7 +120,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const softHsm = stopAtEnd(await startSoftHsm(join(folder, 'softhsm')))
   if (softHsm === undefined) say('SoftHSM2 or p11-kit is not installed: nothing to compare with.\n')
   const servers = options.nats ?? stopAtEnd(await startBenchNats())
-  if (servers === undefined) say(`${NO_NATS}: nothing is measured over NATS.\n`)
+  if (servers === undefined) say(`${NO_NATS}: nothing is measured over NATS. ${NATS_SERVER_HINT}\n`)
   const nats = servers && stopAtEnd(await overNats(folder, servers))
   const rounds = { rounds: times(ROUNDS), millis: seconds * 1000, rows: quick ? QUICK_ROWS : ALL_ROWS }
   const module = pkcs11Module()
@@ -235,7 +236,7 @@ export const benchDistributed = (options: BenchOptions, say: Say): Promise<E.Eit
     const machine = watchMachine()
     const stopAtEnd = stopper(closers)
     const servers = options.nats ?? stopAtEnd(await startBenchNats())
-    if (servers === undefined) throw new BenchFailure(`${NO_NATS}.`)
+    if (servers === undefined) throw new BenchFailure(`${NO_NATS}. ${NATS_SERVER_HINT}`)
     const load = await loadGenerator(folder)
     const embedded = stopAtEnd(await startInstance(join(folder, 'embedded')))
     const nats = stopAtEnd(await overNats(folder, servers))

@@ -58,7 +58,7 @@ export type ClusterOptions = Readonly<{
   consolePort?: number
   share?: string
   listen?: string
-  /** URLs of NATS servers. Each service is then a process, and `login` is not available. */
+  /** URLs of NATS servers, or `local` to start one. Each service is then a process, and `login` is not available. */
   nats?: Several
   natsMonitor?: Several
   /** From here to `natsTokenFile`: for a NATS cluster of your own (docs/guides/nats.md). */

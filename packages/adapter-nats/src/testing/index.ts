@@ -1,5 +1,5 @@
 export { findNatsServer } from './find-nats-server.ts'
-export { freePort } from './free-port.ts'
+export { freePort } from '../server/free-port.ts'
 export { startNatsCluster } from './nats-cluster.ts'
 export { type NatsServer, startNatsServer } from './nats-server.ts'
 export { natsOperator } from './nats-operator.ts'

@@ -2,7 +2,7 @@ import { StorageType } from 'nats'
 import { connect } from '../connect.ts'
 import { delay } from '../connection.ts'
 import { errorCodeOf, NO_SUITABLE_PEERS } from '../feed/feed-stream.ts'
-import { freePort, onFreePorts } from './free-port.ts'
+import { freePort, onFreePorts } from '../server/free-port.ts'
 import { launchNatsServer, type NatsServer } from './nats-server.ts'
 
 /** The members must know each other's ports before they start. */

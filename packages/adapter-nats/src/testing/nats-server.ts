@@ -1,10 +1,11 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { createInterface } from 'node:readline'
-import { freePort, onFreePorts } from './free-port.ts'
+import * as E from 'fp-ts/lib/Either.js'
+import { freePort, onFreePorts } from '../server/free-port.ts'
+import { natsServerConfiguration, type ServerSettings, spawnNatsServer } from '../server/spawn-nats-server.ts'
 
 /** A real server on free ports, with a temporary folder that is removed when the server is stopped. */
 export type NatsServer = Readonly<{
@@ -25,56 +26,7 @@ export type NatsServer = Readonly<{
   stop: () => Promise<void>
 }>
 
-export type NatsServerOptions = Readonly<{
-  binary: string
-  /** `always` (default), or a duration such as `2m`, which hsmlab refuses. */
-  syncInterval?: string
-  /** Serves the monitoring page by https, with the certificate of the `tls` block in `configuration`. */
-  isMonitorSecure?: boolean
-  /** Further lines of configuration. */
-  configuration?: string
-}>
-
-/** No server outlives the tests that started it. */
-const running = new Set<ChildProcess>()
-process.once('exit', () => {
-  for (const child of running) child.kill('SIGKILL')
-})
-
-type Ports = Readonly<{ client: number; monitor: number }>
-
-/** A cluster member logs "Server is ready" before it opens its port for routes, and exits if that port is taken. */
-const readyLineOf = (configuration: string): string =>
-  /^\s*cluster\b/m.test(configuration) ? 'Listening for route connections' : 'Server is ready'
-const READY_WITHIN_MILLIS = 20_000
-
-const configurationOf = (
-  folder: string,
-  { syncInterval = 'always', configuration = '', isMonitorSecure = false }: NatsServerOptions,
-  ports: Ports,
-) => `
-host: "127.0.0.1"
-port: ${ports.client}
-${isMonitorSecure ? 'https' : 'http'}: "127.0.0.1:${ports.monitor}"
-jetstream { store_dir: "${join(folder, 'js')}", sync_interval: ${syncInterval}, max_file_store: 1GB }
-${configuration}
-`
-
-/** Resolves when the server logs `readyLine`. Rejects with its last output if it exits first. */
-const untilReady = async (child: ChildProcess, readyLine: string): Promise<void> => {
-  const output: string[] = []
-  const timer = setTimeout(() => child.kill('SIGKILL'), READY_WITHIN_MILLIS)
-  if (child.stderr === null) throw new Error('nats-server was started without stderr')
-  for await (const line of createInterface(child.stderr)) {
-    output.push(line)
-    if (!line.includes(readyLine)) continue
-    clearTimeout(timer)
-    child.stderr.resume()
-    return
-  }
-  clearTimeout(timer)
-  throw new Error(`nats-server did not start: ${output.slice(-5).join('\n')}`)
-}
+export type NatsServerOptions = ServerSettings & Readonly<{ binary: string }>
 
 const end = async (child: ChildProcess): Promise<void> => {
   if (child.exitCode !== null || child.signalCode !== null) return
@@ -90,15 +42,12 @@ export const launchNatsServer = async (options: NatsServerOptions): Promise<Nats
   const ports = { client: await freePort(), monitor: await freePort() }
 
   const launch = async (changes: Partial<NatsServerOptions> = {}): Promise<ChildProcess> => {
-    const configuration = configurationOf(folder, { ...options, ...changes }, ports)
+    const configuration = natsServerConfiguration(ports, { ...options, ...changes })
     await writeFile(file, configuration)
-    const child = spawn(options.binary, ['-c', file], { stdio: ['ignore', 'ignore', 'pipe'] })
-    running.add(child)
-    child.once('exit', () => running.delete(child))
-    await Promise.race([
-      untilReady(child, readyLineOf(configuration)),
-      once(child, 'error').then(([error]) => Promise.reject(error as Error)),
-    ])
+    const isClusterMember = /^\s*cluster\b/m.test(configuration)
+    const { child, ready } = spawnNatsServer({ binary: options.binary, file, isClusterMember })
+    const started = await ready
+    if (E.isLeft(started)) throw new Error(started.left)
     return child
   }
 

@@ -13,7 +13,7 @@ import type { AvailabilityZone } from '@hsmlab/domain'
 import { type ClientPlace, type ClusterMode, DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
 import { invariant } from '@hsmlab/event-sourcing'
 import { inTime, type Leniency, type LogLevel } from '@hsmlab/ports'
-import type { NatsAccess, Problem } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/protocol/local'
 import { busRights } from '../bus-rights.ts'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
 import { chooseZones } from '../data-folder/choose-zones.ts'
@@ -23,7 +23,7 @@ import { logPath } from '../data-folder/log-path.ts'
 import type { Fixtures } from '../fixtures/fixtures-file.ts'
 import { givenNatsFlags, type NatsOptions } from '../nats/nats-options.ts'
 import type { ConsolePort } from '../operator/serve-console.ts'
-import type { startProcesses } from '../processes/start-processes.ts'
+import type { ProcessesRequest, startProcesses } from '../processes/start-processes.ts'
 import {
   type ClientSwitches,
   DEFAULT_CONSOLE_PORT,
@@ -138,7 +138,7 @@ const readFixturesFile = async (
 type RegionalSettings = Readonly<{
   zones: ReadonlyArray<AvailabilityZone>
   fixtures: Fixtures | undefined
-  nats: NatsAccess | undefined
+  nats: ProcessesRequest['nats'] | undefined
   sharedFolder: string | undefined
 }>
 type RegionalResult = E.Either<Problem, RegionalSettings>
@@ -158,7 +158,9 @@ const regionalSettings = async (folder: string, options: UpOptions, iam: Iam | u
   const fixtures = await readFixturesFile(options.fixturesFile, iam, homeRegionOf(zones.right))
   if (E.isLeft(fixtures)) return fixtures
   const access = isOverNats
-    ? await (await import('../nats/read-nats-access.ts')).readNatsAccess(nats, environment, busRights(zones.right))
+    ? await (
+        await import('../nats/read-nats-access.ts')
+      ).readNatsAccess(nats, environment, busRights(zones.right), options.joinAt?.host)
     : E.right(undefined)
   if (E.isLeft(access)) return access
   // This step writes, so it follows all checks.

@@ -11,7 +11,10 @@ export type NatsCredentialOptions = Readonly<{
   natsTokenFile?: string
 }>
 
-/** The user's own NATS servers, with their credentials. */
+/** The value of `--nats` with which hsmlab starts a server itself. */
+export const LOCAL_NATS = 'local'
+
+/** The user's own NATS servers with their credentials, or `LOCAL_NATS`. */
 export type NatsOptions = NatsCredentialOptions &
   Readonly<{ nats: ReadonlyArray<string>; natsMonitor: ReadonlyArray<string>; natsAssumeSynced?: true }>
 

@@ -3,7 +3,8 @@ import { type BusRights, checkNats, describeStartFailure } from '@hsmlab/adapter
 import type { Environment } from '@hsmlab/adapter-node/local'
 import type { NatsAccess, Problem } from '@hsmlab/protocol/local'
 import { type Address, ADDRESS_EXPECTED, type Scheme, splitAddress, withHiddenLogin } from './nats-address.ts'
-import { givenNatsFlags, type NatsOptions } from './nats-options.ts'
+import { givenNatsFlags, LOCAL_NATS, type NatsOptions } from './nats-options.ts'
+import { type LocalNats, readLocalNats } from './read-local-nats.ts'
 import { readNatsCredentials } from './read-nats-credentials.ts'
 
 const invalid = (message: string): E.Either<Problem, never> => E.left({ code: 'NatsAddressInvalid', message })
@@ -29,13 +30,15 @@ const withLogin = ({ url, login }: Address): string => {
 
 /**
  * Reads `natsOptions` with their files and variables, and checks that the servers grant `rights`. Returns `undefined` if no server is
- * given. Left: the error, without any secret.
+ * given, and the program for `--nats local`. Left: the error, without any secret.
  */
 export const readNatsAccess = async (
   options: NatsOptions,
   environment: Environment,
   rights: ReadonlyArray<BusRights>,
-): Promise<E.Either<Problem, NatsAccess | undefined>> => {
+  joinHost?: string,
+): Promise<E.Either<Problem, NatsAccess | LocalNats | undefined>> => {
+  if (options.nats.includes(LOCAL_NATS)) return readLocalNats(options, environment, joinHost)
   if (options.nats.length === 0) {
     const [flag] = givenNatsFlags({ ...options, natsMonitor: [] })
     return flag === undefined ? E.right(undefined) : invalid(`${flag} needs a server: add --nats URL.`)

@@ -17,6 +17,7 @@ import { credentialsOf, writeCredentials } from '../link/credentials.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { homeSecret } from '../link/roster.ts'
 import { emptyFeed } from '../nats/empty-feed.ts'
+import type { LocalNats } from '../nats/read-local-nats.ts'
 import type { ProcessPower } from '../operator/remote-services.ts'
 import { startOperator } from '../operator/start-operator.ts'
 import { dropCheckpoint } from '../reset/checkpoint-folder.ts'
@@ -25,8 +26,10 @@ import { derivedOwnKey } from '../services/open-iam.ts'
 import { type Service, titleOf } from '../services/service.ts'
 import type { EmbeddedInstance } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
+import { type InstanceNats, startLocalNatsServer } from './local-nats-server.ts'
 import { type ReadyMessage, type ServiceProcess, serviceProcess } from './service-process.ts'
 import { faultVariables, hostVariables, commonSettings } from './service-variables.ts'
+import type { SupervisedProcess } from './supervised-process.ts'
 
 export type ProcessesOptions = Omit<EmbeddedOptions, 'controllerSettings' | 'iam' | 'isRealTime' | 'tracer'> &
   Readonly<{
@@ -52,6 +55,9 @@ export type ProcessesOptions = Omit<EmbeddedOptions, 'controllerSettings' | 'iam
     joinAt?: JoinAddress | undefined
   }>
 
+/** With `--nats local`, the access is known only after the server has started. */
+export type ProcessesRequest = Omit<ProcessesOptions, 'nats'> & Readonly<{ nats: NatsAccess | LocalNats }>
+
 /** Starts all processes concurrently. Left: the first error, which is returned without waiting for the others. */
 const startAll = (children: ReadonlyArray<ServiceProcess>): Promise<E.Either<string, ReadonlyArray<ReadyMessage>>> =>
   new Promise((resolve) => {
@@ -65,7 +71,7 @@ const startAll = (children: ReadonlyArray<ServiceProcess>): Promise<E.Either<str
     void Promise.all(children.map(startOne)).then((ready) => resolve(E.right(ready)))
   })
 
-const powerOf = (child: ServiceProcess, logger: Logger): ProcessPower => {
+const powerOf = (child: SupervisedProcess<unknown>, logger: Logger): ProcessPower => {
   const { kill, pause, resume, isPaused, isStarting } = child
   const start = async (): Promise<void> => {
     const back = await child.start()
@@ -80,7 +86,7 @@ const powerOf = (child: ServiceProcess, logger: Logger): ProcessPower => {
 
 /** Assigns consecutive `/metrics` ports to the services whose metrics are not at the AWS endpoint. */
 const metricsPortOf = (
-  { metricsPort }: ProcessesOptions,
+  { metricsPort }: ProcessesRequest,
   { services }: Instance,
   service: Service,
 ): number | undefined => {
@@ -124,7 +130,7 @@ const regionSecret = ({ keys }: Instance): string => {
  * Starts one process for each service that has not moved to another host. The services communicate over NATS. This process is the operator,
  * and restarts services that die.
  */
-export const startProcesses = async (options: ProcessesOptions): Promise<E.Either<StartFailure, EmbeddedInstance>> => {
+export const startProcesses = async (options: ProcessesRequest): Promise<E.Either<StartFailure, EmbeddedInstance>> => {
   const { logger } = options
   const closers: Closers = []
   const held = await takeDataFolder(options.dataDirectory)
@@ -138,12 +144,21 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
   const instance = opened.right
   await clearUnfinished(instance)
   await lendKeys(instance)
-  if (options.isRestored === true) await emptyFeed(options.nats, logger)
 
   const { root } = instance.paths
+  const bus: E.Either<StartFailure, InstanceNats> =
+    'binary' in options.nats
+      ? await startLocalNatsServer(options.nats, root, logger)
+      : E.right({ access: options.nats })
+  if (E.isLeft(bus)) return abandon(closers, bus.left)
+  const { access: nats, server } = bus.right
+  // The server has synced every write, and SIGKILL ends it at once on every system.
+  if (server !== undefined) closers.push(server.kill)
+  if (options.isRestored === true) await emptyFeed(nats, logger)
+
   const socket = instanceSockets(root, options)
   const iam = options.iamFile && { ...options.iamFile, ownKey: derivedOwnKey(regionSecret(instance)) }
-  const settingsOf = (service: Service) => commonSettings(options, instance, iam, service)
+  const settingsOf = (service: Service) => commonSettings({ ...options, nats }, instance, iam, service)
   /** The endpoint of the region on this host. A restarted region reuses its port. */
   let ownEndpoint: string | undefined
   let chaos: Chaos | undefined
@@ -196,6 +211,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
 
   closers.push(async () => {
     isStopping = true
+    await server?.resume()
     // Clients stop first, so that the HSMs still receive their closing requests.
     await Promise.all([...processes].map(async ([{ isClient }, child]) => isClient === true && child.stop()))
     await Promise.all([...processes.values()].map((child) => child.stop()))
@@ -223,6 +239,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
     },
     links,
     powerOf: (service) => powers.get(service),
+    ...(server && { natsPower: powerOf(server, logger) }),
     clientSocket: file().clientSocket,
     controlSocket: file().controlSocket,
     endpoint,

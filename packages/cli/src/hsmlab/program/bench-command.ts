@@ -60,13 +60,15 @@ export const addBenchCommand = (program: Command, { printOutcome, print, data, d
     if (running) return show(await benchRunning({ dataDirectory: data(options), quick }, log), texts.runningFiguresText)
     const access = await readNatsAccess(options, io.environment, [])
     if (E.isLeft(access)) return printOutcome(access, options)
-    if (options.echo !== undefined && access.right !== undefined) {
+    // Without servers of the user, the benchmark starts a local one.
+    const own = access.right !== undefined && 'servers' in access.right ? access.right : undefined
+    if (options.echo !== undefined && own !== undefined) {
       const { bareClient } = await import('@hsmlab/adapter-nats/testing')
-      await (await bareClient(access.right)).echo(options.echo)
+      await (await bareClient(own)).echo(options.echo)
       return print('ready\n')
     }
-    const nats = access.right && {
-      access: access.right,
+    const nats = own && {
+      access: own,
       ...hideLogins(natsArguments(options), [...options.nats, ...options.natsMonitor]),
     }
     if (options.distributed === true)

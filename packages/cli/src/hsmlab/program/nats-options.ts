@@ -1,5 +1,12 @@
 import { InvalidArgumentError, Option } from 'commander'
-import { ADDRESS_EXPECTED, addressesIn, type NatsOptions, type Scheme, splitAddress } from '@hsmlab/instance'
+import {
+  ADDRESS_EXPECTED,
+  addressesIn,
+  LOCAL_NATS,
+  type NatsOptions,
+  type Scheme,
+  splitAddress,
+} from '@hsmlab/instance'
 
 /**
  * Options for TLS and credentials. They have the names of the `nats` tool's options, prefixed with `--nats-`. No option takes a secret
@@ -29,14 +36,19 @@ const addresses =
   (scheme: Scheme) =>
   (text: string, before: ReadonlyArray<string>): ReadonlyArray<string> => {
     const urls = addressesIn(text)
-    const isValid = urls.length > 0 && urls.every((url) => splitAddress(url, scheme) !== undefined)
+    const takesLocal = scheme === 'nats'
+    const isValid =
+      urls.length > 0 &&
+      urls.every((url) => (takesLocal && url === LOCAL_NATS) || splitAddress(url, scheme) !== undefined)
     if (isValid || text.includes('@')) return [...before, ...urls]
-    throw new InvalidArgumentError(ADDRESS_EXPECTED[scheme])
+    throw new InvalidArgumentError(`${ADDRESS_EXPECTED[scheme]}${takesLocal ? ' Or local, to start a server.' : ''}`)
   }
 
 /** Options for the user's own NATS servers, including TLS and credentials. `purpose`: the help text of `--nats`. */
 export const natsOptions = (purpose: string): ReadonlyArray<Option> => [
-  new Option('--nats <URL>', `${purpose}; repeat for each server`).argParser(addresses('nats')).default([]),
+  new Option('--nats <URL>', `${purpose}; repeat for each server, or give "local" to start the nats-server of the PATH`)
+    .argParser(addresses('nats'))
+    .default([]),
   new Option(
     '--nats-monitor <URL>',
     'monitoring address of a NATS server; repeat for each server [port 8222 of the server]',

@@ -26,7 +26,12 @@ export const freePort = async (): Promise<number> => {
   }
 }
 
-const STARTS_MAX = 5
+/** How many sets of ports a server tries. */
+export const STARTS_MAX = 5
+
+/** Whether the output of a server says that its port is taken. The second text is that of Windows. */
+export const isPortTaken = (output: string): boolean =>
+  /address already in use|Only one usage of each socket address/.test(output)
 
 /** Starts a server on ports from `freePort`, and retries with other ports if a port was taken in the meantime. */
 export const onFreePorts = async <A>(start: () => Promise<A>): Promise<A> => {
@@ -34,7 +39,7 @@ export const onFreePorts = async <A>(start: () => Promise<A>): Promise<A> => {
     try {
       return await start()
     } catch (cause) {
-      if (left === 1 || !(cause instanceof Error && cause.message.includes('address already in use'))) throw cause
+      if (left === 1 || !(cause instanceof Error && isPortTaken(cause.message))) throw cause
     }
   }
 }

@@ -1,0 +1,77 @@
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import * as t from 'io-ts'
+import { newNkeySeed, nkeyOf } from '@hsmlab/adapter-nats'
+import {
+  freePort,
+  isPortTaken,
+  natsServerConfiguration,
+  spawnNatsServer,
+  STARTS_MAX,
+} from '@hsmlab/adapter-nats/server'
+import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
+import { decodeJson, unlessThrown } from '@hsmlab/event-sourcing'
+import type { Logger } from '@hsmlab/ports'
+import type { NatsAccess } from '@hsmlab/protocol/local'
+import type { LocalNats } from '../nats/read-local-nats.ts'
+import type { StartFailure } from '../start-failure.ts'
+import { type SupervisedProcess, supervisedProcess } from './supervised-process.ts'
+
+/** The NATS servers of an instance. `server` is missing if the user runs them. */
+export type InstanceNats = Readonly<{ access: NatsAccess; server?: SupervisedProcess<void> }>
+
+/** The ports and the user's secret outlast a restart, because a service that has joined from another folder keeps using them. */
+const StoredAccess = t.type({ client: t.number, monitor: t.number, nkeySeed: t.string })
+type StoredAccess = t.TypeOf<typeof StoredAccess>
+
+const newAccess = async (): Promise<StoredAccess> => ({
+  client: await freePort(),
+  monitor: await freePort(),
+  nkeySeed: newNkeySeed(),
+})
+
+/** Returns `undefined` if the file is missing or damaged. */
+const readAccess = async (path: string): Promise<StoredAccess | undefined> => {
+  const text = (await readFileIfAny(path)) ?? ''
+  const stored = unlessThrown(() => decodeJson(StoredAccess, text))
+  return stored && unlessThrown(() => nkeyOf(stored.nkeySeed)) !== undefined ? stored : undefined
+}
+
+const accessOf = ({ client, monitor, nkeySeed }: StoredAccess): NatsAccess => ({
+  servers: [`nats://127.0.0.1:${client}`],
+  monitors: [`http://127.0.0.1:${monitor}`],
+  nkeySeed,
+})
+
+/** The default timeout for a login is two seconds, which a starting service can miss on a busy machine. */
+const configurationOf = (stored: StoredAccess): string =>
+  natsServerConfiguration(stored, {
+    configuration: `server_name: nats\nauthorization { timeout: 30, users: [{ nkey: ${nkeyOf(stored.nkeySeed)} }] }`,
+  })
+
+/** Starts the server of `--nats local`. The caller must hold the data folder `root`. */
+export const startLocalNatsServer = async (
+  program: LocalNats,
+  root: string,
+  logger: Logger,
+): Promise<E.Either<StartFailure, InstanceNats>> => {
+  const folder = join(root, 'jetstream', 'local')
+  const [file, accessFile] = [join(folder, 'nats.conf'), join(folder, 'access.json')]
+  const logFile = join(root, 'log', 'nats.log')
+  const prepare = async () => E.right(() => spawnNatsServer({ ...program, file }))
+  const server = supervisedProcess({ title: 'nats', logFile, logger, prepare })
+  try {
+    for (let start = 1; ; start += 1) {
+      const stored = (start === 1 ? await readAccess(accessFile) : undefined) ?? (await newAccess())
+      await writeSecretFile(accessFile, JSON.stringify(stored))
+      await writeSecretFile(file, configurationOf(stored))
+      const started = await server.start()
+      if (E.isRight(started)) return E.right({ access: accessOf(stored), server })
+      if (start < STARTS_MAX && isPortTaken(started.left)) continue
+      const message = `${started.left}\nIts log is ${logFile}. If its files are damaged, remove ${folder}, which has only copies of the HSMs' records.`
+      return E.left({ _tag: 'ServiceFailed', message })
+    }
+  } catch (cause) {
+    return E.left({ _tag: 'FolderUnavailable', path: folder, cause })
+  }
+}
