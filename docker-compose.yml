@@ -215,10 +215,7 @@ services:
   client-proxy:
     <<: *hsmlab
     command: ['services/client-proxy/dist/bundle/main.js']
-    depends_on:
-      <<: *after-nats
-      controller:
-        condition: service_healthy
+    depends_on: *after-nats
     environment:
       <<: *environment
       HSMLAB_LISTEN: 0.0.0.0

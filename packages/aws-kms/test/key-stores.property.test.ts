@@ -125,6 +125,7 @@ const open = async () => {
       callAws: awsIn(() => trouble, errors, succeeded),
       openClient: () => clientIn(trouble),
       isIssuedBy: () => true,
+      readyMadeAdmin: { username: 'admin', password: 'password1' },
       readyMade: async () => undefined,
     },
     { disk: memoryDisk(), create: true },

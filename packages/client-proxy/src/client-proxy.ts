@@ -10,6 +10,7 @@ import {
   type ClientEnv,
   type ClientLog,
   type ClusterClient,
+  followClusters,
   openClientLog,
   openCallTracker,
   type OperationTraffic,
@@ -27,6 +28,7 @@ import {
   type HasClientFiles,
   type HasClock,
   type HasCryptoEngine,
+  type HasLastKnown,
   type HasLogger,
   type HasRandom,
   LENIENT,
@@ -57,6 +59,7 @@ import { restartCheck } from './restart-check.ts'
 export type ClientProxyEnv = HasBus &
   HasClock &
   HasRandom &
+  HasLastKnown &
   HasLogger &
   HasCryptoEngine &
   HasCertificateVerifier &
@@ -178,8 +181,9 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
   const hold = callHold(env.clock)
   const syncDelay = keySyncDelay(env.clock)
   const throttle = throttleFault(env.clock)
-  const clients = openClusterClients({ ...env, callTracker, uses, hold, keySyncDelay: syncDelay, throttle })
-  const selector = clusterSelector(env, options, clients)
+  const clusters = followClusters(env, options.controllerKey)
+  const clients = openClusterClients({ ...env, clusters, callTracker, uses, hold, keySyncDelay: syncDelay, throttle })
+  const selector = clusterSelector({ ...env, clusters }, options, clients)
   const admit = programAdmission(env, clients)
   const programs = programList(env.clock)
   const checkRestart = restartCheck({ env, selector, clients, strictness })
@@ -264,6 +268,9 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
     callTracker,
     calls,
     refusals,
-    close: clients.close,
+    close: async () => {
+      await clients.close()
+      clusters.close()
+    },
   }
 }

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ClusterClient, ClusterSettings } from '@hsmlab/client'
+import type { ClusterClient, ClusterFollower } from '@hsmlab/client'
 import { chooseCluster } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import type { ClientTool, HasBus, HasClientFiles, HasClock, HasCryptoEngine, HasLogger } from '@hsmlab/ports'
+import type { ClientTool, HasClientFiles, HasClock, HasCryptoEngine, HasLogger } from '@hsmlab/ports'
 import type { ClusterClients } from './cluster-clients.ts'
 import {
   type Authority,
@@ -57,7 +57,7 @@ export interface ClusterSelector {
 const DRY_RUN_MILLIS = 200
 const NO_SETTINGS = utf8Bytes('{}')
 
-type Env = HasBus & HasClientFiles & HasClock & HasCryptoEngine & HasLogger
+type Env = HasClientFiles & HasClock & HasCryptoEngine & HasLogger & Readonly<{ clusters: ClusterFollower }>
 type Options = Pick<Authority, 'controllerKey' | 'isOwnAddress'>
 type Context = Options &
   Readonly<{ env: Env; clients: ClusterClients; known: KnownClusters; warn: (text: string) => void }>
@@ -104,9 +104,6 @@ const dataFolderDefault = async (context: Context, tool: ClientTool, preferences
 const selected = (context: Context, { settings, ...program }: ConfiguredClient): SelectedCluster => {
   const { clients, known } = context
   const { clusterId = '', credentials } = settings
-  // A certificate's first program needs a new client, which must find the HSMs while the controller is down too.
-  const servers = known.addresses.flatMap((hsm) => (hsm.clusterId === clusterId && !hsm.isGone ? [hsm.address] : []))
-  const reachable: ClusterSettings = credentials && servers.length > 0 ? { ...settings, servers } : settings
   const customerCa = known.customerCas.get(clusterId)
   const chain = async (): Promise<string> => {
     const identity = await clients.listenerIdentity(plainClient(context, clusterId))
@@ -114,7 +111,7 @@ const selected = (context: Context, { settings, ...program }: ConfiguredClient):
   }
   return {
     ...program,
-    client: clients.clientFor(reachable),
+    client: clients.clientFor(settings),
     certificates: credentials?.certificates,
     identity: customerCa === undefined ? undefined : { customerCa, chain },
   }
@@ -138,7 +135,7 @@ export const clusterSelector = (
   { controllerKey, isOwnAddress }: Options,
   clients: ClusterClients,
 ): ClusterSelector => {
-  const knownClusters = rememberClusters(env, controllerKey)
+  const knownClusters = rememberClusters(env.clock, env.clusters)
 
   /** Each warning is logged only once, because the file is read again for every program. */
   const warned = new Set<string>()

@@ -1,4 +1,5 @@
 import test from 'ava'
+import { followClusters } from '@hsmlab/client'
 import { RSA_FIXTURES } from '@hsmlab/crypto/noble'
 import { quickEngine } from '@hsmlab/crypto/testing'
 import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
@@ -24,7 +25,10 @@ const house = () => {
     memberships: ReadonlyArray<ReturnType<typeof signed>>,
     trustAnchors: ReadonlyArray<Record<string, string>> = [],
   ) => bus.serve(subject(subjects.memberships), async () => utf8Bytes(canonicalJson({ memberships, trustAnchors })))
-  const known = rememberClusters({ bus, clock, engine }, controller.publicKey)
+  const known = rememberClusters(
+    clock,
+    followClusters({ bus, clock, engine, lastKnown: new Map<string, string>() }, controller.publicKey),
+  )
   const knownClusters = () => known().then(({ hasAnswered, ids }) => (hasAnswered ? ids : undefined))
   return { clock, answerWith, knownClusters, customerCa: async (id: string) => (await known()).customerCas.get(id) }
 }

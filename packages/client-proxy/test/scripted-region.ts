@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { followClusters } from '@hsmlab/client'
 import { type ScriptedHsm, scriptedHsm } from '@hsmlab/client/testing'
 import { quickEngine } from '@hsmlab/crypto/testing'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
@@ -67,7 +68,16 @@ export const scriptedRegion = () => {
     credentials: async (path) => E.map(credentialsOf)(read(path)),
     appendLog: () => undefined,
   }
-  const env = { bus, clock, engine, certificates, clientFiles, logger: memoryLogger(), random: seededRandom('region') }
+  const env = {
+    bus,
+    clock,
+    engine,
+    certificates,
+    clientFiles,
+    logger: memoryLogger(),
+    random: seededRandom('region'),
+    lastKnown: new Map<string, string>(),
+  }
   const clusters = new Map<string, Readonly<{ membership: object; anchor: object }>>()
   const stopController = bus.serve(subject(subjects.memberships), async () => {
     const all = [...clusters.values()]
@@ -127,8 +137,9 @@ export const scriptedRegion = () => {
   }
 
   const options = { controllerKey: controller.publicKey, isOwnAddress: (address: string) => address === '10.0.9.9' }
-  const clients = openClusterClients(env)
-  const selector = clusterSelector(env, options, clients)
+  const following = { ...env, clusters: followClusters(env, controller.publicKey) }
+  const clients = openClusterClients(following)
+  const selector = clusterSelector(following, options, clients)
   const select: ClusterSelector['select'] = (tool, preferences) => settled(selector.select(tool, preferences))
   return { env, clock, files, options, clients, clusters, announce, addCluster, stopController, settled, select }
 }

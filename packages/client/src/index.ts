@@ -51,3 +51,4 @@ export {
 export { AVAILABILITY_HINT, connectionLostFailure, isRefusal } from './failure.ts'
 export { holdersNeeded } from './application/replicate.ts'
 export type { FailedCall, NeedsWatch, ProgramWatch } from './program-watch.ts'
+export { type ClusterFollower, followClusters } from './follow-clusters.ts'

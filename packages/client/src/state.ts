@@ -21,6 +21,7 @@ import type { ListenerIdentity, LoggedInRole, Member, Membership, Role } from '@
 import type { CallHold } from './call-hold.ts'
 import type { CallTracker, CallNotes, HsmAttempt } from './calls/call-notes.ts'
 import type { ClusterSettings } from './api.ts'
+import type { ClusterFollower } from './follow-clusters.ts'
 import type { KeySyncDelay } from './key-sync-delay.ts'
 import type { ExcessCall, ThrottleFault } from './throttle-fault.ts'
 import type { TrafficCounter } from './link/traffic.ts'
@@ -36,6 +37,8 @@ export type ClientEnv = HasClock &
   Readonly<{
     bus: Requests & Datagrams
     engine: Primitives
+    /** If omitted, a client without an address needs the controller to start. */
+    clusters?: ClusterFollower | undefined
     /** If omitted, calls are not traced. */
     callTracker?: CallTracker | undefined
     /** If omitted, key uses are not counted. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
-import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
+import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { BackupId } from '@hsmlab/domain'
 import {
   allBackups,
@@ -12,8 +12,8 @@ import {
   neededBackups,
 } from '@hsmlab/domain/cluster'
 import { logProblem } from '@hsmlab/event-store'
-import { subject } from '@hsmlab/ports'
-import { ClusterMemberships, subjects } from '@hsmlab/protocol'
+import { longPolls, subject } from '@hsmlab/ports'
+import { ClusterMemberships, MembershipsRequest, subjects } from '@hsmlab/protocol'
 import { serveReachability } from '@hsmlab/reachability'
 import { backupRequests } from './backup-requests.ts'
 import type { Controller } from './controller.ts'
@@ -72,14 +72,19 @@ const runController = (
 
   const viewOf = (cluster: Cluster): Cluster => withHindrances(withLogGaps(cluster), { sight, settings })
 
-  const memberships = (question: Uint8Array): ClusterMemberships => {
+  const polls = longPolls(clock)
+  const memberships = async (question: Uint8Array): Promise<ClusterMemberships> => {
+    const parsed = question.length === 0 ? undefined : parseJsonBytes(question)
+    const request = MembershipsRequest.is(parsed) ? parsed : undefined
+    await polls.holdWhile(() => log.durable().position === request?.heldAt)
     const clusters = allClusters(log.durable().plane).filter(isReachable)
     const members = clusters.flatMap(({ membership }) => membership.members)
     const fullDisks = members.filter((hsmId) => sight(hsmId).description?.isDiskFull === true)
     const subnets = hsmSubnets(log.durable().plane)
-    const trustAnchors = signedTrustAnchors(engine, signingKey, clusters, question)
+    const trustAnchors = request ? signedTrustAnchors(engine, signingKey, clusters, request.trustAnchorsBut) : []
     return {
       memberships: clusters.map((cluster) => signedMembership(engine, signingKey, cluster)),
+      ...(request && { position: log.durable().position }),
       ...(subnets.length > 0 && { subnets }),
       ...(fullDisks.length > 0 && { fullDisks }),
       ...(trustAnchors.length > 0 && { trustAnchors }),
@@ -89,13 +94,15 @@ const runController = (
   const networks = controllerNetworks(hsmNodes, log)
   const ends = [
     log.onDurable(changed),
+    log.onDurable(polls.check),
+    polls.close,
     log.onStopped(() => {
       logger.log('error', 'controller log: stopped permanently')
       runner.stop()
       watch.stop()
     }),
     bus.serve(subject(subjects.memberships), async (question) =>
-      utf8Bytes(canonicalJson(ClusterMemberships.encode(memberships(question)))),
+      utf8Bytes(canonicalJson(ClusterMemberships.encode(await memberships(question)))),
     ),
     serveReachability(env, {
       signingKey: signingKey.privateKey,

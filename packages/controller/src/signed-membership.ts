@@ -1,13 +1,7 @@
 import type { Ed25519KeyPair, Primitives } from '@hsmlab/crypto'
-import { canonicalJson, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Cluster, targetType } from '@hsmlab/domain/cluster'
-import {
-  type ClusterMemberships,
-  Membership,
-  type SignedMembership,
-  trustAnchorStatement,
-  TrustAnchorsRequest,
-} from '@hsmlab/protocol'
+import { type ClusterMemberships, Membership, type SignedMembership, trustAnchorStatement } from '@hsmlab/protocol'
 
 const documentOf = (cluster: Cluster): string => {
   const { clusterId, membership, mode, hsmType, hsms } = cluster
@@ -35,18 +29,15 @@ export const signedMembership = (
   return { document, signature: toBase64(ed25519.sign(privateKey, utf8Bytes(document))) }
 }
 
-/** The signed trust anchors of the initialized clusters that a request names. */
+/** The signed trust anchors of the initialized clusters except those in `known`. */
 export const signedTrustAnchors = (
   { ed25519 }: Pick<Primitives, 'ed25519'>,
   { privateKey }: Ed25519KeyPair,
   clusters: ReadonlyArray<Cluster>,
-  question: Uint8Array,
-): NonNullable<ClusterMemberships['trustAnchors']> => {
-  const wanted = question.length === 0 ? undefined : parseJsonBytes(question)
-  if (!TrustAnchorsRequest.is(wanted)) return []
-  return clusters.flatMap(({ clusterId, trustAnchor: certificate }) => {
-    if (certificate === undefined || wanted.trustAnchorsBut.includes(clusterId)) return []
+  known: ReadonlyArray<string>,
+): NonNullable<ClusterMemberships['trustAnchors']> =>
+  clusters.flatMap(({ clusterId, trustAnchor: certificate }) => {
+    if (certificate === undefined || known.includes(clusterId)) return []
     const signature = toBase64(ed25519.sign(privateKey, trustAnchorStatement(clusterId, certificate)))
     return [{ clusterId, certificate, signature }]
   })
-}

@@ -26,6 +26,7 @@ const TRANSIENT = namedFiles(
   'jetstream/file',
   'reset-checkpoint/file',
   'endpoint-ca/file',
+  'last-known/region',
 )
 const MANIFEST = { format: FORMAT, version: '1.0.0', dataDirectory: '/old' }
 

@@ -55,7 +55,7 @@ export {
   SignedMembership,
   staticKeyStatement,
   trustAnchorStatement,
-  TrustAnchorsRequest,
+  MembershipsRequest,
 } from './session/handshake.ts'
 export {
   type CreateKeyRequest,

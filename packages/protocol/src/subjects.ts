@@ -33,7 +33,7 @@ export const subjects = {
     `controller.${availabilityZone}.${controllerId}.frames`,
   /** Requests: sealed calls of the region to another service (`@hsmlab/control-channel`). */
   calls: (service: string): string => `service.${service}.calls`,
-  /** Requests: any bytes, or a `TrustAnchorsWanted` → the clusters' signed memberships, for clients without an address. */
+  /** Requests: any bytes, or a `MembershipsRequest` → the clusters' signed memberships, for clients without an address. */
   memberships: 'controller.memberships',
   /** Requests: `ReachQuestion` → `ReachAnswer` (`@hsmlab/reachability`), the HSMs that a client can reach. */
   reach: 'controller.reach',

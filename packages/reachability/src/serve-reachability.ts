@@ -2,14 +2,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import { canonicalJson, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { type HasBus, type HasClock, type HasCryptoEngine, subject, type Unsubscribe } from '@hsmlab/ports'
+import { type HasBus, type HasClock, type HasCryptoEngine, longPolls, subject, type Unsubscribe } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import { ReachableHsms, type ReachableHsm, ReachAnswer, ReachQuestion, reachStatement } from './reach-messages.ts'
-
-/** The longest time for which a request is held while its response is unchanged. */
-export const HOLD_MILLIS = 1000
-/** The maximum number of held requests. Further requests are answered immediately. */
-const HELD_MAX = 1000
 
 const NOTHING = new Uint8Array(0)
 
@@ -32,45 +27,21 @@ export const serveReachability = (
   { bus, clock, engine }: HasBus & HasClock & HasCryptoEngine,
   { signingKey, reachableFrom, onChange }: ReachabilitySource,
 ): Unsubscribe => {
-  const held = new Set<() => void>()
-  let isClosed = false
-  const wakeAll = (): void => {
-    for (const wake of held) wake()
-  }
-
-  /** Resolves at the next change, or after `millis`. */
-  const change = (millis: number): Promise<void> =>
-    new Promise((resolve) => {
-      const wake = (): void => {
-        held.delete(wake)
-        cancel()
-        resolve()
-      }
-      const cancel = clock.after(millis, wake)
-      held.add(wake)
-    })
+  const polls = longPolls(clock)
 
   const answer = async (question: Uint8Array): Promise<Uint8Array> => {
     const asked = ReachQuestion.decode(parseJsonBytes(question))
     if (E.isLeft(asked)) return NOTHING
     const { place, known } = asked.right
-    const until = clock.monotonicMillis() + HOLD_MILLIS
-    let hsms = reachableFrom(place)
-    while (known !== undefined && isSame(hsms, known) && !isClosed && held.size < HELD_MAX) {
-      const rest = until - clock.monotonicMillis()
-      if (rest <= 0) break
-      await change(rest)
-      hsms = reachableFrom(place)
-    }
-    const document = canonicalJson(ReachableHsms.encode({ hsms }))
+    await polls.holdWhile(() => known !== undefined && isSame(reachableFrom(place), known))
+    const document = canonicalJson(ReachableHsms.encode({ hsms: reachableFrom(place) }))
     const signature = toBase64(engine.ed25519.sign(signingKey, reachStatement(question, document)))
     return utf8Bytes(canonicalJson(ReachAnswer.encode({ document, signature })))
   }
 
-  const ends = [onChange(wakeAll), bus.serve(subject(subjects.reach), answer)]
+  const ends = [onChange(polls.check), bus.serve(subject(subjects.reach), answer)]
   return () => {
-    isClosed = true
     for (const end of ends) end()
-    wakeAll()
+    polls.close()
   }
 }

@@ -8,7 +8,7 @@ import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Bus, subject } from '@hsmlab/ports'
 import { memoryBus, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import { PROXY_ID_SIZE, subjects } from '@hsmlab/protocol'
-import { placedBus, serveReachability } from '../src/index.ts'
+import { forgetRoutesExcept, placedBus, serveReachability } from '../src/index.ts'
 
 const random = seededRandom(7)
 const engine = quickEngine({ random, rsaKeys: RSA_FIXTURES })
@@ -28,7 +28,7 @@ const network = () => {
   const clock = virtualClock()
   const bus = memoryBus({ clock })
   const logger = memoryLogger()
-  const env = { bus, clock, engine, logger, random }
+  const env = { bus, clock, engine, logger, random, lastKnown: new Map<string, string>() }
   for (const each of [one, two]) {
     for (const at of [subjects.hello(each), subjects.helloAt(each.eniIp), subjects.handshake(each)])
       bus.serve(subject(at), async () => utf8Bytes(each.hsmId))
@@ -58,7 +58,7 @@ const network = () => {
     if (E.isLeft(answer) && answer.left._tag !== 'RequestTimedOut') throw new Error(answer.left._tag)
     return E.isRight(answer)
   }
-  return { bus, clock, logger, serve, allow, client, answers }
+  return { ...env, serve, allow, client, answers }
 }
 
 test('a client without a network location uses the unwrapped bus', (t) => {
@@ -162,4 +162,41 @@ test('the controller is polled about once a second', async (t) => {
   client(placeIn('subnet-1'))
   await clock.advance(10_000)
   t.true(questions >= 9 && questions <= 12, String(questions))
+})
+
+test('a client that starts without the controller has the last routes, and not a withdrawn one', async (t) => {
+  const { clock, serve, allow, client, answers } = network()
+  const stop = serve()
+  allow('subnet-1', one, two)
+  client(placeIn('subnet-1'))
+  await clock.advance(10)
+  allow('subnet-1', two)
+  await clock.advance(10)
+  stop()
+  const restarted = client(placeIn('subnet-1'))
+  await clock.advance(0)
+  t.false(await answers(restarted, subjects.hello(one)))
+  t.true(await answers(restarted, subjects.hello(two)))
+})
+
+test('a stored route does not apply before the controller was asked, or if it is altered, moved or forgotten', async (t) => {
+  const { clock, lastKnown, serve, allow, client, answers } = network()
+  const stop = serve()
+  allow('subnet-1', one)
+  client(placeIn('subnet-1'))
+  await clock.advance(10)
+  t.false(await answers(client(placeIn('subnet-1')), subjects.hello(one)))
+  stop()
+  const reaches = async (subnetId: string): Promise<boolean> => {
+    const restarted = client(placeIn(subnetId))
+    await clock.advance(0)
+    return answers(restarted, subjects.hello(one))
+  }
+  const [name, value] = [...lastKnown][0]!
+  lastKnown.set(name.replace('subnet-1', 'subnet-2'), value)
+  t.deepEqual([await reaches('subnet-1'), await reaches('subnet-2')], [true, false])
+  lastKnown.set(name, value.replace(one.eniIp, two.eniIp))
+  t.false(await reaches('subnet-1'))
+  forgetRoutesExcept(lastKnown, [placeIn('subnet-1')])
+  t.deepEqual([...lastKnown.keys()], [name])
 })

@@ -4,6 +4,7 @@ import type { IpPermission, Operations as Ec2Operations } from '@hsmlab/aws-ec2/
 import type { AwsError, Input, Outcome } from '@hsmlab/aws-front'
 import { present, typedClient } from '@hsmlab/aws-kit'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
+import { type Clock, inTime } from '@hsmlab/ports'
 import type { Attachment, ConnectionErrorCode } from '../state/events.ts'
 
 /** Calls another AWS service in the customer's account, with the service-linked role of KMS. */
@@ -33,6 +34,27 @@ export const describeCluster = async (
   if (E.isLeft(described)) return described
   const [cluster] = present(described.right.Clusters)
   return E.right(cluster?.State?.startsWith('DELETE') === true ? undefined : cluster)
+}
+
+type Hsms = NonNullable<Cluster['Hsms']>
+
+/** The use of keys waits no longer than this for CloudHSM's API (P18). */
+const BRIEF_MILLIS = 500
+
+/** Returns a function that lists a cluster's HSMs, or gives `undefined` if the API fails or is late. Its callers share a pending request. */
+export const describeBriefly = (callAws: CallAws) => {
+  const pending = new Map<string, ReturnType<typeof describeCluster>>()
+  return async (
+    clock: Clock,
+    { account, region, clusterId }: AccountRegion & Readonly<{ clusterId: string }>,
+  ): Promise<Hsms | undefined> => {
+    const request =
+      pending.get(clusterId) ??
+      describeCluster(callAws, { account, region }, clusterId).finally(() => pending.delete(clusterId))
+    pending.set(clusterId, request)
+    const cluster = await inTime(clock, BRIEF_MILLIS, request)
+    return cluster === undefined || E.isLeft(cluster) ? undefined : (cluster.right?.Hsms ?? [])
+  }
 }
 
 export const activeZones = ({ Hsms = [] }: Cluster): ReadonlySet<string> =>

@@ -19,7 +19,7 @@ import {
   randomInHsm,
   tooFewHsms,
 } from './backing-key.ts'
-import { activeZones, describeCluster } from './customer-cluster.ts'
+import { activeZones, describeBriefly } from './customer-cluster.ts'
 import { type ReadyMadeUser, readyMadeUser, type StoresEnv } from './ready-made-user.ts'
 import { type StoreConnections, storeConnections } from './store-connections.ts'
 import { storeSessions } from './store-sessions.ts'
@@ -47,13 +47,15 @@ export interface KeyStores extends StoreConnections {
 
 /** The HSM client retries for ten seconds, which is too long for many HTTP clients. KMS fails earlier, so that callers can retry. */
 const TIMEOUT_MILLIS = 5000
+/** How long CreateKey looks for an HSM that DescribeClusters does not list as active. */
+const PROBE_MILLIS = 2000
 /** HSMs return one after the other, and each one ends the calls in flight. */
 const SET_UP_ATTEMPTS_MAX = 5
 
 export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
   const { callAws, openClient } = env
   const sessions = storeSessions(openClient, kmsOf)
-  const connections = storeConnections(callAws, sessions, kmsOf)
+  const connections = storeConnections(env, sessions, kmsOf)
   const user = readyMadeUser(env, sessions, kmsOf)
   const storeNow = (storeId: string): KeyStore | undefined => kmsOf().log.state().stores.get(storeId)
 
@@ -96,22 +98,32 @@ export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
     return invalidState(arn, 'unavailable')
   }
 
-  /**
-   * Chooses the error for a cluster with too few zones. The states of DescribeClusters lag by seconds after a loss and after a return, so
-   * `combine` also gets the zones that KMS reaches. Only the HSMs that store a key decide whether it is acknowledged.
-   */
-  const checkZones = async (
-    store: KeyStore,
-    zones: number,
-    combine: (active: number, reached: number) => number,
-  ): Promise<Outcome<void>> => {
-    const cluster = await describeCluster(callAws, { account: store.account, region: store.region }, store.clusterId)
-    if (E.isLeft(cluster)) return cluster
-    const isEnough =
-      cluster.right !== undefined &&
-      combine(activeZones(cluster.right).size, sessions.reachedZones(store.storeId)) >= zones
-    return isEnough ? E.right(undefined) : tooFewHsms
+  const describe = describeBriefly(callAws)
+
+  /** Whether KMS reaches too few zones. If it reaches none, only DescribeClusters can tell missing HSMs from a broken network. */
+  const hasTooFewZones = async (store: KeyStore, zones: number): Promise<boolean> => {
+    const reached = sessions.reachedZones(store.storeId)
+    if (reached > 0 || zones === 0) return reached < zones
+    const Hsms = await describe(kmsOf().env.clock, store)
+    return Hsms !== undefined && activeZones({ Hsms }).size < zones
   }
+
+  const findsHsm = async (store: KeyStore): Promise<boolean> => {
+    const found = sessions.sessionOf(store)
+    const session = found instanceof Promise ? await found : E.right(found)
+    if (E.isLeft(session)) return false
+    await session.right.client.greetHsms((hsms) => hsms.some(({ isReachable }) => isReachable), PROBE_MILLIS)
+    return sessions.reachedZones(store.storeId) > 0
+  }
+
+  /**
+   * Spares CreateKey the client's long timeout. DescribeClusters alone is no evidence, because it lags, and a controller that is cut off
+   * lists healthy HSMs as degraded. In all other cases, the HSMs that store the key decide.
+   */
+  const hasNoHsm = async (store: KeyStore, zones: number): Promise<boolean> =>
+    sessions.reachedZones(store.storeId) === 0 &&
+    (await hasTooFewZones(store, zones)) &&
+    (await inTime(kmsOf().env.clock, PROBE_MILLIS, findsHsm(store))) !== true
 
   /** Hashes the associated data, so that its length fits the HSM's limit for any encryption context. */
   const shortened = (associatedData: Uint8Array): Uint8Array => kmsOf().env.engine.sha256(associatedData)
@@ -137,14 +149,12 @@ export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
       if (store.connection !== 'CONNECTED') {
         return refuse('CustomKeyStoreInvalidStateException', `Custom key store ${storeId} is not connected.`)
       }
-      const before = await checkZones(store, hsmZones, Math.max)
-      if (E.isLeft(before)) return before
+      if (await hasNoHsm(store, hsmZones)) return tooFewHsms
       const idBytes = kmsOf().env.random.bytes(BACKING_ID_BYTES)
       const created = await inStore(store, (application) => makeBackingKey(application, arn, idBytes, value, hsmZones))
       if (E.isLeft(created)) {
         // The attempt may have been the first to notice that HSMs are gone.
-        const after = await checkZones(store, hsmZones, (active, reached) => reached || active)
-        if (E.isLeft(after)) return after
+        if (await hasTooFewZones(store, hsmZones)) return tooFewHsms
         return '_tag' in created.left ? cannotReach : E.left(created.left)
       }
       return E.right({ storeId, clusterId: store.clusterId, ...created.right })

@@ -83,6 +83,7 @@ export const readyMadeStore = async (
 /** The controller does not respond, so it is unknown whether the ready-made cluster exists. SDKs retry this error. */
 export const CLUSTER_UNREACHABLE = {
   code: 'KMSInternalException',
-  message: 'KMS cannot reach CloudHSM to find the ready-made cluster. Try again, or see: hsmlab status',
+  message:
+    'KMS cannot reach CloudHSM to find the ready-made cluster. Only the first use of its key store needs the controller. Try again, or see: hsmlab status',
   status: 500,
 }

@@ -7,28 +7,30 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import type { Application, ClientResult, ClusterClient } from '@hsmlab/client'
-import type { AccountRegion } from '@hsmlab/domain/cluster'
+import type { AccountRegion, ClientPlace } from '@hsmlab/domain/cluster'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import { change, decided, type Kms } from '../kms.ts'
 import { refuse } from '../refusals.ts'
 import type { KeyStore } from '../state/state.ts'
 import { cannotReach } from './backing-key.ts'
-import { type CallAws, describeCluster } from './customer-cluster.ts'
+import { type CallAws, describeBriefly } from './customer-cluster.ts'
 import { KMS_USER } from './kmsuser.ts'
 import { type OpenClient, passwordsOf, type StoreSessions } from './store-sessions.ts'
 
-/** The cluster that `hsmlab up` creates, and its admin. */
+/** The cluster that `hsmlab up` creates. */
 export type ReadyMadeCluster = Readonly<{
   accountRegion: AccountRegion
   clusterId: string
   trustAnchor: string
-  admin: Readonly<{ username: string; password: string }>
 }>
 
 export type StoresEnv = Readonly<{
   callAws: CallAws
   openClient: OpenClient
+  /** Gets the network locations of each attached key store, so that their routes are known before the controller fails. */
+  followRoutes?: ((ofStores: ReadonlyArray<ReadonlyArray<ClientPlace>>) => void) | undefined
+  readyMadeAdmin: Readonly<{ username: string; password: string }>
   /** Returns `undefined` if there is no ready-made cluster. */
   readyMade: () => Promise<ReadyMadeCluster | undefined | 'unreachable'>
 }>
@@ -63,7 +65,7 @@ const coverageOf = async (application: Application): ClientResult<string | undef
 /** Creates the user, or sets its password. Returns the HSMs that certainly have it: none, if a reachable HSM has failed. */
 const setUser = async (
   client: ClusterClient,
-  { admin }: ReadyMadeCluster,
+  { readyMadeAdmin: admin }: StoresEnv,
   password: Uint8Array,
 ): ClientResult<ReadonlyArray<string>> => {
   const application = client.openApplication(PROGRAM, SETTINGS)
@@ -101,6 +103,7 @@ export const readyMadeUser = (env: StoresEnv, sessions: StoreSessions, kmsOf: ()
   let cancelCheck = (): void => undefined
   let [checkMillis, renewals, isClosed] = [CHECK_MILLIS.min, 0, false]
 
+  const describe = describeBriefly(env.callAws)
   const markedStore = (): KeyStore | undefined =>
     isClosed ? undefined : [...kmsOf().log.state().stores.values()].find(({ isBeingSetUp }) => isBeingSetUp)
 
@@ -118,20 +121,17 @@ export const readyMadeUser = (env: StoresEnv, sessions: StoreSessions, kmsOf: ()
   }
 
   /** The cluster's list also has the HSMs that are still being restored, from a backup without the user. */
-  const isOnAllHsms = async ({ account, region, clusterId }: KeyStore): Promise<boolean> => {
-    const cluster = await describeCluster(env.callAws, { account, region }, clusterId)
-    return E.isRight(cluster) && (cluster.right?.Hsms ?? []).every(({ HsmId: hsmId }) => covered.includes(hsmId))
-  }
+  const isOnAllHsms = async (store: KeyStore): Promise<boolean> =>
+    (await describe(kmsOf().env.clock, store))?.every(({ HsmId: hsmId }) => covered.includes(hsmId)) === true
 
   /** Returns whether the set-up is over. */
   const extend = async (store: KeyStore): Promise<boolean> => {
     if (watcher === undefined && covered.length > 0 && (await isOnAllHsms(store))) return true
     const client = watch(store)
     if (reachableBy(client).some((hsmId) => !covered.includes(hsmId))) {
-      const [cluster, [password]] = [await env.readyMade(), passwordsOf(kmsOf(), store)]
-      if (cluster === 'unreachable') return false
-      if (cluster === undefined || password === undefined) return true
-      const done = await setUser(client, cluster, password)
+      const [password] = passwordsOf(kmsOf(), store)
+      if (password === undefined) return true
+      const done = await setUser(client, env, password)
       // Further attempts would lock the admin out.
       if (E.isLeft(done) && isLoginRefused(done.left)) return true
       covered = E.isRight(done) ? done.right : []
@@ -159,7 +159,7 @@ export const readyMadeUser = (env: StoresEnv, sessions: StoreSessions, kmsOf: ()
   return {
     create: async (cluster, password) => {
       const client = env.openClient(cluster, [])
-      const done = await setUser(client, cluster, password)
+      const done = await setUser(client, env, password)
       await client.close()
       covered = E.isRight(done) ? done.right : []
       return E.isLeft(done) ? refusalOf(done.left) : E.right(undefined)

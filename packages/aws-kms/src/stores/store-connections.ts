@@ -2,9 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { change, decided, type Kms } from '../kms.ts'
 import type { ConnectionErrorCode, KmsEvent } from '../state/events.ts'
 import type { KeyStore } from '../state/state.ts'
-import { activeZones, attach, type CallAws, describeCluster, detach } from './customer-cluster.ts'
+import { activeZones, attach, describeCluster, detach } from './customer-cluster.ts'
 import { drawPassword, logIn, rotatePassword, takeOver } from './kmsuser.ts'
-import { sealPassword, type StoreSessions } from './store-sessions.ts'
+import type { StoresEnv } from './ready-made-user.ts'
+import { placesOf, sealPassword, type StoreSessions } from './store-sessions.ts'
 
 /** Completes the connection changes of key stores in the background. */
 export interface StoreConnections {
@@ -16,8 +17,13 @@ export interface StoreConnections {
   readonly resume: () => void
 }
 
-export const storeConnections = (callAws: CallAws, sessions: StoreSessions, kmsOf: () => Kms): StoreConnections => {
+export const storeConnections = (
+  { callAws, followRoutes }: StoresEnv,
+  sessions: StoreSessions,
+  kmsOf: () => Kms,
+): StoreConnections => {
   const storeNow = (storeId: string): KeyStore | undefined => kmsOf().log.state().stores.get(storeId)
+  const followAttached = (): void => followRoutes?.([...kmsOf().log.state().stores.values()].map(placesOf))
   const append = (event: KmsEvent) => change(kmsOf(), () => decided([event], undefined))
 
   /** If the write fails, the store stays CONNECTING or DISCONNECTING, and `resume` repeats the change. */
@@ -102,9 +108,11 @@ export const storeConnections = (callAws: CallAws, sessions: StoreSessions, kmsO
         ? { type: 'KeyStoreFailed', storeId, errorCode: 'INTERNAL_ERROR' }
         : { type: 'KeyStoreDisconnected', storeId },
     )
+    followAttached()
   }
 
   const resume = (): void => {
+    followAttached()
     for (const { storeId, connection } of kmsOf().log.state().stores.values()) {
       if (connection === 'CONNECTING') void connect(storeId)
       if (connection === 'DISCONNECTING') void disconnect(storeId)

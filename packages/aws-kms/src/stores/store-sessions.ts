@@ -3,7 +3,7 @@ import type { Application, ClusterClient } from '@hsmlab/client'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Kms } from '../kms.ts'
-import type { Attachment, ConnectionErrorCode } from '../state/events.ts'
+import type { ConnectionErrorCode } from '../state/events.ts'
 import type { KeyStore } from '../state/state.ts'
 import { logIn, openKmsApplication } from './kmsuser.ts'
 
@@ -40,12 +40,12 @@ export const passwordsOf = (
   { storeId, sealedPasswords }: KeyStore,
 ): ReadonlyArray<Uint8Array> => sealedPasswords.map((sealed) => vault.open(passwordName(storeId), sealed))
 
-const placesOf = (attachment: Attachment | undefined, account: string, securityGroup?: string) =>
-  (attachment?.interfaces ?? []).map(({ subnetId, address }): ClientPlace => ({
+export const placesOf = ({ attachment, account }: KeyStore): ReadonlyArray<ClientPlace> =>
+  (attachment?.interfaces ?? []).map(({ subnetId, address }) => ({
     subnetId,
     address,
     account,
-    groups: [attachment?.groupId ?? '', securityGroup ?? 'cluster'],
+    groups: [attachment?.groupId ?? '', 'cluster'],
   }))
 
 export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSessions => {
@@ -73,12 +73,12 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
   }
 
   const open = async (store: KeyStore, enter: typeof logIn): Promise<SessionResult> => {
-    const { storeId, clusterId, trustAnchor, attachment, account } = store
+    const { storeId, clusterId, trustAnchor } = store
     await close(storeId)
-    return enterWith(openClient({ clusterId, trustAnchor }, placesOf(attachment, account)), store, enter)
+    return enterWith(openClient({ clusterId, trustAnchor }, placesOf(store)), store, enter)
   }
 
-  /** Keeps the client, because a new one must ask the controller for the HSMs, and the controller may be down. */
+  /** Keeps the client, because its channels are open. */
   const logInAgain = async (store: KeyStore, { client, application }: Session): Promise<SessionResult> => {
     sessions.delete(store.storeId)
     await application.close()

@@ -35,7 +35,13 @@ export const memoryKms = async (
     strictness: strict ? STRICT : LENIENT,
     ...observers,
   }
-  const stores = { callAws, openClient: unused, isIssuedBy: unused, readyMade }
+  const stores = {
+    callAws,
+    openClient: unused,
+    isIssuedBy: unused,
+    readyMadeAdmin: { username: 'admin', password: 'password1' },
+    readyMade,
+  }
   const opened = await openService(KMS, { ...env, ...stores }, { disk: memoryDisk(), create: true })
   if (E.isLeft(opened)) throw new Error(opened.left._tag)
   const { services, close, due } = opened.right

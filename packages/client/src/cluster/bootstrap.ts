@@ -31,9 +31,16 @@ export const askMemberships = async ({ env }: Cluster): Promise<ClusterMembershi
   return E.isRight(answer) ? readBytes(ClusterMemberships, answer.right) : undefined
 }
 
+const lastKnown = ({ env }: Cluster, clusterId: string): Membership | undefined =>
+  env.clusters?.list()?.clusters.get(clusterId)?.membership
+
 /** Requests the membership from the controller, for clients without an address. The cluster must be unambiguous. */
 const askController = async (cluster: Cluster): Promise<Membership | undefined> => {
   const { env, settings, clusterId } = cluster
+  if (env.clusters !== undefined && clusterId !== undefined) {
+    await env.clusters.refresh()
+    return lastKnown(cluster, clusterId)
+  }
   const received = await askMemberships(cluster)
   const memberships = (received?.memberships ?? []).flatMap((signed) => {
     const verified = verifyMembership(env.engine, settings.controllerKey, signed)
@@ -64,8 +71,10 @@ export const needsBootstrap = (cluster: Cluster): boolean =>
 const askAll = async (cluster: Cluster): Promise<Membership | undefined> => {
   const { settings, clusterId } = cluster
   const received = newest(await Promise.all(settings.servers.map((server) => askAddress(cluster, server))))
+  // A deleted HSM may still run at its address, with a membership that lists it.
+  if (received !== undefined) return newest([received, lastKnown(cluster, received.clusterId)])
   const isUnclear = settings.servers.length > 0 && clusterId === undefined
-  return received ?? (isUnclear ? undefined : askController(cluster))
+  return isUnclear ? undefined : askController(cluster)
 }
 
 /** Makes one attempt to get the membership. It runs again when no known HSM responds, because all of them may have been replaced. */

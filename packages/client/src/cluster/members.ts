@@ -70,6 +70,9 @@ export const askMembership = async (cluster: Cluster, link: Link, events: Member
   if (E.isLeft(answer)) return
   const { env, settings } = cluster
   const membership = verifyMembership(env.engine, settings.controllerKey, answer.right)
-  if (E.isRight(membership)) return applyMembership(cluster, membership.right, events)
+  if (E.isRight(membership)) {
+    env.clusters?.learn(membership.right, answer.right)
+    return applyMembership(cluster, membership.right, events)
+  }
   env.logger.log('warn', 'membership refused', { hsmId: link.member.hsmId, why: trustFailureText(membership.left) })
 }

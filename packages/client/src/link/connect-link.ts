@@ -57,6 +57,7 @@ const makeChannel = async (
 ): Promise<E.Either<ConnectFailure, FrameChannel>> => {
   const hsm = await askHello(cluster, link)
   if (E.isLeft(hsm)) return hsm
+  cluster.env.clusters?.learn(hsm.right.membership, hsm.right.signed)
   learn(hsm.right.membership)
   if (await oldChannelRecovers(cluster, link)) return E.left({ _tag: 'ChannelSurvived' })
   if (link.closed) return E.left({ _tag: 'LinkClosed' })

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Primitives } from '@hsmlab/crypto'
 import { fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { CertificateVerifier } from '@hsmlab/ports'
-import { HsmHello, type Membership, staticKeyStatement } from '@hsmlab/protocol'
+import { HsmHello, type Membership, type SignedMembership, staticKeyStatement } from '@hsmlab/protocol'
 import { readBytes } from '../json.ts'
 import type { TrustFailure } from './trust-failure.ts'
 import { verifyMembership } from './verify-membership.ts'
@@ -22,7 +22,13 @@ export type Trust = Readonly<{
 export type ExpectedPeer = Readonly<{ clusterId: string | undefined; hsmId: string | undefined }>
 
 /** A verified HSM of the customer's cluster. */
-export type KnownHsm = Readonly<{ clusterId: string; hsmId: string; staticKey: Uint8Array; membership: Membership }>
+export type KnownHsm = Readonly<{
+  clusterId: string
+  hsmId: string
+  staticKey: Uint8Array
+  membership: Membership
+  signed: SignedMembership
+}>
 
 /**
  * Verifies an `HsmHello`: its certificate chains to the customer's CA, the certified key has signed the HSM's static
@@ -52,5 +58,5 @@ export const verifyHello = (
   const membership = verifyMembership(trust.engine, trust.controllerKey, hello.membership)
   if (E.isLeft(membership)) return membership
   if (membership.right.clusterId !== clusterId) return E.left({ _tag: 'MembershipForged' })
-  return E.right({ clusterId, hsmId, staticKey, membership: membership.right })
+  return E.right({ clusterId, hsmId, staticKey, membership: membership.right, signed: hello.membership })
 }

@@ -8,6 +8,9 @@ import { CHECKPOINT_FOLDER } from './checkpoint-stages.ts'
 /** `--from` unpacks a saved state here, and then moves it up. */
 export const RESTORE_DRAFT = 'restore.draft'
 
+/** The controller's last responses to the client proxy and the region. */
+export const LAST_KNOWN_FOLDER = 'last-known'
+
 /** The folders that hsmlab creates in a data folder. */
 const FOLDERS: ReadonlySet<string> = new Set([
   'audit',
@@ -24,6 +27,7 @@ const FOLDERS: ReadonlySet<string> = new Set([
   'key-uses',
   'keys',
   'keys.draft',
+  LAST_KNOWN_FOLDER,
   'log',
   RESTORE_DRAFT,
   'services',
@@ -50,6 +54,7 @@ const NOT_STATE: ReadonlySet<string> = new Set([
   'endpoint-ca',
   'jetstream',
   'keys.draft',
+  LAST_KNOWN_FOLDER,
   'log',
   RESTORE_DRAFT,
   'services',

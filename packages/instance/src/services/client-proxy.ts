@@ -10,12 +10,13 @@ import { logHandlers, type ProxyHandle, proxyMetrics, refusalHandlers } from '@h
 import type { ByteServer } from '@hsmlab/ports'
 import { callProfiler } from '@hsmlab/profile'
 import { ClientProxyKeys, type FaultState, faultMillisOf, PROXY_METHODS } from '@hsmlab/protocol/local'
-import { placedBus, readPlaceVariables } from '@hsmlab/reachability'
+import { forgetRoutesExcept, placedBus, readPlaceVariables } from '@hsmlab/reachability'
 import { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../addresses/listen-address.ts'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
 import { keyUsesLog, withLogName } from './key-uses-log.ts'
+import { openLastKnown } from './last-known-file.ts'
 import { nodeCallMemory } from './node-call-memory.ts'
 import { operatorServer, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
 import { openRunMarker } from './run-marker.ts'
@@ -27,10 +28,10 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   if (E.isLeft(keys)) return keys
   const { env, paths, options, socketAt } = host
   const controllerKey = fromBase64(keys.right.controllerSigningKey)
-  const placed = placedBus(env, {
-    places: options.clientPlace === undefined ? [] : [options.clientPlace],
-    controllerKey,
-  })
+  const { lastKnown, close: closeLastKnown } = openLastKnown(host, 'client-proxy', keys.right.doorKey.privateKey)
+  const places = options.clientPlace === undefined ? [] : [options.clientPlace]
+  forgetRoutesExcept(lastKnown, places)
+  const placed = placedBus({ ...env, lastKnown }, { places, controllerKey })
   const faulty = faultyService('proxy', { ...env, bus: placed.bus })
   const profiler = host.profilers?.pkcs11 ?? callProfiler(env.clock)
   const {
@@ -62,7 +63,14 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     marker,
   )
   const proxy = startClientProxy(
-    { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root), isDiscarding: host.isDiscarding, noteHsmOfCall },
+    {
+      ...env,
+      ...faulty.ports,
+      lastKnown,
+      clientFiles: clientFiles(paths.root),
+      isDiscarding: host.isDiscarding,
+      noteHsmOfCall,
+    },
     {
       controllerKey,
       strictness: profiler.strictness(options),
@@ -135,6 +143,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       profiler.refusals.keep(proxy.callTracker.latest.causes())
       await proxy.close()
       placed.close()
+      await closeLastKnown()
       await uses.close()
       // Counts that could not be written belong to the history that a reset discards.
       if (host.isDiscarding?.() === true) await marker.remove()

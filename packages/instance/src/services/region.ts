@@ -67,7 +67,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     : undefined
   if (guarded !== undefined && E.isLeft(guarded))
     return E.left({ _tag: 'FolderUnavailable', path: paths.root, cause: guarded.left })
-  const { logMacKey, rootKey, controllerSigningKey } = keys.right
+  const { logMacKey, rootKey } = keys.right
   const faulty = faultyService('region', env)
   const profiler = host.profilers?.aws ?? callProfiler(env.clock)
   const {
@@ -94,11 +94,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const openingTls = openEndpointTls(host)
   const dataPoints = join(paths.regionLog('cloudwatch'), 'data-points')
   const hold = callHold(env.clock)
-  const keyStores = keyStorePorts(host, faulty, controller, fromBase64(controllerSigningKey), {
-    hold,
-    throttle,
-    noteHsmOfCall,
-  })
+  const keyStores = keyStorePorts(host, faulty, controller, keys.right, { hold, throttle, noteHsmOfCall })
   const runMarker = await openRunMarker(paths, EVENTS_LOG, env.logger)
   const opened = await openRegion({
     ...env,
@@ -133,6 +129,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   })
   const { identity: tls, endpointCa } = await openingTls
   if (E.isLeft(opened)) {
+    await keyStores.close()
     await checksums.close()
     return opened
   }

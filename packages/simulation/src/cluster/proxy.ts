@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Application, type ClusterClient, connectCluster } from '@hsmlab/client'
+import { type Application, type ClusterClient, connectCluster, followClusters } from '@hsmlab/client'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Strictness } from '@hsmlab/ports'
 import type { Role } from '@hsmlab/protocol'
@@ -68,6 +68,7 @@ export const newProxy = (world: World, options: ProxyOptions): Proxy => {
   let running: RunningProxy | undefined
   let incarnation = 0
   let programStarts = 0
+  const lastKnown = new Map<string, string>()
 
   const startProgram = (program: Program): void => {
     if (running === undefined || running.programs.has(program.name)) return
@@ -91,8 +92,9 @@ export const newProxy = (world: World, options: ProxyOptions): Proxy => {
     if (running !== undefined) return
     incarnation += 1
     const process = startProcess(world, options.name, options.zone, { incarnation, wallShiftMicros: () => 0 })
+    const env = { ...process, ...(options.between ?? nothingBetween).proxy(process), lastKnown }
     const client = connectCluster(
-      { ...process, ...(options.between ?? nothingBetween).proxy(process), certificates: world.certificates },
+      { ...env, certificates: world.certificates, clusters: followClusters(env, options.controllerKey) },
       {
         servers: [],
         hsmCaCertificate: options.trustAnchor,

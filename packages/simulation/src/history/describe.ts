@@ -136,6 +136,7 @@ export const describeHistory = (plan: Plan, records: ReadonlyArray<WorkRecord>):
     ...(plan.strict === true ? ['strict'] : []),
     ...(plan.waived ? ['app-2 without the availability check'] : []),
     ...(plan.replaceAfterMillis === undefined ? [] : [`replaced after ${plan.replaceAfterMillis} ms of silence`]),
+    ...(plan.outage === undefined ? [] : [`final restarts with the controller ${plan.outage.controller}`]),
   ].join(', ')
   return [
     settings,

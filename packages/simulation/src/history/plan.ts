@@ -1,5 +1,6 @@
 import type { ProgramName } from '../cluster/programs.ts'
 import { type Rng, rngFrom } from '../random/rng.ts'
+import { planOutage } from './control-plane-outage.ts'
 import { planCertificates } from './plan-certificates.ts'
 import { planChanges } from './plan-changes.ts'
 import { planController } from './plan-controller.ts'
@@ -214,6 +215,7 @@ export const planHistory = (seed: number): Plan => {
     waived: shape.happens(WAIVED),
     strict: shape.happens(STRICT),
     replaceAfterMillis: silence.replaceAfterMillis,
+    outage: planOutage(rngFrom(`${seed}/outage`)),
     steps: [
       ...drawn,
       ...lostAnswers,

@@ -24,6 +24,7 @@ import type { Sample } from '../check/replay.ts'
 import type { Violation } from '../check/violation.ts'
 import { rngFrom } from '../random/rng.ts'
 import { applyFault, healEverything, restartHsm } from './apply-fault.ts'
+import { runOutage } from './control-plane-outage.ts'
 import { openNew, openPrototype } from './opening.ts'
 import { perform } from './perform.ts'
 import { type Journal, newJournal, type WorkRecord } from './record.ts'
@@ -59,6 +60,8 @@ const IN_LINE_MILLIS = 2_000
 /** After the last change the audit sink must have all records within this time. */
 const AUDIT_MILLIS = 5000
 const LAST_WRITE_MILLIS = 20
+/** Higher than the ids of all planned steps. */
+const OUTAGE_STEPS_FROM = 30_000
 const SAMPLE_MILLIS = [300, 1500] as const
 
 const startWork = (cluster: Cluster, journal: Journal, now: () => number, step: WorkStep): WorkRecord => {
@@ -274,7 +277,12 @@ const runSteps = async (history: History, plan: Plan): Promise<ReadonlyArray<Vio
     })
   }
   await clock.advance(plan.faultsEndAt)
-  return history.finish(plan)
+  const violations = await history.finish(plan)
+  if (violations.length > 0 || plan.outage === undefined) return violations
+  let id = OUTAGE_STEPS_FROM
+  return runOutage(history.cluster, plan.outage, (operation) =>
+    history.startWork({ kind: 'work', id: id++, at: history.now(), program: 'app-1', operation }),
+  )
 }
 
 const thrownViolation = (cause: unknown): Violation => ({

@@ -79,6 +79,12 @@ export type WorkStep = Readonly<{ kind: 'work'; id: number; at: number; program:
 export type FaultStep = Readonly<{ kind: 'fault'; id: number; at: number; fault: Fault }>
 export type Step = WorkStep | FaultStep
 
+/** Processes restart while the controller and the audit sink are down. `at`: milliseconds after the start of the outage. */
+export type ControlPlaneOutage = Readonly<{
+  controller: 'killed' | 'paused' | 'cut off'
+  restarts: ReadonlyArray<Readonly<{ who: AvailabilityZone | 'proxy'; at: number; millis: number }>>
+}>
+
 /** All decisions that are made before a history begins. Later decisions are also drawn from `seed`. */
 export type Plan = Readonly<{
   seed: number
@@ -97,6 +103,8 @@ export type Plan = Readonly<{
   /** The controller replaces an HSM that has been unresponsive for this many milliseconds. */
   replaceAfterMillis: number | undefined
   steps: ReadonlyArray<Step>
+  /** Follows all other checks, because its restarts could hide a bug from them. */
+  outage?: ControlPlaneOutage | undefined
 }>
 
 /** Whether a program with its own proxy takes part. */

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import { type OpenService, openService } from '@hsmlab/aws-kit'
-import { connectCluster } from '@hsmlab/client'
+import { connectCluster, followClusters } from '@hsmlab/client'
 import { hsmsOf } from '@hsmlab/domain/cluster'
 import { type CallAws, KMS } from '@hsmlab/aws-kms'
 import { sleep } from '@hsmlab/ports'
@@ -35,10 +35,11 @@ export interface KmsMachine {
   readonly failure: () => string | undefined
 }
 
-/** Stubs for the calls that KMS makes to EC2 and CloudHSM. */
+/** Stubs for the calls that KMS makes to EC2 and CloudHSM. They hang if the controller is down. */
 const awsOf =
   ({ controller }: Cluster): CallAws =>
   (_accountRegion, _service, operation) => {
+    if (controller.controller() === undefined) return new Promise(() => undefined)
     const cluster = controller.cluster()
     const inside = { IpProtocol: '-1', UserIdGroupPairs: [{ GroupId: GROUP }] }
     const answers: Readonly<Record<string, Members>> = {
@@ -89,6 +90,7 @@ export const newKmsMachine = async (
     random: numbersFrom(`${world.seed}/disk/kms`),
     wait: () => sleep(world.clock, rng.between(0.1, 1)),
   })
+  const lastKnown = new Map<string, string>()
   let incarnation = 0
   let process: Process | undefined
   let kms: Pick<OpenService<unknown, unknown, unknown>, 'services' | 'start'> | undefined
@@ -97,6 +99,7 @@ export const newKmsMachine = async (
   const boot = async (running: Process): Promise<void> => {
     const accountRegion = CUSTOMER
     const clusterId = cluster.controller.cluster()?.clusterId ?? ''
+    const clusters = followClusters({ ...running, lastKnown }, controllerKey)
     const opened = await openService(
       { ...KMS, load: async () => code },
       {
@@ -107,11 +110,11 @@ export const newKmsMachine = async (
         isIssuedBy: () => true,
         openClient: (to) =>
           connectCluster(
-            { ...running, certificates: world.certificates },
+            { ...running, clusters, certificates: world.certificates },
             { servers: [], hsmCaCertificate: to.trustAnchor, retryMode: 'standard', controllerKey, clusterId },
           ),
-        readyMade: () =>
-          Promise.resolve({ accountRegion, clusterId, trustAnchor, admin: { username: 'admin', password: PASSWORD } }),
+        readyMade: () => Promise.resolve({ accountRegion, clusterId, trustAnchor }),
+        readyMadeAdmin: { username: 'admin', password: PASSWORD },
       },
       { disk: mortalDisk(disk, running), create: incarnation === 1 },
     )

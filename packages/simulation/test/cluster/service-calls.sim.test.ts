@@ -1,6 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { followClusters } from '@hsmlab/client'
 import { rememberClusters } from '@hsmlab/client-proxy'
 import { callClient, serveCalls, SILENCE_MILLIS_MAX } from '@hsmlab/control-channel'
 import { sleep } from '@hsmlab/ports'
@@ -173,9 +174,11 @@ test('a client proxy gets the correct cluster CA from the controller despite net
   world.bus.network.setFaults({ ...ROUGH, alter: 0.3 })
   const asked = Array.from({ length: 20 }, (_, incarnation) => {
     const proxy = startProcess(world, `proxy ${incarnation}`, CLIENT_ZONE, { incarnation, wallShiftMicros: () => 0 })
-    return rememberClusters(proxy, controllerKeys.signing.publicKey)().then(({ customerCas }) =>
-      customerCas.get(clusterId),
+    const follower = followClusters(
+      { ...proxy, lastKnown: new Map<string, string>() },
+      controllerKeys.signing.publicKey,
     )
+    return rememberClusters(proxy.clock, follower)().then(({ customerCas }) => customerCas.get(clusterId))
   })
   const replies = (await drive(world, Promise.all(asked))).filter((each) => each !== undefined)
   check.true(replies.length > 10)

@@ -260,4 +260,15 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
       replacement: 'theirs.changed < mine.changed;',
     },
   },
+  {
+    title: 'a proxy that keeps the memberships only in memory',
+    promise: 'P18',
+    first: 1,
+    mutant: {
+      name: 'forget-the-clusters',
+      module: 'client/src/follow-clusters.ts',
+      search: 'let list = storedList(env, controllerKey)',
+      replacement: 'let list',
+    },
+  },
 ]

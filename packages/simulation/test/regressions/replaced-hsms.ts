@@ -64,6 +64,7 @@ export const REPLACED_HSMS: ReadonlyArray<Regression> = [
       cluster.cut(CONTROL_ZONE, ZONES)
       await cluster.until('all HSMs are degraded', () => ZONES.every((zone) => cluster.stateIn(zone) === 'DEGRADED'))
       await cluster.wait(2 * REPLACE_AFTER_MILLIS)
+      await cluster.run('app-1', { type: 'crypt', key: await cluster.run('app-1', { type: 'make-aes' }) })
       await cluster.finish()
       assert.deepEqual(
         ZONES.map((zone) => cluster.memberIn(zone)),

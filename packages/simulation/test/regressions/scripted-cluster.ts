@@ -172,6 +172,11 @@ class ScriptedCluster {
     return connections?.find(({ hsmId }) => hsmId === this.memberIn(zone))
   }
 
+  /** The members of the cluster, according to the proxy. */
+  hsmsOfProxy(): ReadonlyArray<HsmId> {
+    return (proxyNamed(this.#history.cluster, 'proxy')?.client()?.connections() ?? []).map(({ hsmId }) => hsmId)
+  }
+
   /** Counts the proxy's requests of one kind to the zone's member. */
   requestsTo(zone: AvailabilityZone, name: OperationName): Readonly<{ answered: number; failed: number }> {
     const operations = this.connectionTo(zone)?.operations() ?? []
