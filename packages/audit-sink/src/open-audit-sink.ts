@@ -112,10 +112,10 @@ const start = async (env: Env, options: AuditSinkOptions, create: boolean, onSto
 export const openAuditSink = async (
   env: Env,
   options: AuditSinkOptions,
-): Promise<E.Either<AuditSinkOpenFailure, AuditSink>> => {
+): Promise<E.Either<AuditSinkOpenFailure, AuditSink & Readonly<{ isStopped: () => boolean }>>> => {
   const { clock, logger } = env
   const listeners = new Set<Listener>()
-  let isClosed = false
+  let [isClosed, isStopped] = [false, false]
   let cancel = (): void => undefined
   let reopening: Promise<void> = Promise.resolve()
   let stopped = (): void => undefined
@@ -126,6 +126,7 @@ export const openAuditSink = async (
 
   const adopt = (opened: AuditSink): void => {
     sink = opened
+    isStopped = false
     sink.onRecords((records) => {
       for (const listener of listeners) listener(records)
     })
@@ -147,6 +148,7 @@ export const openAuditSink = async (
   }
 
   stopped = () => {
+    isStopped = true
     logger.log('error', "the audit sink's log could not be written and is reopened")
     reopening = sink.close().then(() => retry(0))
   }
@@ -187,6 +189,7 @@ export const openAuditSink = async (
     get state() {
       return sink.state
     },
+    isStopped: () => isStopped,
     read: readWhole,
     streams: () => sink.streams(),
     onRecords: (listener) => {

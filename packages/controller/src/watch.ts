@@ -9,7 +9,8 @@ import type { HsmNodes } from './hsm-nodes.ts'
 import type { Sighting, Sightings } from './sightings.ts'
 
 const REFRESH_MILLIS_MAX = 250
-const SILENT = 'The HSM does not answer.'
+/** The state message of an HSM that the controller has not heard from. */
+export const SILENT = 'The HSM does not answer.'
 
 /** Conditions of a healthy HSM. Only the first HSM of a cluster has the first two. */
 const WELL: ReadonlySet<HsmCondition> = new Set(['provisioned', 'initialized', 'serving'])

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import type { ClusterClient } from '@hsmlab/client'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import { faultHandlers, type HsmNodeHandle } from '@hsmlab/operator'
+import { faultHandlers, type HsmNodeHandle, observeHandler, type Observer } from '@hsmlab/operator'
 import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { closeAll, type Closers } from './closers.ts'
@@ -137,12 +137,24 @@ export const openEmbeddedServices = async (
   closers.push(async () => release())
   const file = instanceFileOf(socket, endpoint, options.listen, instance.region)
 
+  const observers = new WeakMap<OpenService, Observer>()
+  const observerOf = ([service, own]: readonly [Service, OpenService]): Observer => {
+    const identity = { name: titleOf(service), kind: service.name, zone: service.zone }
+    const observer = observers.get(own) ?? {
+      ...identity,
+      observe: observeHandler(systemClock, own),
+      link: () => 'open',
+    }
+    observers.set(own, observer)
+    return observer
+  }
   const controlled = (): ControlledServices => ({
     apis: { ...allApis(all().map((service) => service.apis)), hsmNodes },
     services: [...running].flatMap(([{ place }, { setFaults }]) =>
       place === undefined ? [] : [{ name: place, ...faultHandlers(setFaults) }],
     ),
     metrics,
+    observers: () => [...running].map(observerOf),
   })
   const closeRegion = async (): Promise<void> => {
     running.get(region)?.release()

@@ -16,14 +16,11 @@ import {
   type UncheckedPart,
 } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
+import { isRunning } from './diagnosis/evidence.ts'
 import { namedPrograms } from './named-programs.ts'
 import type { HsmNodeHandle, HsmSummary, ServiceApis } from './services.ts'
 
 export type KilledTargets = Readonly<{ zones: ReadonlySet<AvailabilityZone>; hsms: ReadonlySet<HsmId> }>
-
-/** The description of a stopped HSM has a reason, but no counters. */
-export const isRunning = ({ condition }: HsmDescription): boolean =>
-  condition !== 'stopped' && condition !== 'failed' && condition !== 'zeroized'
 
 /** The number of records from the HSM's peers that it has not applied yet. */
 const lagOf = (description: HsmDescription, all: ReadonlyMap<HsmId, HsmDescription>): number => {
@@ -100,8 +97,11 @@ export const clustersStatus = async (
   faults: ReadonlyArray<ActiveFault>,
   isFollowing: boolean,
 ): Promise<ClustersStatus> => {
-  const listed = await controller.clusters()
-  const proxied = await callEach(proxies, (proxy) => proxy.traffic({ isFollowing }))
+  const [listed, proxied, described] = await Promise.all([
+    controller.clusters(),
+    callEach(proxies, (proxy) => proxy.traffic({ isFollowing })),
+    callEach(hsmNodes, (hsmNode) => hsmNode.describe()),
+  ])
   const named = proxied.results.flatMap((result) => result.named ?? [])
   const { hsms, programs } = joinedTraffic(proxied.results)
   const unchecked = proxied.failures.map(({ target }) => ({
@@ -121,7 +121,6 @@ export const clustersStatus = async (
     }
   }
   const { position, clusters, problems } = listed.right
-  const described = await callEach(hsmNodes, (hsmNode) => hsmNode.describe())
   // A zone that a fault has killed is known to be off. The state of any other unreachable zone is unknown.
   const unknownZones = described.failures
     .map(({ target }) => target.availabilityZone)

@@ -83,8 +83,8 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     auditHeads: audit.auditHeads,
     auditRepairs: audit.auditRepairs,
     customerCa: controller.customerCa,
-    status: () => status(false),
-    watch: watchHandler(() => status(true), clock),
+    status: ({ diagnose }) => status(diagnose === true ? 'diagnose' : 'wait'),
+    watch: watchHandler(() => status('follow'), clock),
     env: async () => {
       const [listener, warning] = [facts.listener?.(), facts.warning?.()]
       return E.right({ variables: facts.variables(), ...(listener && { listener }), ...(warning && { warning }) })

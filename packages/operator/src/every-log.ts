@@ -43,6 +43,8 @@ export const everyLogHandlers = ({ hsmNodes, controller, region, proxies, macKey
       : offersOf([...otherOwners(), ...hsmOwners()], false)
 
   const withOwner = async <A>(log: LogName, use: (owner: LogApi) => CallResult<A>): CallResult<A> => {
+    const fixed = otherOwners().find(({ logNames }) => logNames.includes(log))
+    if (fixed !== undefined) return use(fixed.api)
     // The handle of a service is replaced when the service moves to another host.
     if (![...otherOwners(), ...hsmOwners()].some(({ api }) => api === known.get(log))) await allOffers(false)
     const owner = known.get(log)

@@ -8,6 +8,8 @@ import {
   type RefusalMethods,
   type ServiceApi,
 } from '@hsmlab/protocol/local'
+import { explainRefusals } from './diagnosis/explain-refusals.ts'
+import type { Monitor } from './diagnosis/monitor.ts'
 import type { Chaos } from './faults/fault-control.ts'
 import type { CallResult, ServiceApis } from './services.ts'
 
@@ -53,7 +55,7 @@ export const withFaults = <A extends Readonly<{ atMicros: number }>>(
 /** Merges the refusals of the region and the client proxies, oldest first. The results name the unreachable services. */
 export const joinedRefusals = (
   clock: Clock,
-  { region, proxies }: Pick<ServiceApis, 'region' | 'proxies'>,
+  { region, proxies, monitor }: Pick<ServiceApis, 'region' | 'proxies'> & Readonly<{ monitor?: Monitor | undefined }>,
   chaos: Chaos,
 ): RefusalApi => {
   const askAll = <A>(ask: (service: RefusalApi) => CallResult<A>, ifSilent: (title: string) => A): Promise<A[]> =>
@@ -65,16 +67,18 @@ export const joinedRefusals = (
     )
   return {
     refusals: async () => {
+      const askedMicros = clock.wallMicros()
       const results = await askAll(
         (service) => service.refusals(),
         (title) => ({ refusals: [], silent: [title] }),
       )
-      return E.right({
+      const listed = {
         refusals: results
           .flatMap(({ refusals }) => refusals.map((each) => withFaults(chaos, each)))
           .sort((a, b) => a.atMicros - b.atMicros),
         silent: results.flatMap(({ silent }) => silent),
-      })
+      }
+      return E.right(monitor === undefined ? listed : await explainRefusals(monitor, listed, askedMicros))
     },
     refusalCauses: async (params) =>
       E.right(mergedCauses(await askAll((service) => service.refusalCauses(params), unanswered))),

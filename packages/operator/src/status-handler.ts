@@ -1,8 +1,22 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Clock, inTime, type Leniency } from '@hsmlab/ports'
-import type { ControlMethods, LogStatus, InstanceStatus, ResultOf, UncheckedPart } from '@hsmlab/protocol/local'
+import { SILENT } from '@hsmlab/controller'
+import type { Clock, Leniency } from '@hsmlab/ports'
+import {
+  type ClusterStatus,
+  type ControlMethods,
+  type Diagnosis,
+  type InstanceStatus,
+  isAtFault,
+  LOCAL_ERROR,
+  OUT_OF_CONTROLLERS_REACH,
+  type LogStatus,
+  type ResultOf,
+  type UncheckedPart,
+} from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
 import { clustersStatus } from './clusters-status.ts'
+import { ANSWER_STEPS, type Monitor } from './diagnosis/monitor.ts'
+import { inSteps } from './diagnosis/probes.ts'
 import type { Chaos } from './faults/fault-control.ts'
 import type { CallResult, Hosts, ServiceApis } from './services.ts'
 
@@ -30,39 +44,82 @@ export type StatusDeps = ServiceApis &
     facts: InstanceFacts
     clock: Clock
     chaos: Chaos
+    /** Missing in the playground. */
+    monitor?: Monitor | undefined
     /** Missing if all services are in this process. */
     hosts?: Hosts | undefined
     hostLosses: () => CallResult<ResultOf<ControlMethods['hostLosses']>>
   }>
 
-/** How long `status` waits for the region, whose container may be paused. */
-const REGION_TIMEOUT_MILLIS = 1000
+/** Even a caller that waits gives the region only this many quarters of a second, because its container may be paused. */
+const REGION_STEPS = 4
+
+/** `wait`: no diagnosis, and a service that restarts is awaited. `follow`: the caller polls, and accepts the latest diagnosis. */
+type StatusMode = 'wait' | 'diagnose' | 'follow'
+
+const LATE = E.left({ code: LOCAL_ERROR.serviceAway, message: 'The service did not answer in time.' })
+
+/** Limits the wait for each call that the status makes. */
+const withTimeouts = ({ clock, controller, audit, hsmNodes, proxies, region }: StatusDeps): ServiceApis => {
+  const limited =
+    <Args extends ReadonlyArray<unknown>, A>(call: (...args: Args) => CallResult<A>) =>
+    async (...args: Args): CallResult<A> =>
+      (await inSteps(clock, ANSWER_STEPS, call(...args))) ?? LATE
+  return {
+    region,
+    controller: { ...controller, clusters: limited(controller.clusters) },
+    audit: { ...audit, auditRepairs: limited(audit.auditRepairs) },
+    hsmNodes: hsmNodes.map((node) => ({
+      ...node,
+      describe: limited(node.describe),
+      keyHandles: limited(node.keyHandles),
+    })),
+    proxies: proxies.map((proxy) => ({
+      ...proxy,
+      traffic: limited(proxy.traffic),
+      logProblems: limited(proxy.logProblems),
+    })),
+  }
+}
+
+/** The controller blames every HSM that it cannot reach, even if the controller itself is cut off. */
+const withoutFalseBlame = (cluster: ClusterStatus, diagnosis: Diagnosis): ClusterStatus => ({
+  ...cluster,
+  hsms: cluster.hsms.map((hsm) => {
+    const state = diagnosis.hsms.find(({ hsmId }) => hsmId === hsm.hsmId)?.state ?? 'unknown'
+    return hsm.stateMessage !== SILENT || isAtFault(state) ? hsm : { ...hsm, stateMessage: OUT_OF_CONTROLLERS_REACH }
+  }),
+})
 
 /** Collects the status from all services. An unreachable service does not fail the call: it is listed in `unchecked`. */
-export const statusHandler = (deps: StatusDeps): ((isFollowing: boolean) => CallResult<InstanceStatus>) => {
-  const { facts, chaos, hosts } = deps
+export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResult<InstanceStatus>) => {
+  const { facts, chaos, hosts, monitor } = deps
   /** The region's last response. Its losses and problems are still reported while it is unreachable. */
   let region: LogStatus = { losses: [], repairs: [], problems: [] }
 
-  return async (isFollowing) => {
+  return async (mode) => {
     const { version, pid, dataDirectory, startedAtMicros } = facts
     const url = facts.console()
-    const {
-      controllerProblems,
-      unchecked: ofClusters,
-      ...clusters
-    } = await clustersStatus(deps, chaos.killed(), chaos.active(), isFollowing)
+    const apis = mode === 'wait' ? deps : withTimeouts(deps)
+    const regionSteps = mode === 'wait' ? REGION_STEPS : ANSWER_STEPS
+    const [{ controllerProblems, unchecked: ofClusters, ...clusters }, audit, ofRegion, ofProxies, fresh] =
+      await Promise.all([
+        clustersStatus(apis, chaos.killed(), chaos.active(), mode === 'follow'),
+        apis.audit.auditRepairs(),
+        inSteps(deps.clock, regionSteps, Promise.all([apis.region.logStatus(), apis.region.awsPrograms()])),
+        callEach(apis.proxies, (proxy) => proxy.logProblems()),
+        mode === 'wait' ? undefined : monitor?.[mode](),
+      ])
+    // The calls above may have taken seconds.
+    const diagnosis = mode === 'follow' ? await monitor?.follow() : fresh
     const unchecked: UncheckedPart[] = [...ofClusters]
 
-    const audit = await deps.audit.auditRepairs()
     if (E.isLeft(audit)) unchecked.push({ service: 'audit-sink', subject: 'losses and repairs of the audit log' })
 
-    const ofRegion = Promise.all([deps.region.logStatus(), deps.region.awsPrograms()])
-    const [regionNow, aws] = (await inTime(deps.clock, REGION_TIMEOUT_MILLIS, ofRegion)) ?? []
+    const [regionNow, aws] = ofRegion ?? []
     if (regionNow !== undefined && E.isRight(regionNow)) region = regionNow.right
     else unchecked.push({ service: 'region', subject: 'the logs of the AWS services, and their callers' })
 
-    const ofProxies = await callEach(deps.proxies, (proxy) => proxy.logProblems())
     for (const { target } of ofProxies.failures)
       unchecked.push({ service: target.title, subject: 'the log of key uses' })
     const logProblems = [
@@ -84,6 +141,7 @@ export const statusHandler = (deps: StatusDeps): ((isFollowing: boolean) => Call
       startedAtMicros,
       ...(facts.region !== undefined && { region: facts.region }),
       ...clusters,
+      ...(diagnosis && { diagnosis, clusters: clusters.clusters.map((each) => withoutFalseBlame(each, diagnosis)) }),
       ...(aws !== undefined && E.isRight(aws) && { awsPrograms: aws.right.programs }),
       ...(facts.strict === true && { strict: true }),
       ...(facts.strict === true && facts.allowedRules?.[0] !== undefined && { allowedRules: facts.allowedRules }),

@@ -18,7 +18,8 @@ export interface Link {
   readonly onSilence: (run: () => void) => () => void
   /** Whether the peer answers a ping before the link times out. */
   readonly answers: () => Promise<boolean>
-  readonly closed: Promise<void>
+  /** After `timed-out`, the peer may still be running. */
+  readonly closed: Promise<'closed' | 'timed-out'>
   readonly close: () => void
 }
 
@@ -78,7 +79,7 @@ const linkOver = (socket: TLSSocket): Link => {
       session.once('close', () => {
         clearInterval(beat)
         socket.destroy()
-        resolve()
+        resolve(missed >= DEAD_BEATS ? 'timed-out' : 'closed')
       })
     }),
     close,

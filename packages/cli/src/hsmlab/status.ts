@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import {
   addressText,
@@ -12,31 +13,44 @@ import {
 } from '@hsmlab/adapter-node/local'
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
 import { outdatedVolumes } from '@hsmlab/instance'
-import { type ClusterStatus, type HsmStatus, LOCAL_ERROR, type Problem, InstanceStatus } from '@hsmlab/protocol/local'
+import {
+  type ClusterStatus,
+  type ComponentState,
+  type Diagnosis,
+  type HsmStatus,
+  LOCAL_ERROR,
+  OUT_OF_CONTROLLERS_REACH,
+  type Problem,
+  InstanceStatus,
+} from '@hsmlab/protocol/local'
 import { awsCommand, visible } from '@hsmlab/user-files'
 import type { WatchOutput } from './calls/calls.ts'
 import { activeFaultsText } from './chaos/faults.ts'
 import { type Colour, ownCode } from './colour.ts'
+import { durationText, outageTexts, stateText, systemTexts } from './diagnosis-text.ts'
 import { type MovedClock, type StatusOnClock, statusOnClock } from './moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
-import { textTable } from './table.ts'
+import { LINE_WIDTH, narrowTable, textTable, wrapped } from './table.ts'
 
-const DIGEST_PREFIX_LENGTH = 12
+const DIGEST_PREFIX_LENGTH = 6
 const HEADER = ['ZONE', 'HSM', 'ADDRESS', 'STATE', 'RECORDS', 'KEYS', 'LAG', 'DIGEST']
 
 const cell = (value: number | undefined): string => (value === undefined ? '-' : String(value))
 
-const stateOf = ({ state, chaos }: HsmStatus, colour: Colour): string => {
+/** The observed state replaces the controller's, which may lag behind, or be the effect of another fault. */
+const stateOf = ({ state, chaos, stateMessage }: HsmStatus, observed: ComponentState, colour: Colour): string => {
   if (chaos === 'killed') return colour.bad('killed')
   if (chaos === 'az-killed') return colour.bad('zone killed')
+  if (observed !== 'ok') return stateText(observed, colour)
+  if (stateMessage === OUT_OF_CONTROLLERS_REACH) return colour.good('running')
   return state === 'ACTIVE' ? colour.good(state) : state
 }
 
-const hsmRow = (hsm: HsmStatus, colour: Colour): ReadonlyArray<string> => [
+const hsmRow = (hsm: HsmStatus, observed: ComponentState, colour: Colour): ReadonlyArray<string> => [
   hsm.availabilityZone,
   hsm.hsmId,
   hsm.eniIp,
-  stateOf(hsm, colour),
+  stateOf(hsm, observed, colour),
   cell(hsm.position),
   cell(hsm.keys),
   cell(hsm.lag),
@@ -45,27 +59,37 @@ const hsmRow = (hsm: HsmStatus, colour: Colour): ReadonlyArray<string> => [
 
 const agreement = ({ hsms }: ClusterStatus, colour: Colour): string => {
   const digests = new Set(hsms.flatMap(({ digest }) => digest ?? []))
-  if (digests.size === 0) return 'No HSM answers.'
+  if (digests.size === 0) return 'The keys of the HSMs could not be compared.'
   if (digests.size > 1) return colour.bad('The HSMs do not hold the same keys yet.')
   const silent = hsms.filter(({ digest }) => digest === undefined).length
   return silent === 0
     ? 'All HSMs hold the same keys.'
-    : `The HSMs that answer hold the same keys; ${silent} ${silent === 1 ? 'does' : 'do'} not answer.`
+    : `The HSMs that answer hold the same keys; ${silent} could not be checked.`
 }
 
-const clusterText = (cluster: ClusterStatus, colour: Colour): string => {
+const messageLines = ({ hsms }: ClusterStatus, colour: Colour): ReadonlyArray<string> => {
+  const unreached = hsms.filter(({ stateMessage }) => stateMessage === OUT_OF_CONTROLLERS_REACH)
+  const count = unreached.length === 1 ? '1 HSM' : `${unreached.length} HSMs`
+  return [
+    ...hsms
+      .filter((hsm) => hsm.stateMessage !== undefined && !unreached.includes(hsm))
+      .map(({ hsmId, stateMessage = '' }) => `  ${hsmId}: ${colour.bad(stateMessage)}`),
+    ...(unreached.length === 0 ? [] : [`  The controller cannot reach ${count}, so DescribeClusters says DEGRADED.`]),
+  ]
+}
+
+const clusterText = (cluster: ClusterStatus, diagnosis: Diagnosis | undefined, colour: Colour): string => {
   const { clusterId, state, hsmType, mode, availabilityZones, hsms } = cluster
   const title = `${colour.strong(clusterId)}  ${state === 'ACTIVE' ? colour.good(state) : state}  ${hsmType}  ${mode}`
   const inZone = (zone: string) => hsms.filter((hsm) => hsm.availabilityZone === zone)
+  const observed = (hsm: HsmStatus) => diagnosis?.hsms.find(({ hsmId }) => hsmId === hsm.hsmId)?.state ?? 'ok'
   const rows = [...availabilityZones].sort().flatMap((zone) => {
-    const rowsOfZone = inZone(zone).map((hsm) => hsmRow(hsm, colour))
+    const rowsOfZone = inZone(zone).map((hsm) => hsmRow(hsm, observed(hsm), colour))
     return rowsOfZone.length === 0 ? [[zone, '-', '-', colour.faint('no HSM'), '-', '-', '-', '-']] : rowsOfZone
   })
-  const table = textTable([HEADER.map(colour.faint), ...rows], '  ')
-  const messages = hsms.flatMap(({ hsmId, stateMessage }) =>
-    stateMessage === undefined ? [] : [`  ${hsmId}: ${colour.bad(stateMessage)}`],
-  )
-  return [title, table, ...(hsms.length === 0 ? [] : [`  ${agreement(cluster, colour)}`]), ...messages].join('\n')
+  const table = narrowTable([HEADER.map(colour.faint), ...rows], '  ')
+  const summary = hsms.length === 0 ? [] : [`  ${agreement(cluster, colour)}`]
+  return [title, table, ...summary, ...messageLines(cluster, colour)].join('\n')
 }
 
 const PROGRAM_HEADER = ['PROGRAM', 'CLIENT', 'USER', 'CONNECTED', 'CALLS', 'FAILED', 'WOULD START AGAIN']
@@ -95,28 +119,10 @@ const programsText = (
   return rows.length === 0 ? [] : [[colour.strong('Programs'), table, ...reasons.map(visible)].join('\n')]
 }
 
-/** Lists the services that run on other hosts or do not respond. */
-const servicesText = ({ services = [] }: InstanceStatus, colour: Colour): ReadonlyArray<string> => {
-  const rows = services
-    .filter(({ isElsewhere, isConnected }) => isElsewhere || !isConnected)
-    .map(({ title, address = '-', isConnected }) => [
-      title,
-      address,
-      isConnected ? 'connected' : colour.bad('does not answer'),
-    ])
-  return rows.length === 0 ? [] : [textTable([['SERVICE', 'HOST', 'STATE'].map(colour.faint), ...rows], '  ')]
-}
-
 /** Lists the information that is missing because a service did not answer. */
 const uncheckedText = ({ unchecked = [] }: InstanceStatus, colour: Colour): ReadonlyArray<string> => {
-  const lines = unchecked.map(({ service, subject }) => `  ${subject} (no response from ${service})`)
+  const lines = unchecked.map(({ service, subject }) => wrapped(`  ${subject} (no response from ${service})`))
   return lines.length === 0 ? [] : [[colour.bad('Could not be checked:'), ...lines].join('\n')]
-}
-
-const duration = (millis: number): string => {
-  const seconds = Math.max(0, Math.round(millis / 1000))
-  if (seconds < 120) return `${seconds} s`
-  return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`
 }
 
 const singleZoneText = ({ keysInOneZone, clusters }: InstanceStatus): string =>
@@ -131,26 +137,25 @@ const statusText = (
   nowMillis: number,
   colour: Colour,
 ): string => {
-  const up = duration(nowMillis - status.startedAtMicros / 1000)
+  const up = durationText(nowMillis - status.startedAtMicros / 1000)
   const where = isRemote(instance) ? `at ${addressText(instance)}` : `data ${status.dataDirectory}`
   const except = status.allowedRules === undefined ? '' : ` except ${status.allowedRules.join(', ')}`
-  const first = `hsmlab ${status.version}  pid ${status.pid}  up ${up}${status.strict === true ? '  strict' : ''}${except}  ${where}`
-  const clusters = status.clusters.map((cluster) => clusterText(cluster, colour))
+  const first = `hsmlab ${status.version}  pid ${status.pid}  up ${up}${status.strict === true ? '  strict' : ''}${except}`
+  const clusters = status.clusters.map((cluster) => clusterText(cluster, status.diagnosis, colour))
   const none =
     status.controllerAway === true
-      ? colour.bad(
-          'The controller does not answer, so the clusters cannot be shown. Programs can still use their keys.',
-        )
+      ? 'The clusters cannot be shown without an answer from the controller.'
       : `No cluster. Start hsmlab without --empty (under Compose, HSMLAB_EMPTY), or create a cluster with: ${awsCommand('cloudhsmv2 create-cluster …')}`
-  const alone = status.keysInOneZone === 0 ? [] : [colour.bad(singleZoneText(status))]
+  const alone = status.keysInOneZone === 0 ? [] : [colour.bad(wrapped(singleZoneText(status)))]
   const wrong = activeFaultsText(status.faults, nowMillis * 1000).replaceAll(/^/gm, '  ')
   const onPurpose = status.faults.length === 0 ? [] : [`Active faults:\n${wrong}`]
   const lost = lossTexts(status).map(colour.bad)
   return [
-    first,
+    `${first}${first.length + where.length + 2 > LINE_WIDTH ? '\n' : '  '}${where}`,
+    ...(status.diagnosis === undefined ? [] : outageTexts(status.diagnosis, colour)),
     ...(clusters.length === 0 && !isControllerStopped(status) ? [none] : clusters),
+    ...systemTexts(status, nowMillis, colour),
     ...programsText(status, colour),
-    ...servicesText(status, colour),
     ...(status.outdatedVolumes ?? []).map((message) => colour.bad(message)),
     ...(status.forgottenProxies ?? [])
       .filter((title) => !status.hostLosses?.some(({ service, kind }) => service === title && kind === 'forgotten'))
@@ -169,18 +174,27 @@ const statusJson = ({ status, clock }: StatusOnClock): object => ({ ...InstanceS
 const settingsText = (problems: ReadonlyArray<string>, colour: Colour): string =>
   problems.length === 0 ? '' : `\n\n${colour.bad('Client settings:')}\n${problems.join('\n').replaceAll(/^/gm, '  ')}`
 
+const PROXY_MILLIS_MAX = 2000
+
 /** Reads the errors from the data folder if it has client settings, and otherwise asks the client proxies. */
 const settingsProblems = async (instance: InstanceAddress, control: ControlClient): Promise<ReadonlyArray<string>> => {
   if (!isRemote(instance) && existsSync(join(instance, 'etc'))) {
     return (await import('./settings-problems.ts')).settingsProblems(instance)
   }
-  const answer = await control.call('clientSettings', {})
-  return E.isLeft(answer) ? [] : answer.right.proxies.flatMap(({ mistakes }) => mistakes)
+  // The status itself reports a client proxy that does not answer.
+  const answer = await Promise.race([
+    control.call('clientSettings', {}),
+    sleep(PROXY_MILLIS_MAX, undefined, { ref: false }),
+  ])
+  return answer === undefined || E.isLeft(answer) ? [] : answer.right.proxies.flatMap(({ mistakes }) => mistakes)
 }
 
 const runningStatus = (instance: InstanceAddress, colour: Colour): Promise<Outcome> =>
   withControl(instance, async (control): Promise<Outcome> => {
-    const [answer, problems] = await Promise.all([control.call('status', {}), settingsProblems(instance, control)])
+    const [answer, problems] = await Promise.all([
+      control.call('status', { diagnose: true }),
+      settingsProblems(instance, control),
+    ])
     if (E.isLeft(answer)) return answer
     const dated = await statusOnClock(instance, answer.right)
     const text = `${statusText(instance, dated, Date.now(), colour)}${settingsText(problems, colour)}`

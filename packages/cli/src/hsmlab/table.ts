@@ -19,3 +19,32 @@ export const textTable = (rows: ReadonlyArray<ReadonlyArray<string>>, indent = '
     row.map(({ text, width }, column) => text + ' '.repeat((columns[column] ?? 0) - width)).join(COLUMN_GAP)
   return measured.map((row) => `${indent}${lineOf(row)}`.trimEnd()).join('\n')
 }
+
+export const LINE_WIDTH = 80
+
+/** Breaks a line without colour codes at spaces, so that it fits a narrow terminal. Later lines are indented further. */
+export const wrapped = (line: string): string => {
+  const indent = line.slice(0, line.length - line.trimStart().length)
+  const [first, ...words] = line.trimStart().split(' ')
+  const lines = [`${indent}${first}`]
+  for (const word of words) {
+    const longer = `${lines.at(-1)} ${word}`
+    if (stringWidth(longer) > LINE_WIDTH) lines.push(`${indent}  ${word}`)
+    else lines[lines.length - 1] = longer
+  }
+  return lines.join('\n')
+}
+
+/** Like `textTable`, but leaves out the last columns as far as that is needed to fit a narrow terminal. */
+export const narrowTable = (rows: ReadonlyArray<ReadonlyArray<string>>, indent: string): string => {
+  const text = textTable(rows, indent)
+  const fits = withRealCodes(text)
+    .split('\n')
+    .every((line) => stringWidth(line) <= LINE_WIDTH)
+  return fits
+    ? text
+    : narrowTable(
+        rows.map((row) => row.slice(0, -1)),
+        indent,
+      )
+}

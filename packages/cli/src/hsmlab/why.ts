@@ -6,6 +6,7 @@ import { runningTemporaryFolders } from '@hsmlab/instance'
 import { isFailure, isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import type { Colour } from './colour.ts'
+import { causeText } from './diagnosis-text.ts'
 import { clockFollower, movedClock, onClock } from './moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 import { ownShell } from './own-shell.ts'
@@ -29,6 +30,7 @@ const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string =
     About: resource,
     Key: keyLabel,
     Cause: cause,
+    Outage: refusal.outages?.join(' '),
     Faults: faults?.join('; '),
     Fix: cure,
   })
@@ -41,6 +43,9 @@ const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string =
 const silentText = (service: string): string =>
   `The service ${service} does not answer, so its refusals are missing. See: hsmlab status`
 
+/** A later diagnosis may add an outage to a refusal that was printed already. */
+const identityOf = (refusal: Refusal): string => JSON.stringify({ ...refusal, outages: undefined })
+
 const lastOf = (refusals: ReadonlyArray<Refusal>, count: number): ReadonlyArray<Refusal> =>
   refusals.slice(Math.max(0, refusals.length - count))
 
@@ -52,7 +57,7 @@ export const showRefusals = ({ instance, last, foldsProbes, colour }: WhyOptions
   withControl(instance, async (control): Promise<Outcome> => {
     const answer = await control.call('refusals', {})
     if (E.isLeft(answer)) return answer
-    const { refusals: listed, silent } = answer.right
+    const { refusals: listed, silent, outages } = answer.right
     const probes = foldsProbes ? listed.filter(isProbe) : []
     const all = listed.filter((each) => !probes.includes(each))
     const clock = all.length === 0 ? undefined : await movedClock(instance)
@@ -68,10 +73,16 @@ export const showRefusals = ({ instance, last, foldsProbes, colour }: WhyOptions
             ),
           ]),
       ...refusals.map((refusal) => refusalText(refusal, colour)),
+      ...(outages ?? []).map((cause) => causeText(cause, colour)),
       ...silent.map(silentText),
       ...(clock?.notes ?? []),
     ]
-    return E.right(commandResult({ refusals, silent, ...clock?.json }, parts.length === 0 ? NONE : parts.join('\n\n')))
+    return E.right(
+      commandResult(
+        { refusals, silent, ...(outages && { outages }), ...clock?.json },
+        parts.length === 0 ? NONE : parts.join('\n\n'),
+      ),
+    )
   })
 
 /** The commands for the temporary instances that are running, because a second shell lacks the variables of a test. */
@@ -103,19 +114,21 @@ export const followRefusals = (
     while (!stopping.signal.aborted) {
       const answer = await control.call('refusals', {})
       if (E.isLeft(answer)) return answer.left.code === LOCAL_ERROR.connectionClosed ? E.right(EXIT.done) : answer
-      const { refusals: listed, silent } = answer.right
+      const { refusals: listed, silent, outages = [] } = answer.right
       const probes = foldsProbes ? listed.filter(isProbe) : []
       const refusals = listed.filter((each) => !probes.includes(each))
       if (probes.some(({ call }) => !probed.has(call))) warn(probesText(probes))
       for (const { call } of probes) probed.add(call)
       const fresh =
-        known === undefined ? lastOf(refusals, last) : refusals.filter((each) => !known?.has(JSON.stringify(each)))
+        known === undefined ? lastOf(refusals, last) : refusals.filter((each) => !known?.has(identityOf(each)))
       const timed = fresh.length === 0 ? [] : fresh.map(onClock(await readClock()))
       for (const refusal of timed) print(json ? `${JSON.stringify(refusal)}\n` : `${refusalText(refusal, colour)}\n\n`)
-      for (const service of silent) if (!wereSilent.includes(service)) warn(silentText(service))
+      const newlySilent = silent.filter((service) => !wereSilent.includes(service))
+      if (newlySilent.length > 0) for (const { text } of outages) warn(`Outage: ${text}`)
+      for (const service of newlySilent) warn(silentText(service))
       // Remembers printed refusals while a service is unresponsive, because the service will report them again.
       const kept = silent.length > 0 ? (known ?? []) : []
-      known = new Set([...kept, ...refusals.map((each) => JSON.stringify(each))])
+      known = new Set([...kept, ...refusals.map(identityOf)])
       wereSilent = silent
       await sleep(LOOK_MILLIS, undefined, { signal: stopping.signal }).catch(() => undefined)
     }

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { clientOver, type Link, listenForLinks } from '@hsmlab/adapter-node/link'
+import type { LinkState } from '@hsmlab/operator'
 import { inTime } from '@hsmlab/ports'
 import {
   LINK_METHODS,
@@ -35,7 +36,7 @@ export interface Links {
   readonly sinceLost: (title: string) => number
 }
 
-export type Hub = Links & Readonly<{ port: number; close: () => Promise<void> }>
+export type Hub = Links & Readonly<{ port: number; stateOf: (title: string) => LinkState; close: () => Promise<void> }>
 
 /** A peer that does not identify itself within this time is disconnected. */
 const HELLO_MILLIS_MAX = 10_000
@@ -51,6 +52,7 @@ export const openHub = async (
 ): Promise<E.Either<unknown, Hub>> => {
   const links = new Map<string, Readonly<{ link: Link; run: string }>>()
   const lostAt = new Map<string, number>()
+  const states = new Map<string, LinkState>()
 
   /** A process on a copy of a service's folder must not run while the original runs. */
   const alone = async ({ title, run }: LinkHello): Promise<E.Either<Refusal, void>> => {
@@ -63,9 +65,11 @@ export const openHub = async (
   const keep = async ({ title, run }: LinkHello, link: Link): Promise<void> => {
     links.get(title)?.link.close()
     links.set(title, { link, run })
-    await link.closed
+    states.set(title, 'open')
+    const ending = await link.closed
     if (links.get(title)?.link !== link) return
     links.delete(title)
+    if (ending === 'closed') states.set(title, 'closed')
     lostAt.set(title, performance.now())
   }
 
@@ -93,6 +97,7 @@ export const openHub = async (
   return E.right({
     ...listening.right,
     of: (title) => links.get(title)?.link,
+    stateOf: (title) => states.get(title) ?? 'never-opened',
     sinceLost: (title) => performance.now() - (lostAt.get(title) ?? -Infinity),
   })
 }

@@ -8,10 +8,12 @@ import {
   clusterLogins,
   controlHandlers,
   type Hosts,
+  type Observer,
   sampleFigures,
   type ServiceApis,
   type ServiceHandle,
   startChaos,
+  startMonitor,
 } from '@hsmlab/operator'
 import type { Leniency, Logger, MetricSource } from '@hsmlab/ports'
 import {
@@ -43,6 +45,7 @@ export type OperatorServerOptions = Readonly<{
   /** The targets of `hsmlab chaos` other than the hsm-nodes. */
   services: ReadonlyArray<ServiceHandle>
   metrics: ReadonlyArray<MetricSource>
+  observers: () => ReadonlyArray<Observer>
   /** The data folder, as this process sees it. */
   root: string
   /** Without it there is no console. */
@@ -81,7 +84,7 @@ export type OperatorServerOptions = Readonly<{
 }>
 
 /** The services that an operator controls. */
-export type ControlledServices = Pick<OperatorServerOptions, 'apis' | 'services' | 'metrics'>
+export type ControlledServices = Pick<OperatorServerOptions, 'apis' | 'services' | 'metrics' | 'observers'>
 
 export interface OperatorServer {
   /** The URL of the console, if there is one. */
@@ -113,6 +116,9 @@ const openOperator = async (
     onUserFault: options.onUserFault,
   })
   options.onChaos?.(chaos)
+  // The services of one process cannot lose each other without an injected fault.
+  const isNeeded = (): boolean => runMode !== 'embedded' || chaos.active().length > 0
+  const monitor = startMonitor({ clock: systemClock, observers: options.observers, isNeeded })
   const handlers = controlHandlers({
     facts: {
       version: options.version,
@@ -131,6 +137,7 @@ const openOperator = async (
     metrics: options.metrics,
     clock: systemClock,
     chaos,
+    monitor,
     hosts: options.hosts,
     hostLosses: async () => {
       const read = await readHostLosses(options.root)
@@ -157,6 +164,7 @@ const openOperator = async (
   )
   const close = (): void => {
     stopSampling()
+    monitor.close()
     chaos.close()
   }
   return { handlers, chaos, close }

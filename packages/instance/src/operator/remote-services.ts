@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ServiceApis, ServiceHandle, ServicePower } from '@hsmlab/operator'
+import type { Observer, ServiceApis, ServiceHandle, ServicePower } from '@hsmlab/operator'
 import type { MetricSource } from '@hsmlab/ports'
 import { COMMON_METHODS, type LocalMethods, remoteApi } from '@hsmlab/protocol/local'
 import type { Member } from '../hosts/members.ts'
@@ -16,6 +16,7 @@ export type RemoteServices = Readonly<{
   /** The targets of `hsmlab chaos` other than the HSM nodes. */
   services: ReadonlyArray<ServiceHandle>
   metrics: ReadonlyArray<MetricSource>
+  observers: () => ReadonlyArray<Observer>
 }>
 
 /** An unreachable service contributes no samples. Its series then have a gap, as with a Prometheus target that is down. */
@@ -34,6 +35,8 @@ const refill = <A>(list: ReadonlyArray<A>, items: ReadonlyArray<A>): void =>
 export const remoteServices = (
   links: OpenLinks,
   powerOf: (service: Service) => ProcessPower | undefined,
+  containerOf: (service: Service) => string | undefined,
+  natsPower: ProcessPower | undefined,
 ): RemoteServices => {
   const hasMoved = (title: string): boolean => links.roster().joined.some((each) => each.title === title)
   const remoteOf = ({ service, title }: Member): RemoteService => {
@@ -48,14 +51,30 @@ export const remoteServices = (
       })
     return { title, api, power: power() }
   }
+  const observerOf = (member: Member): Observer => {
+    const { service, title, isElsewhere } = member
+    return {
+      name: title,
+      kind: service.name,
+      zone: service.zone,
+      container: isElsewhere ? undefined : containerOf(service),
+      observe: remoteOf(member).api(COMMON_METHODS).observe,
+      link: () => links.hub.stateOf(title),
+    }
+  }
   const current = (): RemoteServices => {
     const all = links.members().map((member) => ({ service: member.service, remote: remoteOf(member) }))
     return {
       apis: allApis(all.map(({ service, remote }) => service.remoteApis(remote))),
-      services: all.flatMap(({ service: { place }, remote: { api, power } }) =>
-        place === undefined ? [] : [{ name: place, setFaults: api(COMMON_METHODS).setFaults, ...(power && { power }) }],
-      ),
+      services: all
+        .flatMap(({ service: { place }, remote: { api, power } }): ReadonlyArray<ServiceHandle> =>
+          place === undefined
+            ? []
+            : [{ name: place, setFaults: api(COMMON_METHODS).setFaults, ...(power && { power }) }],
+        )
+        .concat(natsPower === undefined ? [] : { name: 'nats', power: natsPower }),
       metrics: all.map(({ remote }) => metricsOf(remote)),
+      observers: () => links.members().map(observerOf),
     }
   }
   const held = current()

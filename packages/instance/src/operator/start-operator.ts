@@ -6,18 +6,21 @@ import { type Logger, sleep } from '@hsmlab/ports'
 import type { Member } from '../hosts/members.ts'
 import type { OpenLinks } from '../hosts/open-links.ts'
 import type { ReadyMade } from '../ready-made/make-ready-made.ts'
+import { composeNameOf } from '../services/compose-zone.ts'
 import type { Service } from '../services/service.ts'
 import { type SetUp, setUp } from '../set-up.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { openOperatorServer, type OperatorServerOptions } from './open-operator-server.ts'
 import { type ProcessPower, remoteServices } from './remote-services.ts'
 
-export type OperatorOptions = Omit<OperatorServerOptions, 'apis' | 'services' | 'metrics' | 'hasIam'> &
+export type OperatorOptions = Omit<OperatorServerOptions, 'apis' | 'services' | 'metrics' | 'observers' | 'hasIam'> &
   SetUp &
   Readonly<{
     links: OpenLinks
     /** Missing if this process cannot stop or start the services. */
     powerOf?: (service: Service) => ProcessPower | undefined
+    /** Set if this process has started the NATS server. */
+    natsPower?: ProcessPower | undefined
     /** Where `cloudhsm-cli` is served, and the AWS API, as this process sees them. */
     clientSocket: string
     endpoint: () => string
@@ -83,7 +86,13 @@ const setUpInContainers = async (
 export const startOperator = async (options: OperatorOptions): Promise<E.Either<StartFailure, Operator>> => {
   const { root, links, file, ownKey, logger, clientSocket, powerOf = () => undefined } = options
   const away = await missing(links)
-  const remote = remoteServices(links, powerOf)
+  const isComposed = options.runMode === 'compose'
+  const remote = remoteServices(
+    links,
+    powerOf,
+    (service) => (isComposed ? composeNameOf(file().region, service) : undefined),
+    options.natsPower,
+  )
   const hasIam = ownKey !== undefined
   const server = await openOperatorServer({ ...options, ...remote, hosts: links.hosts, hasIam })
   if (E.isLeft(server)) return server
@@ -92,7 +101,6 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     await server.right.close()
   }
   if (away.length > 0) logger.log('warn', 'the operator starts without some services', { services: away.join(', ') })
-  const isComposed = options.runMode === 'compose'
   const deps = {
     clock: systemClock,
     dataDirectory: root,

@@ -43,6 +43,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const auditReader = localAuditReader({ ...sink.right, flush })
   const audit = auditHandlers(sink.right, auditReader)
   const facts = (): Partial<Observation> => ({
+    failingLogs: sink.right.isStopped() ? ['audit'] : [],
     auditPositions: Object.fromEntries([...sink.right.state.logs].map(([hsmId, { length }]) => [hsmId, length])),
   })
   return E.right({

@@ -51,7 +51,7 @@ const withSlot =
 export const apiOperations = (
   handlers: LocalHandlers<ControlMethods>,
 ): Readonly<Record<keyof ApiOperations, (given: RequestValues) => CallResult<unknown>>> => ({
-  getStatus: () => handlers.status({}, collecting()),
+  getStatus: () => handlers.status({ diagnose: true }, collecting()),
   listFaults: () => handlers.chaosList({}, collecting()),
   injectFault: async ({ forMillis, ...values }) => {
     const fault = readFault(values)

@@ -43,6 +43,8 @@ export const placesOf = (
       }
       return refusal('HsmUnknown', `There is no ${place}. hsmlab status lists the HSMs.`)
     }
+    if (place.startsWith('nats') && services.some(({ name }) => name === 'nats'))
+      return refusal('ServiceUnknown', `This instance has one NATS server for all zones. Use nats instead of ${place}.`)
     if (place.startsWith('nats'))
       return refusal('ServiceUnknown', `hsmlab did not start ${place}: stop and start it yourself.`)
     const zones = hsmNodes.map(({ availabilityZone }) => availabilityZone).join(', ')

@@ -90,3 +90,6 @@ export const VERDICT_LABELS: Readonly<Record<Capability['verdict'], string>> = {
 /** Whether a component in this state is a cause of an outage. */
 export const isAtFault = (state: ComponentState): boolean =>
   state !== 'ok' && state !== 'waiting' && state !== 'unknown'
+
+/** The `stateMessage` in the status of an HSM that is DEGRADED through no known fault of its own. */
+export const OUT_OF_CONTROLLERS_REACH = 'The controller cannot reach the HSM.'

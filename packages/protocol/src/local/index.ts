@@ -224,6 +224,7 @@ export {
   type ComponentState,
   type Diagnosis,
   isAtFault,
+  OUT_OF_CONTROLLERS_REACH,
   type OutageCause,
   STATE_LABELS,
   VERDICT_LABELS,

@@ -219,7 +219,7 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
   commandUnder(program, 'down', 'Stop hsmlab').action(async (options: Common) =>
     context.printOutcome(await down(context.data(options)), options),
   )
-  commandUnder(program, 'status', 'Show clusters, zones and HSMs')
+  commandUnder(program, 'status', 'Show HSMs, services, and the cause of an outage')
     .option('--watch', 'keep showing changes until Ctrl-C; --json prints one status per line')
     .action(async (options: Common & Readonly<{ watch?: true }>) => {
       const { print, colour, io } = context

@@ -1,0 +1,101 @@
+import {
+  CAPABILITY_TITLES,
+  type ComponentState,
+  type Diagnosis,
+  type InstanceStatus,
+  isAtFault,
+  type NatsConnection,
+  type OutageCause,
+  STATE_LABELS,
+  VERDICT_LABELS,
+} from '@hsmlab/protocol/local'
+import { visible } from '@hsmlab/user-files'
+import type { Colour } from './colour.ts'
+import { textTable, wrapped } from './table.ts'
+
+/** `42 s`, `5 min`, `3 h`. */
+export const durationText = (millis: number): string => {
+  const seconds = Math.max(0, Math.round(millis / 1000))
+  if (seconds < 120) return `${seconds} s`
+  return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`
+}
+
+export const stateText = (state: ComponentState, colour: Colour): string => {
+  if (state === 'ok') return colour.good(STATE_LABELS.ok)
+  return isAtFault(state) ? colour.bad(STATE_LABELS[state]) : STATE_LABELS[state]
+}
+
+export const causeText = ({ text, fix }: OutageCause, colour: Colour): string => {
+  // A command gets a line of its own, so that it can be copied.
+  const [advice, command] = fix?.split(': ') ?? []
+  return [
+    colour.bad(wrapped(`Outage: ${visible(text)}`)),
+    ...(advice === undefined ? [] : [wrapped(`  Fix: ${visible(advice)}${command === undefined ? '' : ':'}`)]),
+    ...(command === undefined ? [] : [`       ${visible(command)}`]),
+  ].join('\n')
+}
+
+/** The causes of an outage, and their effect on each kind of call. Empty if there is no outage. */
+export const outageTexts = ({ causes, capabilities }: Diagnosis, colour: Colour): ReadonlyArray<string> => {
+  if (causes.length === 0) return []
+  const paint = { yes: colour.good, no: colour.bad, partly: colour.strong, unknown: colour.strong }
+  const rows = capabilities.map(({ name, verdict }) => [
+    CAPABILITY_TITLES[name],
+    paint[verdict](VERDICT_LABELS[verdict]),
+  ])
+  const lines = textTable(rows, '  ')
+    .split('\n')
+    .flatMap((line, at) => {
+      const limit = capabilities[at]?.limit
+      return limit === undefined ? [line] : [line, wrapped(`    ${limit}`)]
+    })
+  return [
+    causes.map((cause) => causeText(cause, colour)).join('\n'),
+    [colour.strong('Effect on programs'), ...lines].join('\n'),
+  ]
+}
+
+const connectionText = (nats: ReadonlyArray<NatsConnection> | undefined): string => {
+  if (nats === undefined) return 'unknown'
+  const count = nats.filter(({ isConnected }) => isConnected).length
+  if (count === 0) return 'not connected'
+  return count === nats.length ? 'connected' : `${count} of ${nats.length} servers`
+}
+
+const auditText = ({ auditLag }: Diagnosis): string => {
+  if (auditLag === undefined) return "The audit sink's lag is unknown."
+  const { records, isEstimate } = auditLag
+  const lag = records === 0 ? 'up to date' : `${records} ${records === 1 ? 'record' : 'records'} behind`
+  return isEstimate ? `By the last known positions, the audit sink is ${lag}.` : `The audit sink is ${lag}.`
+}
+
+/** The services and the NATS servers, with one row each. */
+export const systemTexts = (
+  { diagnosis, services: hosts }: InstanceStatus,
+  nowMillis: number,
+  colour: Colour,
+): ReadonlyArray<string> => {
+  if (hosts === undefined) return ['All services run in one process.']
+  if (diagnosis === undefined) return ['The instance runs an older version, which does not diagnose its services.']
+  const cells = ({ name, state, sinceMicros }: Diagnosis['services'][number]): ReadonlyArray<string> => [
+    name,
+    stateText(state, colour),
+    `${durationText(nowMillis - sinceMicros / 1000)} ago`,
+  ]
+  const joined = hosts.filter(({ isElsewhere }) => isElsewhere)
+  const rows = [
+    ['SERVICE', 'STATE', 'SINCE', 'NATS', ...(joined.length === 0 ? [] : ['HOST'])].map(colour.faint),
+    ...diagnosis.services.map((service) => [
+      ...cells(service),
+      service.state === 'down' ? '-' : connectionText(service.nats),
+      joined.find(({ title }) => title === service.name)?.address ?? '',
+    ]),
+    [],
+    ['NATS SERVER', 'STATE', 'SINCE', 'REACHED BY'].map(colour.faint),
+    ...diagnosis.natsServers.map(({ reachedBy, missedBy, ...server }) => [
+      ...cells(server),
+      server.state === 'unknown' ? 'unknown' : `${reachedBy.length} of ${reachedBy.length + missedBy.length} services`,
+    ]),
+  ]
+  return [[colour.strong('Services'), textTable(rows, '  ')].join('\n'), `  ${auditText(diagnosis)}`]
+}

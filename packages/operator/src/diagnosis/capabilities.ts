@@ -1,0 +1,84 @@
+import type { Capability, ComponentState, Observation } from '@hsmlab/protocol/local'
+import { andList, descriptionOf, type Evidence, isActivated, type KnownHsm, type ServiceEvidence } from './evidence.ts'
+
+type Verdict = Omit<Capability, 'name'>
+type Case = readonly [name: string, verdict: Verdict]
+
+const [YES, NO, UNKNOWN] = [{ verdict: 'yes' }, { verdict: 'no' }, { verdict: 'unknown' }] as const
+const partly = (limit: string): Verdict => ({ verdict: 'partly', limit })
+
+/** The calls that need a cluster, with the service that makes them, and their fate if it reaches only one HSM. */
+const OF_CLUSTERS = [
+  ['useHsmKeys', 'client-proxy', partly('Only one HSM answers, so the key availability check fails for new programs.')],
+  [
+    'createHsmKeys',
+    'client-proxy',
+    partly('Only one HSM answers, so the key availability check fails for token keys.'),
+  ],
+  ['useStoreKeys', 'region', YES],
+  ['createStoreKeys', 'region', NO],
+] as const
+
+/** One verdict for several clusters, or for several client proxies. */
+const combined = (cases: ReadonlyArray<Case>): Verdict => {
+  const first = cases[0]?.[1] ?? UNKNOWN
+  if (cases.every(([, { verdict, limit }]) => verdict === first.verdict && limit === first.limit)) return first
+  const limits = cases
+    .filter(([, { verdict }]) => verdict !== 'yes')
+    .map(([name, { verdict, limit }]) => `${name}: ${limit ?? (verdict === 'no' ? 'Calls fail.' : 'Unknown.')}`)
+  return partly(limits.join(' '))
+}
+
+const throughClusters = ({ services, hsms }: Evidence, { probes }: Observation, withOneHsm: Verdict): Verdict => {
+  const resultOf = ({ hsmId }: KnownHsm): string | undefined => probes.find(({ target }) => target === hsmId)?.result
+  const isServing = (hsm: KnownHsm): boolean => (descriptionOf(services, hsm)?.condition ?? 'serving') === 'serving'
+  // A cluster in another VPC is not meant for this client.
+  const allowed = hsms.filter((hsm) => isActivated(hsm) && resultOf(hsm) !== 'blocked')
+  const cases = [...new Set(allowed.map(({ clusterId }) => clusterId))].map((clusterId): Case => {
+    const results = allowed.filter((hsm) => hsm.clusterId === clusterId && isServing(hsm)).map(resultOf)
+    const answers = results.filter((result) => result === 'answered').length
+    if (answers > 1) return [clusterId, YES]
+    if (results.includes(undefined)) return [clusterId, UNKNOWN]
+    return [clusterId, answers === 1 ? withOneHsm : NO]
+  })
+  return cases.length === 0 ? NO : combined(cases)
+}
+
+const throughController = ({ services }: Evidence, { forwarding = [] }: Observation): Verdict => {
+  if (forwarding.some(({ target, result }) => target === 'controller' && result !== 'answered')) return NO
+  const controller = services.find(({ kind }) => kind === 'controller')?.observation
+  if (controller === undefined) return UNKNOWN
+  if (controller.isPaused || controller.expectedHsms === undefined) return NO
+  if (controller.failingLogs?.[0] !== undefined) return partly('The controller cannot store changes.')
+  const missed = controller.probes.filter(({ result }) => result !== 'answered')
+  const zones = missed.flatMap(({ target }) => services.find(({ name }) => name === target)?.zone ?? [])
+  return zones.length === 0 ? YES : partly(`New HSMs cannot start in ${andList(zones)}.`)
+}
+
+/** Derives the fate of each kind of call from the probes of the service that receives the call. */
+export const capabilitiesOf = (
+  evidence: Evidence,
+  stateOf: (name: string) => ComponentState,
+): ReadonlyArray<Capability> => {
+  const through = (kind: string, decide: (observation: Observation) => Verdict): Verdict => {
+    const caseOf = ({ name, observation }: ServiceEvidence): Case => {
+      if (stateOf(name) === 'down' || stateOf(name) === 'paused') return [name, NO]
+      return [name, observation === undefined ? UNKNOWN : decide(observation)]
+    }
+    return combined(evidence.services.filter((service) => service.kind === kind).map(caseOf))
+  }
+  const unlessKmsFails = ({ failingLogs = [] }: Observation, verdict: Verdict): Verdict =>
+    verdict !== NO && failingLogs.includes('kms') ? UNKNOWN : verdict
+  const hasCluster = evidence.hsms.some(isActivated)
+  const ofClusters = OF_CLUSTERS.map(([name, kind, withOneHsm]) => ({
+    name,
+    ...through(kind, (seen) =>
+      hasCluster ? unlessKmsFails(seen, throughClusters(evidence, seen, withOneHsm)) : UNKNOWN,
+    ),
+  }))
+  return [
+    ...(hasCluster || evidence.expectedHsms === undefined ? ofClusters : []),
+    { name: 'useStandardKeys', ...through('region', (seen) => unlessKmsFails(seen, YES)) },
+    { name: 'manageClusters', ...through('region', (seen) => throughController(evidence, seen)) },
+  ]
+}

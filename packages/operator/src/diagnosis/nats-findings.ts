@@ -1,0 +1,75 @@
+import type { Diagnosis } from '@hsmlab/protocol/local'
+import { andList, type Evidence, type Finding, type ServiceEvidence } from './evidence.ts'
+import { inspectHint } from './process-findings.ts'
+
+export type ServerView = Omit<Diagnosis['natsServers'][number], 'state' | 'sinceMicros'>
+
+const serversOf = ({ observation }: ServiceEvidence, isConnected: boolean): ReadonlyArray<string> =>
+  (observation?.nats ?? []).filter((each) => each.isConnected === isConnected).map(({ server }) => server)
+
+/** Each NATS server as the services see it. */
+export const serverViews = ({ services, previous }: Evidence): ReadonlyArray<ServerView> => {
+  const names = new Set([
+    ...(previous?.natsServers ?? []).map(({ name }) => name),
+    ...services.flatMap(({ observation }) => observation?.nats ?? []).map(({ server }) => server),
+  ])
+  const who = (server: string, isConnected: boolean): ReadonlyArray<string> =>
+    services.filter((service) => serversOf(service, isConnected).includes(server)).map(({ name }) => name)
+  return [...names].sort().map((name) => ({ name, reachedBy: who(name, true), missedBy: who(name, false) }))
+}
+
+/** Only the name of a container has no port. */
+const hintFor = (names: ReadonlyArray<string>): string =>
+  inspectHint(
+    names.some((name) => name.includes(':')) ? undefined : names.length > 1 ? '' : names[0],
+    `Check that nats-server runs at ${andList(names)}, and is not paused.`,
+  ).trim()
+
+/** Finds the NATS servers that are at fault. A service that reaches no server is no witness against any single one. */
+export const serverFindings = (servers: ReadonlyArray<ServerView>): ReadonlyArray<Finding> => {
+  const witnesses = new Set(servers.flatMap(({ reachedBy }) => reachedBy))
+  const missed = servers.filter(({ missedBy }) => missedBy.length > 0).map(({ name }) => name)
+  if (witnesses.size === 0 && missed.length > 0) {
+    const cause = { summary: 'NATS does not answer', text: 'NATS does not answer any service.', fix: hintFor(missed) }
+    return [
+      { components: missed, state: 'silent', cause },
+      { components: servers.map(({ name }) => name), state: 'unknown' },
+    ]
+  }
+  return servers.flatMap(({ name, reachedBy, missedBy }): ReadonlyArray<Finding> => {
+    const [components, against] = [[name], missedBy.filter((service) => witnesses.has(service))]
+    const cause = (predicate: string, detail: string): NonNullable<Finding['cause']> => ({
+      summary: `NATS server ${name} ${predicate}`,
+      text: `The NATS server ${name} ${predicate}${detail}`,
+      fix: hintFor(components),
+    })
+    if (reachedBy.length === 0 && against.length === 0) return [{ components, state: 'unknown' }]
+    if (reachedBy.length === 0)
+      return [{ components, state: 'silent', cause: cause('does not answer', ' any service.') }]
+    if (reachedBy.length > 1 || against.length < 2) return []
+    return [{ components, state: 'cut-off', cause: cause('is cut off', `: only ${andList(reachedBy)} reaches it.`) }]
+  })
+}
+
+/** Finds the services that miss a working NATS server, and those that only wait for a faulty one. */
+export const connectionFindings = (
+  { services }: Evidence,
+  isWorking: (server: string) => boolean,
+): ReadonlyArray<Finding> =>
+  services.flatMap((service): ReadonlyArray<Finding> => {
+    const { name, observation, container } = service
+    if (observation?.nats === undefined) return []
+    const [components, reached, missed] = [
+      [name],
+      serversOf(service, true),
+      serversOf(service, false).filter(isWorking),
+    ]
+    // An HSM node listens at its own zone's server while that one answers, even if the server is cut off from the others.
+    if (missed.length === 0)
+      return reached.length > 0 && reached.every(isWorking) ? [] : [{ components, state: 'waiting' }]
+    const isCutOff = !reached.some(isWorking)
+    const summary = `${name} is ${isCutOff ? '' : 'partly '}cut off from NATS`
+    const text = `${summary}: it cannot reach ${andList(missed)}, which other services reach.`
+    const fix = inspectHint(container, 'Check the network of its host, and read its log: hsmlab logs')
+    return [{ components, state: isCutOff ? 'cut-off' : 'impaired', cause: { summary, text, fix } }]
+  })
