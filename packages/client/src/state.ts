@@ -39,6 +39,8 @@ export type ClientEnv = HasClock &
     engine: Primitives
     /** If omitted, a client without an address needs the controller to start. */
     clusters?: ClusterFollower | undefined
+    /** The first hex digits of the client's ids on the bus. The others are random. */
+    proxyIdPrefix?: string
     /** If omitted, calls are not traced. */
     callTracker?: CallTracker | undefined
     /** If omitted, key uses are not counted. */

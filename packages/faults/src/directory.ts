@@ -1,4 +1,5 @@
 import type { Subject } from '@hsmlab/ports'
+import { KMS_PROXY_ID_PREFIX } from '@hsmlab/protocol'
 import { type HsmAddress, isServiceName, type FaultTarget } from '@hsmlab/protocol/local'
 
 /** One end of a link, as all the places that it belongs to, such as an HSM and its zone. */
@@ -15,14 +16,16 @@ export const directoryOf = (hsms: ReadonlyArray<HsmAddress>): ((at: Subject) => 
     hsms.map(({ hsmId, availabilityZone, eniIp }) => [`eni.${eniIp}.hello`, [availabilityZone, hsmId]]),
   )
   return (at) => {
-    const [kind, zone, hsmId] = at.split('.')
+    const [kind, zone, id = ''] = at.split('.')
     switch (kind) {
       case 'hsm':
-        return [zone as FaultTarget, hsmId as FaultTarget]
+        return [zone as FaultTarget, id as FaultTarget]
       case 'eni':
         return byAddress.get(at) ?? NOWHERE
       case 'rack':
         return [zone as FaultTarget]
+      case 'proxy':
+        return [id.startsWith(KMS_PROXY_ID_PREFIX) ? 'region' : 'proxy']
       default:
         return isServiceName(kind) ? [kind] : NOWHERE
     }

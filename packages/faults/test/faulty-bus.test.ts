@@ -1,6 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { subject } from '@hsmlab/ports'
+import { KMS_PROXY_ID_PREFIX, subjects } from '@hsmlab/protocol'
 import { faultsOf, heard, HSM_A, PROXY, sendMany, rooms } from './support/faulty-services.ts'
 
 const FIRST_TEN = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]
@@ -31,6 +32,18 @@ test('a cut zone neither sends nor receives until it is healed', async (t) => {
   sendMany(zone.ports.bus, PROXY, 1)
   await clock.advance(0)
   t.deepEqual([atZone, atProxy], [[0], [0]])
+})
+
+test("an HSM's frames to KMS are lost when the region is cut, and not when the proxy is", async (t) => {
+  const { bus, clock, room } = rooms()
+  const [zone, kms] = [room('us-east-1a'), subject(subjects.proxyFrames(`${KMS_PROXY_ID_PREFIX}01`, 'us-east-1a'))]
+  const [atKms, atProxy] = [heard(bus, kms), heard(bus, PROXY)]
+  for (const [round, places] of ['proxy', 'region'].entries()) {
+    zone.set(faultsOf({ fault: 'cut', places }))
+    for (const to of [kms, PROXY]) zone.ports.bus.send(to, Uint8Array.of(round))
+    await clock.advance(0)
+  }
+  t.deepEqual([atKms, atProxy], [[0], [1]])
 })
 
 test('a zone that is cut one way still receives', async (t) => {

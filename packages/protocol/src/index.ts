@@ -82,7 +82,7 @@ export {
 } from './session/operations.ts'
 export { ApprovalSignature, SecondFactor, TokenView } from './session/quorum-bodies.ts'
 export { areHsm2m, HsmInfo, KeyView, Role, UserRole, UserView, userView } from './session/views.ts'
-export { type HsmPlace, subjects } from './subjects.ts'
+export { type HsmPlace, KMS_PROXY_ID_PREFIX, subjects } from './subjects.ts'
 export {
   BACKUP_CHUNK_SIZE_MAX,
   BACKUP_SIZE_MAX,

@@ -1,6 +1,9 @@
 /** An HSM and its zone. An hsm-node is allowed the subjects of its own zone only. */
 export type HsmPlace = Readonly<{ hsmId: string; availabilityZone: string }>
 
+/** The first hex digits of each `proxyId` of KMS, so that faults can tell its links from those of a client proxy. */
+export const KMS_PROXY_ID_PREFIX = '6b6d732d'
+
 const ofHsm =
   (what: string) =>
   ({ hsmId, availabilityZone }: HsmPlace): string =>

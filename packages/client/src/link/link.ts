@@ -20,7 +20,7 @@
  * Requests have no timers of their own: `tickLink` checks all of them at each tick of the client's timer.
  */
 
-import { bytesToHex } from '@noble/hashes/utils.js'
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { scratchRoom } from '@hsmlab/crypto'
 import { invariant } from '@hsmlab/event-sourcing'
 import {
@@ -66,6 +66,7 @@ export const BODY_SIZE_MAX = PLAINTEXT_MAX - REQUEST_HEADER_SIZE
 
 export const createLink = (cluster: Cluster, member: Member, events: LinkEvents): Link => {
   const proxyId = cluster.env.random.bytes(PROXY_ID_SIZE)
+  proxyId.set(hexToBytes(cluster.env.proxyIdPrefix ?? ''))
   const link: Link = {
     member,
     joinedAt: cluster.now,

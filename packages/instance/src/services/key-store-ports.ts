@@ -5,6 +5,7 @@ import { fromBase64 } from '@hsmlab/event-sourcing'
 import type { FaultyService } from '@hsmlab/faults'
 import type { KmsEnv, OpenClient } from '@hsmlab/aws-kms'
 import { inTime } from '@hsmlab/ports'
+import { KMS_PROXY_ID_PREFIX } from '@hsmlab/protocol'
 import type { RegionKeys } from '@hsmlab/protocol/local'
 import { forgetRoutesExcept, type PlacedBus, placedBus } from '@hsmlab/reachability'
 import type { ControllerSide } from '@hsmlab/region'
@@ -29,7 +30,7 @@ const keyStoreClients = (
   const { isDiscarding, activity } = host
   const controllerKey = fromBase64(keys.controllerSigningKey)
   const { lastKnown, close: closeLastKnown } = openLastKnown(host, 'region', keys.logMacKey)
-  const env = { ...host.env, ...ports, lastKnown }
+  const env = { ...host.env, ...ports, lastKnown, proxyIdPrefix: KMS_PROXY_ID_PREFIX }
   const clusters = followClusters(env, controllerKey)
   const buses = new Map<string, PlacedBus>()
   const closers = new Set<() => Promise<void>>()
