@@ -15,8 +15,8 @@ const folderWith = async (t: ExecutionContext, output: string): Promise<string> 
   return folder
 }
 
-const read = (...args: Parameters<typeof readLocalNats>): string => {
-  const result = readLocalNats(...args)
+const read = (...[options, variables, joinHost]: Parameters<typeof readLocalNats>): string => {
+  const result = readLocalNats(options, { HSMLAB_NATS_SERVER: '', ...variables }, joinHost)
   return E.isLeft(result) ? result.left.message : result.right.binary
 }
 
@@ -25,6 +25,7 @@ test.serial('the local NATS server comes from HSMLAB_NATS_SERVER, or else from t
   const named = join(PATH, 'nats-server')
   t.is(read(LOCAL, { PATH, HSMLAB_NATS_USER: 'of-another-server' }, '127.0.0.1'), 'nats-server')
   t.is(read(LOCAL, { PATH, HSMLAB_NATS_SERVER: named }), named)
+  t.like(readLocalNats(LOCAL, { HSMLAB_NATS_SERVER: named }), { right: { environment: { PATH: process.env['PATH'] } } })
 })
 
 test.serial('the error for a missing or unsuitable nats-server says where to get one', async (t) => {

@@ -19,16 +19,18 @@ const conflictOf = (options: NatsOptions, joinHost: string): string | undefined 
 }
 
 /**
- * Checks the options beside `--nats local`, and finds the program. The credentials in `environment` are for other servers, and are ignored.
+ * Checks the options beside `--nats local`, and finds the program. The credentials in `variables` are for other servers, and are ignored.
  * `joinHost`: the address of `--join-at`.
  */
 export const readLocalNats = (
   options: NatsOptions,
-  environment: Environment,
+  variables: Environment,
   joinHost = 'localhost',
 ): E.Either<Problem, LocalNats> => {
   const conflict = conflictOf(options, joinHost)
   if (conflict !== undefined) return E.left({ code: 'InvalidArgument', message: conflict })
+  // The options of a test kit have only some of the variables, and no PATH.
+  const environment = { ...process.env, ...variables }
   const binary = natsServerBinary(environment)
   return E.isLeft(binary)
     ? E.left({ code: 'NoNatsServer', message: `${binary.left} ${NATS_SERVER_HINT}` })
