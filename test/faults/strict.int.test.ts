@@ -14,7 +14,7 @@ const strictInstance = shareInstance(test, { args: ['--strict'] })
 test.serial('in strict mode, in-flight signatures in a lost zone fail, and later ones succeed', async (t) => {
   const instance = await strictInstance()
   t.true((await instance.status()).strict)
-  t.regex((await instance.hsmlab('status')).text, /^hsmlab .* strict /)
+  t.regex((await instance.hsmlab('status')).text, /^hsmlab .* strict\s/)
   const failures = await failuresInLostZone(t, instance, await wireSigners(t, instance, 6))
   t.regex([...failures].join('\n'), /^.*CKR_DEVICE_ERROR.*$/)
 })

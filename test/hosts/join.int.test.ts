@@ -106,7 +106,7 @@ step('services on other hosts restart with changed settings, and keep their keys
 
 step('the HSM of a lost host is replaced once its zone is forgotten', async (t, { instance, zone, before }) => {
   await succeeds(t, zone, 'down')
-  t.regex((await instance.hsmlab('status')).text, /hsm-node-us-east-1b +127\.0\.0\.1 +does not answer/)
+  t.regex((await instance.hsmlab('status')).text, /hsm-node-us-east-1b +down .* 127\.0\.0\.1/)
   await succeeds(t, instance, 'forget', 'us-east-1b')
   await until(
     () => hsmsOf(instance),

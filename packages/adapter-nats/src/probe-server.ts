@@ -10,7 +10,10 @@ const STEP_MILLIS = 250
  * in its own zone, so both give the name of its container.
  */
 export const serverNameOf = (address: string): string => {
-  const host = address.replace(/^.*(?:@|:\/\/)/, '').replace(/\/$/, '')
+  const host = address
+    .toLowerCase()
+    .replace(/^.*(?:@|:\/\/)/, '')
+    .replace(/\/$/, '')
   return (/:\d+$/.test(host) ? host : `${host}:4222`).replace(/^nats[.-](us-east-1[abc]):4222$/, 'nats-$1')
 }
 

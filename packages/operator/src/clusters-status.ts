@@ -18,7 +18,7 @@ import {
 import { callEach } from './call-each.ts'
 import { isRunning } from './diagnosis/evidence.ts'
 import { namedPrograms } from './named-programs.ts'
-import type { HsmNodeHandle, HsmSummary, ServiceApis } from './services.ts'
+import type { CallResult, HsmNodeHandle, HsmSummary, ServiceApis } from './services.ts'
 
 export type KilledTargets = Readonly<{ zones: ReadonlySet<AvailabilityZone>; hsms: ReadonlySet<HsmId> }>
 
@@ -79,6 +79,13 @@ const keysInOneZone = async (
   return [...zonesOf.values()].filter((holders) => holders.size === 1).length
 }
 
+const describeNode = async (
+  node: HsmNodeHandle,
+): CallResult<Readonly<{ node: HsmNodeHandle; hsms: ReadonlyArray<HsmDescription> }>> => {
+  const described = await node.describe()
+  return E.isLeft(described) ? described : E.right({ ...described.right, node })
+}
+
 export type ClustersStatus = Readonly<{
   programs: ReadonlyArray<ProgramTraffic>
   namedPrograms: ReadonlyArray<NamedProgram>
@@ -100,9 +107,16 @@ export const clustersStatus = async (
   const [listed, proxied, described] = await Promise.all([
     controller.clusters(),
     callEach(proxies, (proxy) => proxy.traffic({ isFollowing })),
-    callEach(hsmNodes, (hsmNode) => hsmNode.describe()),
+    callEach(hsmNodes, describeNode),
   ])
-  const named = proxied.results.flatMap((result) => result.named ?? [])
+  const descriptions = described.results.flatMap((result) => result.hsms)
+  const all = new Map(descriptions.filter(isRunning).map((description) => [description.hsmId, description]))
+  const nodes = new Map(described.results.flatMap((result) => result.hsms.map(({ hsmId }) => [hsmId, result.node])))
+  const named = await namedPrograms(
+    proxied.results.flatMap((result) => result.named ?? []),
+    faults,
+    { running: all, nodes },
+  )
   const { hsms, programs } = joinedTraffic(proxied.results)
   const unchecked = proxied.failures.map(({ target }) => ({
     service: target.title,
@@ -114,7 +128,7 @@ export const clustersStatus = async (
       controllerPosition: 0,
       controllerProblems: [],
       programs,
-      namedPrograms: await namedPrograms(named, faults),
+      namedPrograms: named,
       keysInOneZone: 0,
       clusters: [],
       unchecked: [{ service: 'controller', subject: 'the clusters and their keys' }, ...unchecked],
@@ -128,8 +142,6 @@ export const clustersStatus = async (
   for (const zone of unknownZones)
     unchecked.push({ service: `hsm-node-${zone}`, subject: `the HSMs in ${zone} and their keys` })
 
-  const descriptions = described.results.flatMap((result) => result.hsms)
-  const all = new Map(descriptions.filter(isRunning).map((description) => [description.hsmId, description]))
   let inOneZone = 0
   for (const cluster of clusters) {
     const count = await keysInOneZone(cluster, hsmNodes, all)
@@ -153,7 +165,7 @@ export const clustersStatus = async (
     controllerPosition: position,
     controllerProblems: problems,
     programs,
-    namedPrograms: await namedPrograms(named, faults, { clusters, running: all, hsmNodes }),
+    namedPrograms: named,
     keysInOneZone: inOneZone,
     clusters: clusters.map((cluster) => ({
       ...cluster,

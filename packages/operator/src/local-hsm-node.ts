@@ -13,7 +13,7 @@ import { storedHsmLogs } from './stored-hsm-logs.ts'
 
 /** An hsm-node in this process. It can be switched off and on. */
 export type LocalHsmNode = HsmNodeHandle &
-  Readonly<{ descriptions: () => ReadonlyArray<HsmDescription>; stop: () => Promise<void> }>
+  Readonly<{ descriptions: () => ReadonlyArray<HsmDescription>; isOff: () => boolean; stop: () => Promise<void> }>
 
 const HARMS = ['tamper', 'torn-write', 'flip-bit', 'roll-back', 'lose-storage'] as const
 
@@ -134,6 +134,7 @@ export const localHsmNode = async (
         return E.right({})
       }),
     descriptions: () => hsmNode?.describe() ?? [],
+    isOff: () => hsmNode === undefined,
     stop: async () => {
       isStopped = true
       await turn.catch(() => undefined)

@@ -2,21 +2,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import { handleText, type HsmId } from '@hsmlab/domain'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { HsmDescription } from '@hsmlab/protocol'
-import type {
-  ActiveFault,
-  ClusterAtStart,
-  ClusterSummary,
-  NamedProgram,
-  ProxyProgram,
-  Restart,
-} from '@hsmlab/protocol/local'
+import type { ActiveFault, ClusterAtStart, NamedProgram, ProxyProgram, Restart } from '@hsmlab/protocol/local'
 import type { HsmNodeHandle } from './services.ts'
 
 /** `running` has the HSMs that answered the operator. */
 type KnownHsms = Readonly<{
-  clusters: ReadonlyArray<ClusterSummary>
   running: ReadonlyMap<HsmId, HsmDescription>
-  hsmNodes: ReadonlyArray<HsmNodeHandle>
+  nodes: ReadonlyMap<HsmId, HsmNodeHandle>
 }>
 
 /** The programs' keys on each HSM that has listed them. */
@@ -24,14 +16,10 @@ type Holdings = ReadonlyMap<HsmId, ReadonlyArray<number>>
 
 const unknown = (cause: string): Restart => ({ verdict: 'unknown', cause })
 
-const holdingsOf = async (
-  { clusters, running, hsmNodes }: KnownHsms,
-  starts: ReadonlyArray<ClusterAtStart>,
-): Promise<Holdings> => {
+const holdingsOf = async ({ running, nodes }: KnownHsms, starts: ReadonlyArray<ClusterAtStart>): Promise<Holdings> => {
   const among = [...new Set(starts.flatMap(({ keys }) => keys.map(({ handle }) => handle)))]
-  const hsms = clusters.flatMap((cluster) => cluster.hsms).filter(({ hsmId }) => running.has(hsmId))
-  const lists = hsms.map(async ({ hsmId, availabilityZone }) => {
-    const hsmNode = hsmNodes.find((each) => each.availabilityZone === availabilityZone)
+  const lists = [...running.keys()].map(async (hsmId) => {
+    const hsmNode = nodes.get(hsmId)
     const listed = among.length === 0 ? E.right({ handles: [] }) : await hsmNode?.keyHandles({ hsmId, among })
     return listed === undefined || E.isLeft(listed) ? [] : [[hsmId, listed.right.handles] as const]
   })
@@ -82,26 +70,20 @@ const obstacleOf = ({ fault, text }: ActiveFault): Restart | undefined => {
 const worstOf = (all: ReadonlyArray<Restart | undefined>): Restart =>
   all.find((each) => each?.verdict === 'no') ?? all.find((each) => each?.verdict === 'unknown') ?? { verdict: 'yes' }
 
-/** Joins the programs of all client proxies, and decides whether each would start again. `hsms` is missing without the controller. */
+/** Joins the programs of all client proxies, and decides whether each would start again. */
 export const namedPrograms = async (
   programs: ReadonlyArray<ProxyProgram>,
   faults: ReadonlyArray<ActiveFault>,
-  hsms?: KnownHsms,
+  hsms: KnownHsms,
 ): Promise<ReadonlyArray<NamedProgram>> => {
-  const holdings =
-    hsms &&
-    (await holdingsOf(
-      hsms,
-      programs.flatMap(({ clusters }) => clusters),
-    ))
+  const holdings = await holdingsOf(
+    hsms,
+    programs.flatMap(({ clusters }) => clusters),
+  )
   const rows = new Map<string, NamedProgram>()
   for (const { name, client, users, connected, calls, failed, obstacles, clusters } of programs) {
     const known = rows.get(`${name} ${client}`)
-    const ofKeys = clusters.map((start) =>
-      hsms && holdings
-        ? obstacleIn(start, holdings, hsms)
-        : unknown('The controller does not answer, so the HSMs are unknown.'),
-    )
+    const ofKeys = clusters.map((start) => obstacleIn(start, holdings, hsms))
     rows.set(`${name} ${client}`, {
       name,
       client,

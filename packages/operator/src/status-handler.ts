@@ -1,14 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { SILENT } from '@hsmlab/controller'
 import type { Clock, Leniency } from '@hsmlab/ports'
 import {
-  type ClusterStatus,
   type ControlMethods,
-  type Diagnosis,
   type InstanceStatus,
-  isAtFault,
   LOCAL_ERROR,
-  OUT_OF_CONTROLLERS_REACH,
   type LogStatus,
   type ResultOf,
   type UncheckedPart,
@@ -17,6 +12,7 @@ import { callEach } from './call-each.ts'
 import { clustersStatus } from './clusters-status.ts'
 import { ANSWER_STEPS, type Monitor } from './diagnosis/monitor.ts'
 import { inSteps } from './diagnosis/probes.ts'
+import { withDiagnosis } from './diagnosis/with-diagnosis.ts'
 import type { Chaos } from './faults/fault-control.ts'
 import type { CallResult, Hosts, ServiceApis } from './services.ts'
 
@@ -82,15 +78,6 @@ const withTimeouts = ({ clock, controller, audit, hsmNodes, proxies, region }: S
   }
 }
 
-/** The controller blames every HSM that it cannot reach, even if the controller itself is cut off. */
-const withoutFalseBlame = (cluster: ClusterStatus, diagnosis: Diagnosis): ClusterStatus => ({
-  ...cluster,
-  hsms: cluster.hsms.map((hsm) => {
-    const state = diagnosis.hsms.find(({ hsmId }) => hsmId === hsm.hsmId)?.state ?? 'unknown'
-    return hsm.stateMessage !== SILENT || isAtFault(state) ? hsm : { ...hsm, stateMessage: OUT_OF_CONTROLLERS_REACH }
-  }),
-})
-
 /** Collects the status from all services. An unreachable service does not fail the call: it is listed in `unchecked`. */
 export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResult<InstanceStatus>) => {
   const { facts, chaos, hosts, monitor } = deps
@@ -134,14 +121,13 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       logProblems.push({ log: 'host-losses', kind: 'history-damaged', message: hostLosses.left.message })
     }
     const outdatedVolumes = (await hosts?.outdatedVolumes()) ?? []
-    return E.right({
+    const status: InstanceStatus = {
       version,
       pid,
       dataDirectory,
       startedAtMicros,
       ...(facts.region !== undefined && { region: facts.region }),
       ...clusters,
-      ...(diagnosis && { diagnosis, clusters: clusters.clusters.map((each) => withoutFalseBlame(each, diagnosis)) }),
       ...(aws !== undefined && E.isRight(aws) && { awsPrograms: aws.right.programs }),
       ...(facts.strict === true && { strict: true }),
       ...(facts.strict === true && facts.allowedRules?.[0] !== undefined && { allowedRules: facts.allowedRules }),
@@ -157,6 +143,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       ...(logProblems.length > 0 && { logProblems }),
       ...(url !== undefined && { console: url }),
       ...(unchecked.length > 0 && { unchecked }),
-    })
+    }
+    return E.right(diagnosis === undefined ? status : withDiagnosis(status, diagnosis))
   }
 }

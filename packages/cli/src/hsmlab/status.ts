@@ -94,10 +94,7 @@ const clusterText = (cluster: ClusterStatus, diagnosis: Diagnosis | undefined, c
 
 const PROGRAM_HEADER = ['PROGRAM', 'CLIENT', 'USER', 'CONNECTED', 'CALLS', 'FAILED', 'WOULD START AGAIN']
 
-const programsText = (
-  { namedPrograms = [], awsPrograms = [] }: InstanceStatus,
-  colour: Colour,
-): ReadonlyArray<string> => {
+const programsText = ({ namedPrograms = [] }: InstanceStatus, colour: Colour): ReadonlyArray<string> => {
   const verdicts = { yes: colour.good('yes'), no: colour.bad('no'), unknown: 'could not check' }
   const rows = namedPrograms.map(({ name, client, users, connected, calls, failed, restart }) => [
     name,
@@ -110,13 +107,18 @@ const programsText = (
     ...(cause === undefined ? [] : [`  ${name}: ${cause}`]),
     ...(fix === undefined ? [] : [`    Fix: ${fix}`]),
   ])
-  for (const { name, caller = '-', calls, failed, lastFailure } of awsPrograms) {
-    rows.push([visible(name), 'aws', visible(caller), '-', cell(calls), cell(failed), '-'])
-    if (lastFailure)
-      reasons.push(`  ${name}: ${lastFailure.call} failed with ${lastFailure.code}. For the cause: hsmlab why`)
-  }
   const table = textTable([PROGRAM_HEADER.map(colour.faint), ...rows], '  ')
-  return rows.length === 0 ? [] : [[colour.strong('Programs'), table, ...reasons.map(visible)].join('\n')]
+  return rows.length === 0 ? [] : [[colour.strong('Programs'), table, ...reasons.map(visible).map(wrapped)].join('\n')]
+}
+
+const awsProgramsText = ({ awsPrograms = [] }: InstanceStatus, colour: Colour): ReadonlyArray<string> => {
+  const rows = awsPrograms.map(({ name, caller = '-', calls, failed }) => [name, cell(calls), cell(failed), caller])
+  const failures = awsPrograms.flatMap(({ name, lastFailure }) =>
+    lastFailure ? [`  ${name}: ${lastFailure.call} failed with ${lastFailure.code}.`] : [],
+  )
+  const notes = failures.length === 0 ? [] : [...failures.map(visible).map(wrapped), '  For the cause: hsmlab why']
+  const table = textTable([['PROGRAM', 'CALLS', 'FAILED', 'CALLER'].map(colour.faint), ...rows], '  ')
+  return rows.length === 0 ? [] : [[colour.strong('AWS clients'), table, ...notes].join('\n')]
 }
 
 /** Lists the information that is missing because a service did not answer. */
@@ -156,6 +158,7 @@ const statusText = (
     ...(clusters.length === 0 && !isControllerStopped(status) ? [none] : clusters),
     ...systemTexts(status, nowMillis, colour),
     ...programsText(status, colour),
+    ...awsProgramsText(status, colour),
     ...(status.outdatedVolumes ?? []).map((message) => colour.bad(message)),
     ...(status.forgottenProxies ?? [])
       .filter((title) => !status.hostLosses?.some(({ service, kind }) => service === title && kind === 'forgotten'))

@@ -48,11 +48,13 @@ test('status prints clusters, zones and HSMs in aligned columns', async (t) => {
     `hsmlab 0.1.0  pid 17  up 0 s  data /data
 
 cluster-aaaaaaaaaaa  ACTIVE  hsm2m.medium  FIPS
-  ZONE        HSM              ADDRESS    STATE        RECORDS  KEYS  LAG  DIGEST
-  us-east-1a  hsm-aaaaaaaaaaa  10.0.1.10  ACTIVE       22       2     0    abababababab
-  us-east-1b  hsm-bbbbbbbbbbb  10.0.2.10  zone killed  -        -     -    -
-  us-east-1c  -                -          no HSM       -        -     -    -
-  The HSMs that answer hold the same keys; 1 does not answer.
+  ZONE        HSM              ADDRESS    STATE        RECORDS  KEYS  LAG
+  us-east-1a  hsm-aaaaaaaaaaa  10.0.1.10  ACTIVE       22       2     0
+  us-east-1b  hsm-bbbbbbbbbbb  10.0.2.10  zone killed  -        -     -
+  us-east-1c  -                -          no HSM       -        -     -
+  The HSMs that answer hold the same keys; 1 could not be checked.
+
+All services run in one process.
 `,
   )
 })

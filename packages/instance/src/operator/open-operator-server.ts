@@ -116,9 +116,12 @@ const openOperator = async (
     onUserFault: options.onUserFault,
   })
   options.onChaos?.(chaos)
-  // The services of one process cannot lose each other without an injected fault.
-  const isNeeded = (): boolean => runMode !== 'embedded' || chaos.active().length > 0
-  const monitor = startMonitor({ clock: systemClock, observers: options.observers, isNeeded })
+  const monitor = startMonitor({
+    clock: systemClock,
+    observers: options.observers,
+    faults: chaos.active,
+    isOneProcess: runMode === 'embedded',
+  })
   const handlers = controlHandlers({
     facts: {
       version: options.version,

@@ -31,6 +31,7 @@ import { describeStartFailure } from '../start-failure.ts'
 import { reportWatermarks } from '../watermarks/report-watermarks.ts'
 import { boundUrl } from './endpoint-address.ts'
 import { serveHealth } from './health-sockets.ts'
+import { watchNetworks } from './lost-networks.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -194,10 +195,11 @@ const runService = async (
     ...(digest && { digest }),
     ...(endpoint && { endpoint: boundUrl(endpoint, settings.host) }),
   } as const
+  const lostNetworks = environment['HSMLAB_HEALTH_SOCKET'] ? watchNetworks() : undefined
   const common = {
     ...healthHandlers(bus.isConnected, running.metrics),
     ...faultHandlers(running.setFaults),
-    observe: observeHandler(systemClock, running, bus),
+    observe: observeHandler(systemClock, running, { ...bus, lostNetworks }),
   }
   const servers = {
     [STREAMS.methods]: servingLines(running.forOperator(common)),

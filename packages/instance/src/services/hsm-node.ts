@@ -56,7 +56,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   )
   return E.right({
     apis: { hsmNodes: [hsmNode] },
-    vantage: faulty,
+    vantage: { ...faulty, facts: () => ({ isOff: hsmNode.isOff() }) },
     setFaults: faulty.set,
     release: faulty.release,
     metrics: () => hsmNodeMetrics(availabilityZone, hsmNode.descriptions()),

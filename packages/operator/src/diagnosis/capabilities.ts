@@ -5,6 +5,10 @@ type Verdict = Omit<Capability, 'name'>
 type Case = readonly [name: string, verdict: Verdict]
 
 const [YES, NO, UNKNOWN] = [{ verdict: 'yes' }, { verdict: 'no' }, { verdict: 'unknown' }] as const
+const NO_CONTROLLER: Verdict = {
+  ...NO,
+  limit: 'Connecting a key store fails too, as in the first use of alias/hsmlab.',
+}
 const partly = (limit: string): Verdict => ({ verdict: 'partly', limit })
 
 /** The calls that need a cluster, with the service that makes them, and their fate if it reaches only one HSM. */
@@ -45,10 +49,10 @@ const throughClusters = ({ services, hsms }: Evidence, { probes }: Observation, 
 }
 
 const throughController = ({ services }: Evidence, { forwarding = [] }: Observation): Verdict => {
-  if (forwarding.some(({ target, result }) => target === 'controller' && result !== 'answered')) return NO
+  if (forwarding.some(({ target, result }) => target === 'controller' && result !== 'answered')) return NO_CONTROLLER
   const controller = services.find(({ kind }) => kind === 'controller')?.observation
   if (controller === undefined) return UNKNOWN
-  if (controller.isPaused || controller.expectedHsms === undefined) return NO
+  if (controller.isPaused || controller.expectedHsms === undefined) return NO_CONTROLLER
   if (controller.failingLogs?.[0] !== undefined) return partly('The controller cannot store changes.')
   const missed = controller.probes.filter(({ result }) => result !== 'answered')
   const zones = missed.flatMap(({ target }) => services.find(({ name }) => name === target)?.zone ?? [])
@@ -63,7 +67,16 @@ export const capabilitiesOf = (
   const through = (kind: string, decide: (observation: Observation) => Verdict): Verdict => {
     const caseOf = ({ name, observation }: ServiceEvidence): Case => {
       if (stateOf(name) === 'down' || stateOf(name) === 'paused') return [name, NO]
-      return [name, observation === undefined ? UNKNOWN : decide(observation)]
+      const [verdict, lost = []] = [
+        observation === undefined ? UNKNOWN : decide(observation),
+        observation?.lostNetworks,
+      ]
+      return [
+        name,
+        verdict === YES && lost.length > 0
+          ? partly(`Programs on the network ${andList(lost)} cannot connect.`)
+          : verdict,
+      ]
     }
     return combined(evidence.services.filter((service) => service.kind === kind).map(caseOf))
   }

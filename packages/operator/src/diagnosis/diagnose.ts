@@ -17,7 +17,7 @@ import { capabilitiesOf } from './capabilities.ts'
 import { andList, descriptionOf, type Evidence, type Finding, type KnownHsm, nodeOf, stateIn } from './evidence.ts'
 import { connectionFindings, serverFindings, serverViews } from './nats-findings.ts'
 import { pathFindings, ruleFindings } from './path-findings.ts'
-import { deviceFindings, logFindings, processFindings } from './process-findings.ts'
+import { deviceFindings, logFindings, lostNetworkFindings, processFindings } from './process-findings.ts'
 
 type Servers = Diagnosis['natsServers']
 
@@ -100,10 +100,12 @@ export const diagnose = (evidence: Evidence): Diagnosis => {
   const views = serverViews(evidence)
   const ofServers = serverFindings(views)
   const natsServers = views.map((view) => ({ ...view, ...timed(evidence, view.name, stateIn(ofServers, view.name)) }))
+  const ofNetwork = networkFindings(evidence, natsServers, below)
   const findings = [
     ...ofServers,
     ...below,
-    ...networkFindings(evidence, natsServers, below),
+    ...lostNetworkFindings(evidence, (name) => isAtFault(stateIn(ofNetwork, name))),
+    ...ofNetwork,
     ...logFindings(evidence),
     ...ruleFindings(evidence),
   ]

@@ -5,8 +5,9 @@ type Refusals = ResultOf<RefusalMethods['refusals']>
 
 const textOf = ({ cause, cure = '' }: Refusal): string => `${cause} ${cure}`
 
-/** A service that cannot know why a component is missing refers to `hsmlab status`, or advises restoring an HSM. */
-const needsDiagnosis = (refusal: Refusal): boolean => /hsmlab status|restore an HSM/.test(textOf(refusal))
+/** A service that cannot know why a component is missing says only that, or refers to `hsmlab status`. */
+const needsDiagnosis = (refusal: Refusal): boolean =>
+  /hsmlab status|restore an HSM|two active HSMs|controller does not answer/.test(textOf(refusal))
 
 /** Whether the call needed this component. A stopped audit sink does not explain a failed signature. */
 const needs = (refusal: Refusal, component: string): boolean => {

@@ -7,7 +7,7 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import type { Clock } from '@hsmlab/ports'
-import type { Diagnosis, OutageCause } from '@hsmlab/protocol/local'
+import type { ActiveFault, Diagnosis, OutageCause } from '@hsmlab/protocol/local'
 import { diagnose } from './diagnose.ts'
 import {
   isActivated,
@@ -17,6 +17,7 @@ import {
   type ServiceEvidence,
   type ServiceIdentity,
 } from './evidence.ts'
+import { withHealHints } from './heal-hints.ts'
 import type { Observe } from './observe.ts'
 import { inSteps } from './probes.ts'
 
@@ -36,8 +37,9 @@ export interface Monitor {
 type MonitorDeps = Readonly<{
   clock: Clock
   observers: () => ReadonlyArray<Observer>
-  /** Whether to observe although no caller asks. */
-  isNeeded: () => boolean
+  faults: () => ReadonlyArray<ActiveFault>
+  /** The services of one process cannot lose each other without an injected fault, so they need no rounds until there is one. */
+  isOneProcess: boolean
 }>
 
 type Round = Readonly<{ number: number; startMicros: number; diagnosis: Diagnosis }>
@@ -97,7 +99,10 @@ export const startMonitor = (deps: MonitorDeps): Monitor => {
     const services = await collect(deps, known).finally(() => (running -= 1))
     if (latest !== undefined && latest.number > number) return latest.diagnosis
     known = remember(known, services)
-    const diagnosis = diagnose({ ...known, services, nowMicros: startMicros, previous: latest?.diagnosis })
+    const diagnosis = withHealHints(
+      diagnose({ ...known, services, nowMicros: startMicros, previous: latest?.diagnosis }),
+      deps.faults(),
+    )
     const round = { number, startMicros, diagnosis }
     noteOutages(round)
     latest = round
@@ -106,7 +111,8 @@ export const startMonitor = (deps: MonitorDeps): Monitor => {
 
   const tick = (): void => {
     cancel = clock.after(PERIOD_MILLIS, tick)
-    if (running === 0 && (deps.isNeeded() || latest?.diagnosis.causes[0] !== undefined)) void runRound()
+    if (running === 0 && (!deps.isOneProcess || deps.faults().length > 0 || latest?.diagnosis.causes[0] !== undefined))
+      void runRound()
   }
   let cancel = clock.after(0, tick)
 

@@ -1,6 +1,6 @@
 import type { Diagnosis } from '@hsmlab/protocol/local'
 import { andList, type Evidence, type Finding, type ServiceEvidence } from './evidence.ts'
-import { inspectHint } from './process-findings.ts'
+import { reconnectHint } from './process-findings.ts'
 
 export type ServerView = Omit<Diagnosis['natsServers'][number], 'state' | 'sinceMicros'>
 
@@ -19,13 +19,14 @@ export const serverViews = ({ services, previous }: Evidence): ReadonlyArray<Ser
 }
 
 /** Only the name of a container has no port. */
-const hintFor = (names: ReadonlyArray<string>): string =>
-  inspectHint(
-    names.some((name) => name.includes(':')) ? undefined : names.length > 1 ? '' : names[0],
-    `Check that nats-server runs at ${andList(names)}, and is not paused.`,
-  ).trim()
+const isContainer = (server: string): boolean => !server.includes(':')
 
-/** Finds the NATS servers that are at fault. A service that reaches no server is no witness against any single one. */
+const hintFor = (servers: ReadonlyArray<string>): string =>
+  servers.every(isContainer)
+    ? 'Look for a stopped or paused container: docker compose ps --all'
+    : `Check that nats-server runs at ${andList(servers)}, and is not paused.`
+
+/** Finds the NATS servers that are at fault. A service that reaches no server cannot show that a single one is silent. */
 export const serverFindings = (servers: ReadonlyArray<ServerView>): ReadonlyArray<Finding> => {
   const witnesses = new Set(servers.flatMap(({ reachedBy }) => reachedBy))
   const missed = servers.filter(({ missedBy }) => missedBy.length > 0).map(({ name }) => name)
@@ -41,12 +42,12 @@ export const serverFindings = (servers: ReadonlyArray<ServerView>): ReadonlyArra
     const cause = (predicate: string, detail: string): NonNullable<Finding['cause']> => ({
       summary: `NATS server ${name} ${predicate}`,
       text: `The NATS server ${name} ${predicate}${detail}`,
-      fix: hintFor(components),
+      fix: reachedBy.length === 0 ? hintFor(components) : reconnectHint(isContainer(name) ? name : undefined),
     })
     if (reachedBy.length === 0 && against.length === 0) return [{ components, state: 'unknown' }]
     if (reachedBy.length === 0)
       return [{ components, state: 'silent', cause: cause('does not answer', ' any service.') }]
-    if (reachedBy.length > 1 || against.length < 2) return []
+    if (reachedBy.length > 1 || missedBy.length < 3) return []
     return [{ components, state: 'cut-off', cause: cause('is cut off', `: only ${andList(reachedBy)} reaches it.`) }]
   })
 }
@@ -70,6 +71,6 @@ export const connectionFindings = (
     const isCutOff = !reached.some(isWorking)
     const summary = `${name} is ${isCutOff ? '' : 'partly '}cut off from NATS`
     const text = `${summary}: it cannot reach ${andList(missed)}, which other services reach.`
-    const fix = inspectHint(container, 'Check the network of its host, and read its log: hsmlab logs')
+    const fix = reconnectHint(container)
     return [{ components, state: isCutOff ? 'cut-off' : 'impaired', cause: { summary, text, fix } }]
   })

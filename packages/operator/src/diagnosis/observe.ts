@@ -26,7 +26,11 @@ export type Vantage = Readonly<{
 }>
 
 /** The bus of a service in its own process. */
-export type NetworkBus = Bus & Readonly<{ probeServers: () => Promise<ReadonlyArray<NatsConnection>> }>
+export type NetworkBus = Bus &
+  Readonly<{
+    probeServers: () => Promise<ReadonlyArray<NatsConnection>>
+    lostNetworks?: (() => ReadonlyArray<string>) | undefined
+  }>
 
 export type Observe = ServiceApi<ObserveMethods>['observe']
 
@@ -87,7 +91,7 @@ export const observeHandler = (
   // Forwarded calls bypass injected network faults.
   const probeForwarding = apis.region && network && probeOn(network)
   return async (params) => {
-    const isPaused = vantage.gate.isClosed()
+    const [isPaused, facts] = [vantage.gate.isClosed(), vantage.facts?.()]
     const [own, probes, nats, forwarding] = await Promise.all([
       ownFacts(apis),
       isPaused ? [] : Promise.all(targetsOf(apis, params).map(probe)),
@@ -95,7 +99,12 @@ export const observeHandler = (
       probeForwarding && Promise.all(FORWARDED.map(probeForwarding)),
     ])
     if (E.isLeft(own)) return own
-    const ofNetwork = { ...(nats && { nats }), ...(forwarding && { forwarding }) }
-    return E.right({ isPaused, probes, ...own.right, ...vantage.facts?.(), ...ofNetwork })
+    const lostNetworks = network?.lostNetworks?.()
+    const ofNetwork = {
+      ...(lostNetworks && { lostNetworks }),
+      ...(nats && { nats }),
+      ...(forwarding && { forwarding }),
+    }
+    return E.right({ isPaused, probes, ...own.right, ...facts, ...ofNetwork })
   }
 }

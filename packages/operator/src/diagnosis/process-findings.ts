@@ -8,11 +8,11 @@ import {
   type ServiceEvidence,
 } from './evidence.ts'
 
-/** The hint for a container that does not answer, or else `otherwise`. */
-export const inspectHint = (container: string | undefined, otherwise: string): string =>
+/** The fix for a component that has lost a network. */
+export const reconnectHint = (container: string | undefined): string =>
   container === undefined
-    ? otherwise
-    : `Look for a stopped, paused or disconnected container: docker compose ps --all ${container}`
+    ? 'Check the network and the firewall of its host.'
+    : `Check the networks of the container ${container}, and restore a missing one with docker network connect.`
 
 const SEE_LOG = 'Check its process, and read its log: hsmlab logs'
 
@@ -30,10 +30,17 @@ const ofService = (evidence: Evidence, service: ServiceEvidence): ReadonlyArray<
     const summary = `${name} ${predicate}`
     return [{ components: [name], state, cause: { summary, text: `${summary}${detail}`, ...(fix && { fix }) } }]
   }
+  if (observation?.isOff === true) return found('down', 'is down', ': its zone has no power.')
   if (observation !== undefined) return observation.isPaused ? found('paused', 'is paused', '.') : []
-  const inspect = inspectHint(container, SEE_LOG)
+  const inspect =
+    container === undefined ? SEE_LOG : `Check the state of its container: docker compose ps --all ${container}`
   if (answersOthers(evidence, service))
-    return found('impaired', 'does not answer the operator', ', but it answers other services.', inspect)
+    return found(
+      'impaired',
+      'does not answer the operator',
+      ', but it answers other services.',
+      reconnectHint(container),
+    )
   switch (link) {
     case 'closed':
       return found(
@@ -59,10 +66,7 @@ export const processFindings = (evidence: Evidence): ReadonlyArray<Finding> => {
   const cause = {
     summary: 'the operator reaches no service',
     text: 'The operator reaches no service. Either it is cut off, or all services are paused or overloaded.',
-    fix: inspectHint(
-      linked.some(({ container }) => container) ? 'operator' : undefined,
-      'Check the network of its host.',
-    ),
+    fix: reconnectHint(linked.some(({ container }) => container) ? 'operator' : undefined),
   }
   return [
     { components: ['operator'], state: 'cut-off', cause },
@@ -79,10 +83,23 @@ export const logFindings = ({ services }: Evidence): ReadonlyArray<Finding> =>
     return failingLogs.length === 0 ? [] : [{ components: [name], state: 'impaired', cause }]
   })
 
+/** Finds the containers that have left a network, although no probe shows it. */
+export const lostNetworkFindings = (
+  { services }: Evidence,
+  isExplained: (name: string) => boolean,
+): ReadonlyArray<Finding> =>
+  services.flatMap(({ name, container, observation: { lostNetworks = [] } = {} }) => {
+    if (lostNetworks.length === 0 || isExplained(name)) return []
+    const summary = `${name} has lost a network`
+    const cause = { summary, text: `${summary}: ${andList(lostNetworks)}.`, fix: reconnectHint(container) }
+    return [{ components: [name], state: 'impaired', cause }]
+  })
+
 /** Finds the HSMs that their nodes report as stopped, or as still joining. */
 export const deviceFindings = ({ services, hsms }: Evidence): ReadonlyArray<Finding> =>
   hsms.flatMap((hsm): ReadonlyArray<Finding> => {
-    if (nodeOf(services, hsm)?.observation === undefined) return []
+    const ofNode = nodeOf(services, hsm)?.observation
+    if (ofNode === undefined || ofNode.isOff === true) return []
     const [components, description] = [[hsm.hsmId], descriptionOf(services, hsm)]
     if (description && isRunning(description))
       return description.activated && description.condition !== 'serving' ? [{ components, state: 'waiting' }] : []

@@ -33,7 +33,7 @@ export const CAPABILITY_TITLES = {
   manageClusters: 'Call CloudHSM, EC2 and RAM',
 } as const
 
-/** `verdict` says whether the components that such a call needs can be reached. `limit` explains `partly`. */
+/** `verdict` says whether the components that such a call needs can be reached. `limit` has the details. */
 export const Capability = struct(
   { name: t.keyof(CAPABILITY_TITLES), verdict: t.keyof({ yes: null, partly: null, no: null, unknown: null }) },
   { limit: t.string },

@@ -34,8 +34,12 @@ export const Observation = struct(
     nats: t.readonlyArray(NatsConnection),
     /** Its own logs that are damaged or cannot be written. */
     failingLogs: t.readonlyArray(t.string),
+    /** From a container: the subnets that it has left since its start. */
+    lostNetworks: t.readonlyArray(t.string),
     /** From an HSM node. */
     hsms: t.readonlyArray(HsmDescription),
+    /** From an HSM node whose zone has lost its simulated power. */
+    isOff: t.boolean,
     /** From the controller. */
     expectedHsms: t.readonlyArray(ExpectedHsm),
     /** From the audit sink: the number of records that it has read from each HSM's log. */

@@ -1,0 +1,179 @@
+import test from 'ava'
+import type { AvailabilityZone } from '@hsmlab/domain'
+import type { HsmDescription } from '@hsmlab/protocol'
+import type { Diagnosis, ExpectedHsm, Observation } from '@hsmlab/protocol/local'
+import { diagnose } from '../../src/diagnosis/diagnose.ts'
+import { type LastKnown, type LinkState, remember, type ServiceEvidence } from '../../src/diagnosis/evidence.ts'
+
+const ZONES = ['a', 'b', 'c']
+const NODES = ZONES.map((zone) => `hsm-node-${zone}`)
+const NAMES = [...NODES, 'controller', 'audit-sink', 'region', 'client-proxy']
+const HSMS = ZONES.map((zone) => ({ hsmId: `hsm-${zone}`, availabilityZone: zone, clusterId: 'one' }) as ExpectedHsm)
+
+type World = Readonly<{
+  /** Matches `FROM TO` for each probe or ping that is not answered. */
+  fails?: RegExp
+  blocked?: RegExp
+  /** The services that do not answer the operator. */
+  links?: Readonly<Record<string, LinkState>>
+  facts?: Readonly<Record<string, Partial<Observation>>>
+  seconds?: number
+}>
+
+const described = (hsm: ExpectedHsm | undefined, more = {}) =>
+  ({ ...hsm, condition: 'serving', activated: true, position: 10, ...more }) as unknown as HsmDescription
+
+const evidenceOf = (name: string, { fails, blocked, links = {}, facts = {} }: World): ServiceEvidence => {
+  const zone = ZONES[NODES.indexOf(name)] as AvailabilityZone | undefined
+  const others = HSMS.filter((hsm) => hsm.availabilityZone !== zone).map(({ hsmId }) => hsmId)
+  const targets = name === 'controller' ? NODES : [...(zone ? [] : ['controller']), ...others]
+  const answers = (target: string) => fails?.test(`${name} ${target}`) !== true
+  const observation: Observation = {
+    isPaused: false,
+    probes: targets.map((target) => ({
+      target,
+      result: blocked?.test(`${name} ${target}`) ? 'blocked' : answers(target) ? 'answered' : 'unanswered',
+    })),
+    nats: ZONES.map((each) => ({ server: `nats-${each}`, isConnected: answers(`nats-${each}`) })),
+    ...(zone && { hsms: [described(HSMS[NODES.indexOf(name)])] }),
+    ...(name === 'controller' && { expectedHsms: HSMS }),
+    ...(name === 'audit-sink' && { auditPositions: { 'hsm-a': 10, 'hsm-b': 7, 'hsm-c': 10 } }),
+    ...facts[name],
+  }
+  const link = links[name]
+  return {
+    name,
+    kind: zone ? 'hsm-node' : name,
+    zone,
+    link: link ?? 'open',
+    observation: link ? undefined : observation,
+  }
+}
+
+/** The diagnosis after one round for each world. */
+const after = (...worlds: ReadonlyArray<World>): Diagnosis => {
+  let known: LastKnown = { hsms: [] }
+  let previous: Diagnosis | undefined
+  for (const [at, world] of worlds.entries()) {
+    const services = NAMES.map((name) => evidenceOf(name, world))
+    known = remember(known, services)
+    previous = diagnose({ ...known, services, previous, nowMicros: (world.seconds ?? at) * 1e6 })
+  }
+  return previous as Diagnosis
+}
+
+const summaries = ({ causes }: Diagnosis) => causes.map(({ summary }) => summary)
+const verdicts = ({ capabilities }: Diagnosis) => capabilities.map(({ verdict }) => verdict).join(' ')
+const ZONE_A_IS_GONE = / hsm-(node-)?a$/
+
+const CAUSES: ReadonlyArray<readonly [string, World, ...string[]]> = [
+  ['a healthy instance has no cause', {}],
+  ['a dead NATS is the only cause of all failed probes', { fails: /./ }, 'NATS does not answer'],
+  [
+    'a service that only the operator misses is not down',
+    { links: { 'hsm-node-a': 'closed' } },
+    'hsm-node-a does not answer the operator',
+  ],
+  [
+    'a zone without power is no fault of the controller',
+    { fails: ZONE_A_IS_GONE, facts: { 'hsm-node-a': { isOff: true, hsms: [] } } },
+    'hsm-node-a is down',
+  ],
+  [
+    'a stopped HSM is blamed, and not its node',
+    { fails: / hsm-a$/, facts: { 'hsm-node-a': { hsms: [] } } },
+    'hsm-a in a is down',
+  ],
+  ['an HSM that answers no service is blamed, and not its callers', { fails: / hsm-a$/ }, 'hsm-a in a does not answer'],
+  ['a single broken path names both ends', { fails: /^client-proxy hsm-b/ }, 'client-proxy gets no answer from hsm-b'],
+  [
+    'a node that reaches only its own NATS server is partly cut off',
+    { fails: /^hsm-node-a nats-[bc]/ },
+    'hsm-node-a is partly cut off from NATS',
+  ],
+  [
+    'a partition blames its smaller side',
+    { fails: /^hsm-node-[ab] hsm-c|^(?!hsm-node-[ab]).* hsm-(node-)?[ab]$/ },
+    'hsm-node-a and hsm-node-b are cut off',
+  ],
+  ['security groups are no fault of the HSMs', { blocked: /^client-proxy hsm/ }, 'client-proxy may reach no HSM'],
+  [
+    'a service reports its own full disk',
+    { facts: { 'audit-sink': { failingLogs: ['audit'] } } },
+    'audit-sink cannot write a log',
+  ],
+  [
+    'a container reports the loss of a network that only programs use',
+    { facts: { region: { lostNetworks: ['172.18.0.0/16'] } } },
+    'region has lost a network',
+  ],
+]
+for (const [title, world, ...expected] of CAUSES) test(title, (t) => t.deepEqual(summaries(after({}, world)), expected))
+
+test('an operator that reaches no service calls everything unknown', (t) => {
+  const seen = after({}, { links: Object.fromEntries(NAMES.map((name) => [name, 'open'])) })
+  t.deepEqual(summaries(seen), ['the operator reaches no service'])
+  t.true([...seen.services, ...seen.natsServers, ...seen.hsms].every(({ state }) => state === 'unknown'))
+  t.is(verdicts(seen), 'unknown unknown unknown unknown unknown unknown')
+})
+
+test('the HSM of a silent node is unknown, and that of an ended node is down', (t) => {
+  const stateWith = (link: LinkState) =>
+    after({}, { fails: ZONE_A_IS_GONE, links: { 'hsm-node-a': link } }).hsms[0]?.state
+  t.deepEqual([stateWith('open'), stateWith('never-opened'), stateWith('closed')], ['unknown', 'unknown', 'down'])
+})
+
+test('an operator that has never reached the controller learns the HSMs from their nodes', (t) => {
+  t.regex(verdicts(after({ fails: / controller$/, links: { controller: 'never-opened' } })), /^yes yes yes yes yes/)
+})
+
+test('a joining HSM does not count as an HSM that programs can use', (t) => {
+  const joining = (at: number) => ({ hsms: [described(HSMS[at], { condition: 'joining' })] })
+  t.is(
+    verdicts(after({ facts: { 'hsm-node-a': joining(0), 'hsm-node-b': joining(1) } })),
+    'partly partly yes no yes yes',
+  )
+})
+
+test('the limit of a capability names the affected cluster', (t) => {
+  const expectedHsms = HSMS.map((hsm, at) => (at === 0 ? ({ ...hsm, clusterId: 'two' } as ExpectedHsm) : hsm))
+  t.like(after({ fails: / hsm-a$/, facts: { controller: { expectedHsms } } }).capabilities[0], {
+    verdict: 'partly',
+    limit: 'two: Calls fail.',
+  })
+})
+
+test('an HSM is not blamed while its node moves to another NATS server, but afterwards it is', (t) => {
+  const world = { fails: / (nats|hsm)-a$/ }
+  t.deepEqual(summaries(after({}, world)), ['NATS server nats-a does not answer'])
+  t.is(summaries(after({}, world, { ...world, seconds: 10 }))[1], 'hsm-a in a does not answer')
+})
+
+test('a service is not blamed while it reconnects to a restarted NATS, but afterwards it is', (t) => {
+  const [dead, slow] = [{ fails: /./ }, { fails: /^region/ }]
+  t.deepEqual(summaries(after(dead, slow, slow)), ['services are reconnecting to NATS'])
+  t.deepEqual(summaries(after(dead, slow, { ...slow, seconds: 20 })), ['region is cut off from NATS'])
+  t.deepEqual(summaries(after(dead, {}, slow)), ['region is cut off from NATS'])
+})
+
+test('probes that were sent just before their target came back blame no caller', (t) => {
+  t.deepEqual(summaries(after({ fails: /controller/ }, { fails: /^region controller/ })), [])
+})
+
+test('a state keeps the time of its first observation', (t) => {
+  const down = { links: { region: 'closed' } } as const
+  t.deepEqual(
+    after({}, {}, down, down).services.map(({ sinceMicros }) => sinceMicros / 1e6),
+    [0, 0, 0, 0, 0, 2, 0],
+  )
+})
+
+test("the audit sink's lag is exact, estimated from its last answer, or unknown", (t) => {
+  const away = {
+    links: { 'audit-sink': 'closed' },
+    facts: { 'hsm-node-a': { hsms: [described(HSMS[0], { position: 15 })] } },
+  } as const
+  t.deepEqual(after({}).auditLag, { records: 3, isEstimate: false })
+  t.deepEqual(after({}, away).auditLag, { records: 8, isEstimate: true })
+  t.is(after(away).auditLag, undefined)
+})
