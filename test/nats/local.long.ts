@@ -24,7 +24,7 @@ const startLocal = async (t: ExecutionContext): Promise<PermanentInstance | unde
 
 const accessFile = ({ data }: Home): string => join(data, 'jetstream/local/access.json')
 const accessOf = async (home: Home) =>
-  JSON.parse(await readFile(accessFile(home), 'utf8')) as Readonly<{ client: number; nkeySeed: string }>
+  JSON.parse(await readFile(accessFile(home), 'utf8')) as Readonly<{ client: number; token: string }>
 
 const serversOf = async ({ ready }: Running): Promise<ReadonlyArray<number>> =>
   [...(await childrenOf(ready.pid))].flatMap(([pid, command]) => (command.includes('--store_dir') ? [pid] : []))
@@ -35,7 +35,7 @@ test.serial(
     const instance = await startLocal(t)
     const programs = instance && systemPrograms(t, instance)
     if (instance === undefined || programs === undefined) return
-    const { client, nkeySeed } = await accessOf(instance)
+    const { client, token } = await accessOf(instance)
     await t.throwsAsync(bareClient({ servers: [`nats://127.0.0.1:${client}`] }), { message: /Authorization/i })
     t.is((await stat(accessFile(instance))).mode & 0o777, 0o600)
 
@@ -57,7 +57,7 @@ test.serial(
     const files = ['hsmlab.log', ...(await readdir(join(instance.data, 'log'))).map((name) => `log/${name}`)]
     const logs = await Promise.all(files.map((name) => readFile(join(instance.data, name), 'utf8')))
     t.regex(logs.join(), /Listening for client connections on 127\.0\.0\.1:/)
-    t.false([...logs, ...children.values(), ...Object.values(instance.said())].join().includes(nkeySeed))
+    t.false([...logs, ...children.values(), ...Object.values(instance.said())].join().includes(token))
   },
 )
 
@@ -106,6 +106,6 @@ test.serial('keys outlast a change of mode, a damaged access file, and a save', 
   const copy = await makeHome(t)
   await up(t, copy, ...LOCAL, '--from', instance.file('state'))
   t.deepEqual((await labelsOf(copy)).toSorted(), ['embedded', 'local'])
-  t.false((await accessOf(copy)).nkeySeed === (await accessOf(instance)).nkeySeed)
+  t.false((await accessOf(copy)).token === (await accessOf(instance)).token)
   await auditIsComplete(t, copy)
 })

@@ -1,7 +1,7 @@
+import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { newNkeySeed, nkeyOf } from '@hsmlab/adapter-nats'
 import {
   freePort,
   isPortTaken,
@@ -20,33 +20,34 @@ import { type SupervisedProcess, supervisedProcess } from './supervised-process.
 /** The NATS servers of an instance. `server` is missing if the user runs them. */
 export type InstanceNats = Readonly<{ access: NatsAccess; server?: SupervisedProcess<void> }>
 
-/** The ports and the user's secret outlast a restart, because a service that has joined from another folder keeps using them. */
-const StoredAccess = t.type({ client: t.number, monitor: t.number, nkeySeed: t.string })
+/** The ports and the token outlast a restart, because a service that has joined from another folder keeps using them. */
+const StoredAccess = t.type({ client: t.number, monitor: t.number, token: t.string })
 type StoredAccess = t.TypeOf<typeof StoredAccess>
 
 const newAccess = async (): Promise<StoredAccess> => ({
   client: await freePort(),
   monitor: await freePort(),
-  nkeySeed: newNkeySeed(),
+  // An nkey's signature costs each service a tenth of a processor second, which counts against its connection timeout.
+  token: randomBytes(32).toString('hex'),
 })
 
 /** Returns `undefined` if the file is missing or damaged. */
 const readAccess = async (path: string): Promise<StoredAccess | undefined> => {
   const text = (await readFileIfAny(path)) ?? ''
   const stored = unlessThrown(() => decodeJson(StoredAccess, text))
-  return stored && unlessThrown(() => nkeyOf(stored.nkeySeed)) !== undefined ? stored : undefined
+  return stored && /^[\da-f]{64}$/.test(stored.token) ? stored : undefined
 }
 
-const accessOf = ({ client, monitor, nkeySeed }: StoredAccess): NatsAccess => ({
+const accessOf = ({ client, monitor, token }: StoredAccess): NatsAccess => ({
   servers: [`nats://127.0.0.1:${client}`],
   monitors: [`http://127.0.0.1:${monitor}`],
-  nkeySeed,
+  token,
 })
 
 /** The default timeout for a login is two seconds, which a starting service can miss on a busy machine. */
 const configurationOf = (stored: StoredAccess): string =>
   natsServerConfiguration(stored, {
-    configuration: `server_name: nats\nauthorization { timeout: 30, users: [{ nkey: ${nkeyOf(stored.nkeySeed)} }] }`,
+    configuration: `server_name: nats\nauthorization { timeout: 30, token: "${stored.token}" }`,
   })
 
 /** Starts the server of `--nats local`. The caller must hold the data folder `root`. */
