@@ -28,3 +28,15 @@ export const start = async (t: ExecutionContext, ...args: ReadonlyArray<string>)
     trustAnchor: await readFile(join(home.data, 'customerCA.crt'), 'utf8'),
   }
 }
+
+/** Encrypts with `alias/hsmlab`, and creates and uses another key in its key store. No call is retried. */
+export const usesKeyStore = async (t: ExecutionContext, endpoint: string): Promise<void> => {
+  const client = checkedClient(t, endpoint, undefined)
+  const Plaintext = Uint8Array.of(1, 2, 3)
+  await client.send(new kms.EncryptCommand({ KeyId: 'alias/hsmlab', Plaintext }))
+  const { CustomKeyStores } = await client.send(new kms.DescribeCustomKeyStoresCommand({}))
+  const CustomKeyStoreId = CustomKeyStores?.[0]?.CustomKeyStoreId
+  const { KeyMetadata } = await client.send(new kms.CreateKeyCommand({ Origin: 'AWS_CLOUDHSM', CustomKeyStoreId }))
+  const { CiphertextBlob } = await client.send(new kms.EncryptCommand({ KeyId: KeyMetadata?.KeyId, Plaintext }))
+  t.deepEqual((await client.send(new kms.DecryptCommand({ CiphertextBlob }))).Plaintext, Plaintext)
+}

@@ -46,7 +46,7 @@ export const auditIsComplete = async (t: ExecutionContext, { hsmlab }: Home): Pr
 }
 
 /** `pkcs11-tool` signs with the pair of that id, and plain OpenSSL verifies with the exported public key. */
-export const signsAndVerifies = async (t: ExecutionContext, instance: NatsInstance, programs: Programs, id: string) => {
+export const signsAndVerifies = async (t: ExecutionContext, instance: Home, programs: Programs, id: string) => {
   const { asUser, openssl, seen, exportKey } = programs
   await writeFile(instance.file('message'), randomBytes(1000))
   await openssl('dgst', '-sha256', '-binary', '-out', seen('digest'), seen('message'))

@@ -32,11 +32,11 @@ export const servicesOf = async (parent: number | undefined): Promise<ReadonlyMa
   return services
 }
 
-/** Sends SIGKILL to one service, and resolves when a new process has replaced it. */
-export const killService = async (parent: number | undefined, name: string): Promise<void> => {
+/** Sends a signal to one service, and resolves when a new process has replaced it. */
+export const killService = async (parent: number | undefined, name: string, signal = 'SIGKILL'): Promise<void> => {
   const killed = (await servicesOf(parent)).get(name)
   if (killed === undefined) throw new Error(`there is no ${name}`)
-  process.kill(killed, 'SIGKILL')
+  process.kill(killed, signal)
   await until(
     async () => (await servicesOf(parent)).get(name),
     (pid) => pid !== undefined && pid !== killed,

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { NATS_SERVER_HINT } from '@hsmlab/adapter-nats/server'
 import { findNatsServer, type NatsServer, startNatsCluster } from '@hsmlab/adapter-nats/testing'
 import { homeZonesOf } from '@hsmlab/domain/cluster'
 import { type AsyncResult, type Fault, faultArguments, type Problem } from '@hsmlab/protocol/local'
@@ -63,7 +64,7 @@ const around =
 export const startNatsServers = async (): Promise<E.Either<Problem, NatsServers>> => {
   const binary = findNatsServer()
   if (binary === undefined) {
-    return E.left({ code: 'NoNatsServer', message: 'Install nats-server 2.10.23 or newer: the scenario needs it' })
+    return E.left({ code: 'NoNatsServer', message: `The scenario needs a NATS server. ${NATS_SERVER_HINT}` })
   }
   const servers = await startNatsCluster(binary)
   return E.right({
