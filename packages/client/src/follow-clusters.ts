@@ -58,13 +58,16 @@ const SILENT_WAIT_MILLIS = 50
 /** The shortest interval between polls that bring no change. */
 const POLL_MILLIS_MIN = 200
 
-/** Leaves out all entries that the controller has not signed. Entries that `before` has are not verified again. */
+/**
+ * Leaves out all entries that the controller has not signed. A response with such an entry removes nothing from `before`, and is
+ * `undefined` if no cluster remains. Documents that `before` has are not verified again.
+ */
 const verifiedList = (
   engine: Primitives,
   controllerKey: Uint8Array,
   { memberships, trustAnchors = [], subnets = [] }: ClusterMemberships,
   { before, isStored }: Readonly<{ before: ClusterList | undefined; isStored: boolean }>,
-): ClusterList => {
+): ClusterList | undefined => {
   const byDocument = new Map([...(before?.clusters.values() ?? [])].map((known) => [known.signed.document, known]))
   const anchors = trustAnchors.filter(({ clusterId, certificate, signature }) =>
     engine.ed25519.verify(controllerKey, trustAnchorStatement(clusterId, certificate), fromBase64(signature)),
@@ -78,10 +81,14 @@ const verifiedList = (
     const known = before?.clusters.get(clusterId)
     const isOutdated = known !== undefined && !known.isStored && known.membership.version > version
     const newest = isOutdated ? known : (same ?? { membership: verified.right, signed: received })
-    const trustAnchor = anchors.find((anchor) => anchor.clusterId === clusterId) ?? known?.trustAnchor
+    const keepsAnchor = known?.isStored === false || anchors.length < trustAnchors.length
+    const trustAnchor =
+      anchors.find((anchor) => anchor.clusterId === clusterId) ?? (keepsAnchor ? known?.trustAnchor : undefined)
     clusters.set(clusterId, { ...newest, trustAnchor, isStored })
   }
-  return { clusters, subnets }
+  if (clusters.size === memberships.length) return { clusters, subnets }
+  const merged = new Map([...(before?.clusters ?? []), ...clusters])
+  return merged.size === 0 ? undefined : { clusters: merged, subnets }
 }
 
 const textOf = ({ clusters, subnets }: ClusterList): string => {
@@ -122,8 +129,10 @@ export const followClusters = (env: FollowerEnv, controllerKey: Uint8Array): Clu
     if (answer === undefined) return
     const isOvertaken = position !== positionBefore && (answer.position ?? 0) < (position ?? 0)
     if (isOvertaken) return
+    const next = verifiedList(engine, controllerKey, answer, { before: list, isStored: false })
+    if (next === undefined) return
     position = answer.position
-    update(verifiedList(engine, controllerKey, answer, { before: list, isStored: false }))
+    update(next)
   }
 
   const follow = async (): Promise<void> => {

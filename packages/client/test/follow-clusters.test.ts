@@ -76,6 +76,14 @@ test('a late response does not bring back a deleted cluster', async (t) => {
   t.deepEqual(versions(), [])
 })
 
+test('a response that was altered on its way erases no stored cluster', async (t) => {
+  const { clock, controller, versions, restartWithHangingController } = await setUp(signed(A, 1))
+  controller.memberships = [{ ...signed(A, 1), document: signed(A, 2).document }]
+  await clock.advance(500)
+  restartWithHangingController()
+  t.deepEqual(versions(), [[A, 1]])
+})
+
 test('stored memberships and CAs need the signature of the controller', async (t) => {
   const { lastKnown, follower, versions, restartWithHangingController } = await setUp(signed(A, 1), signed(B, 777))
   lastKnown.set('clusters', lastKnown.get('clusters')!.replace(':777', ':778').replace('"CA"', '"other CA"'))

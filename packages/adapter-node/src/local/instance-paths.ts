@@ -18,6 +18,8 @@ export const instancePaths = (dataDirectory: string) => {
     keyUses: join(root, 'key-uses'),
     /** While this file exists, a service may have records for this log in its memory. It holds the time of the service's start. */
     runMarker: (log: string) => join(root, runMarkerName(log)),
+    /** The controller's last responses to the client proxy and the region. */
+    lastKnown: join(root, 'last-known'),
     hardware: join(root, 'hardware'),
     pid: join(root, 'pid'),
     /** While this file exists, the running instance may have logs that are only in its memory. */

@@ -8,9 +8,6 @@ import { CHECKPOINT_FOLDER } from './checkpoint-stages.ts'
 /** `--from` unpacks a saved state here, and then moves it up. */
 export const RESTORE_DRAFT = 'restore.draft'
 
-/** The controller's last responses to the client proxy and the region. */
-export const LAST_KNOWN_FOLDER = 'last-known'
-
 /** The folders that hsmlab creates in a data folder. */
 const FOLDERS: ReadonlySet<string> = new Set([
   'audit',
@@ -27,7 +24,7 @@ const FOLDERS: ReadonlySet<string> = new Set([
   'key-uses',
   'keys',
   'keys.draft',
-  LAST_KNOWN_FOLDER,
+  'last-known',
   'log',
   RESTORE_DRAFT,
   'services',
@@ -54,7 +51,7 @@ const NOT_STATE: ReadonlySet<string> = new Set([
   'endpoint-ca',
   'jetstream',
   'keys.draft',
-  LAST_KNOWN_FOLDER,
+  'last-known',
   'log',
   RESTORE_DRAFT,
   'services',

@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, isSystemError, system, systemReason, takePidFile } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
-import { isState, LAST_KNOWN_FOLDER, PID_FILE, RESTORE_DRAFT } from '../data-folder/data-contents.ts'
+import { isState, PID_FILE, RESTORE_DRAFT } from '../data-folder/data-contents.ts'
 import { describeStartFailure } from '../start-failure.ts'
 import { unpack } from './unpack.ts'
 
@@ -69,7 +69,7 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
   if (refused !== undefined) return refused
   await movePaths(draft, manifest.right.dataDirectory, dataDirectory)
   if (!isTemporary) await syncAllIn(draft)
-  await rm(join(dataDirectory, LAST_KNOWN_FOLDER), { recursive: true, force: true })
+  await rm(instancePaths(dataDirectory).lastKnown, { recursive: true, force: true })
   // The keys are moved first, because a start that finds them detects every missing log.
   const others = (await readdir(draft)).filter((name) => isState(name) && name !== 'keys')
   for (const name of ['keys', ...others]) await system.files.rename(join(draft, name), join(dataDirectory, name))

@@ -13,7 +13,6 @@ import * as t from 'io-ts'
 import { system, systemReason } from '@hsmlab/adapter-node/local'
 import { type Base64, decodeJson, fromBase64 } from '@hsmlab/event-sourcing'
 import type { HasClock, HasLogger, LastKnown, Logger } from '@hsmlab/ports'
-import { LAST_KNOWN_FOLDER } from '../data-folder/data-contents.ts'
 import type { ServiceHost } from './open-service.ts'
 
 type Host = Pick<ServiceHost, 'paths' | 'isDiscarding'> & Readonly<{ env: HasClock & HasLogger }>
@@ -57,7 +56,7 @@ const remove = (path: string): boolean => E.isRight(attempt(() => unlinkSync(pat
 export const openLastKnown = ({ env, paths, isDiscarding }: Host, service: string, secret: Base64): LastKnownFile => {
   if (existsSync(paths.logsInMemory)) return { lastKnown: new Map<string, string>(), close: async () => undefined }
   const { clock, logger } = env
-  const path = join(paths.root, LAST_KNOWN_FOLDER, service)
+  const path = join(paths.lastKnown, service)
   const key = Buffer.from(hkdfSync('sha256', fromBase64(secret), '', 'hsmlab last known', KEY_BYTES))
   const mac: Mac = (text) => createHmac('sha256', key).update(text).digest('hex')
   const entries = readEntries(path, mac, logger)

@@ -263,7 +263,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'a proxy that keeps the memberships only in memory',
     promise: 'P18',
-    first: 1,
+    first: 2,
     mutant: {
       name: 'forget-the-clusters',
       module: 'client/src/follow-clusters.ts',
