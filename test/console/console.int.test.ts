@@ -5,12 +5,13 @@ import type { AddressInfo } from 'node:net'
 import { text as wholeText } from 'node:stream/consumers'
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
+import { type Diagnosis, InstanceStatus } from '@hsmlab/protocol/local'
 import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
 import { bin, type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { killGroup, launch } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
-import { openPage, shareBrowser } from './browser.ts'
+import { barriers, isTooWide, openPage, shareBrowser } from './browser.ts'
 
 const browserFor = shareBrowser(test)
 const owner = sharedOwner(test)
@@ -113,6 +114,60 @@ test.serial('a refused login is counted in the metrics, and listed with its fix'
     .waitFor()
   t.deepEqual(errors, [])
 })
+
+test.serial(
+  'seven services and three NATS servers fit one row, and the views name the cause of an outage',
+  async (t) => {
+    const browser = await browserFor(t)
+    if (browser === undefined) return
+    const status = await instance.status()
+    const { services, hsms } = status.diagnosis ?? t.fail()
+    const servers = ['nats-us-east-1a', 'nats-us-east-1b', 'nats-us-east-1c']
+    const [sinceMicros, missedBy] = [Date.now() * 1000 - 600e6, services.map(({ name }) => name)]
+    const nats = servers.map((server) => ({ server, isConnected: false }))
+    const cause = { components: servers, summary: 'NATS does not answer', text: 'NATS does not answer any service.' }
+    const diagnosis: Diagnosis = {
+      causes: [cause],
+      capabilities: [{ name: 'useHsmKeys', verdict: 'no' }],
+      services: missedBy.map((name) => ({ name, state: 'waiting', sinceMicros, nats })),
+      natsServers: servers.map((name) => ({ name, state: 'silent', sinceMicros, reachedBy: [], missedBy })),
+      hsms: hsms.map(({ hsmId }) => ({ hsmId, state: 'waiting' })),
+      auditLag: { records: 1234, isEstimate: true },
+    }
+    const refusal = {
+      atMicros: sinceMicros,
+      client: 'AWS',
+      call: 'kms:Encrypt',
+      code: 'Failed',
+      count: 1,
+      cause: 'No connection.',
+    }
+    const { page, errors } = await openPage(browser, 'about:blank', { width: 1366, height: 768 })
+    await page.route('**/door', (route) => {
+      const { id, method } = JSON.parse(route.request().postData() ?? '{}') as { id: number; method: string }
+      const lines = {
+        watch: [{ event: InstanceStatus.encode({ ...status, services: [], diagnosis }) }, { result: {} }],
+        refusals: [{ result: { refusals: [{ ...refusal, outages: [cause.text] }], silent: [], outages: [cause] } }],
+      }[method]
+      const body = lines?.map((line) => `${JSON.stringify({ id, ...line })}\n`).join('')
+      return body === undefined ? route.continue() : route.fulfill({ body })
+    })
+    await page.goto(instance.ready.console)
+    await page.getByRole('banner').getByText(cause.summary).waitFor()
+    await page.getByText('Outage: NATS does not answer. Fails: using HSM keys.').waitFor()
+    const row = page.getByRole('region', { name: 'Services' })
+    t.is((await row.innerText()).match(/waiting \d+ min\s+not connected/g)?.length, 7)
+    t.true(((await row.boundingBox()) ?? t.fail()).height < 60)
+    t.deepEqual(await barriers(page), [])
+    await page.setViewportSize({ width: 390, height: 844 })
+    t.false(await isTooWide(page))
+
+    await page.goto(new URL('#refusals', page.url()).href)
+    await page.getByRole('region', { name: 'Reason' }).getByText(`Outage: ${cause.text}`).waitFor()
+    await page.getByRole('listitem').getByText(cause.text).waitFor()
+    t.deepEqual(errors, [])
+  },
+)
 
 test.serial('HTML in a key label is shown as text', async (t) => {
   const browser = await browserFor(t)

@@ -74,7 +74,7 @@ test.serial('a visitor without a link sees a zone fail', async (t) => {
 /** The microsecond at which the controller noticed the lost zone: a click on the event writes it into the address. */
 const noticedAt = async (browser: Browser): Promise<string> => {
   const { page } = await openPage(browser, `${address}?seed=9&do=0.5s+kill-az+us-east-1b`)
-  await page.getByRole('button', { name: /as DEGRADED/ }).click()
+  await page.getByRole('button', { name: /The controller cannot reach or use/ }).click()
   await page.getByText('The cluster as it was.').waitFor()
   const { hash } = new URL(page.url())
   await page.close()

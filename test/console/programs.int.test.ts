@@ -34,6 +34,9 @@ test.serial('a laptop shows a healthy signer and a failing KMS client while a zo
   const programs = page.getByRole('region', { name: 'Programs' })
   await programs.getByText(/aws, root, \d+ calls, none failed/).waitFor()
   await page.getByText('No call fails.').waitFor()
+  await page.getByText('All services run in one process.').waitFor()
+  const top = async () => (await page.locator('.region').boundingBox())?.y ?? t.fail()
+  const healthyTop = await top()
   ask = () => kms.encrypt({ KeyId: 'alias/missing', Plaintext: Buffer.from('x') })
   const verdict = page.getByText(/calls failed in the last/)
   await programs.getByText('kms:Encrypt: NotFoundException').waitFor()
@@ -44,6 +47,11 @@ test.serial('a laptop shows a healthy signer and a failing KMS client while a zo
     .click()
   await page.getByRole('button', { name: /^Kill the zone/ }).click()
   await page.getByText('zone down').waitFor()
+  await page
+    .getByRole('banner')
+    .getByText(/us-east-1c is down/)
+    .waitFor()
+  t.is(await top(), healthyTop, 'the outage does not move the view')
   const frame = (await page.getByRole('main').boundingBox()) ?? t.fail()
   for (const part of [verdict, programs, page.getByRole('region', { name: 'us-east-1c', exact: true })]) {
     const { y, height } = (await part.boundingBox()) ?? t.fail()
@@ -62,4 +70,10 @@ test.serial('a laptop shows a healthy signer and a failing KMS client while a zo
     .getByText(/alias\/missing is not found/)
     .waitFor()
   t.deepEqual([await barriers(page), errors], [[], []])
+
+  await page.goto(new URL('#audit/records', page.url()).href)
+  await page.getByRole('cell', { name: 'CN_EXTRACT_MASKED_OBJECT_USER' }).first().waitFor()
+  t.false(
+    await page.evaluate("[...document.querySelectorAll('.list')].some((box) => box.scrollWidth > box.clientWidth)"),
+  )
 })

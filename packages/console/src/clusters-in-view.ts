@@ -1,5 +1,6 @@
 import { computed } from '@preact/signals'
 import type { HsmStatus } from '@hsmlab/protocol/local'
+import { clusterCondition, HSM_DOWN, type HsmCondition, hsmCondition } from './diagnosis-texts.ts'
 import { historyView } from './history/past.ts'
 import type { HistoryView } from './history/history-view.ts'
 import { status } from './live.ts'
@@ -7,12 +8,13 @@ import { faultsOf } from './faults-in-view.ts'
 import { isLive } from './time.ts'
 import { isInSelectedCluster } from './selected-cluster.ts'
 
-/** An HSM at the selected time. `condition` is its state as one word. Lag and digest are not available for past times. */
+/** An HSM at the selected time. Lag and digest are not available for past times. */
 export type DrawnHsm = Pick<
   HsmStatus,
   'hsmId' | 'availabilityZone' | 'eniIp' | 'keys' | 'position' | 'lag' | 'digest'
 > &
-  Readonly<{ condition: string; tone: '' | 'mid' | 'bad'; isAnswering: boolean; users?: number }>
+  HsmCondition &
+  Readonly<{ isZoneDown: boolean; users?: number }>
 
 export type DrawnZone = Readonly<{
   name: string
@@ -27,31 +29,25 @@ export type DrawnCluster = Readonly<
   }
 >
 
-const conditionOf = (
-  state: string,
-  chaos: HsmStatus['chaos'],
-  isAnswering: boolean,
-): Pick<DrawnHsm, 'condition' | 'tone' | 'isAnswering'> => {
-  const isDown = chaos === 'az-killed' || chaos === 'killed' || (!isAnswering && ['ACTIVE', 'DEGRADED'].includes(state))
-  if (isDown) return { condition: 'down', tone: 'bad', isAnswering: false }
-  return { condition: state, tone: state === 'ACTIVE' ? '' : 'mid', isAnswering }
-}
-
 type ReplayedCluster = HistoryView['clusters'][number]
 
-const hsmNow = (hsm: HsmStatus): DrawnHsm => ({
-  ...hsm,
-  ...conditionOf(hsm.state, hsm.chaos, hsm.digest !== undefined),
-})
+export const hsmNow = (hsm: HsmStatus): DrawnHsm => {
+  const diagnosis = status.value?.diagnosis
+  const node = diagnosis?.services.find(({ name }) => name === `hsm-node-${hsm.availabilityZone}`)
+  return { ...hsm, ...hsmCondition(hsm, diagnosis), isZoneDown: hsm.chaos === 'az-killed' || node?.state === 'down' }
+}
 
 const drawnHsmOfReplay = (hsm: ReplayedCluster['hsms'][number]): DrawnHsm => {
   const folded = historyView.value?.hsms.find(({ hsmId }) => hsmId === hsm.hsmId)
   const names = faultsOf(hsm).map(({ fault }) => fault.fault)
-  const chaos = names.includes('kill-az') ? 'az-killed' : names.includes('kill-hsm') ? 'killed' : 'none'
+  const isZoneDown = names.includes('kill-az')
+  const isActive = hsm.state === 'ACTIVE'
   return {
     ...hsm,
-    ...conditionOf(hsm.state, chaos, hsm.state === 'ACTIVE' || hsm.state === 'DEGRADED'),
-    isAnswering: chaos === 'none' && hsm.state === 'ACTIVE',
+    isZoneDown,
+    ...(isZoneDown || names.includes('kill-hsm')
+      ? HSM_DOWN
+      : { condition: hsm.state, tone: isActive ? '' : 'mid', isAnswering: isActive }),
     ...(folded && { keys: folded.keys, position: folded.records, users: folded.users }),
   }
 }
@@ -76,7 +72,13 @@ export const clustersInView = computed<ReadonlyArray<DrawnCluster> | undefined>(
     if (status.value?.controllerAway === true) return undefined
     return status.value?.clusters
       .filter(isInSelectedCluster)
-      .map((cluster) => drawn(cluster, cluster.availabilityZones, cluster.hsms.map(hsmNow)))
+      .map((cluster) =>
+        drawn(
+          { ...cluster, state: clusterCondition(cluster.state, cluster.hsms) },
+          cluster.availabilityZones,
+          cluster.hsms.map(hsmNow),
+        ),
+      )
   }
   return historyView.value?.clusters
     .filter(({ state }) => state !== 'DELETED')

@@ -21,15 +21,15 @@ export const holdersIn = (clusterId: string): ReadonlyArray<Holder> =>
 
 const unread = computed(() => holders.value.filter(isInSelectedCluster).filter(({ isUnread }) => isUnread))
 
-/** A sentence, with a leading space, about HSMs that have been powered off since the page was opened. */
+/** A sentence, with a leading space, about HSMs whose logs could not be read since the page was opened. */
 export const unreadText = computed(() => {
   const zones = [...new Set(unread.value.map(({ availabilityZone }) => availabilityZone))]
-  return zones.length === 0 ? '' : ` The log in ${zones.join(' and ')} can be read when its HSM is back.`
+  return zones.length === 0 ? '' : ` The log in ${zones.join(' and ')} could not be read yet.`
 })
 
 /** The history, for views of users and keys. It has failed if no HSM of the selected clusters could be read. */
 export const hsmHistory = computed<Loadable<HistoryView>>(() =>
   unread.value.length > 0 && unread.value.length === holders.value.filter(isInSelectedCluster).length
-    ? { _tag: 'failed', problem: `No HSM answers.${unreadText.value}` }
+    ? { _tag: 'failed', problem: `The state of the HSMs is unknown.${unreadText.value}` }
     : history.value,
 )

@@ -9,6 +9,17 @@ import { afterFailure, type Loadable, loadable, LOADING, valueOf } from './loada
 export const status = signal<InstanceStatus | undefined>(undefined)
 export const connection = signal<'connecting' | 'live' | 'lost' | 'refused'>('connecting')
 
+/** The current diagnosis, if it has found a cause. */
+export const outage = computed(() => {
+  const diagnosis = status.value?.diagnosis
+  return connection.value === 'live' && diagnosis?.causes[0] !== undefined ? diagnosis : undefined
+})
+
+/** Whether the status lacks the programs and the traffic of a client proxy. */
+export const isProxyUnchecked = computed(
+  () => status.value?.unchecked?.some(({ service }) => service.startsWith('client-proxy')) === true,
+)
+
 export type SomeFault = ActiveFault & Partial<EndedFault>
 
 /** The injected faults, both active and past, in the order in which they started. */
@@ -39,7 +50,7 @@ const watch = async (call: Call): Promise<LocalError | undefined> => {
 }
 
 const lookOnce = async (call: Call): Promise<LocalError | undefined> => {
-  const seen = await call('status', {})
+  const seen = await call('status', { diagnose: true })
   if (E.isLeft(seen)) return seen.left
   see(seen.right)
   return undefined

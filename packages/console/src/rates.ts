@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { type AwsProgram, binMillis, type HsmTraffic, type ProgramTraffic } from '@hsmlab/protocol/local'
-import { callsOf, connection, status } from './live.ts'
+import { callsOf, connection, isProxyUnchecked, status } from './live.ts'
 import { moment, readClock } from './time.ts'
 
 /** One second of an HSM's traffic. `medianMillis` is missing if there were no calls. */
@@ -44,7 +44,9 @@ const counters = (): ReadonlyMap<string, CallTotals> => {
   const { clusters = [], programs = [], awsPrograms = [] } = status.value ?? {}
   return new Map<string, CallTotals>([
     ...clusters.flatMap(({ hsms }) =>
-      hsms.map((hsm) => [hsm.hsmId, { ...callsOf(hsm), traffic: hsm.traffic }] as const),
+      hsms
+        .filter(({ traffic }) => traffic !== undefined || !isProxyUnchecked.value)
+        .map((hsm) => [hsm.hsmId, { ...callsOf(hsm), traffic: hsm.traffic }] as const),
     ),
     ...programs.map((program) => [nameOfPrograms(program), program] as const),
     ...awsPrograms.map(
@@ -71,15 +73,26 @@ const secondOf = (was: CallTotals, is: CallTotals, atMicros: number, seconds: nu
 /** The initial counters for a new HSM or program. */
 const NOTHING: CallTotals = { done: 0, failed: 0 }
 
+/** The services that did not report their counters. */
+const missingSources = (): string =>
+  (status.value?.unchecked ?? [])
+    .map(({ service }) => service)
+    .filter((service) => /^(client-proxy|region|controller)/.test(service))
+    .join()
+
 /** Compares the counters once a second. */
 export const measureRates = (): void => {
   let before: ReadonlyMap<string, CallTotals> = new Map()
   let beforeMicros = readClock()
+  let missingBefore = ''
   setInterval(() => {
     const atMicros = readClock()
     const seconds = (atMicros - beforeMicros) / 1e6
     if (seconds <= 0 || connection.value !== 'live') return
     const after = counters()
+    // A service that answers again brings back its totals, which are not the calls of one second.
+    if (missingSources() !== missingBefore) before = new Map()
+    missingBefore = missingSources()
     isMeasured.value = measuringSince.value !== undefined
     measuringSince.value ??= atMicros
     rates.value = new Map(

@@ -41,7 +41,7 @@ export const sentence = (what: NotableChange, labelOf: (handle: number) => strin
     case 'HsmReplaced':
       return `${what.hsmId} is being replaced`
     case 'HsmDegraded':
-      return `AWS reports ${what.hsmId} as DEGRADED`
+      return `The controller cannot reach or use ${what.hsmId}`
     case 'HsmRecovered':
       return `${what.hsmId} is ACTIVE again`
   }

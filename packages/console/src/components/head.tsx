@@ -8,9 +8,15 @@ import { Command } from './command.tsx'
 export const Head = ({
   title,
   command,
+  isOverview = false,
   children,
-}: Readonly<{ title: string; command: CommandView; children: ComponentChildren }>): JSX.Element => (
-  <div class="head">
+}: Readonly<{
+  title: string
+  command: CommandView
+  isOverview?: boolean
+  children: ComponentChildren
+}>): JSX.Element => (
+  <div class={isOverview ? 'head overview' : 'head'}>
     <div>
       <h1>
         {title} {moment.value !== undefined && <span class="moved">at {regionClock(moment.value)}</span>}

@@ -63,7 +63,7 @@ const Cells = ({ row, choose }: Readonly<{ row: AuditRow; choose: () => void }>)
         <NarrowCluster clusterId={clusterId} />
       </td>
       <td class="opt cut">{userName}</td>
-      {!hasSeveralClusters.value && <td class="opt cut action">{auditActionText(row)}</td>}
+      {!hasSeveralClusters.value && <td class="opt cut rest">{auditActionText(row)}</td>}
       <td class="opt cut">
         <Key row={row} />
       </td>

@@ -110,8 +110,7 @@ export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   return (
     <>
       <Head title="Metrics" command={METRICS}>
-        {answer &&
-          `One point for ${span(answer.periodSeconds * 1e6)}. In a gap, nothing was measured: the HSM or all of hsmlab was down.`}
+        {answer && `One point for ${span(answer.periodSeconds * 1e6)}. In a gap, nothing was measured.`}
         {problem !== undefined && `The charts cannot be read. ${problem}`}
         {answer === undefined && problem === undefined && 'Reading the history …'}
       </Head>

@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { hsmNow } from '../clusters-in-view.ts'
+import { healthOf } from '../diagnosis-texts.ts'
 import { PRINT_ADDRESS, UP } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { healProblem } from '../heal.ts'
@@ -38,15 +39,16 @@ const PROBLEMS = {
 
 /** The current health, shown in all views. Screen readers announce changes. */
 const Health = (): JSX.Element | undefined => {
-  if (connection.value !== 'live') return undefined
-  if (status.value?.controllerAway === true) return <span class="dot mid">controller down</span>
-  const hsms = status.value?.clusters.flatMap((cluster) => cluster.hsms) ?? []
-  if (hsms.length === 0) return undefined
-  const down = hsms.filter(({ digest }) => digest === undefined).length
-  const now = isLive.value ? '' : 'now: '
-  if (down === 0) return <span class="dot">{`${now}all HSMs answer`}</span>
+  if (connection.value !== 'live' || status.value === undefined) return undefined
+  const { diagnosis, clusters, controllerAway } = status.value
+  const health = healthOf(
+    diagnosis,
+    controllerAway === true ? undefined : clusters.flatMap(({ hsms }) => hsms.map(hsmNow)),
+  )
   return (
-    <span class={`dot ${down === hsms.length ? 'bad' : 'mid'}`}>{`${now}${groupedCountText(down, 'HSM')} down`}</span>
+    health && (
+      <span class={`dot ${health.tone}`} title={health.text}>{`${isLive.value ? '' : 'now: '}${health.text}`}</span>
+    )
   )
 }
 

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { connection } from '../live.ts'
+import { connection, isProxyUnchecked } from '../live.ts'
 import { Curve } from '../components/curve.tsx'
 import { nameOfPrograms } from '../rates.ts'
 import { hrefOf } from '../route.ts'
@@ -39,14 +39,16 @@ const OneKind = ({ program }: Readonly<{ program: ProgramsView }>): JSX.Element 
   )
 }
 
-const None = (): JSX.Element =>
-  isLive.value ? (
+const None = (): JSX.Element => {
+  if (!isLive.value) return <p class="f none">This page saw no program then. The logs keep no calls.</p>
+  if (isProxyUnchecked.value)
+    return <p class="f none">The programs are unknown without an answer from the client proxy.</p>
+  return (
     <p class="f none">
       No program is logged in. <a href={hrefOf('scenarios')}>Run a scenario</a> to see some at work.
     </p>
-  ) : (
-    <p class="f none">This page saw no program then. The logs keep no calls.</p>
   )
+}
 
 /** The programs of the client proxy, by kind and user. */
 export const Programs = (): JSX.Element => (

@@ -3,10 +3,11 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { groupedCountText } from '@hsmlab/event-sourcing'
-import type { Refusal } from '@hsmlab/protocol/local'
+import type { OutageCause, Refusal } from '@hsmlab/protocol/local'
 import { WHY } from '../commands.ts'
 import { keepPolling } from '../keep-polling.ts'
 import type { Call } from '../operator/http-calls.ts'
+import { Causes } from '../components/causes.tsx'
 import { Head } from '../components/head.tsx'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { isLive, viewedMicros } from '../time.ts'
@@ -22,12 +23,24 @@ type Row = Refusal & SearchableItem
 const rowOf = (refusal: Refusal): Row => {
   const { client, call, code, caller = '', resource = '', cause, program = '', keyLabel = '' } = refusal
   const id = [client, call, code, caller, resource, cause, program, keyLabel].join(' ')
-  return { ...refusal, id, text: id.toLowerCase() }
+  return { ...refusal, id, text: [id, ...(refusal.outages ?? [])].join(' ').toLowerCase() }
 }
 
 const HEADS = [{ text: 'Time' }, { text: 'Call' }, { text: 'Client', isOptional: true }, { text: 'Answer' }]
 
-const Reason = ({ call, code, count, caller, resource, cause, cure, program, keyLabel, faults }: Row): JSX.Element => (
+const Reason = ({
+  call,
+  code,
+  count,
+  caller,
+  resource,
+  cause,
+  cure,
+  program,
+  keyLabel,
+  faults,
+  outages,
+}: Row): JSX.Element => (
   <section class="card pane" aria-label="Reason">
     <h2>
       {call} <span class="f">{count === 1 ? code : `${code}, ${groupedCountText(count, 'time')}`}</span>
@@ -35,6 +48,7 @@ const Reason = ({ call, code, count, caller, resource, cause, cure, program, key
     <p class="bad">
       <WithKeyLinks text={cause} />
     </p>
+    {outages && <b class="bad">{`Outage: ${outages.join(' ')}`}</b>}
     {cure !== undefined && (
       <p>
         Fix: <WithKeyLinks text={cure} />
@@ -54,15 +68,17 @@ const Reason = ({ call, code, count, caller, resource, cause, cure, program, key
 /** The latest refused calls of programs and to the AWS endpoint, each with its cause and a fix. */
 export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const all = useSignal<Loadable<ReadonlyArray<Row>>>(LOADING)
+  const causes = useSignal<ReadonlyArray<OutageCause>>([])
   useEffect(
     () =>
       keepPolling(async () => {
         const answer = await call('refusals', {})
+        causes.value = E.isLeft(answer) ? [] : (answer.right.outages ?? [])
         if (E.isLeft(answer)) all.value = afterFailure(all.peek(), answer.left.message)
         else {
           const { refusals, silent } = answer.right
-          const problem = silent.map((service) => `The service ${service} does not answer.`).join(' ')
-          all.value = loadable(refusals.map(rowOf).reverse(), problem || undefined)
+          const problem = silent.length === 0 ? undefined : `There is no response from ${silent.join(', ')}.`
+          all.value = loadable(refusals.map(rowOf).reverse(), problem)
         }
         return POLL_MILLIS
       }),
@@ -74,6 +90,7 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
       <Head title="Refusals" command={WHY}>
         The latest refused calls since hsmlab started, each with its cause and a fix.
       </Head>
+      {causes.value.length > 0 && <Causes causes={causes.value} />}
       <SearchList
         items={rows}
         state={all.value}

@@ -1,4 +1,6 @@
 import type { JSX } from 'preact'
+import { STATE_LABELS } from '@hsmlab/protocol/local'
+import { toneOf } from '../diagnosis-texts.ts'
 import { makeCluster, STATUS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { status } from '../live.ts'
@@ -17,11 +19,12 @@ import { HsmCard } from './hsm-card.tsx'
 import { KeyStore, storesOf } from './key-stores.tsx'
 import { ProxyLink, StoreLink } from './link.tsx'
 import { NamedPrograms } from './named-programs.tsx'
+import { Outage } from './outage.tsx'
 import { Programs } from './programs.tsx'
+import { Services } from './services.tsx'
 import { Summary } from './summary.tsx'
 
-const isDown = (hsms: DrawnZone['hsms']): boolean =>
-  hsms.length > 0 && hsms.every(({ condition }) => condition === 'down')
+const isDown = (hsms: DrawnZone['hsms']): boolean => hsms.some(({ isZoneDown }) => isZoneDown)
 
 const Zone = ({
   zone: { name, subnet, hsms },
@@ -96,6 +99,18 @@ const NoCluster = (): JSX.Element => (
   </section>
 )
 
+/** The other services still observe the HSMs. */
+const WithoutController = (): JSX.Element => (
+  <section class="card pane" aria-label="HSMs">
+    <p class="f">The clusters cannot be shown without an answer from the controller.</p>
+    {status.value?.diagnosis?.hsms.map(({ hsmId, state }) => (
+      <p key={hsmId}>
+        <span class="m">{hsmId}</span> <span class={`dot ${toneOf(state)}`}>{STATE_LABELS[state]}</span>
+      </p>
+    ))}
+  </section>
+)
+
 const regionsOf = (clusters: ReadonlyArray<DrawnCluster>): string =>
   [...new Set(clusters.flatMap(({ zones }) => zones.map(({ name }) => name.slice(0, -1))))].join(', ') || 'Region'
 
@@ -104,17 +119,20 @@ export const Region = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const clusters = clustersInView.value
   return (
     <>
-      <Head title={regionsOf(clusters ?? [])} command={commandOfMoment(STATUS)}>
+      <Head title={regionsOf(clusters ?? [])} command={commandOfMoment(STATUS)} isOverview>
         <Summary />
       </Head>
+      <Services />
       <div class="region">
         <div>
           {clusters?.length === 0 ? isLive.value && <NoCluster /> : <Programs />}
+          {isLive.value && status.value?.controllerAway === true && <WithoutController />}
           {clusters?.map((cluster) => (
             <Cluster key={cluster.clusterId} cluster={cluster} call={call} />
           ))}
         </div>
         <aside>
+          <Outage />
           <NamedPrograms />
           <Faults call={call} />
           <Happened />

@@ -1,6 +1,8 @@
 import type { JSX } from 'preact'
 import { groupedCountText } from '@hsmlab/event-sourcing'
-import { connection, status } from '../live.ts'
+import type { Diagnosis } from '@hsmlab/protocol/local'
+import { answeringText, causesText, effectsOf, mayHoldUpCalls } from '../diagnosis-texts.ts'
+import { connection, isProxyUnchecked, outage, status } from '../live.ts'
 import { type DrawnCluster, clustersInView } from '../clusters-in-view.ts'
 import { programSeconds } from '../programs-in-view.ts'
 import { isLive } from '../time.ts'
@@ -9,18 +11,18 @@ import { isMeasured } from '../rates.ts'
 
 /** Several seconds are counted, so that occasional calls do not make the summary flicker. */
 const SECONDS_COUNTED = 5
+const CAUSES_MAX = 2
 
 /** The results as programs saw them. A request that the client proxy retried on another HSM does not count as failed. */
-const Outcome = (): JSX.Element => {
+const Outcome = (): JSX.Element | undefined => {
   if (!isMeasured.value) return <b>Measuring the calls …</b>
   const seconds = programSeconds.value.slice(-SECONDS_COUNTED)
   const failed = seconds.reduce((sum, second) => sum + second.failed, 0)
   if (failed > 0)
     return <b class="bad">{`${groupedCountText(failed, 'call')} failed in the last ${seconds.length} s.`}</b>
-  if (status.value?.unchecked?.some(({ service }) => service.startsWith('client-proxy')) === true)
-    return <b class="bad">A client proxy does not answer, so its programs are unknown.</b>
-  if (status.value?.awsPrograms === undefined)
-    return <b class="bad">The AWS endpoint does not answer, so its programs are unknown.</b>
+  if (outage.value && mayHoldUpCalls(outage.value)) return undefined
+  if (isProxyUnchecked.value) return <b>The calls through a client proxy could not be counted.</b>
+  if (status.value?.awsPrograms === undefined) return <b>The AWS calls could not be counted.</b>
   return <b>{seconds.some(({ calls }) => calls > 0) ? 'No call fails.' : 'No calls at the moment.'}</b>
 }
 
@@ -30,19 +32,38 @@ const Restarts = (): JSX.Element | null => {
   return blocked.length === 0 ? null : <b class="bad">{`${who} would not start again. `}</b>
 }
 
-const answeringText = (clusters: ReadonlyArray<DrawnCluster>): string => {
+const hsmsText = (clusters: ReadonlyArray<DrawnCluster>): string => {
   const hsms = clusters.flatMap((cluster) => cluster.hsms)
   if (hsms.length === 0) return 'There is no HSM.'
   const answering = hsms.filter(({ isAnswering }) => isAnswering).length
-  const part = `${answering} of ${groupedCountText(hsms.length, 'HSM')}`
-  if (!isLive.value) return `${part} ${answering === 1 ? 'was' : 'were'} ACTIVE.`
-  if (answering < 2) return `${part} ${answering === 1 ? 'answers' : 'answer'}.`
+  if (!isLive.value)
+    return `${answering} of ${groupedCountText(hsms.length, 'HSM')} ${answering === 1 ? 'was' : 'were'} ACTIVE.`
+  const part = answeringText(hsms)
+  // Several causes leave no room for the comparison of keys.
+  if (answering < 2 || (outage.value?.causes.length ?? 0) > 1) return `${part}.`
   const differ = clusters.some((each) => new Set(each.hsms.flatMap(({ digest }) => digest ?? [])).size > 1)
-  if (differ) return `${part} answer, and do not hold the same keys yet.`
-  return `${part} answer and hold the same keys${clusters.length > 1 ? ' within each cluster' : ''}.`
+  if (differ) return `${part}, and do not hold the same keys yet.`
+  return `${part} and hold the same keys${clusters.length > 1 ? ' within each cluster' : ''}.`
 }
 
-/** The state of the Region in one or two sentences. */
+/** A count of HSMs is left out if it would distract from the cause, or include HSMs whose state is open. */
+const isCountUseful = (clusters: ReadonlyArray<DrawnCluster>): boolean => {
+  const tones = new Set(clusters.flatMap(({ hsms }) => hsms.map(({ tone }) => tone)))
+  if (tones.has('low')) return false
+  return outage.value === undefined || tones.has('bad')
+}
+
+const Effects = ({ diagnosis }: Readonly<{ diagnosis: Diagnosis }>): JSX.Element => (
+  <span class="effects">
+    {effectsOf(diagnosis).map(({ label, calls }) => (
+      <span key={label}>
+        <b>{label}:</b> {calls}.{' '}
+      </span>
+    ))}
+  </span>
+)
+
+/** The state of the Region in a few sentences. An outage comes first, and its effect on programs gets a second line. */
 export const Summary = (): JSX.Element => {
   const clusters = clustersInView.value
   if (!isLive.value) {
@@ -52,16 +73,17 @@ export const Summary = (): JSX.Element => {
           {historyProblem.value === undefined ? 'Reading the logs …' : `Cannot read the logs. ${historyProblem.value}`}
         </>
       )
-    return <>The cluster as it was. {answeringText(clusters)} Nothing can be broken in the past.</>
+    return <>The cluster as it was. {hsmsText(clusters)} Nothing can be broken in the past.</>
   }
   if (connection.value !== 'live') return <>{status.value && 'This is the last known state.'}</>
-  if (clusters?.length === 0) return <>There is no cluster yet.</>
+  const diagnosis = outage.value
+  if (clusters?.length === 0 && diagnosis === undefined) return <>There is no cluster yet.</>
   return (
     <>
+      {diagnosis && <b class="bad">{`Outage: ${causesText(diagnosis, CAUSES_MAX)}. `}</b>}
       <Outcome /> <Restarts />
-      {clusters === undefined
-        ? 'The controller does not answer, so the clusters are unknown.'
-        : answeringText(clusters)}
+      {clusters && isCountUseful(clusters) && hsmsText(clusters)}
+      {diagnosis && <Effects diagnosis={diagnosis} />}
     </>
   )
 }

@@ -1,0 +1,120 @@
+/** Formats the operator's diagnosis. The console derives no causes of its own. */
+
+import { groupedCountText } from '@hsmlab/event-sourcing'
+import {
+  type Capability,
+  type ComponentState,
+  type Diagnosis,
+  type HsmStatus,
+  isAtFault,
+  type NatsConnection,
+  OUT_OF_CONTROLLERS_REACH,
+  STATE_LABELS,
+  VERDICT_LABELS,
+} from '@hsmlab/protocol/local'
+
+/** A CSS class of `.dot`: green, grey, amber or red. */
+export type Tone = '' | 'low' | 'mid' | 'bad'
+export type TonedText = Readonly<{ text: string; tone: Tone }>
+
+/** `condition` is the state on the HSM's card. */
+export type HsmCondition = Readonly<{ condition: string; tone: Tone; isAnswering: boolean }>
+
+type HsmReport = Pick<HsmStatus, 'hsmId' | 'state' | 'chaos' | 'stateMessage' | 'digest'>
+
+/** These names are shorter than the titles of `hsmlab status`, so that all of them fit on one line. */
+const CAPABILITY_NAMES: Readonly<Record<Capability['name'], string>> = {
+  useHsmKeys: 'using HSM keys',
+  createHsmKeys: 'creating HSM keys',
+  useStoreKeys: 'using key store keys',
+  createStoreKeys: 'creating key store keys',
+  useStandardKeys: 'standard KMS keys',
+  manageClusters: 'CloudHSM/EC2/RAM calls',
+}
+
+export const HSM_DOWN: HsmCondition = { condition: STATE_LABELS.down, tone: 'bad', isAnswering: false }
+
+export const toneOf = (state: ComponentState): Tone => {
+  if (state === 'ok') return ''
+  if (state === 'impaired') return 'mid'
+  return isAtFault(state) ? 'bad' : 'low'
+}
+
+/** The observed state replaces the controller's, which may lag behind, or be the effect of another fault. */
+export const hsmCondition = (hsm: HsmReport, diagnosis: Diagnosis | undefined): HsmCondition => {
+  const { hsmId, state, chaos, stateMessage, digest } = hsm
+  if (chaos !== 'none') return HSM_DOWN
+  const isAnswering = digest !== undefined
+  if (state !== 'ACTIVE' && state !== 'DEGRADED') return { condition: state, tone: 'mid', isAnswering }
+  const observed = diagnosis?.hsms.find((each) => each.hsmId === hsmId)?.state ?? 'ok'
+  if (observed !== 'ok')
+    return { condition: STATE_LABELS[observed], tone: toneOf(observed), isAnswering: observed === 'impaired' }
+  if (stateMessage !== OUT_OF_CONTROLLERS_REACH && state === 'DEGRADED')
+    return { condition: state, tone: 'mid', isAnswering }
+  if (!isAnswering) return { condition: STATE_LABELS.unknown, tone: 'low', isAnswering }
+  return { condition: state === 'ACTIVE' ? state : 'running', tone: '', isAnswering }
+}
+
+/** A cluster is DEGRADED also if only the controller's connection is at fault. */
+export const clusterCondition = (state: string, hsms: ReadonlyArray<HsmReport>): string => {
+  const degraded = hsms.filter((hsm) => hsm.state === 'DEGRADED')
+  const isOutOfReach =
+    degraded.length > 0 && degraded.every(({ stateMessage }) => stateMessage === OUT_OF_CONTROLLERS_REACH)
+  if (state !== 'DEGRADED' || !isOutOfReach) return state
+  return `${degraded.length < hsms.length ? 'partly ' : ''}out of the controller's reach`
+}
+
+export const answeringText = (hsms: ReadonlyArray<HsmCondition>): string => {
+  const count = hsms.filter(({ isAnswering }) => isAnswering).length
+  return `${count} of ${groupedCountText(hsms.length, 'HSM')} ${count === 1 ? 'answers' : 'answer'}`
+}
+
+/** The first `countMax` causes, and the number of the others. */
+export const causesText = ({ causes }: Diagnosis, countMax: number): string => {
+  const named = causes.slice(0, countMax).map(({ summary }) => summary)
+  const more = causes.length - named.length
+  return `${named.join('; ')}${more === 0 ? '' : ` (+${more} more)`}`
+}
+
+/** The health in a few words. `hsms` is `undefined` if the controller has not listed them. */
+export const healthOf = (
+  diagnosis: Diagnosis | undefined,
+  hsms: ReadonlyArray<HsmCondition> | undefined,
+): TonedText | undefined => {
+  if (diagnosis?.causes[0] !== undefined) {
+    const isFailing = diagnosis.capabilities.some(({ verdict }) => verdict === 'no')
+    return { text: causesText(diagnosis, 1), tone: isFailing ? 'bad' : 'mid' }
+  }
+  const unsettled = diagnosis?.services.find(({ state }) => state !== 'ok')
+  if (unsettled) return { text: `${unsettled.name}: ${STATE_LABELS[unsettled.state]}`, tone: 'low' }
+  if (hsms === undefined) return { text: 'clusters unknown', tone: 'low' }
+  if (hsms.length === 0) return undefined
+  const ready = hsms.filter(({ tone }) => tone === '').length
+  if (ready === hsms.length) return { text: 'all HSMs answer', tone: '' }
+  return { text: `${ready} of ${groupedCountText(hsms.length, 'HSM')} ready`, tone: 'mid' }
+}
+
+/** The kinds of calls, grouped by their verdict. The worst group is first. */
+export const effectsOf = ({ capabilities }: Diagnosis): ReadonlyArray<Readonly<{ label: string; calls: string }>> =>
+  (['no', 'partly', 'unknown', 'yes'] as const).flatMap((verdict) => {
+    const names = capabilities.filter((each) => each.verdict === verdict).map(({ name }) => CAPABILITY_NAMES[name])
+    const label = VERDICT_LABELS[verdict].replace(/^./, (letter) => letter.toUpperCase())
+    return names.length === 0 ? [] : [{ label, calls: names.join(', ') }]
+  })
+
+/** Whether an outage may hold up calls. A call that hangs is not counted as failed, so "No call fails" would mislead. */
+export const mayHoldUpCalls = ({ causes, capabilities }: Diagnosis): boolean =>
+  causes.length > 0 &&
+  capabilities.some(({ name, verdict }) => verdict !== 'yes' && !(name === 'manageClusters' && verdict === 'partly'))
+
+export const natsText = (nats: ReadonlyArray<NatsConnection> | undefined): string => {
+  if (nats === undefined) return 'NATS unknown'
+  const count = nats.filter(({ isConnected }) => isConnected).length
+  if (count === 0) return 'not connected'
+  return count === nats.length ? 'NATS connected' : `NATS: ${count} of ${nats.length}`
+}
+
+export const auditLagText = ({ auditLag }: Diagnosis): string =>
+  auditLag === undefined
+    ? STATE_LABELS.unknown
+    : `${groupedCountText(auditLag.records, 'record')}${auditLag.isEstimate ? ' (estimate)' : ''}`
