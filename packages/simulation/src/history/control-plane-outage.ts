@@ -39,7 +39,7 @@ export const planOutage = (rng: Rng): ControlPlaneOutage | undefined => {
 }
 
 const killOf = (who: AvailabilityZone | 'proxy'): Fault =>
-  who === 'proxy' ? { type: 'kill-proxy', who, millis } : { type: 'kill', zones: [who], millis }
+  who === 'proxy' ? { type: 'kill-proxy', who: 'proxy', millis } : { type: 'kill', zones: [who], millis }
 
 const isUsable = (cluster: Cluster): boolean =>
   servingHsms(cluster) === placementsOf(cluster).length &&
