@@ -114,6 +114,12 @@ test('status finds each container that Docker kills, pauses or disconnects, and 
     await until(status, isHealthy)
   }
 
+  await docker('kill', container('operator'))
+  t.regex((await hsmlab('status')).text, /operator/)
+  t.true(Object.values(await callAll()).every(Boolean), 'programs work without the operator')
+  await docker('start', container('operator'))
+  await until(status, isHealthy)
+
   for (let round = 0; round < 10; round += 1) {
     const fault = {
       harm: HARMS[randomInt(HARMS.length)] ?? 'kill',

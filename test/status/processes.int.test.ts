@@ -7,7 +7,8 @@ import { isHealthy } from './oracle.ts'
 
 /** Waits until `hsmlab status` names exactly these outages, and returns its text. */
 const statusWith = async ({ hsmlab }: Home, ...outages: ReadonlyArray<string>) => {
-  const matches = (text: string) => (text.match(/(?<=^Outage: ).*/gm) ?? []).join() === outages.join()
+  const matches = (text: string) =>
+    (text.replaceAll(/\n {2}(?=[a-z])/g, ' ').match(/(?<=^Outage: ).*/gm) ?? []).join() === outages.join()
   return until(async () => (await hsmlab('status')).text, matches)
 }
 
@@ -41,7 +42,7 @@ test.serial('in one process, status names the target of each injected fault and 
     ['kill-hsm', hsmId, `${hsmId} in us-east-1a is down.`],
     ['pause-hsm', hsmId, `${hsmId} in us-east-1a does not answer. It is paused or cut off.`],
     ['pause-service', 'proxy', 'client-proxy is paused.'],
-    ['cut', 'controller', 'controller is cut off from the other services.'],
+    ['cut', 'controller', 'controller is cut off from the other services: probes got no answer within a second.'],
   ] as const) {
     await instance.hsmlab('chaos', fault, target)
     const text = await statusWith(instance, outage)

@@ -102,7 +102,12 @@ test('the operator controls the process of a service only while that service is 
     members: () => membersOf(servicesIn(homeZonesOf('us-east-1')), roster),
     onChange: (listener) => void (notify = listener),
   }
-  const { services } = remoteServices(links as OpenLinks, () => ({}) as ProcessPower)
+  const { services } = remoteServices(
+    links as OpenLinks,
+    () => ({}) as ProcessPower,
+    () => undefined,
+    undefined,
+  )
   roster = { ...roster, joined: [{ title: 'controller', secretHash: '', address: '' }] }
   notify()
   t.deepEqual(

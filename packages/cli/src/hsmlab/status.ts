@@ -206,13 +206,16 @@ const runningStatus = (instance: InstanceAddress, colour: Colour): Promise<Outco
     )
   })
 
+const OPERATOR_STOPPED =
+  'The operator of hsmlab is not running, so the state of the other containers is unknown. Start it with: docker compose up --wait'
+
 /** Compose does not start the operator while a volume is refused. The reasons are in the operator's volume. */
 export const status = async (instance: InstanceAddress, colour: Colour): Promise<Outcome> => {
   const outcome = await runningStatus(instance, colour)
   if (E.isRight(outcome) || outcome.left.code !== NOT_RUNNING || isRemote(instance) || !isOfContainers(instance))
     return outcome
   const notes = await outdatedVolumes(instance)
-  return notes.length === 0 ? outcome : E.left({ code: NOT_RUNNING, message: notes.join('\n') })
+  return E.left({ code: NOT_RUNNING, message: notes.length === 0 ? OPERATOR_STOPPED : notes.join('\n') })
 }
 
 /** The status changes with every call, and reading the clock means reading the controller's log. */

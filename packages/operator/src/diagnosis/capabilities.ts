@@ -25,7 +25,7 @@ const OF_CLUSTERS = [
 
 /** One verdict for several clusters, or for several client proxies. */
 const combined = (cases: ReadonlyArray<Case>): Verdict => {
-  const first = cases[0]?.[1] ?? UNKNOWN
+  const first: Verdict = cases[0]?.[1] ?? UNKNOWN
   if (cases.every(([, { verdict, limit }]) => verdict === first.verdict && limit === first.limit)) return first
   const limits = cases
     .filter(([, { verdict }]) => verdict !== 'yes')
@@ -59,10 +59,14 @@ const throughController = ({ services }: Evidence, { forwarding = [] }: Observat
   return zones.length === 0 ? YES : partly(`New HSMs cannot start in ${andList(zones)}.`)
 }
 
-/** Derives the fate of each kind of call from the probes of the service that receives the call. */
+/**
+ * Derives the fate of each kind of call from the probes of the service that receives the call. `mayBeSlow`: the missing answers of HSMs may
+ * still arrive.
+ */
 export const capabilitiesOf = (
   evidence: Evidence,
   stateOf: (name: string) => ComponentState,
+  mayBeSlow: boolean,
 ): ReadonlyArray<Capability> => {
   const through = (kind: string, decide: (observation: Observation) => Verdict): Verdict => {
     const caseOf = ({ name, observation }: ServiceEvidence): Case => {
@@ -85,9 +89,10 @@ export const capabilitiesOf = (
   const hasCluster = evidence.hsms.some(isActivated)
   const ofClusters = OF_CLUSTERS.map(([name, kind, withOneHsm]) => ({
     name,
-    ...through(kind, (seen) =>
-      hasCluster ? unlessKmsFails(seen, throughClusters(evidence, seen, withOneHsm)) : UNKNOWN,
-    ),
+    ...through(kind, (seen) => {
+      const verdict = hasCluster ? throughClusters(evidence, seen, withOneHsm) : UNKNOWN
+      return mayBeSlow && verdict !== YES ? UNKNOWN : unlessKmsFails(seen, verdict)
+    }),
   }))
   return [
     ...(hasCluster || evidence.expectedHsms === undefined ? ofClusters : []),

@@ -26,10 +26,17 @@ const FAILOVER_MICROS = 3_000_000
 /** The time that services, and the routes between the servers, get to reconnect to a server that is back. */
 const RECONNECT_MICROS = 15_000_000
 
+/** A slow network looks like a cut until its first late answers arrive. */
+const LATE_ANSWER_MICROS = 2_000_000
+
 const excused = (findings: ReadonlyArray<Finding>): ReadonlyArray<Finding> =>
   findings.map(({ components }) => ({ components, state: 'waiting' }))
 
-const timed = ({ previous, nowMicros }: Evidence, name: string, state: ComponentState) => {
+const timed = (
+  { previous, nowMicros }: Evidence,
+  name: string,
+  state: ComponentState,
+): Omit<Diagnosis['services'][number], 'nats'> => {
   const before = [...(previous?.services ?? []), ...(previous?.natsServers ?? [])].find((each) => each.name === name)
   return { name, state, sinceMicros: before?.state === state ? before.sinceMicros : nowMicros }
 }
@@ -109,14 +116,21 @@ export const diagnose = (evidence: Evidence): Diagnosis => {
     ...logFindings(evidence),
     ...ruleFindings(evidence),
   ]
+  const services = evidence.services.map(({ name, observation }) => ({
+    ...timed(evidence, name, stateIn(findings, name)),
+    ...(observation?.nats && { nats: observation.nats }),
+  }))
+  const mayBeSlow = services.some(
+    ({ state, sinceMicros, nats = [] }) =>
+      state === 'cut-off' &&
+      nats.every(({ isConnected }) => isConnected) &&
+      evidence.nowMicros - sinceMicros < LATE_ANSWER_MICROS,
+  )
   const auditLag = auditLagOf(evidence)
   return {
     causes: findings.flatMap(({ components, cause }) => (cause ? [{ components, ...cause }] : [])),
-    capabilities: capabilitiesOf(evidence, (name) => stateIn(findings, name)),
-    services: evidence.services.map(({ name, observation }) => ({
-      ...timed(evidence, name, stateIn(findings, name)),
-      ...(observation?.nats && { nats: observation.nats }),
-    })),
+    capabilities: capabilitiesOf(evidence, (name) => stateIn(findings, name), mayBeSlow),
+    services,
     natsServers,
     hsms: evidence.hsms.map((hsm) => ({ hsmId: hsm.hsmId, state: hsmState(evidence, findings, hsm) })),
     ...(auditLag && { auditLag }),

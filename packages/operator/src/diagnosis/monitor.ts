@@ -62,18 +62,36 @@ const collect = async (
 ): Promise<ReadonlyArray<ServiceEvidence>> => {
   const all = observers()
   const zones = all.flatMap(({ zone }) => zone ?? [])
-  const ask = async ({ observe, link, ...identity }: Observer, hsms: LastKnown['hsms']): Promise<ServiceEvidence> => {
-    const answer = await inSteps(clock, ANSWER_STEPS, observe({ hsms, zones }))
-    return { ...identity, link: link(), observation: answer && E.isRight(answer) ? answer.right : undefined }
+  const ask = async (
+    hsms: LastKnown['hsms'],
+    asked: ReadonlyArray<Observer>,
+  ): Promise<ReadonlyArray<ServiceEvidence>> => {
+    const answers = await Promise.all(
+      all.map(async (each) =>
+        asked.includes(each) ? inSteps(clock, ANSWER_STEPS, each.observe({ hsms, zones })) : undefined,
+      ),
+    )
+    return all.map(({ name, kind, zone, container, link }, at) => {
+      // A service that answered and then ended has missed the probes of the others.
+      const answer = link() === 'closed' ? undefined : answers[at]
+      return {
+        name,
+        kind,
+        zone,
+        container,
+        link: link(),
+        observation: answer && E.isRight(answer) ? answer.right : undefined,
+      }
+    })
   }
-  const asked = targetsIn(known)
-  const first = await Promise.all(all.map(async (observer) => [observer, await ask(observer, asked)] as const))
-  const services = first.map(([, evidence]) => evidence)
+  const probed = targetsIn(known)
+  const services = await ask(probed, all)
   const current = targetsIn(remember(known, services))
-  if (current.every((hsm) => asked.some(({ hsmId }) => hsmId === hsm.hsmId))) return services
+  if (current.every((hsm) => probed.some(({ hsmId }) => hsmId === hsm.hsmId))) return services
   // The answers have revealed new HSMs, which need probes too.
-  return Promise.all(
-    first.map(async ([observer, evidence]) => (evidence.observation ? ask(observer, current) : evidence)),
+  return ask(
+    current,
+    all.filter((_, at) => services[at]?.observation),
   )
 }
 

@@ -39,6 +39,25 @@ const finding = (
   cause: { summary, text: `${summary}${detail}.` },
 })
 
+/** An end that several failed paths share is at fault alone. Of a single path, either end may be. */
+const singlePathFindings = (failed: ReadonlyArray<Path>): ReadonlyArray<Finding> => {
+  const callersOf = (target: string): ReadonlyArray<string> =>
+    failed.filter((path) => path.target === target).map(({ from }) => from)
+  const shared = unique(failed.map(({ target }) => target)).filter((target) => callersOf(target).length > 1)
+  const rest = failed.filter(({ target }) => !shared.includes(target))
+  return [
+    ...shared.map((target) => finding([target], 'impaired', `${target} does not answer ${andList(callersOf(target))}`)),
+    ...unique(rest.map(({ from }) => from)).map((from) => {
+      const targets = rest.filter((path) => path.from === from).map(({ target }) => target)
+      return finding(
+        targets.length > 1 ? [from] : [from, ...targets],
+        'impaired',
+        `${from} gets no answer from ${andList(targets)}`,
+      )
+    }),
+  ]
+}
+
 /**
  * Explains the unanswered probes between components that have no known problem. The explanation that blames the fewest components wins:
  * a minority that is cut off, then an HSM that answers no service, and only then single paths.
@@ -63,16 +82,13 @@ export const pathFindings = (evidence: Evidence, isExplained: (name: string) => 
         group,
         'cut-off',
         `${andList(group)} ${group.length > 1 ? 'are' : 'is'} cut off`,
-        ' from the other services',
+        ' from the other services: probes got no answer within a second',
       ),
     ),
     ...silentHsms.map(({ hsmId, availabilityZone }) =>
       finding([hsmId], 'silent', `${hsmId} in ${availabilityZone} does not answer`, '. It is paused or cut off'),
     ),
-    ...unique(failed.map(({ from }) => from)).map((from) => {
-      const targets = failed.filter((path) => path.from === from).map(({ target }) => target)
-      return finding([from, ...targets], 'impaired', `${from} gets no answer from ${andList(targets)}`)
-    }),
+    ...singlePathFindings(failed),
   ]
 }
 

@@ -177,3 +177,15 @@ test("the audit sink's lag is exact, estimated from its last answer, or unknown"
   t.deepEqual(after({}, away).auditLag, { records: 8, isEstimate: true })
   t.is(after(away).auditLag, undefined)
 })
+
+test('the end that several failed paths share is blamed alone', (t) => {
+  const blamed = (fails: RegExp) => after({}, { fails }).causes.flatMap(({ components }) => components)
+  t.deepEqual(blamed(/^(region|audit-sink) controller/), ['controller'])
+  t.deepEqual(blamed(/^region hsm-[ab]/), ['region'])
+})
+
+test('calls are not said to fail while a new cut may only be a slow network', (t) => {
+  const cut = { fails: /^client-proxy (hsm|controller)/ }
+  t.is(verdicts(after({}, cut)), 'unknown unknown yes yes yes yes')
+  t.is(verdicts(after({}, cut, cut, cut)), 'no no yes yes yes yes')
+})

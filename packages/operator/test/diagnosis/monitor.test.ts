@@ -10,10 +10,11 @@ import { answeringProbes, prober } from '../../src/diagnosis/probes.ts'
 const start = (isOneProcess = false) => {
   const clock = virtualClock()
   const [paused, hanging, asked] = [new Set<string>(), new Set<string>(), new Array<string>()]
+  const ended = new Set<string>()
   const observers = ['audit-sink', 'client-proxy', 'hsm-node-a'].map((name): Observer => ({
     name,
     kind: name,
-    link: () => 'open',
+    link: () => (ended.has(name) ? 'closed' : 'open'),
     observe: async () => {
       asked.push(name)
       return hanging.has(name)
@@ -26,6 +27,7 @@ const start = (isOneProcess = false) => {
     paused,
     hanging,
     asked,
+    ended,
     monitor: startMonitor({ clock, observers: () => observers, faults: () => [], isOneProcess }),
   }
 }
@@ -73,6 +75,16 @@ test('a refusal gets only the outages of its time that concern it, also after th
     explained.refusals.map(({ outages }) => outages),
     [undefined, ['hsm-node-a is paused.'], undefined, undefined],
   )
+})
+
+test('a service that ends during a round is down, although it has answered', async (t) => {
+  const { clock, hanging, ended, monitor } = start(true)
+  hanging.add('client-proxy')
+  const round = monitor.diagnose()
+  await clock.advance(500)
+  ended.add('audit-sink')
+  await clock.advance(1500)
+  t.like((await round).services[0], { name: 'audit-sink', state: 'down' })
 })
 
 const AT = subject('some.subject')

@@ -129,7 +129,7 @@ export const runHsmlab = async (args: ReadonlyArray<string>, io: HsmlabIo): Prom
   try {
     const program = programOf(context).hook('preAction', (_program, command) => {
       const folder = WITHOUT_REQUESTS.includes(command.name()) ? undefined : folderOf(context, command)
-      if (folder !== undefined) endWatch = watchSilence(folder, context.warn)
+      if (folder !== undefined) endWatch = watchSilence(command.name(), folder, context.warn)
     })
     refuseUnknownCommand(program, args)
     await program.parseAsync([...args], { from: 'user' })
