@@ -16,7 +16,7 @@ import {
   startChaos,
   startMonitor,
 } from '@hsmlab/operator'
-import { memoryBus, virtualClock } from '@hsmlab/ports/memory'
+import { memoryBus, memoryLogger, virtualClock } from '@hsmlab/ports/memory'
 import {
   COMMON_METHODS,
   type Fault,
@@ -90,7 +90,7 @@ export const startMemoryServices = async (t: Owner, strict: boolean) => {
     clock,
     engine,
     random: systemRandom,
-    logger: { log: () => undefined },
+    logger: memoryLogger(),
     certificates: nodeCertificateVerifier,
   }
   const running = new Map<Service, Readonly<{ own: OpenService; serve: Server; stop: () => Promise<unknown> }>>()

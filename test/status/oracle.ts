@@ -61,7 +61,7 @@ export const isHealthy = ({ diagnosis }: InstanceStatus): boolean =>
   diagnosis.capabilities.every(({ verdict }) => verdict === 'yes')
 
 /** The components that a status blames, by a cause, a state or a message. An HSM stands for its node. */
-export const blamedIn = ({ diagnosis, clusters }: InstanceStatus): ReadonlyArray<string> => {
+const blamedIn = ({ diagnosis, clusters }: InstanceStatus): ReadonlyArray<string> => {
   const { causes = [], services = [], natsServers = [], hsms = [] } = diagnosis ?? {}
   const ofHsms = clusters
     .flatMap((cluster) => cluster.hsms)
