@@ -10,6 +10,7 @@ import type { Application, ClientResult, ClusterClient } from '@hsmlab/client'
 import type { AccountRegion, ClientPlace } from '@hsmlab/domain/cluster'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
+import { type Clock, sleep } from '@hsmlab/ports'
 import { change, decided, type Kms } from '../kms.ts'
 import { refuse } from '../refusals.ts'
 import type { KeyStore } from '../state/state.ts'
@@ -49,6 +50,8 @@ export interface ReadyMadeUser {
 /** The interval between checks doubles after each failed change, because the HSMs audit every attempt. */
 const CHECK_MILLIS = { min: 100, max: 5000 }
 
+const HEARTBEAT_WAIT_MILLIS = { step: 10, max: 200 }
+
 const SETTINGS = { keyAvailabilityCheck: false, isOwn: true }
 const PROGRAM = 'AWS KMS set-up'
 
@@ -57,6 +60,13 @@ const isLoginRefused = ({ _tag }: Rejection): boolean => _tag.startsWith('CKR_PI
 const reachableBy = (client: ClusterClient): ReadonlyArray<string> =>
   client.connections().flatMap(({ hsmId, connected, serving }) => (connected && serving ? [hsmId] : []))
 
+/** A fast login can end before the first heartbeat, which tells whether an HSM serves. */
+const awaitHeartbeats = async (clock: Clock, client: ClusterClient): Promise<void> => {
+  const isPending = (): boolean => client.connections().some(({ connected, serving }) => connected && !serving)
+  const { step, max } = HEARTBEAT_WAIT_MILLIS
+  for (let waited = 0; waited < max && isPending(); waited += step) await sleep(clock, step)
+}
+
 const coverageOf = async (application: Application): ClientResult<string | undefined> => {
   const users = await application.listUsers()
   return E.isLeft(users) ? users : E.right(users.right.find(({ username }) => username === KMS_USER)?.coverage)
@@ -64,6 +74,7 @@ const coverageOf = async (application: Application): ClientResult<string | undef
 
 /** Creates the user, or sets its password. Returns the HSMs that certainly have it: none, if a reachable HSM has failed. */
 const setUser = async (
+  clock: Clock,
   client: ClusterClient,
   { readyMadeAdmin: admin }: StoresEnv,
   password: Uint8Array,
@@ -72,6 +83,7 @@ const setUser = async (
   try {
     const entered = await application.login('admin', admin.username, utf8Bytes(admin.password))
     if (E.isLeft(entered)) return entered
+    await awaitHeartbeats(clock, client)
     const asked = reachableBy(client)
     const before = await coverageOf(application)
     if (E.isLeft(before)) return before
@@ -131,7 +143,7 @@ export const readyMadeUser = (env: StoresEnv, sessions: StoreSessions, kmsOf: ()
     if (reachableBy(client).some((hsmId) => !covered.includes(hsmId))) {
       const [password] = passwordsOf(kmsOf(), store)
       if (password === undefined) return true
-      const done = await setUser(client, env, password)
+      const done = await setUser(kmsOf().env.clock, client, env, password)
       // Further attempts would lock the admin out.
       if (E.isLeft(done) && isLoginRefused(done.left)) return true
       covered = E.isRight(done) ? done.right : []
@@ -159,7 +171,7 @@ export const readyMadeUser = (env: StoresEnv, sessions: StoreSessions, kmsOf: ()
   return {
     create: async (cluster, password) => {
       const client = env.openClient(cluster, [])
-      const done = await setUser(client, env, password)
+      const done = await setUser(kmsOf().env.clock, client, env, password)
       await client.close()
       covered = E.isRight(done) ? done.right : []
       return E.isLeft(done) ? refusalOf(done.left) : E.right(undefined)
