@@ -107,6 +107,11 @@ const CAUSES: ReadonlyArray<readonly [string, World, ...string[]]> = [
     { facts: { region: { lostNetworks: ['172.18.0.0/16'] } } },
     'region has lost a network',
   ],
+  [
+    'a NATS server that only its own zone reaches is blamed, and not that zone',
+    { fails: /^(?!hsm-node-a).* (nats-a|hsm-a|hsm-node-a)$/ },
+    'NATS server nats-a is cut off',
+  ],
 ]
 for (const [title, world, ...expected] of CAUSES) test(title, (t) => t.deepEqual(summaries(after({}, world)), expected))
 
