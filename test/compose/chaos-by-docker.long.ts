@@ -85,7 +85,7 @@ test('Docker injects the faults of scenarios, and they are removed on Ctrl-C or 
     report.promises.find(({ id }) => id === 'P5'),
     { verdict: 'held' },
   )
-  const servers = await chaos('nats-restart')
+  const servers = await chaos('nats-restart', 'control-plane-outage')
   t.is(servers.status, 0, servers.text)
 
   const refused = await chaos('kms-az-outage', '--', 'true')

@@ -33,14 +33,14 @@ export const eavesdrop = async (t: ExecutionContext, { url }: NatsServer): Promi
   return { nats, heard: () => heard, cover: () => everything.unsubscribe() }
 }
 
-/** What was answered to each subject, newest last. */
+/** What was answered to each subject, newest last. The echoes of the diagnosis's probes are left out. */
 export const answersIn = (heard: ReadonlyArray<Heard>): ReadonlyMap<string, ReadonlyArray<Buffer>> => {
   const askedAt = new Map<string, string>()
   const answers = new Map<string, Buffer[]>()
   for (const { subject, reply, data } of heard) {
     const question = askedAt.get(subject)
     if (question !== undefined) answers.set(question, [...(answers.get(question) ?? []), data])
-    if (reply !== undefined && reply !== '') askedAt.set(reply, subject)
+    if (reply !== undefined && reply !== '' && data.toString() !== 'probe') askedAt.set(reply, subject)
   }
   return answers
 }
