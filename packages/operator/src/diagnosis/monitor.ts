@@ -47,7 +47,8 @@ type Outage = { readonly cause: OutageCause; readonly fromMicros: number; untilM
 
 /** The wait for a service, in quarters of a second. Its probes take up to four. */
 export const ANSWER_STEPS = 8
-const PERIOD_MILLIS = 1000
+/** The rounds are a noticeable share of an idle instance's work. A call waits at least this long for an HSM before it fails. */
+const PERIOD_MILLIS = 2000
 const FOLLOW_PERIOD_MICROS = 250_000
 /** A fault begins at most this long before the round that finds it. */
 const DETECTION_MICROS = 3_000_000
