@@ -65,7 +65,7 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
     ],
   )
   const rows = ['us-east-1a', 'us-east-1b', 'us-east-1c'].map(
-    (zone) => new RegExp(`^ {2}${zone} {2}hsm-\\w+ {2}10\\.0\\.\\d\\.10 {2}ACTIVE +\\d+ +0 +0 +[0-9a-f]{12}$`, 'm'),
+    (zone) => new RegExp(`^ {2}${zone} {2}hsm-\\w+ {2}10\\.0\\.\\d\\.10 {2}ACTIVE +\\d+ +0 +0 +[0-9a-f]{6}$`, 'm'),
   )
   // New HSMs count as lagging until they have compared their keys with all the others.
   const status = await until(

@@ -73,6 +73,8 @@ const startLab = async (t: ExecutionContext, strict = false) => {
     const first = await status()
     const wrong = clock.monotonicMillis() - startMillis > STATUS_MILLIS_MAX ? ['the status is late'] : []
     const results = await tryCalls(calls, sleep(clock, CALL_MILLIS))
+    // The effect of a new partition is unknown for two seconds, because the network may only be slow.
+    if (breaks.some(({ harm }) => harm === 'chaos cut')) await sleep(clock, 2000)
     const [later, { refusals }] = await Promise.all([status(), lab.refusals()])
     wrong.push(...falseBlame(breaks, first), ...contradictions(breaks, later, results))
     for (const { atMicros, call, cause, outages = [] } of refusals)
