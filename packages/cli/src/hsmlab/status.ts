@@ -178,18 +178,21 @@ const settingsText = (problems: ReadonlyArray<string>, colour: Colour): string =
   problems.length === 0 ? '' : `\n\n${colour.bad('Client settings:')}\n${problems.join('\n').replaceAll(/^/gm, '  ')}`
 
 const PROXY_MILLIS_MAX = 2000
+const SETTINGS_UNCHECKED = 'A client proxy did not answer, so its settings could not be checked.'
 
 /** Reads the errors from the data folder if it has client settings, and otherwise asks the client proxies. */
 const settingsProblems = async (instance: InstanceAddress, control: ControlClient): Promise<ReadonlyArray<string>> => {
   if (!isRemote(instance) && existsSync(join(instance, 'etc'))) {
     return (await import('./settings-problems.ts')).settingsProblems(instance)
   }
-  // The status itself reports a client proxy that does not answer.
   const answer = await Promise.race([
     control.call('clientSettings', {}),
     sleep(PROXY_MILLIS_MAX, undefined, { ref: false }),
   ])
-  return answer === undefined || E.isLeft(answer) ? [] : answer.right.proxies.flatMap(({ mistakes }) => mistakes)
+  if (answer === undefined) return [SETTINGS_UNCHECKED]
+  if (E.isLeft(answer)) return [`The settings could not be checked: ${answer.left.message}`]
+  const { proxies, silent } = answer.right
+  return [...proxies.flatMap(({ mistakes }) => mistakes), ...(silent > 0 ? [SETTINGS_UNCHECKED] : [])]
 }
 
 const runningStatus = (instance: InstanceAddress, colour: Colour): Promise<Outcome> =>

@@ -146,7 +146,7 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   requestCount: notHere,
   followSuite: notHere,
   continueSuite: notHere,
-  clientSettings: notHere,
+  clientSettings: async () => E.right({ proxies: [], silent: 0 }),
   sign: notHere,
   audit: async ({ follow, hsmId, from = 0 }, { emit, onGone }) => {
     const wanted = (records: ReadonlyArray<ChainedAuditRecord>) =>
