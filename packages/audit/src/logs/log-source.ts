@@ -4,6 +4,9 @@ import type { AsyncResult, HostLoss, LogName, Problem, ResetRecord } from '@hsml
 /** Receives the payload of each record in order. Return false to stop reading. Only the logs of a running instance give `mac`. */
 export type VisitPayload = (position: number, payload: Uint8Array, mac?: () => string) => boolean
 
+/** Awaited between batches of some hundred records. If it resolves to false, the read succeeds at once, and the rest stays unchecked. */
+export type Pace = () => Promise<boolean>
+
 /** The state of a scan after `length` records, and the MAC of the last of them. See `scan-log.ts`. */
 export type Bookmark = Readonly<{ length: number; mac: string; state: unknown }>
 
@@ -19,7 +22,7 @@ export type LogSource = Readonly<{
   /** The number of records at the cut, if it is known without reading them. */
   length?: number
   /** A source that gives `visit` the MACs also supports `from`, the position of the first record to visit. */
-  read: (length: number | undefined, visit: VisitPayload, from?: number) => AsyncResult<void>
+  read: (length: number | undefined, visit: VisitPayload, from?: number, pace?: Pace) => AsyncResult<void>
   /** The bookmarks of each scan, oldest first, and the lengths at which to keep one. */
   bookmarks?: Readonly<{ byScan: Map<unknown, ReadonlyArray<Bookmark>>; lengths: ReadonlyArray<number> }>
   /** Set if the log's service is unreachable. `read` then fails with this problem. */

@@ -8,7 +8,7 @@ export const withProgress = (logs: Logs, progress: Progress | undefined): Logs =
   if (progress === undefined) return logs
   const telling = (source: LogSource): LogSource => ({
     ...source,
-    read: (length, visit, from) =>
+    read: (length, visit, from, pace) =>
       source.read(
         length,
         (position, payload, mac) => {
@@ -16,6 +16,7 @@ export const withProgress = (logs: Logs, progress: Progress | undefined): Logs =
           return visit(position, payload, mac)
         },
         from,
+        pace,
       ),
   })
   return { ...logs, sources: logs.sources.map(telling) }
