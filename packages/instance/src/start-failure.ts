@@ -51,6 +51,7 @@ export type StartFailure =
   | Tagged<'JoinPortUnavailable', { host: string; port: number; cause: unknown }>
   /** A single process cannot run an instance whose services have moved to other hosts. */
   | Tagged<'ServicesElsewhere', { titles: ReadonlyArray<string> }>
+  | Tagged<'NatsAccountInUse'>
   | Tagged<'WatermarksDamaged', { path: string }>
   | Tagged<'SocketFailed', { path: string; cause: ListenFailure }>
 
@@ -136,6 +137,8 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
       return `Services cannot reach the operator at port ${failure.port} of ${failure.host}: ${systemReason(failure.cause)}. Name an address of this machine and a free port with --join-at ADDRESS:PORT.`
     case 'ServicesElsewhere':
       return `Services of ${dataDirectory} have moved to other hosts: ${failure.titles.join(', ')}. Start it as before, with --nats and --join-at.`
+    case 'NatsAccountInUse':
+      return 'Another instance uses this NATS account. Use --nats local or another account, or stop that instance first.'
     case 'WatermarksDamaged':
       return `${failure.path} is damaged. Remove it, and start again. An outdated copy of a joined service is then not detected until the current one has connected.`
     case 'FolderOfService':

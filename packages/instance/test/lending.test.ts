@@ -65,7 +65,8 @@ test("only one suite gets a run's instance, and the others start from its state 
   await createKmsKey(running)
   const other = right(await borrow(lend, 3))
   t.deepEqual([own.dataDirectory, other.dataDirectory], [root, further])
-  t.is(await restore({ file: starts[1]?.stateFile ?? '', dataDirectory: further, isTemporary: true }), undefined)
+  const options = { file: starts[1]?.stateFile ?? '', dataDirectory: further, isTemporary: true }
+  t.true(E.isRight(await restore(options, async () => E.right(undefined))))
   await other.end()
   await own.end()
   t.deepEqual([await countKeys(root), await countKeys(further)], [1, 1])

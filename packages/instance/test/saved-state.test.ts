@@ -1,10 +1,11 @@
-import { chmodSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chmodSync, cpSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
 import { create } from 'tar/create'
 import { clearDataFolder, isDataFolder, userFilesIn } from '../src/data-folder/data-contents.ts'
 import { FORMAT, MANIFEST_NAME } from '../src/saved-state/manifest.ts'
-import { restore } from '../src/saved-state/restore.ts'
+import { restore, settleKilledRestore } from '../src/saved-state/restore.ts'
 import { saveState } from '../src/saved-state/save.ts'
 import { type Files, filesIn, folderWith, namedFiles } from './support/folders.ts'
 import { refusedWith, right } from './support/results.ts'
@@ -30,7 +31,8 @@ const TRANSIENT = namedFiles(
 )
 const MANIFEST = { format: FORMAT, version: '1.0.0', dataDirectory: '/old' }
 
-const restoreTo = (dataDirectory: string, file: string) => restore({ file, dataDirectory, isTemporary: true })
+const restoreTo = async (dataDirectory: string, file: string) =>
+  E.toUnion(await restore({ file, dataDirectory, isTemporary: true }, async () => E.right(undefined)))
 
 /** Packs a manifest, `files` and `more`, which may name the entries `kms` (a link) and `keys/../outside`. */
 const archiveOf = (t: ExecutionContext, files: Files, more: ReadonlyArray<string> = []): string => {
@@ -72,6 +74,55 @@ test('a restore refuses a folder with any state, and accepts one with other file
   t.like(await restoreTo(target, file), { code: 'DataFolderNotEmpty' })
   t.deepEqual(filesIn(target), used)
   t.is(await restoreTo(folderWith(t, namedFiles('notes.txt', 'restore.draft/left')), file), undefined)
+})
+
+const FAILED = E.left({ code: 'Failed', message: 'It failed.' })
+
+for (const [how, fail] of [
+  ['fails', async () => FAILED],
+  ['throws', () => Promise.reject(new Error('It failed.'))],
+] as const) {
+  test(`a start that ${how} undoes the restore, and keeps the earlier files and its log`, async (t) => {
+    const before = namedFiles('notes.txt', 'consoleCA.crt', 'run/cloudhsm-cli.log', 'jetstream/old', 'last-known/old')
+    const added = namedFiles('hsmlab.log', 'new-notes.txt')
+    const [file, dataDirectory] = [archiveOf(t, { ...KEYS, ...namedFiles('s3/file') }), folderWith(t, before)]
+    const written = folderWith(t, { ...added, ...namedFiles('iam/file', 'services/file', 'last-known/new') })
+    const result = await restore({ file, dataDirectory, isTemporary: false }, () => {
+      t.false('last-known/old' in filesIn(dataDirectory))
+      cpSync(written, dataDirectory, { recursive: true })
+      return fail()
+    }).catch(() => FAILED)
+    t.like(result, refusedWith('Failed'))
+    t.deepEqual(filesIn(dataDirectory), { ...before, ...added })
+    t.is(await restoreTo(dataDirectory, file), undefined)
+  })
+}
+
+for (const [how, takeOver] of [
+  ['holds', (root: string) => writeFileSync(join(root, 'pid'), `${process.ppid}\n`)],
+  ['has used', settleKilledRestore],
+] as const) {
+  test(`a failed start keeps the restored data if another start ${how} the folder`, async (t) => {
+    const dataDirectory = folderWith(t)
+    const result = await restore({ file: archiveOf(t, KEYS), dataDirectory, isTemporary: false }, async () => {
+      await takeOver(dataDirectory)
+      return FAILED
+    })
+    t.regex(E.isLeft(result) ? result.left.message : '', /start it without --from/)
+    t.like(filesIn(dataDirectory), KEYS)
+  })
+}
+
+test('a restore that was killed leaves none of the state or all of it', async (t) => {
+  const unpacking = folderWith(t, namedFiles('notes.txt', 'restore.draft/keys/controller.json'))
+  await settleKilledRestore(unpacking)
+  t.deepEqual(readdirSync(unpacking), ['notes.txt'])
+  for (const next of [settleKilledRestore, (root: string) => restoreTo(root, archiveOf(t, KEYS))]) {
+    const moving = folderWith(t, { ...KEYS, 'restore.draft/complete': '', 'restore.draft/s3/file': 'object' })
+    t.like(await saveState({ dataDirectory: moving, file: join(moving, 'saved') }), refusedWith('NotSaved'))
+    await next(moving)
+    t.deepEqual(filesIn(moving), { ...KEYS, 's3/file': 'object' })
+  }
 })
 
 test("a restore moves the clients' paths into the new folder, and creates no executable file", async (t) => {

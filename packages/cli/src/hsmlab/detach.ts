@@ -51,7 +51,7 @@ const reasonIn = (path: string): string | undefined =>
   unlessThrown(() => decodeJson(Failed, readFileSync(path, 'utf8')))?.error.message
 
 /** Explains why the child exited before it was ready. The crash output is kept, because it contains the stack trace. */
-const whyEnded = (dataDirectory: string, how: string): string => {
+const whyEnded = (dataDirectory: string, how: string, isInterrupted: boolean): string => {
   const path = errorsPath(dataDirectory)
   const crash = readFileSync(path, 'utf8').trim()
   if (/^\s+at /m.test(crash)) {
@@ -60,6 +60,7 @@ const whyEnded = (dataDirectory: string, how: string): string => {
   }
   rmSync(path)
   const reason = reasonIn(resultPath(dataDirectory)) ?? crash
+  if (reason === '' && isInterrupted) return 'The start was interrupted.'
   return reason === '' ? `The instance ended with ${how} and gave no reason. See ${logPath(dataDirectory)}.` : reason
 }
 
@@ -76,11 +77,12 @@ const untilReady = async <A>(
   child.once('error', (error) => (ended = systemReason(error)))
   while (performance.now() - begin < READY_MILLIS_MAX) {
     const instance = await readInstanceFile(dataDirectory)
-    if (instance !== undefined && instance.pid === child.pid) {
+    if (instance !== undefined && instance.pid === child.pid && !child.killed) {
       keepErrors(dataDirectory)
       return whenReady(performance.now() - begin)
     }
-    if (ended !== undefined) return E.left({ code: 'StartFailed', message: whyEnded(dataDirectory, ended) })
+    if (ended !== undefined)
+      return E.left({ code: 'StartFailed', message: whyEnded(dataDirectory, ended, child.killed) })
     await after(POLL_MILLIS)
   }
   return E.left({
@@ -95,6 +97,7 @@ export const runDetached = async <A>(
   args: ReadonlyArray<string>,
   whenReady: WhenReady<A>,
   variables: Readonly<Record<string, string>> = {},
+  interrupted?: Promise<void>,
 ): Promise<E.Either<Problem, A>> => {
   const begin = performance.now()
   const problem = await dataFolderProblem(dataDirectory)
@@ -109,6 +112,7 @@ export const runDetached = async <A>(
   closeSync(result)
   closeSync(errors)
   child.unref()
+  void interrupted?.then(() => child.kill())
   try {
     return await untilReady(child, dataDirectory, begin, whenReady)
   } finally {
@@ -116,10 +120,11 @@ export const runDetached = async <A>(
   }
 }
 
-/** Starts an instance in the background. `args`: the options of `hsmlab up`. */
+/** Starts an instance in the background. `args`: the options of `hsmlab up`. `interrupted` cancels the start. */
 export const startDetached = (
   dataDirectory: string,
   args: ReadonlyArray<string>,
   variables: Readonly<Record<string, string>> = {},
+  interrupted?: Promise<void>,
 ): Promise<E.Either<Problem, StartSummary>> =>
-  runDetached(dataDirectory, ['up', ...args], (millis) => startedOn(dataDirectory, millis), variables)
+  runDetached(dataDirectory, ['up', ...args], (millis) => startedOn(dataDirectory, millis), variables, interrupted)

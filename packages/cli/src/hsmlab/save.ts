@@ -1,6 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type SaveOptions, saveState } from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
+import { ownShell } from './own-shell.ts'
+import { typedPath } from './start/typed-paths.ts'
 
 /** Implements `hsmlab save`. */
 export const save = async (options: SaveOptions): Promise<Outcome> => {
@@ -8,6 +10,6 @@ export const save = async (options: SaveOptions): Promise<Outcome> => {
   if (E.isLeft(saved)) return saved
   const { file, dataDirectory, bytes } = saved.right
   const text = `Saved ${dataDirectory} to ${file} (${Math.ceil(bytes / 1024).toLocaleString('en')} KiB). The file holds private keys.
-Start on it with: hsmlab up --from FILE --data DIR`
+Start a copy with: hsmlab up --from ${ownShell().word(typedPath(file, process.env))} --data NEW_FOLDER --port 0`
   return E.right(commandResult(saved.right, text))
 }

@@ -126,13 +126,16 @@ export type ClearResult = Readonly<{
   kept: ReadonlyArray<string>
 }>
 
-/** Removes hsmlab's own files from a data folder. It keeps `.gitignore`, and `nats`, which identifies a folder for containers. */
-export const clearDataFolder = async (dataDirectory: string): Promise<ClearResult> => {
+/** Removes hsmlab's own files from a data folder. It keeps `spared`, `.gitignore`, and `nats`, which identifies a folder for containers. */
+export const clearDataFolder = async (
+  dataDirectory: string,
+  spared: ReadonlyArray<string> = [],
+): Promise<ClearResult> => {
   const removed: string[] = []
   const kept: string[] = []
   for (const entry of await readdir(dataDirectory, { withFileTypes: true })) {
     const { name } = entry
-    if (name === PID_FILE || name === GIT_IGNORE) continue
+    if (name === PID_FILE || name === GIT_IGNORE || spared.includes(name)) continue
     const path = join(dataDirectory, name)
     const shared = entry.isDirectory() ? SHARED_FOLDERS.get(name) : undefined
     if (shared !== undefined) {

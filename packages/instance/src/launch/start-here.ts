@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { limitedFile, pinoLogger, systemClock } from '@hsmlab/adapter-node'
 import { type Environment, packageVersion, readNamedFile } from '@hsmlab/adapter-node/local'
@@ -36,6 +37,7 @@ import {
   readOrigins,
 } from '../ready-made/facts.ts'
 import { allowedRulesOf } from '../allowed-rules.ts'
+import { draftOf } from '../saved-state/restore-draft.ts'
 import type { EmbeddedInstance, startEmbedded } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { prepareSharedFolder } from './shared-folder.ts'
@@ -169,20 +171,39 @@ const regionalSettings = async (folder: string, options: UpOptions, iam: Iam | u
   return E.right({ zones: zones.right, fixtures: fixtures.right, nats: access.right, sharedFolder: shared.right })
 }
 
-/** Restores the saved state, if there is one. The data folder stays empty if the settings do not fit that state. */
-const prepareFolder = async (options: UpOptions, iam: Iam | undefined): Promise<RegionalResult> => {
+type StartResult = E.Either<Problem, EmbeddedInstance>
+
+const INTERRUPTED: Problem = { code: 'Interrupted', message: 'The start was interrupted.' }
+
+/** Restores the saved state, if there is one, and calls `start`. A start that fails or is interrupted undoes the restore. */
+const startOnFolder = async (
+  options: UpOptions,
+  iam: Iam | undefined,
+  isInterrupted: () => boolean,
+  start: (settings: RegionalSettings) => Promise<StartResult>,
+): Promise<StartResult> => {
   const { stateFile: file, dataDirectory, isTemporary = false } = options
-  if (file === undefined) return regionalSettings(dataDirectory, options, iam)
+  if (file === undefined) {
+    if (existsSync(draftOf(dataDirectory))) {
+      const problem = await (await import('../saved-state/restore.ts')).settleKilledRestore(dataDirectory)
+      if (problem !== undefined) return E.left(problem)
+    }
+    const settings = await regionalSettings(dataDirectory, options, iam)
+    return E.isLeft(settings) ? settings : start(settings.right)
+  }
   const { restore } = await import('../saved-state/restore.ts')
   let settings: RegionalResult | undefined
   const check = async (draft: string): Promise<Problem | undefined> => {
-    settings = await regionalSettings(draft, options, iam)
+    settings = isInterrupted() ? E.left(INTERRUPTED) : await regionalSettings(draft, options, iam)
     return E.isLeft(settings) ? settings.left : undefined
   }
-  const problem = await restore({ file, dataDirectory, isTemporary, check })
-  if (problem !== undefined) return E.left(problem)
-  invariant(settings !== undefined, 'a restored state has been checked')
-  return settings
+  return restore({ file, dataDirectory, isTemporary, check }, async () => {
+    invariant(settings !== undefined && E.isRight(settings), 'a restored state has been checked')
+    const started = await start(settings.right)
+    if (!isInterrupted()) return started
+    if (E.isRight(started)) await started.right.stop()
+    return E.left(INTERRUPTED)
+  })
 }
 
 type StartEmbedded = Parameters<typeof startEmbedded>[0]
@@ -232,9 +253,87 @@ const failureText = (failure: StartFailure, { dataDirectory, clientPlace, stateF
     : text
 }
 
+/** `options` include the values from the environment. */
+const startServices = async (
+  options: UpOptions,
+  { zones, fixtures, nats, sharedFolder }: RegionalSettings,
+  iamFile: IamFile | undefined,
+  listen: ReturnType<typeof readListenAddress>,
+): Promise<StartResult> => {
+  const { dataDirectory, port, empty, realTime, environment, hsms, hsmQuota, mode, allowedOrigins = [] } = options
+  const { capacity, allowHsm1, metricsPort, otlpUrl, logLevel, clientPlace, backupDay } = options
+  const settings = realTime ? REAL_TIME_CONTROLLER_SETTINGS : DEFAULT_CONTROLLER_SETTINGS
+  const logFile = limitedFile(logPath(dataDirectory))
+  const common = {
+    dataDirectory,
+    host: options.host ?? (environment['HSMLAB_HOST'] || undefined),
+    port,
+    allowedOrigins,
+    endpointNames: environment['HSMLAB_ENDPOINT_NAMES']?.split(/[\s,]+/),
+    console: consolePort(options),
+    empty,
+    mode,
+    hsms,
+    switches: options.switches,
+    strict: options.strict === true,
+    allowedRules: options.allowedRules,
+    capacity,
+    clientPlace,
+    zones,
+    fixtures,
+    version: packageVersion(),
+    logger: pinoLogger({ level: logLevel ?? 'info', destination: logFile }),
+    sharedFolder,
+    listen,
+    runtimeDirectory: environment['XDG_RUNTIME_DIR'],
+  }
+  const started =
+    nats !== undefined
+      ? await startOverNats({
+          ...common,
+          nats,
+          isRestored: options.stateFile !== undefined,
+          timeScale: realTime ? 'real' : 'fast',
+          hsmQuota,
+          allowHsm1,
+          metricsPort,
+          otlpUrl,
+          logLevel,
+          iamFile,
+          joinAt: options.joinAt,
+          backupDay,
+        })
+      : await startWatched(
+          {
+            ...common,
+            iam: iamFile?.iam,
+            allowReset: options.allowReset === true || options.isTemporary,
+            isTemporary: options.isTemporary,
+            requireHit: options.requireHit,
+            isRealTime: realTime,
+            controllerSettings: withBackupDay(withAllowances(settings, { hsmQuota, allowHsm1 }), backupDay),
+          },
+          options,
+        )
+  if (E.isLeft(started)) {
+    await logFile.close()
+    return E.left({ code: started.left._tag, message: failureText(started.left, options) })
+  }
+  const stop = async (): Promise<void> => {
+    const stopped = await inTime(
+      systemClock,
+      CLOSE_MILLIS_MAX,
+      started.right.stop().then(() => true),
+    )
+    if (stopped === undefined) common.logger.log('error', 'the services did not close in time, and are abandoned')
+    await logFile.close()
+  }
+  return E.right({ ...started.right, stop })
+}
+
 /** Starts an instance. Its services run in this process, or as child processes if NATS servers are given. */
-export const startHere = async (options: UpOptions): Promise<E.Either<Problem, EmbeddedInstance>> => {
-  const { dataDirectory, port, empty, realTime, environment } = options
+export const startHere = async (options: UpOptions, isInterrupted = (): boolean => false): Promise<StartResult> => {
+  const { dataDirectory, environment } = options
   // AWS raises its quota of HSMs on request.
   const { hsms, hsmQuota = (hsms ?? 0) > DEFAULT_LIMITS.hsmsPerRegion ? hsms : undefined } = options
   if ((hsms ?? 0) > (hsmQuota ?? Infinity))
@@ -242,14 +341,13 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
       code: 'InvalidArgument',
       message: `${hsms} HSMs exceed the quota of ${hsmQuota}. Raise --hsm-quota, or lower --hsms.`,
     })
-  const { capacity, allowHsm1, metricsPort, otlpUrl, logLevel, iamFile, clientPlace, backupDay } = options
   if (options.joinAt !== undefined && (options.nats?.nats ?? []).length === 0) {
     return E.left({
       code: 'NatsNeeded',
       message: 'Services on several hosts meet on NATS. Add --nats URL to --join-at.',
     })
   }
-  const iam = await readIam(iamFile)
+  const iam = await readIam(options.iamFile)
   if (E.isLeft(iam)) return iam
   const address = options.listen ?? (environment['HSMLAB_LISTEN'] || undefined)
   const listen = address === undefined ? undefined : readListenAddress(address)
@@ -274,74 +372,15 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   }
   const folder = await dataFolderProblem(dataDirectory)
   if (folder !== undefined) return E.left(folder)
-  const prepared = await prepareFolder(options, iam.right?.iam)
-  if (E.isLeft(prepared)) return prepared
-  const { zones, fixtures, nats, sharedFolder } = prepared.right
-  const settings = realTime ? REAL_TIME_CONTROLLER_SETTINGS : DEFAULT_CONTROLLER_SETTINGS
-  const logFile = limitedFile(logPath(dataDirectory))
-  const common = {
-    dataDirectory,
-    host: options.host ?? (environment['HSMLAB_HOST'] || undefined),
-    port,
+  const resolved = {
+    ...options,
+    hsmQuota,
     allowedOrigins,
-    endpointNames: environment['HSMLAB_ENDPOINT_NAMES']?.split(/[\s,]+/),
-    console: consolePort(options),
-    empty,
     mode,
-    hsms,
-    switches: options.switches,
     strict: options.strict ?? strict === 'true',
     allowedRules: allowedRules.right,
-    capacity,
-    clientPlace,
-    zones,
-    fixtures,
-    version: packageVersion(),
-    logger: pinoLogger({ level: logLevel ?? 'info', destination: logFile }),
-    sharedFolder,
-    listen,
-    runtimeDirectory: environment['XDG_RUNTIME_DIR'],
   }
-  const started =
-    nats !== undefined
-      ? await startOverNats({
-          ...common,
-          nats,
-          isRestored: options.stateFile !== undefined,
-          timeScale: realTime ? 'real' : 'fast',
-          hsmQuota,
-          allowHsm1,
-          metricsPort,
-          otlpUrl,
-          logLevel,
-          iamFile: iam.right,
-          joinAt: options.joinAt,
-          backupDay,
-        })
-      : await startWatched(
-          {
-            ...common,
-            iam: iam.right?.iam,
-            allowReset: options.allowReset === true || options.isTemporary,
-            isTemporary: options.isTemporary,
-            requireHit: options.requireHit,
-            isRealTime: realTime,
-            controllerSettings: withBackupDay(withAllowances(settings, { hsmQuota, allowHsm1 }), backupDay),
-          },
-          options,
-        )
-  if (E.isLeft(started)) {
-    await logFile.close()
-    return E.left({ code: started.left._tag, message: failureText(started.left, options) })
-  }
-  const stop = async (): Promise<void> => {
-    const stopped = await inTime(
-      systemClock,
-      CLOSE_MILLIS_MAX,
-      started.right.stop().then(() => true),
-    )
-    if (stopped === undefined) common.logger.log('error', 'the services did not close in time, and are abandoned')
-    await logFile.close()
-  }
-  return E.right({ ...started.right, stop })
+  return startOnFolder(options, iam.right?.iam, isInterrupted, (regional) =>
+    startServices(resolved, regional, iam.right, listen),
+  )
 }

@@ -1,19 +1,28 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { describeStartFailure, natsBus } from '@hsmlab/adapter-nats'
-import type { Logger } from '@hsmlab/ports'
+import { systemClock } from '@hsmlab/adapter-node'
+import { prober } from '@hsmlab/operator'
+import { type Logger, subject } from '@hsmlab/ports'
+import { subjects } from '@hsmlab/protocol'
 import type { NatsAccess } from '@hsmlab/protocol/local'
+import type { StartFailure } from '../start-failure.ts'
 
 /**
  * Empties the feed before a saved state starts. The feed may hold records that the same HSMs signed after the save. The audit sink would
  * collect them, and then report each HSM as rolled back. The feed holds only copies of logs.
  *
  * A failure does not stop the start, because the NATS user needs no permission to delete the feed, and most feeds have no such records.
+ * A running instance on the same account does: it needs its feed, and a copy with its keys would answer its requests.
  */
-export const emptyFeed = async (nats: NatsAccess, logger: Logger): Promise<void> => {
-  const warn = (error: string): void =>
-    logger.log('warn', 'the feed was not emptied, and may hold records that are newer than the saved state', { error })
+export const emptyFeed = async (nats: NatsAccess, logger: Logger): Promise<StartFailure | undefined> => {
+  const warn = (error: string): undefined =>
+    void logger.log('warn', 'the feed was not emptied, and may hold records that are newer than the saved state', {
+      error,
+    })
   const bus = await natsBus({ ...nats, name: 'operator', logger })()
   if (E.isLeft(bus)) return warn(describeStartFailure(bus.left))
-  await bus.right.loseFeed().catch((cause: unknown) => warn(String(cause)))
+  const isInUse = await prober(systemClock, bus.right, true)(subject(subjects.memberships))
+  if (!isInUse) await bus.right.loseFeed().catch((cause: unknown) => warn(String(cause)))
   await bus.right.close()
+  return isInUse ? { _tag: 'NatsAccountInUse' } : undefined
 }

@@ -154,7 +154,8 @@ export const startProcesses = async (options: ProcessesRequest): Promise<E.Eithe
   const { access: nats, server } = bus.right
   // The server has synced every write, and SIGKILL ends it at once on every system.
   if (server !== undefined) closers.push(server.kill)
-  if (options.isRestored === true) await emptyFeed(nats, logger)
+  const refused = options.isRestored === true ? await emptyFeed(nats, logger) : undefined
+  if (refused !== undefined) return abandon(closers, refused)
 
   const socket = instanceSockets(root, options)
   const iam = options.iamFile && { ...options.iamFile, ownKey: derivedOwnKey(regionSecret(instance)) }

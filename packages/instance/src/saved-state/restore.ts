@@ -1,12 +1,23 @@
-import { existsSync } from 'node:fs'
-import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { existsSync, rmSync } from 'node:fs'
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, isSystemError, system, systemReason, takePidFile } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
-import { isState, PID_FILE, RESTORE_DRAFT } from '../data-folder/data-contents.ts'
+import { clearDataFolder, isState, PID_FILE } from '../data-folder/data-contents.ts'
 import { describeStartFailure } from '../start-failure.ts'
+import {
+  discardDraft,
+  draftOf,
+  isMarkedComplete,
+  markComplete,
+  moveIn,
+  moveOut,
+  putCacheBack,
+  setCacheAside,
+  settleDraft,
+} from './restore-draft.ts'
 import { unpack } from './unpack.ts'
 
 /** `isTemporary`: the data need not survive a power cut. */
@@ -54,10 +65,6 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
     code: 'SavedStateUnusable',
     message: `hsmlab cannot start from ${file}: ${why}. Name a file that hsmlab save has written.`,
   })
-  if ((await readdir(dataDirectory)).some(isState)) {
-    const fix = 'Start on that data without --from, name a new folder with --data, or remove it with: hsmlab reset'
-    return { code: 'DataFolderNotEmpty', message: `--from does not overwrite the data in ${dataDirectory}. ${fix}` }
-  }
   await mkdir(draft, { mode: 0o700 })
   const manifest = await unpack(file, draft)
   if (E.isLeft(manifest)) {
@@ -69,28 +76,108 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
   if (refused !== undefined) return refused
   await movePaths(draft, manifest.right.dataDirectory, dataDirectory)
   if (!isTemporary) await syncAllIn(draft)
-  await rm(instancePaths(dataDirectory).lastKnown, { recursive: true, force: true })
-  // The keys are moved first, because a start that finds them detects every missing log.
-  const others = (await readdir(draft)).filter((name) => isState(name) && name !== 'keys')
-  for (const name of ['keys', ...others]) await system.files.rename(join(draft, name), join(dataDirectory, name))
+  await setCacheAside(dataDirectory)
+  await markComplete(dataDirectory)
+  if (!isTemporary) await system.files.sync(draft)
+  await moveIn(dataDirectory)
   if (!isTemporary) await system.files.sync(dataDirectory)
   return undefined
 }
 
-/** Fills an empty data folder from a file of `hsmlab save`. If the file is refused, the folder stays empty. */
-export const restore = async (options: RestoreOptions): Promise<Problem | undefined> => {
-  const { dataDirectory } = options
-  const held = await takePidFile(join(dataDirectory, PID_FILE))
-  if (E.isLeft(held)) return { code: held.left._tag, message: describeStartFailure(held.left, dataDirectory) }
-  const draft = join(dataDirectory, RESTORE_DRAFT)
+/** The logs of a failed start stay, because they explain the failure. */
+const LOGS = ['hsmlab.log', 'log']
+
+/** Removes the state, and the files that a start has added. `before`: the earlier names in the folder, none of which is state. */
+const undo = async (root: string, before: ReadonlyArray<string>): Promise<void> => {
+  // A full disk may refuse even a rename. The state is then removed where it is.
+  if (isMarkedComplete(root)) await moveOut(root).catch(() => undefined)
+  await putCacheBack(root)
+  await discardDraft(root)
+  // Other commands may be trying to take the folder.
+  const ofCommands = (await readdir(root)).filter((name) => /^(?:pid\.|up-)/.test(name))
+  await clearDataFolder(root, [...before, ...LOGS, ...ofCommands])
+}
+
+/** Right: the names that the data folder had before. */
+const fill = async (options: RestoreOptions): Promise<E.Either<Problem, ReadonlyArray<string>>> => {
+  const { dataDirectory: root } = options
+  const held = await takePidFile(join(root, PID_FILE))
+  if (E.isLeft(held)) {
+    const message =
+      held.left._tag === 'PidFileHeld'
+        ? `The data folder ${root} is held by process ${held.left.pid}, and --from does not overwrite data. To start a copy beside it, use --data NEW_FOLDER --port 0.`
+        : describeStartFailure(held.left, root)
+    return E.left({ code: held.left._tag, message })
+  }
+  // A second Ctrl-C exits at once.
+  const atExit = (): void => {
+    if (!isMarkedComplete(root)) rmSync(draftOf(root), { recursive: true, force: true, maxRetries: 3 })
+  }
+  process.once('exit', atExit)
   try {
-    await rm(draft, { recursive: true, force: true })
-    return await restoreBy(draft, options)
+    await settleDraft(root)
+    const before = await readdir(root)
+    if (before.some(isState)) {
+      const fix = 'Start on that data without --from, name a new folder with --data, or remove it with: hsmlab reset'
+      return E.left({ code: 'DataFolderNotEmpty', message: `--from does not overwrite the data in ${root}. ${fix}` })
+    }
+    const problem = await restoreBy(draftOf(root), options).catch(async (cause: unknown) => {
+      await undo(root, before)
+      throw cause
+    })
+    if (problem === undefined) return E.right(before)
+    await discardDraft(root)
+    return E.left(problem)
   } catch (cause) {
     if (!isSystemError(cause)) throw cause
-    return unwritable(options, systemReason(cause))
+    return E.left(unwritable(options, systemReason(cause)))
   } finally {
-    await rm(draft, { recursive: true, force: true })
+    process.off('exit', atExit)
     await held.right.release()
   }
+}
+
+/** Undoes the restore, unless another process has taken over the folder. Resolves to a sentence on the result. */
+const undoAfterStart = async (root: string, before: ReadonlyArray<string>): Promise<string> => {
+  const kept = `The restored data stays in ${root}, so start it without --from.`
+  // On a full disk the pid file cannot be written, and a start that has thrown still holds it.
+  const held = await takePidFile(join(root, PID_FILE))
+  if (E.isLeft(held) && held.left._tag === 'PidFileHeld' && held.left.pid !== process.pid) return kept
+  try {
+    if (!isMarkedComplete(root)) return kept
+    await undo(root, before)
+    return 'Nothing was restored, so keep --from when you try again.'
+  } catch (cause) {
+    return `The restored data could not be removed from ${root}: ${systemReason(cause)}. Remove it with: hsmlab reset`
+  } finally {
+    if (E.isRight(held)) await held.right.release()
+  }
+}
+
+/** Fills a data folder without state from a file of `hsmlab save`, and calls `start`. If either fails, the folder has no state again. */
+export const restore = async <A>(
+  options: RestoreOptions,
+  start: () => Promise<E.Either<Problem, A>>,
+): Promise<E.Either<Problem, A>> => {
+  const { dataDirectory: root, isTemporary } = options
+  const before = await fill(options)
+  if (E.isLeft(before)) return before
+  const started = await start().catch(async (cause: unknown) => {
+    await undoAfterStart(root, before.right)
+    throw cause
+  })
+  if (E.isRight(started)) {
+    await discardDraft(root)
+    return started
+  }
+  const result = await undoAfterStart(root, before.right)
+  return isTemporary ? started : E.left({ ...started.left, message: `${started.left.message}\n${result}` })
+}
+
+/** Cleans up after a restore that was killed, before a start without `--from`. */
+export const settleKilledRestore = async (root: string): Promise<Problem | undefined> => {
+  const held = await takePidFile(join(root, PID_FILE))
+  if (E.isLeft(held)) return { code: held.left._tag, message: describeStartFailure(held.left, root) }
+  await settleDraft(root).finally(held.right.release)
+  return undefined
 }

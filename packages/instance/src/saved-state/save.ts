@@ -26,6 +26,7 @@ import { isState } from '../data-folder/data-contents.ts'
 import { flushRecords } from './flush-records.ts'
 import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'
 import { type Mirror, mirrorOf, passesWhile } from './mirror.ts'
+import { isHalfMoved } from './restore-draft.ts'
 
 export type SaveOptions = Readonly<{
   dataDirectory: string
@@ -152,6 +153,8 @@ export const saveState = async (options: SaveOptions): Promise<E.Either<Problem,
       `${dataDirectory} has no data of hsmlab that you may read. Choose the data folder with --data.`,
     )
   }
+  if (await isHalfMoved(dataDirectory))
+    return refuse('NotSaved', `A restore into ${dataDirectory} was interrupted. Complete it with: hsmlab up`)
   const elsewhere = await servicesElsewhere(dataDirectory)
   if (elsewhere.length > 0) {
     const fix = isOfContainers(dataDirectory)

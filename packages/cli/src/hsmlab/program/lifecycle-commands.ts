@@ -111,7 +111,9 @@ const upInBackground = async (
     [...others, '--no-config', '--data', folder],
     [...options.nats, ...options.natsMonitor],
   )
-  announce(context, await startDetached(folder, args, variables), options, settled)
+  // Ctrl-C does not reach a background process, which would complete the restore.
+  const interrupted = options.from === undefined ? undefined : watchStopSignals(context.io.onStopSignal).first
+  announce(context, await startDetached(folder, args, variables, interrupted), options, settled)
 }
 
 /** Converts the command-line options to the options of an instance. */
@@ -168,7 +170,7 @@ const upHere = async (context: Context, options: Up, settled: ResolvedSettings):
   const { startHere } = await import('@hsmlab/instance/start')
   const dataDirectory = context.dataHere(options)
   const { environment, errors } = context.io
-  const embedded = await startHere({ ...upOptionsOf(options, environment), dataDirectory })
+  const embedded = await startHere({ ...upOptionsOf(options, environment), dataDirectory }, signals.isStopping)
   if (E.isLeft(embedded)) return context.fail(embedded.left, options)
   const started = await startedOn(dataDirectory, performance.now())
   if (!signals.isStopping()) announce(context, started, options, settled)
