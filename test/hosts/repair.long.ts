@@ -24,7 +24,7 @@ test("a controller on another host is repaired with the region's folder, and the
   t.like(await controller.asked('repair', '--yes'), { error: { code: 'KeptElsewhere' } })
   t.regex((await region.hsmlab('repair', '--yes')).text, /^No log is damaged/)
   const { text } = await controller.hsmlab('repair', 'controller', '--yes', '--region-data', region.data)
-  t.regex(text, /^Repaired controller\.[^]*Start again with: hsmlab join$/m)
+  t.regex(text, /^Repaired controller\.[^]*Start again with: hsmlab join --data /)
   for (const host of [controller, region]) await succeeds(t, host, 'join', '--port', '0', '--detach')
   const status = await until(instance.status, ({ logRepairs }) => logRepairs !== undefined)
   t.like(status, { logRepairs: [{ log: 'controller' }], logProblems: undefined })

@@ -158,7 +158,7 @@ test.serial('a non-strict instance rejects a strict scenario', async (t) => {
   const instance = await sharedInstance()
   const refused = await chaosRun(instance, THROTTLED, '--data', instance.data, '--', 'true')
   t.is(refused.status, 2)
-  t.regex(refused.text, /hsmlab up --strict, or add --fresh or --no-strict/)
+  t.regex(refused.text, /hsmlab up --strict --data \S+, or add --fresh or --no-strict/)
 })
 
 test.serial('the console rejects scenarios that run commands or request URLs', async (t) => {

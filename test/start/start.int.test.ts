@@ -38,7 +38,10 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
 
   const second = await home.hsmlab('up', '--port', '0')
   t.is(second.status, 1)
-  t.is(second.text, `hsmlab: The data folder ${home.data} is held by process ${pid}. Stop it with: hsmlab down\n`)
+  t.is(
+    second.text.replace(`--data ${home.data}`, '--data data'),
+    `hsmlab: The data folder ${home.data} is held by process ${pid}. Stop it with: hsmlab down --data data\n`,
+  )
 
   const { stdout: exports, text: envOutput } = await home.hsmlab('env')
   const module = moduleForPrograms()

@@ -17,7 +17,14 @@ const INTRODUCER = (shared.hsmlabIntroducer ??= `<code${Math.random().toString(3
 /** A terminal code that `writeText` lets through. `code` is the part after `ESC [`. */
 export const ownCode = (code: string): string => INTRODUCER + code
 
-export const withRealCodes = (text: string): string => text.replaceAll(INTRODUCER, '\u001b[')
+const VERBATIM = ownCode('v')
+
+/** Marks a user's text, such as a label, so that `writeText` does not take a command in it for a hint. */
+export const verbatim = (text: string): string => text.replaceAll('hsmlab ', `hsmlab${VERBATIM} `)
+
+export const withRealCodes = (text: string): string => text.replaceAll(VERBATIM, '').replaceAll(INTRODUCER, '\u001b[')
+
+export const withoutCodes = (text: string): string => text.replaceAll(new RegExp(`${INTRODUCER}\\d*[A-Za-z]`, 'g'), '')
 
 const plain = (text: string): string => text
 const marked = (code: number) => (text: string) => `${ownCode(`${code}m`)}${text}${ownCode('0m')}`

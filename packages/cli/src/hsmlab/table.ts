@@ -1,15 +1,15 @@
 import stringWidth from 'fast-string-width'
 import { visible } from '@hsmlab/user-files'
-import { withRealCodes } from './colour.ts'
+import { verbatim, withRealCodes } from './colour.ts'
 
 const COLUMN_GAP = '  '
 
-/** Formats rows in aligned columns, with control characters escaped. Colour codes do not count towards the width. */
+/** Formats rows in aligned columns, with control characters escaped. Colour codes have no width. Cells are data, and hold no hints. */
 export const textTable = (rows: ReadonlyArray<ReadonlyArray<string>>, indent = ''): string => {
   const columns: number[] = []
   const measured = rows.map((row) =>
     row.map((cell, column) => {
-      const text = visible(cell)
+      const text = verbatim(visible(cell))
       const width = stringWidth(withRealCodes(text))
       columns[column] = Math.max(columns[column] ?? 0, width)
       return { text, width }
@@ -22,10 +22,13 @@ export const textTable = (rows: ReadonlyArray<ReadonlyArray<string>>, indent = '
 
 export const LINE_WIDTH = 80
 
+/** A space, unless it is inside the command of a hint. */
+const BREAK = / (?<!: hsmlab(?: [\w-]+){0,4} )/
+
 /** Breaks a line without colour codes at spaces, so that it fits a narrow terminal. Later lines are indented further. */
 export const wrapped = (line: string): string => {
   const indent = line.slice(0, line.length - line.trimStart().length)
-  const [first, ...words] = line.trimStart().split(' ')
+  const [first, ...words] = line.trimStart().split(BREAK)
   const lines = [`${indent}${first}`]
   for (const word of words) {
     const longer = `${lines.at(-1)} ${word}`

@@ -5,7 +5,7 @@ import { timeText } from '@hsmlab/audit'
 import { runningTemporaryFolders } from '@hsmlab/instance'
 import { isFailure, isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
-import type { Colour } from './colour.ts'
+import { type Colour, verbatim } from './colour.ts'
 import { causeText } from './diagnosis-text.ts'
 import { clockFollower, movedClock, onClock } from './moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
@@ -27,8 +27,8 @@ const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string =
     .join(', ')
   const rows = Object.entries({
     Caller: caller,
-    About: resource,
-    Key: keyLabel,
+    About: resource && verbatim(resource),
+    Key: keyLabel && verbatim(keyLabel),
     Cause: cause,
     Outage: refusal.outages?.join(' '),
     Faults: faults?.join('; '),

@@ -28,7 +28,10 @@ test('the audit report names missing records, and its CSV file has the user of e
   const out = join(data, 'report.html')
   const { code, output } = await hsmlab(data, `audit report --from 2026-05-17 --to 2026-05-17 --out ${out}`)
   t.is(code, 4)
-  t.regex(output, /report\.csv: 6 records of the HSMs\nWrote .*\nNOT INTACT: hsm-b+\. See: hsmlab audit verify\n$/)
+  t.regex(
+    output,
+    /report\.csv: 6 records of the HSMs\nWrote .*\nNOT INTACT: hsm-b+\. See: hsmlab audit verify --data \S+\n$/,
+  )
   const page = (await readFile(out, 'utf8')).replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
   t.regex(page, /The logs are NOT INTACT, or could not all be checked\..* record 0x1 removed/)
   t.regex(page, /hsm-b+ 3: 0 to 3 NOT INTACT record 0x1 removed 1 records/)

@@ -10,7 +10,7 @@ const line = (second: number, message: string, fields: object = {}): string =>
 
 test('logs prints the newest lines of all logs in chronological order, without a running instance', async (t) => {
   const data = temporaryFolder(t)
-  t.regex((await hsmlab(data, 'logs')).errors, /There are no logs in \S+\. Start hsmlab with: hsmlab up\n/)
+  t.regex((await hsmlab(data, 'logs')).errors, /There are no logs in \S+\. Start hsmlab with: hsmlab up --data \S+\n/)
   mkdirSync(join(data, 'log'))
   writeFileSync(
     join(data, 'hsmlab.log'),

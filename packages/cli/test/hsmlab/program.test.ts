@@ -191,7 +191,7 @@ test('a folder without a history cannot be replayed or audited', async (t) => {
   for (const line of ['replay', 'replay --verify', 'replay --key 1', 'audit show', 'audit verify']) {
     const { code, errors } = await hsmlab(data, line)
     t.is(code, 1)
-    t.is(errors, `hsmlab: There is no history in ${data}. Start hsmlab with: hsmlab up\n`)
+    t.is(errors, `hsmlab: There is no history in ${data}. Start hsmlab with: hsmlab up --data ${data}\n`)
   }
 })
 

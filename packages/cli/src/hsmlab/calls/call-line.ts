@@ -1,6 +1,6 @@
 import { callMarks, type FollowedCall, hsmsText } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
-import type { Colour } from '../colour.ts'
+import { type Colour, verbatim } from '../colour.ts'
 
 /** Most lines then align, although later calls are unknown. */
 const WIDTHS = { program: 12, name: 21 }
@@ -13,7 +13,7 @@ const fieldsOf = (call: FollowedCall): ReadonlyArray<string> =>
     call.key && `key ${JSON.stringify(call.key)}`,
     call.detail,
     hsmsText(call),
-  ].flatMap((text) => (text === undefined || text === '' ? [] : visible(text)))
+  ].flatMap((text) => (text === undefined || text === '' ? [] : verbatim(visible(text))))
 
 /** One line for the call, and further ones that explain its error. */
 export const callLine = (call: FollowedCall, { bad, faint }: Colour): string => {

@@ -20,7 +20,7 @@ export const progressOn = (stream: HsmlabIo['errors'], { name, duration }: Scena
   let loading: NodeJS.Timeout | undefined
   return {
     onEvent: (event) => {
-      bars.log(terminalText(lineOf(name, event)))
+      bars.log(terminalText(lineOf(name, event), stream))
       if (event.kind !== 'phase') return
       clearInterval(loading)
       if (event.text !== 'load') return

@@ -10,11 +10,11 @@ import { type PrivateHostProcess, remoteInstanceOf } from '@hsmlab/instance'
 import { CLUSTER_MODES, MODE_EXPECTED, readMode } from '@hsmlab/instance/facts'
 import type { Problem } from '@hsmlab/protocol/local'
 import { readDuration, visible } from '@hsmlab/user-files'
-import { type Colour, colourFor } from '../colour.ts'
+import { type Colour, colourFor, verbatim } from '../colour.ts'
 import { FolderNeeded } from '../instance-address.ts'
 import { EXIT, type ExitCode, type Outcome } from '../outcome.ts'
 import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'
-import { writeText } from '../write-text.ts'
+import { withHints, writeText } from '../write-text.ts'
 
 export type HsmlabIo = Readonly<{
   environment: Environment
@@ -55,11 +55,11 @@ export interface Context {
   readonly exit: () => ExitCode
 }
 
-/** `writeText` keeps line feeds, so those in a quoted argument are escaped here. */
+/** `writeText` keeps line feeds, so those in a quoted argument are escaped here. An argument is never a hint. */
 export const withVisibleArguments = (message: string, args: ReadonlyArray<string>): string =>
   args
-    .filter((each) => each.trim().includes('\n'))
-    .reduce((text, each) => text.split(each).join(visible(each)), message)
+    .filter((each) => each.trim().includes('\n') || each.includes('hsmlab '))
+    .reduce((text, each) => text.split(each).join(verbatim(visible(each))), message)
 
 /** `settled`: the environment, extended with the data folder from the settings file. */
 export const contextOf = (io: HsmlabIo, settled = io.environment, args: ReadonlyArray<string> = []): Context => {
@@ -68,14 +68,15 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
   const print = (text: string): void => writeText(output, text)
   const fail = ({ code, message }: Problem, { json }: Common): void => {
     exit = code === NOT_RUNNING ? EXIT.notRunning : EXIT.failed
-    if (json === true) print(`${JSON.stringify({ error: { code, message } })}\n`)
+    if (json === true) print(`${JSON.stringify({ error: { code, message: withHints(message, errors) } })}\n`)
     else writeText(errors, `hsmlab: ${withVisibleArguments(message, args)}\n`)
   }
   const dataHere = ({ data }: Common): string => dataDirectory(data, settled)
   const instance = (options: Common): InstanceAddress =>
     ((options.data ?? '') === '' ? remoteInstanceOf(environment) : undefined) ?? dataHere(options)
+  const { ask } = io
   return {
-    io,
+    io: ask === undefined ? io : { ...io, ask: (question) => ask(withHints(question, errors)) },
     args,
     colour: colourFor(output.isTTY === true, environment),
     print,

@@ -2,6 +2,8 @@ import { Command, CommanderError } from 'commander'
 import { isSystemError, packageVersion, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { finishInterruptedReset } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
+import { directHints } from '../hints/direct-hints.ts'
+import { takesData } from '../hints/name-instance.ts'
 import { FolderNeeded } from '../instance-address.ts'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'
@@ -72,7 +74,7 @@ class CommandRefused extends Error {
 const WITHOUT_REQUESTS = ['up', 'join', 'logs']
 
 const folderOf = (context: Context, command: Command): string | undefined => {
-  const instance = command.options.some(({ long }) => long === '--data') && context.instance(command.opts<Common>())
+  const instance = takesData(command) && context.instance(command.opts<Common>())
   return typeof instance === 'string' ? instance : undefined
 }
 
@@ -99,6 +101,7 @@ export const programOf = (context: Context): Command => {
     .showHelpAfterError('(add --help for more)')
     .addHelpText('after', HELP)
     .hook('preAction', (_program, command) => expandPathOptions(command))
+    .hook('preAction', (root, command) => directHints(context, root, command))
     .hook('preAction', (_program, command) => finishReset(context, command))
   addLifecycleCommands(program, context)
   addInitCommand(program, context)

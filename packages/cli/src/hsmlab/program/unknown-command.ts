@@ -1,5 +1,6 @@
 import type { Command } from 'commander'
 import { closest } from '@hsmlab/event-sourcing'
+import { withTypedFolder } from '../hints/direct-hints.ts'
 
 const INCIDENTS = 'To test your program in the incidents of AWS: hsmlab chaos run incidents -- COMMAND'
 
@@ -52,9 +53,9 @@ const harmlessIn = (group: Command): ReadonlyArray<Command> =>
     .visibleCommands(group)
     .filter((each) => each.parent !== null && !DESTRUCTIVE.includes(pathOf(each)))
 
-const hintFor = (program: Command, group: Command, word: string): string | undefined => {
+const hintFor = (program: Command, group: Command, word: string, args: ReadonlyArray<string>): string | undefined => {
   const guessed = GUESSES[group.name()]?.find(([words]) => words.split(' ').includes(word))
-  if (guessed !== undefined) return guessed[1]
+  if (guessed !== undefined) return withTypedFolder(guessed[1], program, args)
   const elsewhere = [program, ...program.commands].flatMap(harmlessIn).filter((each) => each.name() === word)
   const near = closest(
     word,
@@ -71,7 +72,7 @@ export const refuseUnknownCommand = (program: Command, args: ReadonlyArray<strin
     if (group.commands.length === 0 || word.startsWith('-')) return
     const next = group.commands.find((each) => [each.name(), ...each.aliases()].includes(word))
     const lines = (): ReadonlyArray<string> =>
-      [`error: unknown command '${word}'`, hintFor(program, group, word.toLowerCase()) ?? []].flat()
+      [`error: unknown command '${word}'`, hintFor(program, group, word.toLowerCase(), args) ?? []].flat()
     group = next ?? group.error(lines().join('\n'))
   }
 }

@@ -68,7 +68,7 @@ const firstKey = (started: StartSummary, clusterId: string, module: string): Try
   ]
 }
 
-const withCluster = (started: StartSummary, cluster: ClusterStatus): ReadonlyArray<Try> => {
+const withCluster = (started: StartSummary, cluster: ClusterStatus, folder: string): ReadonlyArray<Try> => {
   const { clusterId } = cluster
   const module = ownShell().variable('HSMLAB_PKCS11_MODULE')
   const zone = activeHsms(cluster)[0]?.availabilityZone ?? ''
@@ -78,24 +78,23 @@ const withCluster = (started: StartSummary, cluster: ClusterStatus): ReadonlyArr
     firstKey(started, clusterId, module),
     [`pkcs11-tool --module ${module} -O`, 'list the public key'],
     ['cloudhsm-cli interactive', 'manage users and keys'],
-    ['hsmlab status', 'show zones and HSMs'],
-    [`hsmlab chaos kill-az ${zone}`, 'stop a zone; undo with: hsmlab chaos heal'],
-    ['hsmlab replay --verify', 'check the live state against the logs'],
+    [`hsmlab status${folder}`, 'show zones and HSMs'],
+    [`hsmlab chaos kill-az ${zone}${folder}`, `stop a zone; undo with: hsmlab chaos heal${folder}`],
+    [`hsmlab replay --verify${folder}`, 'check the live state against the logs'],
   ]
 }
 
 const tries = (started: StartSummary, data: string | undefined): ReadonlyArray<Try> => {
-  const open: Try = [
-    `hsmlab open${data === undefined ? '' : ` --data ${ownShell().word(data)}`}`,
-    'open the web console',
-  ]
+  // The folder is added before the remarks are aligned.
+  const folder = data === undefined ? '' : ` --data ${ownShell().word(data)}`
+  const open: Try = [`hsmlab open${folder}`, 'open the web console']
   const cluster = chosenCluster(started)
   return [
     ...(started.status.console === undefined ? [] : [open]),
     [ownShell().enter(data), 'point this shell at hsmlab'],
     ...(cluster === undefined
       ? [[awsCommand('cloudhsmv2 describe-clusters', ownShell().format), 'call the AWS API'] as const]
-      : withCluster(started, cluster)),
+      : withCluster(started, cluster, folder)),
   ]
 }
 
