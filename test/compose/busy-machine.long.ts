@@ -1,22 +1,8 @@
-import { rm } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { builtContext, makeNodeImage, NODE_IMAGE } from '../support/compose/images.ts'
-import { commandsUnder, openTerminal } from '../support/compose/terminal.ts'
+import { builtClone, commandsUnder } from '../support/compose/terminal.ts'
 import { killGroup, launch } from '../support/run.ts'
-import { toolOf } from '../support/tools.ts'
-
-/** Returns a function that runs commands in a clone whose image is built, or `undefined` if the test was skipped. */
-const builtClone = async (t: ExecutionContext): Promise<((lines: string) => Promise<string>) | undefined> => {
-  const terminal = await openTerminal(t, { NODE_IMAGE })
-  if (terminal === undefined) return undefined
-  await makeNodeImage(terminal.dockerd, toolOf(t, 'busybox'))
-  const clone = builtContext()
-  t.teardown(() => rm(clone, { recursive: true, force: true }))
-  await terminal.type(clone, 'docker compose build')
-  return (lines) => terminal.type(clone, lines)
-}
 
 const UP = 'docker compose up --wait || { docker compose logs --tail 8; exit 1; }'
 const RESTARTS = "docker inspect --format '{{.RestartCount}}' $(docker ps --quiet) | sort --unique"
@@ -33,6 +19,7 @@ test.serial('docker compose up --wait succeeds while every core is busy', async 
   t.regex(await type('docker compose exec -T operator hsmlab status'), /All HSMs hold the same keys/)
 })
 
+const GUIDE = 'docs/guides/backups.md'
 const PAGE = 'docs/reference/containers.md'
 const VERIFY = 'docker compose exec -T operator hsmlab audit verify || echo "exit $?"'
 const OLD_REGION = `docker compose stop operator region
@@ -41,13 +28,13 @@ docker compose up --wait || docker compose run --rm -T instance hsmlab status ||
 
 /** Runs the manual's commands for backups and for an outdated volume. */
 const restoresVolumes = async (t: ExecutionContext, type: (lines: string) => Promise<string>): Promise<void> => {
-  await type(commandsUnder(PAGE, 'Back up and restore'))
+  await type(commandsUnder(GUIDE, 'Back up under Compose'))
   t.regex(await type(OLD_REGION), /The volume region is empty or an outdated copy/)
   await type('docker compose up --detach --no-deps operator')
   await type("until docker compose logs operator | grep -q 'region.*waiting for services'; do sleep 1; done")
   await type(commandsUnder(PAGE, 'Outdated volumes'))
   t.regex(await type(VERIFY), /region was restored from an older copy[^]*exit 4/)
-  await type(commandsUnder(PAGE, 'Restore'))
+  await type(commandsUnder(GUIDE, 'Restore under Compose'))
   t.notRegex(await type(VERIFY), /exit \d/)
 }
 

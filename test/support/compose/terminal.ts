@@ -1,4 +1,4 @@
-import { mkdir, symlink } from 'node:fs/promises'
+import { mkdir, rm, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { execute } from '@hsmlab/ports/programs'
@@ -7,7 +7,7 @@ import { bin } from '../instance.ts'
 import { read } from '../repository.ts'
 import { hasTools, optionalTool, toolOf } from '../tools.ts'
 import { type Docker, startDockerd } from './dockerd.ts'
-import { makeNatsImage, NATS_IMAGE } from './images.ts'
+import { builtContext, makeNatsImage, makeNodeImage, NATS_IMAGE, NODE_IMAGE } from './images.ts'
 import { startStandInProxy } from './stand-in-proxy.ts'
 
 /** Building the image takes minutes. */
@@ -53,6 +53,17 @@ export const openTerminal = async (
     return result.stdout
   }
   return { dockerd, type, proxied: await startStandInProxy(t, dockerd, home) }
+}
+
+/** Returns a function that runs commands in a clone whose image is built, or `undefined` if the test was skipped. */
+export const builtClone = async (t: ExecutionContext): Promise<((lines: string) => Promise<string>) | undefined> => {
+  const terminal = await openTerminal(t, { NODE_IMAGE })
+  if (terminal === undefined) return undefined
+  await makeNodeImage(terminal.dockerd, toolOf(t, 'busybox'))
+  const clone = builtContext()
+  t.teardown(() => rm(clone, { recursive: true, force: true }))
+  await terminal.type(clone, 'docker compose build')
+  return (lines) => terminal.type(clone, lines)
 }
 
 /** The first commands under a heading of a page. */

@@ -9,4 +9,4 @@ export const upCommand = (dataDirectory: string, ...options: ReadonlyArray<strin
   isOfContainers(dataDirectory) ? 'docker compose up --wait' : ['hsmlab up', ...options].join(' ')
 
 export const COMPOSE_BACKUP_HINT =
-  'To back up or restore a composition, stop it and copy all its volumes: see docs/reference/containers.md#back-up-and-restore'
+  'To back up or restore a composition, stop it and copy all its volumes: see docs/guides/backups.md#back-up-under-compose'
