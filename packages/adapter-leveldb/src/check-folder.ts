@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { isTable, isWriteAheadLog, readFramed, readManifest } from './level-format.ts'
+import { isTable, isWriteAheadLog, type Manifest, readFramed, readManifest } from './level-format.ts'
 import { tableCondition } from './table-condition.ts'
 
 /** The files that LevelDB would destroy, or crash on, if it opened a folder. All lists hold file names. */
@@ -30,6 +30,20 @@ export const namesIn = (location: string): Promise<ReadonlyArray<string>> => rea
 export const contentOf = (location: string, name: string): Promise<Buffer> =>
   readFile(join(location, name)).catch(ifMissing(Buffer.alloc(0)))
 
+/** The MANIFEST that `CURRENT` names, if it is among `names`. */
+export const currentManifest = async (
+  location: string,
+  names: ReadonlyArray<string>,
+): Promise<Manifest | undefined> => {
+  const [, current = ''] = /^(MANIFEST-\d+)\n$/.exec((await contentOf(location, 'CURRENT')).toString()) ?? []
+  return names.includes(current) ? readManifest(await contentOf(location, current)) : undefined
+}
+
+/** A crash leaves unlisted tables too, but never without the write-ahead log that the MANIFEST expects. */
+export const isManifestShort = ({ log, tables }: Manifest, names: ReadonlyArray<string>): boolean =>
+  !names.some((name) => isWriteAheadLog(name) && Number.parseInt(name, 10) === log) &&
+  names.some((name) => isTable(name) && !tables.has(Number.parseInt(name, 10)))
+
 /** Reads all files of the database in `location`, and changes none. Rejects if one cannot be read. */
 export const checkFolder = async (location: string): Promise<FolderCheck> => {
   const names = await namesIn(location)
@@ -39,8 +53,7 @@ export const checkFolder = async (location: string): Promise<FolderCheck> => {
     damaged: [],
     torn: [],
   }
-  const [, current = ''] = /^(MANIFEST-\d+)\n$/.exec((await contentOf(location, 'CURRENT')).toString()) ?? []
-  const manifest = names.includes(current) ? readManifest(await contentOf(location, current)) : undefined
+  const manifest = await currentManifest(location, names)
   const isListed = (name: string): boolean => manifest?.tables.has(Number.parseInt(name, 10)) ?? true
   for (const name of names.filter(isTable)) {
     const condition = tableCondition(await contentOf(location, name))
@@ -49,9 +62,6 @@ export const checkFolder = async (location: string): Promise<FolderCheck> => {
   }
   const logs = names.filter(isWriteAheadLog)
   for (const name of logs) found[readFramed(await contentOf(location, name)).condition].push(name)
-  // A crash leaves unlisted tables too, but never without the write-ahead log that the MANIFEST expects.
-  const hasExpectedLog = logs.some((name) => Number.parseInt(name, 10) === manifest?.log)
   const { malformed, damaged, torn } = found
-  const isShort = !hasExpectedLog && !names.filter(isTable).every(isListed)
-  return { isManifestDamaged: manifest === undefined || isShort, malformed, damaged, torn }
+  return { isManifestDamaged: manifest === undefined || isManifestShort(manifest, names), malformed, damaged, torn }
 }

@@ -76,7 +76,7 @@ export const cursorAt = (bytes: Buffer, start = 0): Cursor => {
  */
 export type FrameScan = Readonly<{ records: ReadonlyArray<Buffer>; condition: 'intact' | 'torn' | 'damaged' }>
 
-const [FULL, LAST] = [1, 4]
+const [FULL, FIRST, LAST] = [1, 2, 4]
 
 const fragmentAt = (file: Buffer, at: number): Buffer | undefined => {
   const type = file[at + 6] ?? 0
@@ -109,6 +109,32 @@ export const readFramed = (file: Buffer): FrameScan => {
   return { records, condition: fragments.length === 0 ? 'intact' : 'torn' }
 }
 
+/** The records that LevelDB recovers: it drops the rest of a damaged block, and continues. A cut-off or zeroed end is not damage. */
+export const recoverFramed = (file: Buffer): Readonly<{ records: ReadonlyArray<Buffer>; hasDamage: boolean }> => {
+  const records: Buffer[] = []
+  let fragments: Buffer[] | undefined
+  let hasDamage = false
+  for (let start = 0; start < file.length; start += FRAME_BLOCK_BYTES) {
+    const block = file.subarray(start, start + FRAME_BLOCK_BYTES)
+    for (let at = 0; at + FRAME_HEADER_BYTES <= block.length;) {
+      const [fragment, type] = [fragmentAt(block, at), block[at + 6]]
+      const length = block.readUInt16LE(at + 4)
+      at += FRAME_HEADER_BYTES + length
+      if (fragment === undefined) {
+        hasDamage ||= at > block.length ? block.length === FRAME_BLOCK_BYTES : type !== 0 || length !== 0
+        fragments = undefined
+        break
+      }
+      if (type === FULL || type === FIRST) fragments = []
+      fragments?.push(fragment)
+      if (fragments === undefined || (type !== FULL && type !== LAST)) continue
+      records.push(type === FULL ? fragment : Buffer.concat(fragments))
+      fragments = undefined
+    }
+  }
+  return { records, hasDamage }
+}
+
 /** The fields of each tag in a MANIFEST's records: `n` is a number, `s` a string with its length. */
 const EDIT_FIELDS: Readonly<Record<number, string>> = {
   1: 's',
@@ -120,22 +146,40 @@ const EDIT_FIELDS: Readonly<Record<number, string>> = {
   7: 'nnnss',
   9: 'n',
 }
-const [LOG_NUMBER, NEW_FILE] = [2, 7]
+const [LOG_NUMBER, NEXT_FILE, DELETED_FILE, NEW_FILE] = [2, 3, 6, 7]
 
-/** Reads from a MANIFEST the number of the expected write-ahead log, and the numbers of all tables that it has ever listed. */
-export const readManifest = (file: Buffer): Readonly<{ log: number; tables: ReadonlySet<number> }> => {
+export type ListedTable = Readonly<{ number: number; size: number; smallest: Buffer; largest: Buffer }>
+
+export type Manifest = Readonly<{
+  /** The number of the expected write-ahead log. */
+  log: number
+  /** The numbers of all tables that were ever listed. */
+  tables: ReadonlySet<number>
+  live: ReadonlyArray<ListedTable>
+  /** Whether LevelDB accepts the file. */
+  isUsable: boolean
+}>
+
+/** Reads a MANIFEST up to its first damage. */
+export const readManifest = (file: Buffer): Manifest => {
   const tables = new Set<number>()
+  const live = new Map<number, ListedTable>()
   let log = 0
+  let isComplete = false
   for (const edit of readFramed(file).records) {
-    const cursor = cursorAt(edit)
-    while (cursor.offset() < edit.length) {
-      const tag = cursor.varint()
-      const [first = 0, second = 0] = Array.from(EDIT_FIELDS[tag] ?? '', (field) =>
-        field === 'n' ? cursor.varint() : cursor.take(cursor.varint()).length,
-      )
+    const { varint, take, offset } = cursorAt(edit)
+    while (offset() < edit.length) {
+      const tag = varint()
+      const fields = Array.from(EDIT_FIELDS[tag] ?? '', (field) => (field === 'n' ? varint() : take(varint())))
+      const [first = 0, number = 0, size = 0] = fields.filter((field) => typeof field === 'number')
+      const [smallest, largest] = fields.filter((field) => typeof field !== 'number')
       if (tag === LOG_NUMBER) log = first
-      if (tag === NEW_FILE) tables.add(second)
+      if (tag === NEXT_FILE) isComplete = true
+      if (tag === DELETED_FILE) live.delete(number)
+      if (tag !== NEW_FILE || smallest === undefined || largest === undefined) continue
+      tables.add(number)
+      live.set(number, { number, size, smallest, largest })
     }
   }
-  return { log, tables }
+  return { log, tables, live: [...live.values()], isUsable: isComplete && !recoverFramed(file).hasDamage }
 }

@@ -11,7 +11,7 @@ const RUN_LENGTH_MAX = 2000
 const RUN_BYTES_MAX = 1 << 20
 
 /** LevelDB returns Node's Buffers, whose `slice` does not copy. Users of the port expect plain byte arrays. */
-const plain = (bytes: Uint8Array): Uint8Array => new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+export const plain = (bytes: Uint8Array): Uint8Array => new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 
 const entryOf = ([key, value]: readonly [Uint8Array, Uint8Array]): StoreEntry => ({
   key: plain(key),

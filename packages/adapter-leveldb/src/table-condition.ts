@@ -1,4 +1,5 @@
 import { checksumOf, type Cursor, cursorAt, KEY_TRAILER_BYTES } from './level-format.ts'
+import { uncompress } from './snappy.ts'
 
 /**
  * - `damaged`: LevelDB returns altered values or an error for the table.
@@ -6,7 +7,7 @@ import { checksumOf, type Cursor, cursorAt, KEY_TRAILER_BYTES } from './level-fo
  */
 export type TableCondition = 'intact' | 'damaged' | 'malformed'
 
-type Entry = Readonly<{ key: Buffer; value: Buffer }>
+export type Entry = Readonly<{ key: Buffer; value: Buffer }>
 type Block = Readonly<{ content: Buffer; isIntact: boolean; isCompressed: boolean }>
 
 const FOOTER_BYTES = 48
@@ -22,7 +23,7 @@ const blockAt = (file: Buffer, handle: Cursor): Block => {
 }
 
 /** Throws a `RangeError` for a block whose structure is broken. */
-const entriesOf = ({ content }: Block): ReadonlyArray<Entry> => {
+const entriesOf = ({ content }: Pick<Block, 'content'>): ReadonlyArray<Entry> => {
   const restartsAt = content.length - 4 * (content.readUInt32LE(content.length - 4) + 1)
   const restarts = new Set<number>()
   for (let at = restartsAt; at < content.length - 4; at += 4) restarts.add(content.readUInt32LE(at))
@@ -40,7 +41,7 @@ const entriesOf = ({ content }: Block): ReadonlyArray<Entry> => {
 }
 
 /** Keys ascend, and the versions of one key descend. */
-const compareKeys = (a: Buffer, b: Buffer): number => {
+export const compareKeys = (a: Buffer, b: Buffer): number => {
   const [endOfA, endOfB] = [a.length - KEY_TRAILER_BYTES, b.length - KEY_TRAILER_BYTES]
   return a.compare(b, 0, endOfB, 0, endOfA) || Number(b.readBigUInt64LE(endOfB) - a.readBigUInt64LE(endOfA))
 }
@@ -72,9 +73,27 @@ const conditionOfBlocks = (file: Buffer): TableCondition => {
   return condition
 }
 
+const hasFooter = (file: Buffer): boolean =>
+  file.length >= FOOTER_BYTES && file.readBigUInt64LE(file.length - 8) === MAGIC
+
+/** Yields the entries from the key `start` on. Like LevelDB, it ignores checksums. Throws a `RangeError` for a broken structure. */
+export function* tableEntries(file: Buffer, start: Buffer): Generator<Entry> {
+  if (!hasFooter(file)) throw new RangeError('a table has no footer')
+  const entriesAt = (handle: Cursor): ReadonlyArray<Entry> => {
+    const [offset, size] = [handle.varint(), handle.varint()]
+    const content = cursorAt(file, offset).take(size)
+    const entries = entriesOf({ content: file[offset + size] === 0 ? content : uncompress(content) })
+    const first = entries.findIndex(({ key }) => compareKeys(key, start) >= 0)
+    return first < 0 ? [] : entries.slice(first)
+  }
+  const footer = cursorAt(file, file.length - FOOTER_BYTES)
+  blockAt(file, footer) // The metaindex comes before the index.
+  for (const { value } of entriesAt(footer)) yield* entriesAt(cursorAt(value))
+}
+
 /** Verifies the checksums of a table, which LevelDB does not. */
 export const tableCondition = (file: Buffer): TableCondition => {
-  if (file.length < FOOTER_BYTES || file.readBigUInt64LE(file.length - 8) !== MAGIC) return 'damaged'
+  if (!hasFooter(file)) return 'damaged'
   try {
     return conditionOfBlocks(file)
   } catch (error) {

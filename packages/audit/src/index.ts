@@ -29,7 +29,7 @@ export {
   bundleKeyHistory,
   type CheckpointResult,
   type CheckpointedLog,
-  checkpointLogs,
+  exportLogs,
   proveGrowth,
   proveRecord,
 } from './provable/signer.ts'
@@ -88,3 +88,4 @@ export { instanceResets } from './open/instance-resets.ts'
 export { type HasResets, resetNotes, withResetNote } from './open/resets.ts'
 export { isHsmUser } from './actions/person.ts'
 export { gateOf } from './findings/undecided.ts'
+export { registerCopy } from './logs/original-paths.ts'

@@ -2,8 +2,12 @@ import { createHash } from 'node:crypto'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import test from 'ava'
 import { storedLogs } from '../src/logs/stored-logs.ts'
+import { dataFolder } from './support/data-folder.ts'
+import { right } from './support/results.ts'
+import { kms } from './support/script.ts'
 
 const HASHES = {
   primitives: { sha256: (bytes: Uint8Array): Uint8Array => createHash('sha256').update(bytes).digest() },
@@ -16,4 +20,27 @@ test('an unreadable folder of HSMs is reported, and a missing one is not', async
   t.like(await storedLogs(folder, HASHES), { _tag: 'Right' })
   await writeFile(join(folder, 'hsm'), '')
   t.like(await storedLogs(folder, HASHES), { left: { code: 'FolderUnavailable' } })
+})
+
+test('a stored log waits for its pace, and an early stop succeeds', async (t) => {
+  const folder = await dataFolder(
+    t,
+    Array.from({ length: 1200 }, () => kms('KeyDisabled')),
+  )
+  const source = right(await storedLogs(folder, HASHES)).sources.find(({ log }) => log === 'kms')
+  const countsUntil = async (limit: number): Promise<ReadonlyArray<number>> => {
+    const counts: number[] = []
+    let count = 0
+    const pace = async (): Promise<boolean> => {
+      await setImmediate()
+      counts.push(count)
+      return count < limit
+    }
+    t.like(await source?.read(undefined, () => ++count > 0, 0, pace), { _tag: 'Right' })
+    return [...counts, count]
+  }
+  t.deepEqual(await Promise.all([1, Infinity].map(countsUntil)), [
+    [500, 500],
+    [500, 1000, 1200],
+  ])
 })

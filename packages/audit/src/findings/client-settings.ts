@@ -4,12 +4,14 @@ import { readClientConfiguration } from '@hsmlab/client'
 import { CLIENT_TOOLS, type ClientTool } from '@hsmlab/ports'
 import type { ClientSettings } from '@hsmlab/protocol/local'
 import { problemText } from '@hsmlab/user-files'
+import { withOriginalPaths } from '../logs/original-paths.ts'
 
 const unreadable = (why: string): ClientSettings => ({ waived: [], unread: [why], mistakes: [why] })
 
-const settingsOf = async (file: string, tool: ClientTool): Promise<ClientSettings | undefined> => {
-  const text = await readNamedFileIfAny(file)
-  if (E.isLeft(text)) return unreadable(text.left)
+const settingsOf = async (path: string, tool: ClientTool): Promise<ClientSettings | undefined> => {
+  const file = withOriginalPaths(path)
+  const text = await readNamedFileIfAny(path)
+  if (E.isLeft(text)) return unreadable(withOriginalPaths(text.left))
   if (text.right === undefined) return undefined
   const read = readClientConfiguration(text.right)
   if (E.isLeft(read)) return unreadable(problemText(file, [read.left]))

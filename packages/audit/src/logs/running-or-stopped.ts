@@ -1,13 +1,36 @@
+import { existsSync, statSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import {
   connectControl,
   type ControlClient,
+  instancePaths,
+  isOfContainers,
   isRemote,
+  isRunning,
+  readInstanceFile,
   lostLogsProblem,
   NOT_RUNNING,
   type InstanceAddress,
 } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { namingOriginals } from './original-paths.ts'
+
+/** A folder that was copied while its instance ran still names the socket of the original, whose logs have moved on. */
+const isCopyOfRunning = async (folder: string): Promise<boolean> => {
+  const file = await readInstanceFile(folder)
+  if (file === undefined || !existsSync(instancePaths(folder).controllerKeys)) return false
+  const home = dirname(file.controlSocket)
+  if (!existsSync(join(home, 'instance.json'))) return false
+  const [ours, theirs] = [statSync(folder, { bigint: true }), statSync(home, { bigint: true })]
+  return ours.dev !== theirs.dev || ours.ino !== theirs.ino
+}
+
+/** In a write-protected folder, the socket of a killed instance looks like that of another user. */
+const wasKilled = async (folder: string): Promise<boolean> => {
+  const file = await readInstanceFile(folder)
+  return file !== undefined && !isOfContainers(folder) && !isRunning(file.pid)
+}
 
 /** Calls `running` if the instance is running. Calls `stopped` only for a data folder whose instance is stopped. */
 export const withRunningOrStopped = async <A>(
@@ -15,11 +38,15 @@ export const withRunningOrStopped = async <A>(
   running: (control: ControlClient) => AsyncResult<A>,
   stopped: (dataDirectory: string) => AsyncResult<A>,
 ): AsyncResult<A> => {
+  const fromDisk = async (folder: string): AsyncResult<A> => {
+    const lost = lostLogsProblem(folder)
+    return namingOriginals(lost === undefined ? await stopped(folder) : E.left(lost))
+  }
+  if (!isRemote(instance) && (await isCopyOfRunning(instance))) return fromDisk(instance)
   const control = await connectControl(instance)
   if (E.isLeft(control)) {
-    if (control.left.code !== NOT_RUNNING || isRemote(instance)) return control
-    const lost = lostLogsProblem(instance)
-    return lost === undefined ? stopped(instance) : E.left(lost)
+    if (isRemote(instance)) return control
+    return control.left.code === NOT_RUNNING || (await wasKilled(instance)) ? fromDisk(instance) : control
   }
   try {
     return await running(control.right)

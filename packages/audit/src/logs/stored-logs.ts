@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { headCopyPath, levelFolders, levelStorage } from '@hsmlab/adapter-leveldb'
+import { headCopyPath, levelStorage, readOnlyDisk } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readRunMarker, readServiceKeys, upCommand } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { describeOpenFailure, type HasSha256, inspectLog, payloadOf } from '@hsmlab/event-store'
 import { readDeviceKeys } from '@hsmlab/hsm-node'
-import type { Disk } from '@hsmlab/ports'
 import { type AsyncResult, type LogName, LogsKept, type Problem } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { logsOf, serviceOf } from './log-names.ts'
@@ -18,17 +18,19 @@ import { serviceMacKey } from './service-mac-key.ts'
 const storedLog = (
   env: HasSha256,
   log: LogName,
-  disk: Disk,
+  folder: string,
   macKey: () => Promise<Uint8Array | undefined>,
 ): LogSource => ({
   log,
   live: undefined,
-  read: async (length = Infinity, visit) => {
+  read: async (length = Infinity, visit, _from, pace) => {
     const key = await macKey()
     if (key === undefined) {
       return E.left({ code: 'MacKeyMissing', message: `The MAC key of ${log}'s log cannot be read.` })
     }
     let wanted = true
+    let goesOn = true
+    const disk = readOnlyDisk(folder, pace && (async () => (goesOn &&= await pace())))
     const inspected = await inspectLog(
       { disk, ...env },
       {
@@ -39,12 +41,13 @@ const storedLog = (
         replay: {
           fromSnapshot: () => false, // Snapshots are skipped, because the caller needs every record.
           record: (position, record) => {
-            if (wanted && position < length) wanted = visit(position, payloadOf(record))
+            if (goesOn && wanted && position < length) wanted = visit(position, payloadOf(record))
           },
         },
       },
     )()
-    if (E.isRight(inspected)) return E.right(undefined)
+    // After an early stop, the verification misses the records that were not read.
+    if (!goesOn || E.isRight(inspected)) return E.right(undefined)
     const { left } = inspected
     const problem: Problem = { code: left._tag, message: describeOpenFailure(left, log) }
     return E.left(problem)
@@ -54,8 +57,8 @@ const storedLog = (
 const hsmLogs = async (folder: string, env: HasSha256): Promise<ReadonlyArray<LogSource>> => {
   const storage = levelStorage(folder)
   return (await storage.list()).filter(HsmIdCodec.is).map((hsmId) => {
-    const { disk, deviceKey } = storage.home(hsmId)
-    return storedLog(env, hsmId, disk, async () => {
+    const { deviceKey } = storage.home(hsmId)
+    return storedLog(env, hsmId, join(folder, hsmId), async () => {
       const keys = await readDeviceKeys(deviceKey)()
       return E.isLeft(keys) ? undefined : keys.right.macKey
     })
@@ -83,7 +86,7 @@ export const logsInFolder = async (
 ): Promise<ReadonlyMap<string, ReadonlyArray<LogSource>>> => {
   const paths = instancePaths(dataDirectory)
   const source = async (log: LogName, folder: string): Promise<LogSource> => ({
-    ...storedLog(env, log, levelFolders.storageIn(folder).disk, () => serviceMacKey(dataDirectory, log)),
+    ...storedLog(env, log, folder, () => serviceMacKey(dataDirectory, log)),
     openSinceMicros: await readRunMarker(paths, log),
   })
   // Data folders of earlier versions lack some logs. A log that was created but is now missing counts as unreadable.

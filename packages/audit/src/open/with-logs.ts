@@ -11,6 +11,7 @@ import { HASHES } from '../hashes.ts'
 import { foldsToState } from '../logs/folds-to-state.ts'
 import { serviceOf } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
+import { namingOriginals } from '../logs/original-paths.ts'
 import { problemOfLog, serviceAway } from '../logs/out-of-reach.ts'
 import { runningLogs } from '../logs/running-logs.ts'
 import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
@@ -71,7 +72,7 @@ export const withAllLogs = <A>(instance: InstanceAddress, use: LogsCallback<A>):
       const stored = await storedLogs(dataDirectory, HASHES)
       if (E.isLeft(stored)) return stored
       const record = await readResetRecord(dataDirectory)
-      const hostLosses = await readHostLosses(dataDirectory)
+      const hostLosses = namingOriginals(await readHostLosses(dataDirectory))
       return E.isLeft(record) ? record : use({ ...stored.right, hostLosses, resetRecord: record.right })
     },
   )

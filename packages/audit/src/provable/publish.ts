@@ -100,8 +100,7 @@ const checkpointsIn = async (folder: string): Promise<Earlier> => {
 }
 
 /** Call this before the logs are cut. Otherwise a concurrent command could sign more records than the cut has, which looks like a loss. */
-export const earlierCheckpoints = async (dataDirectory: string): AsyncResult<EarlierCheckpoints> => {
-  const root = provableFolder(dataDirectory)
+export const earlierCheckpoints = async (root: string): AsyncResult<EarlierCheckpoints> => {
   const names = await tryFile(unwritable(root), async () => (existsSync(root) ? readdir(root) : []))
   if (E.isLeft(names)) return E.left(unwritten(names.left))
   const earlier = new Map<string, E.Either<string, Earlier>>()
@@ -142,7 +141,12 @@ export const resetCount = async (dataDirectory: string): AsyncResult<number> => 
 
 /** `wanted`: the entries to keep. `exportsAll`: writes the entries of any log as tiles; otherwise only those of an HSM. */
 export type PublishOptions = Readonly<{
+  /** The folder that receives the files. `undefined`: the checkpoint is only returned. */
+  target: string | undefined
+  /** The checkpoints in the data folder. */
   checkpoints: EarlierCheckpoints
+  /** The checkpoints in `target`, if that is another folder. */
+  inTarget?: EarlierCheckpoints
   /** The number of resets before `checkpoints` and the logs were read. */
   resets: number
   wanted?: ReadonlySet<number> | undefined
@@ -154,12 +158,14 @@ export const publish = async (
   dataDirectory: string,
   { sign, publicKey }: LogKey,
   log: ProvableLog,
-  { checkpoints, resets, wanted, exportsAll = false }: PublishOptions,
+  { target, checkpoints, inTarget = checkpoints, resets, wanted, exportsAll = false }: PublishOptions,
 ): AsyncResult<PublishedLog> => {
   const { name, findings } = log
-  const folder = join(provableFolder(dataDirectory), name)
+  const folder = join(target ?? provableFolder(dataDirectory), name)
   const key = { name: originOf(name), publicKey }
-  const earlier = checkpoints.get(name) ?? E.right<string, Earlier>({})
+  const own = checkpoints.get(name) ?? E.right<string, Earlier>({})
+  if (E.isLeft(own)) return E.left(unwritten(own.left))
+  const earlier = inTarget.get(name) ?? E.right<string, Earlier>({})
   if (E.isLeft(earlier)) return E.left(unwritten(earlier.left))
   const { exported, signed } = earlier.right
 
@@ -174,15 +180,21 @@ export const publish = async (
   if (E.isLeft(resetsNow)) return resetsNow
   if (resetsNow.right !== resets)
     return E.left(unwritten(`hsmlab was reset while ${name} was read. Repeat the command.`))
-  const before = E.chain(() => sizeOf(exported, tree, key, resets))(sizeOf(signed, tree, key, resets))
+  const continued = (last: Earlier) =>
+    E.chain(() => sizeOf(last.exported, tree, key, resets))(sizeOf(last.signed, tree, key, resets))
+  const ofOwn = continued(own.right)
+  const before = E.isLeft(ofOwn) || inTarget === checkpoints ? ofOwn : continued(earlier.right)
   if (E.isLeft(before)) {
-    const fix = `If a repair has changed the log, keep ${folder} as evidence, and move it away to sign anew.`
+    const fix = E.isLeft(ofOwn)
+      ? `If a repair has changed the log, keep ${join(provableFolder(dataDirectory), name)} as evidence, and move it away to sign anew.`
+      : `That checkpoint is in ${folder}. Name another folder with --out.`
     return E.left({ code: 'CheckpointRefused', message: `No checkpoint for ${name}: ${before.left}. ${fix}` })
   }
 
   const text = checkpointText({ origin: key.name, size: tree.size, root: tree.rootAt(tree.size) }, resetLines(resets))
   const checkpoint = noteText(signNote(sha256, text, key, sign))
   const written = await tryFile(unwritable(folder), async () => {
+    if (target === undefined) return
     await mkdir(folder, { recursive: true })
     if (checkpoint !== signed) await writeWholeFile(join(folder, `checkpoint.${tree.size}`), checkpoint, FILE_MODE)
     if (checkpoint === exported || !(exportsAll || HsmIdCodec.is(name))) return
@@ -206,11 +218,10 @@ export const publish = async (
 
 /** Adds the keys of these logs to the file `keys`. */
 export const publishKeys = async (
-  dataDirectory: string,
+  folder: string,
   { publicKey }: LogKey,
   names: ReadonlyArray<string>,
 ): AsyncResult<void> => {
-  const folder = provableFolder(dataDirectory)
   const path = join(folder, 'keys')
   const written = await tryFile(unwritable(folder), async () => {
     const present = (await readFileIfAny(path)) ?? ''

@@ -2,13 +2,16 @@ import * as E from 'fp-ts/lib/Either.js'
 import { HsmIdCodec } from '@hsmlab/domain'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { OTHER_PROVABLE_LOGS } from '../keys/reference.ts'
+import { namingOriginals } from '../logs/original-paths.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
+import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { keptAudit } from '../records/kept-audit.ts'
 import { logKey } from './log-key.ts'
 import { changeLogs, hsmLogs, otherLogs, type ProvableLog } from './provable-logs.ts'
 import {
   earlierCheckpoints,
+  provableFolder,
   publish,
   type PublishedLog,
   publishKeys,
@@ -23,7 +26,8 @@ export type SigningResult = Pick<ProvableLog, 'name' | 'findings'> &
 export type SignOptions = Readonly<{
   /** The logs to sign, each with the entries to keep. The default is all logs. */
   only?: ReadonlyMap<string, ReadonlySet<number>> | undefined
-  exportsAll?: boolean
+  /** Exports all entries to this folder. Without it, only the folder of a running instance keeps the checkpoints. */
+  exportTo?: string | undefined
   progress?: Progress | undefined
 }>
 
@@ -31,10 +35,12 @@ export type SignOptions = Readonly<{
 const signEach = async (
   dataDirectory: string,
   logs: ReadonlyArray<ProvableLog>,
-  earlier: Pick<PublishOptions, 'checkpoints' | 'resets'>,
-  { only, exportsAll = false }: SignOptions,
+  earlier: Pick<PublishOptions, 'target' | 'checkpoints' | 'inTarget' | 'resets'>,
+  { only, exportTo, mayWrite }: SignOptions & Readonly<{ mayWrite: boolean }>,
 ): AsyncResult<ReadonlyArray<SigningResult>> => {
-  const key = await logKey(dataDirectory)
+  const { target } = earlier
+  const exportsAll = exportTo !== undefined
+  const key = await logKey(dataDirectory, mayWrite)
   if (E.isLeft(key)) return key
   const signed: SigningResult[] = []
   for (const log of logs.filter(({ name }) => only?.has(name) ?? true)) {
@@ -42,10 +48,13 @@ const signEach = async (
     signed.push({
       name,
       findings,
-      published: await publish(dataDirectory, key.right, log, { ...earlier, wanted: only?.get(name), exportsAll }),
+      published: namingOriginals(
+        await publish(dataDirectory, key.right, log, { ...earlier, wanted: only?.get(name), exportsAll }),
+      ),
     })
   }
-  const written = await publishKeys(dataDirectory, key.right, [...logs.map(({ name }) => name), ...OTHER_PROVABLE_LOGS])
+  if (target === undefined) return E.right(signed)
+  const written = await publishKeys(target, key.right, [...logs.map(({ name }) => name), ...OTHER_PROVABLE_LOGS])
   return E.isLeft(written) ? written : E.right(signed)
 }
 
@@ -56,21 +65,32 @@ export const signLogs = async (
 ): AsyncResult<ReadonlyArray<SigningResult>> => {
   const resets = await resetCount(dataDirectory)
   if (E.isLeft(resets)) return resets
-  const checkpoints = await earlierCheckpoints(dataDirectory)
+  const isRunning = await withRunningOrStopped(
+    dataDirectory,
+    async () => E.right(true),
+    async () => E.right(false),
+  )
+  if (E.isLeft(isRunning)) return isRunning
+  const own = provableFolder(dataDirectory)
+  const { exportTo: target = isRunning.right ? own : undefined } = options
+  const signing = { ...options, mayWrite: isRunning.right || target === own }
+  const checkpoints = await earlierCheckpoints(own)
   if (E.isLeft(checkpoints)) return checkpoints
-  const earlier = { checkpoints: checkpoints.right, resets: resets.right }
+  const inTarget = target === undefined || target === own ? checkpoints : await earlierCheckpoints(target)
+  if (E.isLeft(inTarget)) return inTarget
+  const earlier = { target, checkpoints: checkpoints.right, inTarget: inTarget.right, resets: resets.right }
   const names = options.only && [...options.only.keys()]
   const kept = (names?.some(HsmIdCodec.is) ?? true) ? await keptAudit(dataDirectory, options.progress) : undefined
   if (kept !== undefined && E.isLeft(kept)) return kept
   const ofHsms = kept === undefined ? [] : hsmLogs(kept.right)
-  if (names?.every(HsmIdCodec.is) === true) return signEach(dataDirectory, ofHsms, earlier, options)
+  if (names?.every(HsmIdCodec.is) === true) return signEach(dataDirectory, ofHsms, earlier, signing)
   return withAllLogs(dataDirectory, async (all) => {
     const logs = withProgress(all, options.progress)
     return signEach(
       dataDirectory,
       [...ofHsms, ...otherLogs(logs), ...(await changeLogs(logs, names))],
       earlier,
-      options,
+      signing,
     )
   })
 }

@@ -1,3 +1,5 @@
+import { accessSync, constants, existsSync } from 'node:fs'
+import { resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { isRemote, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
@@ -6,6 +8,7 @@ import { type AsyncResult, LocalError, type Problem } from '@hsmlab/protocol/loc
 import type { KeyHistory } from '../key-history/history.ts'
 import { keyHistory } from '../key-history/key-history.ts'
 import type { ReferencedRecord } from '../keys/reference.ts'
+import { isCopy, namingOriginals, withOriginalPaths } from '../logs/original-paths.ts'
 import type { Progress } from '../logs/progress.ts'
 import { withLogs } from '../open/with-logs.ts'
 import { timeMovesIn } from '../replay/moment.ts'
@@ -44,17 +47,21 @@ type Results = Readonly<{ checkpoints: Checkpoints; record: Proof; growth: Proof
 const Refused = t.type({ error: LocalError })
 const Answered = t.type({ signed: t.UnknownRecord })
 
+const isReadOnly = (folder: string): boolean =>
+  existsSync(folder) && E.isLeft(E.tryCatch(() => accessSync(folder, constants.W_OK), String))
+
 const checkpointsIn = async (
   dataDirectory: string,
   names?: ReadonlyArray<string>,
   progress?: Progress,
+  exportTo?: string,
 ): AsyncResult<Checkpoints> => {
   const only = names && new Map(names.map((name) => [name, new Set<number>()]))
-  const signed = await signLogs(dataDirectory, { only, exportsAll: true, progress })
+  const signed = await signLogs(dataDirectory, { only, exportTo, progress })
   if (E.isLeft(signed)) return signed
   const lighter = E.map(({ tree: _tree, entries: _entries, ...log }: PublishedLog) => log)
   const logs = signed.right.map((each) => ({ ...each, published: lighter(each.published) }))
-  return E.right({ folder: provableFolder(dataDirectory), logs })
+  return E.right({ folder: exportTo ?? withOriginalPaths(provableFolder(dataDirectory)), logs })
 }
 
 const bundleIn = async (
@@ -77,7 +84,7 @@ const signIn = (
 ): AsyncResult<Results[Question['type']]> => {
   switch (question.type) {
     case 'checkpoints':
-      return checkpointsIn(dataDirectory, question.only, progress)
+      return checkpointsIn(dataDirectory, question.only, progress, provableFolder(dataDirectory))
     case 'record':
       return proveRecordIn(dataDirectory, question, progress)
     case 'growth':
@@ -100,7 +107,7 @@ const sign = <Asked extends Question>(
   progress?: Progress,
 ): AsyncResult<Results[Asked['type']]> => {
   type Expected = Results[Asked['type']]
-  if (!isRemote(instance)) return signIn(instance, question, progress) as AsyncResult<Expected>
+  if (!isRemote(instance)) return signIn(instance, question, progress).then(namingOriginals) as AsyncResult<Expected>
   return withControl(instance, async (control) => {
     const texts: string[] = []
     const answer = await control.call('sign', { question }, ({ text }) => texts.push(text))
@@ -113,12 +120,31 @@ const sign = <Asked extends Question>(
   })
 }
 
-/** Signs and exports checkpoints of all logs, or of the logs in `only`. Logs that do not exist are omitted from the results. */
+/** Signs checkpoints of all logs, or of the logs in `only`. Logs that do not exist are omitted from the results. */
 export const checkpointLogs = (
   instance: InstanceAddress,
   only?: ReadonlyArray<string>,
   progress?: Progress,
-): AsyncResult<Checkpoints> => sign(instance, { type: 'checkpoints', ...(only !== undefined && { only }) }, progress)
+): AsyncResult<Checkpoints> =>
+  isRemote(instance)
+    ? sign(instance, { type: 'checkpoints', ...(only !== undefined && { only }) }, progress)
+    : checkpointsIn(instance, only, progress).then(namingOriginals)
+
+/** Like `checkpointLogs`, and exports the logs to the folder `out`, by default into the data folder. */
+export const exportLogs = async (
+  instance: InstanceAddress,
+  { only, out }: Readonly<{ only?: ReadonlyArray<string> | undefined; out?: string | undefined }>,
+  progress?: Progress,
+): AsyncResult<Checkpoints> => {
+  const refuse = (message: string) => E.left({ code: 'InvalidArgument', message })
+  if (isRemote(instance)) {
+    if (out === undefined) return checkpointLogs(instance, only, progress)
+    return refuse('A remote instance exports its logs on its own host. Leave out --out, or run the command there.')
+  }
+  if (out === undefined && (isCopy(instance) || isReadOnly(instance)))
+    return refuse(`The logs cannot be exported into ${withOriginalPaths(instance)}. Name a folder for them with --out.`)
+  return namingOriginals(await checkpointsIn(instance, only, progress, resolve(out ?? provableFolder(instance))))
+}
 
 /** Proves that a record is in its log. The proof contains the record. */
 export const proveRecord = (

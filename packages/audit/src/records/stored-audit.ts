@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
-import { headCopyPath, levelFolders } from '@hsmlab/adapter-leveldb'
+import { headCopyPath, levelFolders, readOnlyDisk } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readServiceKeys, upCommand } from '@hsmlab/adapter-node/local'
 import { decodeAuditSinkEvent, findAuditDamage } from '@hsmlab/audit-sink'
 import type { HsmId } from '@hsmlab/domain'
@@ -65,7 +65,7 @@ export const storedAudit = async (dataDirectory: string, progress?: Progress): A
   const forked: HsmId[] = []
   const repairs: AuditRepair[] = []
   let unreadable: number | undefined
-  const log = { ...levelFolders.storageIn(paths.audit), ...HASHES }
+  const log = { ...levelFolders.storageIn(paths.audit), disk: readOnlyDisk(paths.audit), ...HASHES }
   const owner = { macKey: fromBase64(keys.right.logMacKey), identity: AUDIT_LOG_IDENTITY }
   const inspected = await inspectLog(log, {
     ...owner,

@@ -66,8 +66,9 @@ export const howToCheck = ({ logs, folder }: AuditPeriod): Markup =>
         The log of each HSM is a transparency log: its records are the leaves of a Merkle tree (RFC 9162), and the
         checkpoints below sign its root. Ask for the folder <code>${folder}</code>, which has the records and
         <a href="https://c2sp.org/tlog-tiles">tiles</a>
-        that other verifiers read. Compare its checkpoints with these. Records that anybody changes, adds or removes
-        change the root.
+        that other verifiers read. For a stopped instance or a saved state,
+        <code>hsmlab audit checkpoint --out DIR</code> writes these files. Compare its checkpoints with these. Records
+        that anybody changes, adds or removes change the root.
       </p>
       ${logs.map(checkpointOf)}
       <p>With Python 3 and OpenSSL 3, this script checks the folder of one HSM against its key:</p>

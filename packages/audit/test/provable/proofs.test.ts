@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
@@ -6,7 +6,7 @@ import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { checkProofs } from '../../src/provable/check.ts'
 import { logKey } from '../../src/provable/log-key.ts'
 import { earlierCheckpoints, publish } from '../../src/provable/publish.ts'
-import { bundleKeyHistory, checkpointLogs, proveGrowth, proveRecord } from '../../src/provable/signer.ts'
+import { bundleKeyHistory, exportLogs, proveGrowth, proveRecord } from '../../src/provable/signer.ts'
 import { dataFolder, ONE_RESET, put, temporaryFolder } from '../support/data-folder.ts'
 import { right } from '../support/results.ts'
 import { createKey, generate, kms, use } from '../support/script.ts'
@@ -15,12 +15,12 @@ import { createKey, generate, kms, use } from '../support/script.ts'
 const sign = async (root: string, entries: string, resets = 0) => {
   const read = async (visit: (entry: Uint8Array, index: number) => void) =>
     E.right(entries.split('').forEach((entry, index) => visit(utf8Bytes(entry), index)))
-  const checkpoints = right(await earlierCheckpoints(root))
+  const checkpoints = right(await earlierCheckpoints(join(root, 'audit-log')))
   return publish(
     root,
-    right(await logKey(root)),
+    right(await logKey(root, true)),
     { name: 'kms', findings: [], read },
-    { checkpoints, resets, exportsAll: true },
+    { target: join(root, 'audit-log'), checkpoints, resets, exportsAll: true },
   )
 }
 const signAnew = async (root: string, entries: string, resets = 0) => {
@@ -93,6 +93,7 @@ test('an exported log fails its check if an entry or a tile differs from the sig
 test('a proof holds for its own record, and has no sealed key material', async (t) => {
   const root = await dataFolder(t, [createKey(), kms('KeyDisabled')])
   const { proof } = right(await proveRecord(root, { log: 'kms', index: 0 }))
+  right(await exportLogs(root, {}))
   const keysFrom = join(root, 'audit-log', 'keys')
   const report = right(await checkProofs([put(root, 'audit-log/proof', proof)], undefined))
   t.like(report, { sound: true, keysFrom, checked: [{ entry: { type: 'KeyCreated' } }] })
@@ -103,7 +104,7 @@ test('a proof holds for its own record, and has no sealed key material', async (
 
 test('growth is proved only from a checkpoint that the log continues, and a reset excuses only what it discarded', async (t) => {
   const [earlier, root] = [await dataFolder(t, [createKey()]), await dataFolder(t, [createKey(), kms('KeyDisabled')])]
-  right(await checkpointLogs(earlier, ['kms']))
+  right(await exportLogs(earlier, { only: ['kms'] }))
   const older = readFileSync(join(earlier, 'audit-log/kms/checkpoint'), 'utf8')
   const { key, checkpoint: forked } = await signAnew(earlier, '1')
   cpSync(join(earlier, 'keys'), join(root, 'keys'), { recursive: true })
@@ -111,6 +112,7 @@ test('growth is proved only from a checkpoint that the log continues, and a rese
   t.true(await areValid(root, key, proof, older))
   t.false(await areValid(root, key, proof, forked))
   t.false(await areValid(root, key, proof))
+  right(await exportLogs(root, {}))
   const newer = join(root, 'audit-log/kms/checkpoint.2')
   t.like(await proveGrowth(root, newer, join(root, 'older')), { left: { code: 'CheckpointForeign' } })
   for (const [signedSizes, code] of [
@@ -130,8 +132,9 @@ test('a bundle is valid only with its signed history and the proof of each recor
   t.true(await areValid(root, key, text))
   t.like(right(await checkProofs([put(root, 'bundle', text)], undefined)).checked, [{ sound: true, ownKey: key }])
   t.false(await areValid(root, key, text.replace('"user1"', '"user2"')))
-  rmSync(join(root, 'keys/audit-log.pem'))
-  t.false(await areValid(root, (await signAnew(root, '1')).key, text))
+  const other = temporaryFolder(t)
+  t.false(await areValid(root, (await signAnew(other, '1')).key, text))
+  cpSync(join(other, 'keys'), join(root, 'keys'), { recursive: true })
   const foreign = right(await proveRecord(root, { log: 'key-uses', index: 1 })).proof
   for (const proof of [
     undefined,
@@ -141,4 +144,17 @@ test('a bundle is valid only with its signed history and the proof of each recor
     withOtherRecord(bundle.proofs['key-uses/1']),
   ])
     t.false(await areValid(root, key, JSON.stringify({ ...bundle, proofs: { ...bundle.proofs, 'key-uses/1': proof } })))
+})
+
+test('a stopped folder is signed without a new file, with the key that a later export stores', async (t) => {
+  const [root, out] = [await dataFolder(t, [createKey()]), temporaryFolder(t)]
+  const before = readdirSync(root, { recursive: true })
+  const { proof } = right(await proveRecord(root, { log: 'kms', index: 0 }))
+  right(await exportLogs(root, { out }))
+  t.deepEqual(readdirSync(root, { recursive: true }), before)
+  t.true(right(await checkProofs([out], undefined)).sound)
+  right(await exportLogs(root, {}))
+  t.true(await areValid(root, join(root, 'audit-log/keys'), proof))
+  await signAnew(root, 'x')
+  t.like(right(await exportLogs(root, { only: ['kms'], out })).logs, [{ published: NOT_SIGNED }])
 })

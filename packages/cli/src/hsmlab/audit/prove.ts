@@ -4,8 +4,8 @@ import { addressText, isRemote, type InstanceAddress } from '@hsmlab/adapter-nod
 import {
   type CheckResult,
   type CheckpointedLog,
-  checkpointLogs,
   checkProofs,
+  exportLogs,
   parseReference,
   type Progress,
   type Proof,
@@ -46,10 +46,10 @@ const logJson = ({ name, folder, records, checkpoint, key, findings }: Checkpoin
 /** Implements `hsmlab audit checkpoint`. An HSM's log that cannot be signed fails the command. Other unsigned logs are only reported. */
 export const auditCheckpoint = async (
   instance: InstanceAddress,
-  hsmId: HsmId | undefined,
+  { hsm: hsmId, out }: Readonly<{ hsm?: HsmId; out?: string }>,
   progress?: Progress,
 ): Promise<Outcome> => {
-  const answer = await checkpointLogs(instance, hsmId && [hsmId], progress)
+  const answer = await exportLogs(instance, { only: hsmId && [hsmId], out }, progress)
   if (E.isLeft(answer)) return answer
   const { folder, logs: signed } = answer.right
   if (signed.length === 0) {

@@ -5,7 +5,15 @@ import type { HistoryOptions } from '../audit/history.ts'
 import type { ProveOptions } from '../audit/prove.ts'
 import type { ReportOptions } from '../audit/report.ts'
 import type { Outcome } from '../outcome.ts'
-import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'
+import {
+  commandUnder,
+  type Common,
+  type Context,
+  hsmIdArgument,
+  textArgument,
+  timeArgument,
+  wholeNumber,
+} from './context.ts'
 
 const withPeriod = (command: Command): Command =>
   command
@@ -65,9 +73,14 @@ export const addAuditProofCommands = (audit: Command, { printOutcome, end, insta
     })
   commandUnder(audit, 'checkpoint', 'Sign checkpoints of all audit logs, and export the logs for other verifiers')
     .option('--hsm <HSM>', 'include only the log of this HSM', hsmIdArgument)
-    .action(async (options: Common & Readonly<{ hsm?: HsmId }>) => {
+    .option(
+      '--out <DIR>',
+      'folder for the exported logs [audit-log in the data folder]',
+      textArgument(/./, 'A folder.'),
+    )
+    .action(async (options: Common & Readonly<{ hsm?: HsmId; out?: string }>) => {
       const { auditCheckpoint } = await import('../audit/prove.ts')
-      printOutcome(await reading((progress) => auditCheckpoint(instance(options), options.hsm, progress)), options)
+      printOutcome(await reading((progress) => auditCheckpoint(instance(options), options, progress)), options)
     })
   commandUnder(audit, 'prove', 'Print a proof that a record is in its log, or that a log has only grown')
     .argument('[REFERENCE]', 'a reference from "hsmlab audit key", such as cloudtrail/7 or hsm-abcdefghijk/7')

@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander'
 import type { HsmId } from '@hsmlab/domain'
 import type { Period, TimeExpression } from '@hsmlab/audit'
+import { describeSavedStates, readingEvidence } from '../audit/reading-evidence.ts'
 import type { ReplayOptions } from '../replay/replay.ts'
 import { addAuditProofCommands } from './audit-proof-commands.ts'
 import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'
@@ -36,7 +37,8 @@ const AUDIT_GROUPS: CommandGroups = {
 }
 
 /** `replay`, and `audit show`, `tail` and `verify`. */
-export const addHistoryCommands = (program: Command, context: Context): void => {
+export const addHistoryCommands = (program: Command, shared: Context): void => {
+  const context = readingEvidence(program, shared)
   const { printOutcome, end, instance, print, warn, io } = context
   commandUnder(program, 'replay', 'Show the state at an earlier time, or what has changed')
     .addOption(
@@ -102,4 +104,5 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
   addAuditProofCommands(audit, context)
   addFindingsCommands(audit, context)
   groupCommands(audit, AUDIT_GROUPS)
+  describeSavedStates(program)
 }

@@ -1,7 +1,7 @@
 import { Command, CommanderError } from 'commander'
 import { isSystemError, packageVersion, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { finishInterruptedReset } from '@hsmlab/instance'
-import type { Problem } from '@hsmlab/protocol/local'
+import { readsEvidence } from '../audit/reading-evidence.ts'
 import { directHints } from '../hints/direct-hints.ts'
 import { takesData } from '../hints/name-instance.ts'
 import { FolderNeeded } from '../instance-address.ts'
@@ -14,6 +14,7 @@ import { addCallsCommand } from './calls-command.ts'
 import { addChaosCommands } from './chaos-commands.ts'
 import { addClientCommands } from './client-commands.ts'
 import { addClockCommands } from './clock-commands.ts'
+import { CommandRefused } from './command-refused.ts'
 import { addCompletionCommand } from './completion-command.ts'
 import { type Common, type Context, contextOf, type HsmlabIo, withVisibleArguments } from './context.ts'
 import { addDataCommands } from './data-commands.ts'
@@ -61,16 +62,6 @@ Examples:
   hsmlab run -- pytest                 run your tests with a temporary cluster
   hsmlab chaos explore -- ./your-app   find the faults that break your program`
 
-/** A problem that ends a command before its action. */
-class CommandRefused extends Error {
-  readonly problem: Problem
-
-  constructor(problem: Problem) {
-    super(problem.message)
-    this.problem = problem
-  }
-}
-
 const WITHOUT_REQUESTS = ['up', 'join', 'logs']
 
 const folderOf = (context: Context, command: Command): string | undefined => {
@@ -78,8 +69,9 @@ const folderOf = (context: Context, command: Command): string | undefined => {
   return typeof instance === 'string' ? instance : undefined
 }
 
-/** No command may see the data folder in the middle of a reset that was killed. */
+/** No command may see the data folder in the middle of a reset that was killed. Readers complete it in a temporary copy. */
 const finishReset = async (context: Context, command: Command): Promise<void> => {
+  if (readsEvidence(command)) return
   const folder = folderOf(context, command)
   const problem = folder === undefined ? undefined : await finishInterruptedReset(folder)
   if (problem !== undefined) throw new CommandRefused(problem)

@@ -1,0 +1,11 @@
+import type { Problem } from '@hsmlab/protocol/local'
+
+/** A problem that ends a command before its action. */
+export class CommandRefused extends Error {
+  readonly problem: Problem
+
+  constructor(problem: Problem) {
+    super(problem.message)
+    this.problem = problem
+  }
+}
