@@ -27,6 +27,7 @@ export const IN_PROCESS_COMMANDS = [
   'clock',
   'down',
   'env',
+  'events',
   'logs',
   'metrics',
   'replay',

@@ -69,3 +69,26 @@ test('a damaged log that offers no records is not read as an empty one', async (
   const { sources } = right(await runningLogs({ call } as never, HASHES))
   t.deepEqual(await sources.find(({ log }) => log === 'kms')?.read(undefined, () => true), damage)
 })
+
+test('a paced read asks for one batch at a time, and for none after its reader has stopped', async (t) => {
+  const records = await recordsOf(2500)
+  const requested: number[] = []
+  const call = async (method: string, { from, to }: { from: number; to: number }, receive: (event: object) => void) => {
+    if (method === 'logs') return E.right({ logs: [{ log: FIRST, length: records.length }] })
+    if (method === 'logKey') return E.right({ macKey: toBase64(macKey) })
+    requested.push(to)
+    return E.right(receive({ records: records.slice(from, to) }))
+  }
+  const [source] = right(await runningLogs({ call } as never, HASHES)).sources
+  for (const goesOn of [true, false])
+    t.like(
+      await source?.read(
+        undefined,
+        () => true,
+        0,
+        async () => goesOn,
+      ),
+      { _tag: 'Right' },
+    )
+  t.deepEqual(requested, [1000, 2000, 2500, 1000])
+})

@@ -226,6 +226,7 @@ export const looksEverywhere = async (
   const used = await useKeys(t, bench)
   const destroyed = await shakeCluster(t, bench)
   const inspections = [['status'], ['env'], ['replay'], ['replay', '--json'], ['replay', '--verify'], ['audit', 'show']]
+  inspections.push(['events', '--all'], ['events', '--all', '--json'])
   for (const args of inspections) bench.ran.push(await instance.hsmlab(...args))
   bench.ran.push(await cli(bench, ALICE, 'key', 'list', '--verbose'))
   await instance.stop()

@@ -14,14 +14,14 @@ import { hexOf, labelText } from '../keys/hsm-key.ts'
 import { type FieldValue, type Item, tagFields } from './item.ts'
 
 /** HSMs do not synchronize users and settings. Values that differ are reported as `inconsistent`, as in CloudHSM CLI. */
-const agreed = <A>(all: ReadonlyArray<A>, read: (each: A) => FieldValue): FieldValue | undefined => {
+export const agreed = <A>(all: ReadonlyArray<A>, read: (each: A) => FieldValue): FieldValue | undefined => {
   const [first, ...others] = all.map(read)
   return others.every((other) => JSON.stringify(other) === JSON.stringify(first)) ? first : 'inconsistent'
 }
 
 const ROLES: Readonly<Partial<Record<string, string>>> = { PRECO: 'unactivated-admin' }
 
-const userItems = (within: string, hsms: ReadonlyArray<HsmState>): ReadonlyArray<Item> =>
+export const userItems = (within: string, hsms: ReadonlyArray<HsmState>): ReadonlyArray<Item> =>
   [...new Set(hsms.flatMap(({ users }) => [...users.keys()]))].map((id) => {
     const copies = hsms.flatMap(({ users }): UserRecord | ReadonlyArray<never> => users.get(id) ?? [])
     const fields = {
@@ -51,6 +51,7 @@ export const keyItem = (within: string, record: KeyRecord): Item => {
     'shared-users': Object.entries(shares)
       .flatMap(([username, { shared }]) => (shared ? [username] : []))
       .sort(),
+    ...(fixed.quorum && { 'use-quorum': fixed.quorum.use, 'manage-quorum': fixed.quorum.manage }),
   }
   const { CKA_TOKEN, CKA_CHECK_VALUE, CKA_EC_POINT, CKA_MODULUS } = fixed
   const material = CKA_EC_POINT ?? CKA_MODULUS ?? CKA_CHECK_VALUE ?? `${handle} ${record.generation}`
@@ -63,7 +64,7 @@ const isNewer = (one: KeyRecord, other: KeyRecord): boolean =>
     : one.generation > other.generation
 
 /** Uses the newest copy of each key, and applies a deletion even if some HSM missed it. Synchronization converges on that state. */
-const keyItems = (within: string, hsms: ReadonlyArray<HsmState>): ReadonlyArray<Item> => {
+export const mergedKeys = (hsms: ReadonlyArray<HsmState>): ReadonlyArray<KeyRecord> => {
   const newest = new Map<number, KeyRecord>()
   for (const { keys } of hsms) {
     for (const record of keys.values()) {
@@ -73,8 +74,17 @@ const keyItems = (within: string, hsms: ReadonlyArray<HsmState>): ReadonlyArray<
   }
   const isDeleted = ({ handle, generation }: KeyRecord): boolean =>
     hsms.some(({ tombstones }) => (tombstones.get(handle)?.generation ?? -1) >= generation)
-  return [...newest.values()].filter((record) => !isDeleted(record)).map((record) => keyItem(within, record))
+  return [...newest.values()].filter((record) => !isDeleted(record))
 }
+
+/** The quorum values and mTLS settings that the HSMs store. */
+export const settingFields = (hsms: ReadonlyArray<HsmState>): Item['fields'] => ({
+  'user-quorum': agreed(hsms, (hsm) => quorumPolicyOf(hsm).values.user),
+  'quorum-quorum': agreed(hsms, (hsm) => quorumPolicyOf(hsm).values.quorum),
+  'cluster-quorum': agreed(hsms, (hsm) => quorumPolicyOf(hsm).values.cluster),
+  'mtls-enforcement': agreed(hsms, (hsm) => mtlsPolicyOf(hsm).level),
+  'mtls-trust-anchors': agreed(hsms, (hsm) => mtlsPolicyOf(hsm).anchors.map(({ reference }) => String(reference))),
+})
 
 const clusterItem = (cluster: Cluster, hsms: ReadonlyArray<HsmState>): Item => ({
   kind: 'cluster',
@@ -84,11 +94,7 @@ const clusterItem = (cluster: Cluster, hsms: ReadonlyArray<HsmState>): Item => (
     'hsm-type': cluster.hsmType,
     mode: cluster.mode,
     'backup-retention-days': cluster.backupRetentionDays,
-    'user-quorum': agreed(hsms, (hsm) => quorumPolicyOf(hsm).values.user),
-    'quorum-quorum': agreed(hsms, (hsm) => quorumPolicyOf(hsm).values.quorum),
-    'cluster-quorum': agreed(hsms, (hsm) => quorumPolicyOf(hsm).values.cluster),
-    'mtls-enforcement': agreed(hsms, (hsm) => mtlsPolicyOf(hsm).level),
-    'mtls-trust-anchors': agreed(hsms, (hsm) => mtlsPolicyOf(hsm).anchors.map(({ reference }) => String(reference))),
+    ...settingFields(hsms),
     ...tagFields(cluster.tags),
   },
 })
@@ -96,11 +102,13 @@ const clusterItem = (cluster: Cluster, hsms: ReadonlyArray<HsmState>): Item => (
 const servingIds = (cluster: Cluster): ReadonlyArray<string> =>
   hsmsOf(cluster).flatMap(({ hsmId, state }) => (state === 'ACTIVE' || state === 'DEGRADED' ? [hsmId] : []))
 
+export const hasContents = ({ phase }: HsmState): boolean => phase !== 'BLANK' && phase !== 'ZEROIZED'
+
 /** Excludes HSMs that are still being created or have lost their keys. */
-const membersOf = (cluster: Cluster, states: ReadonlyMap<string, HsmState>): ReadonlyArray<HsmState> =>
+export const membersOf = (cluster: Cluster, states: ReadonlyMap<string, HsmState>): ReadonlyArray<HsmState> =>
   servingIds(cluster)
     .flatMap((hsmId) => states.get(hsmId) ?? [])
-    .filter(({ phase }) => phase !== 'BLANK' && phase !== 'ZEROIZED')
+    .filter(hasContents)
 
 /** The clusters whose contents are unknown, because only HSMs that are missing from `states` could have them. */
 export const unknownClusters = (plane: ControlPlane, states: ReadonlyMap<string, HsmState>): ReadonlyArray<string> =>
@@ -123,5 +131,6 @@ export const clusterItems = (
       within,
       fields: { state, 'availability-zone': place.availabilityZone, address: place.eniIp },
     }))
-    return [clusterItem(cluster, members), ...hsms, ...userItems(within, members), ...keyItems(within, members)]
+    const keys = mergedKeys(members).map((record) => keyItem(within, record))
+    return [clusterItem(cluster, members), ...hsms, ...userItems(within, members), ...keys]
   })

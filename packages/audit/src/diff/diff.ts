@@ -39,7 +39,7 @@ export type Diff = Readonly<{
 /** A point in history at which a replay stops. `micros` is the Region's time at that point. */
 type Stop = Readonly<{ micros: number; endOf: (source: LogSource) => FoldEnd }>
 
-const stopAt = async (logs: Logs, place: HistoryPoint | undefined): AsyncResult<Stop> => {
+export const stopAt = async (logs: Logs, place: HistoryPoint | undefined): AsyncResult<Stop> => {
   if (place === undefined) return E.right({ micros: regionNow(await timeMovesIn(logs)), endOf: () => ({}) })
   const moment = await momentOf(logs, place)
   return E.isLeft(moment) ? moment : E.right({ micros: moment.right.regionMicros, endOf: endAt(place, moment.right) })

@@ -8,11 +8,14 @@ import {
   readSuperseded,
 } from '@hsmlab/domain/hsm'
 import type { Tagged } from '@hsmlab/event-sourcing'
+import { hexOf, labelText } from '../keys/hsm-key.ts'
 
 /** The attributes and shares that one change set, and its stamp. */
 export type StampedKeyChange = Readonly<{
   stamp: string
   attributes: ReadonlyArray<string>
+  /** The new value of each attribute, as text. */
+  values: ReadonlyArray<string>
   shares: ReadonlyArray<Readonly<{ username: string; isShared: boolean }>>
 }>
 
@@ -41,12 +44,19 @@ export type KeyEvent =
   | Tagged<'CertificateDeleted', { source: KeySource }>
   | Tagged<'HsmZeroized'>
 
+const valueText = ({ mutable }: KeyRecord, name: string): string => {
+  if (name === 'CKA_LABEL') return `"${labelText(mutable.CKA_LABEL)}"`
+  return name === 'CKA_ID' ? `0x${hexOf(mutable.CKA_ID)}` : String(mutable[name as keyof typeof mutable])
+}
+
 const latestChange = (record: KeyRecord): StampedKeyChange | undefined => {
   const stamp = latestStamp(record)
   if (stamp === undefined) return undefined
+  const attributes = Object.keys(record.stamps).filter((name) => record.stamps[name] === stamp)
   return {
     stamp,
-    attributes: Object.keys(record.stamps).filter((name) => record.stamps[name] === stamp),
+    attributes,
+    values: attributes.map((name) => valueText(record, name)),
     shares: Object.entries(record.shares)
       .filter(([, share]) => share.stamp === stamp)
       .map(([username, { shared }]) => ({ username, isShared: shared })),
@@ -54,7 +64,7 @@ const latestChange = (record: KeyRecord): StampedKeyChange | undefined => {
 }
 
 /** Converts a record of an HSM's log to an event of the key `handle`. `undefined` if the record is not about that key. */
-export const keyEventOf = ({ event }: HsmFact, handle: KeyHandle): KeyEvent | undefined => {
+export const keyEventOf = ({ event }: Pick<HsmFact, 'event'>, handle: KeyHandle): KeyEvent | undefined => {
   switch (event.type) {
     case 'KeyGenerated':
       return event.record.handle === handle ? { _tag: 'Generated', owner: event.record.owner } : undefined

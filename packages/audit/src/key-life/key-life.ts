@@ -7,6 +7,7 @@ import type { Reference } from '../keys/reference.ts'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type BrokenLog, withDepartures } from '../replay/departures.ts'
+import { unreadableRecord } from '../replay/fold.ts'
 import { momentAtMachineTime, timeMovesIn } from '../replay/moment.ts'
 import { type KeyEvent, keyEventOf } from './key-event.ts'
 
@@ -35,7 +36,10 @@ export const keyLifeIn = async (logs: Logs, handle: KeyHandle): AsyncResult<KeyL
     const hsm = hsmFollower(log)
     const read = await source.read(undefined, (position, payload) => {
       const fact = decodeHsmFact(payload)
-      if (E.isLeft(fact)) return false
+      if (E.isLeft(fact)) {
+        broken.push({ log, ...unreadableRecord(log, position) })
+        return false
+      }
       const { reference } = hsm.follow(fact.right)
       const event = keyEventOf(fact.right, handle)
       // Zeroizing an HSM affects only the keys that it held.

@@ -3,7 +3,13 @@ import type { ControlClient } from '@hsmlab/adapter-node/local'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { emptyLog, type HasSha256, macOf, macUnder, payloadOf, recordVerifier } from '@hsmlab/event-store'
-import type { LogName, LogOffer, Problem } from '@hsmlab/protocol/local'
+import {
+  type AsyncResult,
+  LOG_EVENT_RECORDS_MAX,
+  type LogName,
+  type LogOffer,
+  type Problem,
+} from '@hsmlab/protocol/local'
 import { isAway, isDamage } from '../problem.ts'
 import { identityOf } from './log-identity.ts'
 import type { LogSource } from './log-source.ts'
@@ -20,7 +26,7 @@ export const readRunningLog = (
   { log, length: cut, is }: LogOffer,
 ): LogSource['read'] => {
   let knownKey: E.Right<Readonly<{ macKey: Base64 }>> | undefined
-  return async (length = is === undefined ? cut : Infinity, visit, from = 0) => {
+  return async (length = is === undefined ? cut : Infinity, visit, from = 0, pace) => {
     const key = knownKey ?? (await control.call('logKey', { log }))
     if (E.isLeft(key)) return key
     knownKey = key
@@ -44,7 +50,18 @@ export const readRunningLog = (
         }
       }
     }
-    const streamed = is === 'stored' ? undefined : await control.call('streamLog', { log, from, to }, receiver(from))
+    /** A stream cannot be paused, so a paced read asks for one batch at a time. */
+    const stream = async (): AsyncResult<unknown> => {
+      for (;;) {
+        const first = verifier.revision()
+        const end = pace === undefined ? to : Math.min(to, first + LOG_EVENT_RECORDS_MAX)
+        const answer = await control.call('streamLog', { log, from: first, to: end }, receiver(first))
+        if (E.isLeft(answer) || end === to || verifier.revision() < end) return answer
+        wanted &&= (await pace?.()) !== false
+        if (!wanted) return answer
+      }
+    }
+    const streamed = is === 'stored' ? undefined : await stream()
     // An HSM may have stopped since the cut. Its node still has the log.
     const isOff =
       streamed === undefined ||

@@ -11,6 +11,9 @@ import { microsOf, type TimeExpression } from './when.ts'
 export type HistoryPoint =
   Readonly<{ _tag: 'time'; atMicros: TimeExpression }> | Readonly<{ _tag: 'position'; log: LogName; length: number }>
 
+/** `LOG:N` names event N of a log, counted from 1, and the state after that event. */
+export const pointText = (log: string, length: number): string => `${log}:${length}`
+
 /** These logs use the Region's time. HSM logs use the machine's time. */
 export const hasRegionTime = (log: LogName): boolean => log === 'controller' || serviceNamed(log) !== undefined
 

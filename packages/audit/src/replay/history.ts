@@ -93,8 +93,18 @@ export type History = ReplayedServices &
     broken: ReadonlyArray<BrokenLog>
   }>
 
+/** Receive the whole state of the controller and of each HSM. */
+export type StateVisitors = Readonly<{
+  plane?: (plane: ControlPlane) => void
+  hsm?: (hsmId: string, state: HsmState) => void
+}>
+
 /** Replays one log after the other. Only one whole state is in memory at a time. */
-const replayAll = async (logs: Logs, endOf: (source: LogSource) => FoldEnd): Promise<History> => {
+export const replayAll = async (
+  logs: Logs,
+  endOf: (source: LogSource) => FoldEnd,
+  visit: StateVisitors = {},
+): Promise<History> => {
   const clusters: ReplayedCluster[] = []
   const hsms: ReplayedHsm[] = []
   const services: Record<string, object> = {}
@@ -113,8 +123,16 @@ const replayAll = async (logs: Logs, endOf: (source: LogSource) => FoldEnd): Pro
     const service = serviceNamed(log)
     if (service !== undefined)
       await replay(service, (state, records) => (services[log] = { records, ...service.summary(state) }))
-    else if (log === 'controller') await replay(controllerFold, (plane) => clusters.push(...replayedClusters(plane)))
-    else await replay(hsmFold, (state, records) => hsms.push(replayedHsm(log, records, state)))
+    else if (log === 'controller')
+      await replay(controllerFold, (plane) => {
+        clusters.push(...replayedClusters(plane))
+        visit.plane?.(plane)
+      })
+    else
+      await replay(hsmFold, (state, records) => {
+        hsms.push(replayedHsm(log, records, state))
+        visit.hsm?.(log, state)
+      })
   }
   return { clusters, hsms, ...services, broken: await withDepartures(logs, broken) }
 }

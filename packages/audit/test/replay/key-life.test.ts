@@ -60,7 +60,7 @@ test("a key's events are listed chronologically, without the sealed key", async 
           reference: `${FIRST}/2`,
           event: {
             _tag: 'SharesChanged',
-            change: { stamp, attributes: [], shares: [{ username: 'bob', isShared: true }] },
+            change: { stamp, attributes: [], values: [], shares: [{ username: 'bob', isShared: true }] },
             superseded: ['CKA_LABEL'],
           },
         },

@@ -19,9 +19,10 @@ export const memoryLog = (
   { live, broken }: Options = {},
 ): LogSource => ({
   log,
-  read: async (length = Infinity, visit) => {
+  read: async (length = Infinity, visit, _from, pace) => {
     for (const [position, payload] of payloads.entries()) {
       if (position >= length || !visit(position, payload)) break
+      if (pace !== undefined && position % 4 === 3 && !(await pace())) return E.right(undefined)
     }
     return broken === undefined ? E.right(undefined) : E.left(broken)
   },

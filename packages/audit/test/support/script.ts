@@ -96,6 +96,7 @@ export const call = (eventName: string, more: object = {}): Step => ({
   payloadAt: (at) => {
     const event = {
       eventName,
+      eventType: 'AwsApiCall',
       eventTime: isoTime(at),
       eventID: String(at),
       eventSource: 'kms.amazonaws.com',

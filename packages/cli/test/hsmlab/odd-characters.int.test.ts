@@ -44,6 +44,7 @@ test('every command that reads keys escapes their labels, and its JSON keeps the
   t.is((await runCli(data, [...generate, LABEL], user1)).code, 0)
 
   const withLabel = [
+    'events --type KeyGenerated',
     'replay',
     'replay --diff 2001-01-01',
     'audit inventory',
@@ -92,6 +93,12 @@ test('only the listed files write to a stream without writeText', (t) => {
         name.endsWith('.ts') &&
         /\b(?:output|errors|stream|stdout|stderr)\.write\(/.test(readFileSync(new URL(name, source), 'utf8')),
     )
-  // They write JSON and CSV in chunks, the formats of other programs, and the bytes of a volume.
-  t.deepEqual(writers.toSorted(), ['audit/history.ts', 'program/context.ts', 'volume.ts', 'write-text.ts'])
+  // They write JSON, CSV and escaped events in chunks, the formats of other programs, and the bytes of a volume.
+  t.deepEqual(writers.toSorted(), [
+    'audit/history.ts',
+    'events/events.ts',
+    'program/context.ts',
+    'volume.ts',
+    'write-text.ts',
+  ])
 })

@@ -6,6 +6,7 @@ import { findings, findingsSarif, gateOf, type Severity } from '@hsmlab/audit'
 import { acceptedIn } from '../accepted-file.ts'
 import { EXIT, type Outcome, lazyResult } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
+import { momentText } from '../replay/moment-text.ts'
 import { placeOf } from '../replay/place.ts'
 import { findingsText } from './findings-text.ts'
 import { whileReading } from './reading.ts'
@@ -37,7 +38,7 @@ export const auditFindings = async (
   flags: FindingsFlags,
   { colour, io }: Context,
 ): Promise<Outcome> => {
-  const at = flags.at === undefined ? E.right(undefined) : placeOf(flags.at)
+  const at = flags.at === undefined ? E.right(undefined) : await placeOf(instance, flags.at)
   if (E.isLeft(at)) return at
   const accepted = await acceptedIn(flags.accepted)
   if (E.isLeft(accepted)) return accepted
@@ -57,7 +58,8 @@ export const auditFindings = async (
   const found = await whileReading(io.errors, (progress) => findings(instance, { ...options, progress }))
   if (E.isLeft(found)) return found
   const report = found.right
-  const text = (): string => findingsText(report, flags, colour)
+  const text = (): string =>
+    `${flags.at === undefined ? '' : `${momentText(report)}\n\n`}${findingsText(report, flags, colour)}`
   const uri = uriOf(flags.sarifLocation ?? flags.accepted ?? 'hsmlab.yaml')
   return withDocument(
     lazyResult(() => report, text, EXITS[gateOf(report, flags.failOn)]),

@@ -18,6 +18,7 @@ import { visible } from '@hsmlab/user-files'
 import { movedClock } from '../moved-clock.ts'
 import { EXIT, type Outcome, lazyResult } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
+import { momentText } from '../replay/moment-text.ts'
 import { placeOf } from '../replay/place.ts'
 import { textTable } from '../table.ts'
 import { whileReading } from './reading.ts'
@@ -66,7 +67,7 @@ export const auditInventory = async (
   flags: InventoryFlags,
   { io, warn }: Context,
 ): Promise<Outcome> => {
-  const at = flags.at === undefined ? E.right(undefined) : placeOf(flags.at)
+  const at = flags.at === undefined ? E.right(undefined) : await placeOf(instance, flags.at)
   if (E.isLeft(at)) return at
   const found = await whileReading(io.errors, (progress) => inventory(instance, { at: at.right, progress }))
   if (E.isLeft(found)) return found
@@ -76,7 +77,7 @@ export const auditInventory = async (
   return withDocument(
     lazyResult(
       () => listed,
-      () => inventoryText(listed),
+      () => `${flags.at === undefined ? '' : `${momentText(listed)}\n\n`}${inventoryText(listed)}`,
       exit,
     ),
     flags.cyclonedx,

@@ -6,6 +6,7 @@ import {
   type CheckpointedLog,
   checkProofs,
   exportLogs,
+  findReference,
   parseReference,
   type Progress,
   type Proof,
@@ -17,6 +18,7 @@ import { auditText, describeAuditFinding } from '@hsmlab/domain/hsm'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
+import { typedPoint } from '../replay/place.ts'
 import { withResets } from '../with-resets.ts'
 import { keyHistoryText } from './history-text.ts'
 
@@ -89,7 +91,7 @@ export type ProveOptions = Readonly<{
 
 const invalid = async (message: string): AsyncResult<never> => E.left({ code: 'InvalidArgument', message })
 
-const asked = (
+const asked = async (
   instance: InstanceAddress,
   { reference, hsm, record, since, until }: ProveOptions,
   progress?: Progress,
@@ -98,6 +100,11 @@ const asked = (
     if ((hsm ?? record ?? since) !== undefined) return invalid('A reference goes without --hsm, --record and --since.')
     const named = parseReference(reference.trim())
     if (named !== undefined) return proveRecord(instance, named, progress)
+    const point = typedPoint(reference)
+    if (E.isRight(point) && point.right._tag === 'position' && reference.includes(':')) {
+      const found = await findReference(instance, point.right)
+      return E.isLeft(found) ? found : proveRecord(instance, found.right, progress)
+    }
     return invalid(
       `${JSON.stringify(reference)} is no reference. hsmlab audit key prints them: cloudtrail/7, key-uses/7, kms/7, hsm-abcdefghijk/7.`,
     )

@@ -4,7 +4,7 @@ import type { InventoryFlags } from '../audit/inventory.ts'
 import { commandUnder, type Common, type Context } from './context.ts'
 
 const AT =
-  'use the state at an earlier time, such as yesterday, 2h or a date, or at any point that "hsmlab replay --at" accepts'
+  'use the state at an earlier time, such as yesterday, 2h or a date in UTC, or at any point that "hsmlab replay --at" accepts'
 
 /** Collects the users of a repeated option. One value may hold several, separated by commas. */
 const usersArgument = (text: string, before: ReadonlyArray<string> = []): ReadonlyArray<string> => {

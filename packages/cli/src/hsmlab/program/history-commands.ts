@@ -5,6 +5,7 @@ import { describeSavedStates, readingEvidence } from '../audit/reading-evidence.
 import type { ReplayOptions } from '../replay/replay.ts'
 import { addAuditProofCommands } from './audit-proof-commands.ts'
 import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'
+import { addEventsCommand, POINTS_HELP } from './events-command.ts'
 import { addFindingsCommands } from './findings-commands.ts'
 import { type CommandGroups, groupCommands } from './help.ts'
 
@@ -36,10 +37,11 @@ const AUDIT_GROUPS: CommandGroups = {
   'Prove that the logs are intact:': ['verify', 'checkpoint', 'prove', 'check'],
 }
 
-/** `replay`, and `audit show`, `tail` and `verify`. */
+/** `events`, `replay`, and `audit show`, `tail` and `verify`. */
 export const addHistoryCommands = (program: Command, shared: Context): void => {
   const context = readingEvidence(program, shared)
   const { printOutcome, end, instance, print, warn, io } = context
+  addEventsCommand(program, context)
   commandUnder(program, 'replay', 'Show the state at an earlier time, or what has changed')
     .addOption(
       new Option('--verify', 'replay all logs, and compare the result with the live state byte for byte').conflicts([
@@ -49,17 +51,18 @@ export const addHistoryCommands = (program: Command, shared: Context): void => {
     )
     .addOption(
       new Option(
-        '--at <PLACE>',
-        'show clusters, users and keys at this point: a time (2h, yesterday, 2026-05-17T09:00), a number of controller records, or LOG:RECORDS such as hsm-abcdefghijk:120 [now]',
+        '--at <POINT>',
+        'show the users and keys of each cluster, with owners and shares, at this point [now]',
       ).conflicts('key'),
     )
     .addOption(
       new Option(
-        '--diff <PLACES...>',
+        '--diff <POINTS...>',
         'show what changed between two points, FROM and TO, written as for --at; without TO, until now',
       ).conflicts(['verify', 'at', 'key']),
     )
     .option('--key <NAME>', 'show the events of one key in the logs of the HSMs or KMS; see also "hsmlab audit key"')
+    .addHelpText('after', POINTS_HELP)
     .action(async (options: Common & ReplayOptions) => {
       const { replay } = await import('../replay/replay.ts')
       printOutcome(await replay(instance(options), options), options)

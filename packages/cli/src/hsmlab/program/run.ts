@@ -37,7 +37,7 @@ const GROUPS: CommandGroups = {
   'Start and stop:': ['up', 'open', 'env', 'status', 'down'],
   'Test your program:': ['init', 'run', 'temporary', 'chaos', 'clock'],
   'Debug:': ['why', 'calls', 'logs', 'metrics'],
-  'Audit:': ['audit', 'replay'],
+  'Audit:': ['events', 'replay', 'audit'],
   'Manage the data:': ['save', 'checkpoint', 'reset', 'repair', 'volume'],
   'Run on several hosts:': ['invite', 'join', 'forget'],
   'Learn and set up:': ['learn', 'install-client', 'completion'],

@@ -8,6 +8,8 @@ import {
   type StatementChange,
 } from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
+import { verbatim } from '../colour.ts'
+import { futureNotes } from './moment-text.ts'
 
 const SIGNS: Readonly<Record<Change['change'], string>> = { added: '+', removed: '-', changed: '~' }
 
@@ -23,7 +25,7 @@ const TITLES: Readonly<Record<Change['kind'], string>> = {
   bucket: 'Buckets',
 }
 
-const valueText = (value: FieldChange['to']): string => {
+export const valueText = (value: FieldChange['to']): string => {
   if (value === '') return '""'
   if (value === undefined) return 'none'
   return typeof value === 'object' ? `[${value.join(', ')}]` : String(value)
@@ -33,7 +35,7 @@ const fieldText = ({ name, from, to }: FieldChange): string =>
   from === undefined && to === undefined ? `${name}: changed` : `${name}: ${valueText(from)} → ${valueText(to)}`
 
 /** Lists the fields of an added or removed item. Empty fields, and values that the heading already shows, are omitted. */
-const summaryLines = ({ fields, name: known }: Change): ReadonlyArray<string> => {
+export const summaryLines = ({ fields, name: known }: Pick<Change, 'fields' | 'name'>): ReadonlyArray<string> => {
   const flags = fields.filter(({ from, to }) => (to ?? from) === true).map(({ name }) => name)
   const values = fields.flatMap(({ name, from, to }) => {
     const value = to ?? from
@@ -66,7 +68,10 @@ const titleOf = ({ kind, within }: Change): string =>
   within === undefined ? TITLES[kind] : `${TITLES[kind]} of ${within}`
 
 /** Formats the changes grouped by kind and cluster, followed by their count. */
-export const diffText = ({ fromMicros, toMicros, changes, broken, gaps, uncompared = [] }: Diff): string => {
+export const diffText = (
+  { fromMicros, toMicros, changes, broken, gaps, uncompared = [] }: Diff,
+  aheadMicros?: number,
+): string => {
   const lines = changes.flatMap((each, index) => {
     const before = changes[index - 1]
     const isFirst = before === undefined || titleOf(before) !== titleOf(each)
@@ -76,7 +81,8 @@ export const diffText = ({ fromMicros, toMicros, changes, broken, gaps, uncompar
   const nothing = broken.length === 0 ? 'Nothing is different.' : 'Nothing is different in the logs that can be read.'
   return [
     `From ${fromMicros === 0 ? 'the beginning' : isoTimeText(fromMicros)} to ${isoTimeText(toMicros)}`,
-    ...lines.map(visible),
+    ...futureNotes({ atMicros: toMicros, aheadMicros }),
+    ...lines.map((line) => verbatim(visible(line))),
     '',
     changes.length === 0 ? nothing : `${counts.join(', ')}.`,
     ...gapNotes({ gaps }),

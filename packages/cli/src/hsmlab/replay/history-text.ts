@@ -1,7 +1,8 @@
 import { CLASS_NAMES, KEY_TYPE_NAMES } from '@hsmlab/cloudhsm-cli'
-import { brokenText, type History, type ReplayedService, type ReplayedCluster, type ReplayedHsm } from '@hsmlab/audit'
+import { brokenText, type History, type ReplayedService, type ReplayedInstance } from '@hsmlab/audit'
 import { handleText } from '@hsmlab/domain'
 import { textTable } from '../table.ts'
+import { clusterText } from './cluster-text.ts'
 
 /** `replay --json`: keys, types and classes are named as in CloudHSM CLI. */
 export const historyJson = ({ clusters, hsms, broken, ...services }: History) => ({
@@ -21,34 +22,6 @@ export const historyJson = ({ clusters, hsms, broken, ...services }: History) =>
   ...services,
   broken,
 })
-
-const hsmText = ({ hsmId, records, phase, availabilityZone, users, keys, deletedKeys }: ReplayedHsm): string => {
-  const title = `${hsmId}  ${availabilityZone ?? '-'}  ${phase}  ${records} records`
-  const userRows = users.map(({ username, role, failures, locked }) => [
-    'user',
-    username,
-    role,
-    locked ? 'locked' : failures > 0 ? `${failures} wrong passwords` : '',
-  ])
-  const keyRows = keys.map(({ handle, keyType, keyClass, label, owner }) => [
-    handleText(handle),
-    KEY_TYPE_NAMES[keyType],
-    CLASS_NAMES[keyClass],
-    label,
-    `owner ${owner}`,
-  ])
-  const deleted = deletedKeys === 0 ? [] : [`  deleted keys: ${deletedKeys}`]
-  return [title, textTable(userRows, '  '), textTable(keyRows, '  '), ...deleted]
-    .filter((section) => section !== '')
-    .join('\n')
-}
-
-const clusterText = ({ clusterId, state, hsmType, mode, hsms }: ReplayedCluster): string => {
-  const rows = hsms.map((hsm) => [hsm.availabilityZone, hsm.hsmId, hsm.eniIp, hsm.state])
-  return [`${clusterId}  ${state}  ${hsmType}  ${mode}`, textTable(rows, '  ')]
-    .filter((section) => section !== '')
-    .join('\n')
-}
 
 const kmsText = ({ records, keys, keyStores }: ReplayedService<'kms'>): string => {
   const keyRows = keys.map(({ arn, state, spec, origin, aliases, description }) => [
@@ -139,21 +112,11 @@ const logGroupsText = ({ records, groups }: ReplayedService<'log-groups'>): stri
   return [`log-groups  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
-export const historyText = ({
-  clusters,
-  hsms,
-  kms,
-  s3,
-  ebs,
-  databases,
-  cloudtrail,
-  iam,
-  broken,
-  ...others
-}: History): string => {
+export const historyText = ({ history, contents, unknown }: ReplayedInstance): string => {
+  const { kms, s3, ebs, databases, cloudtrail, iam, broken, ...others } = history
   const sections = [
-    ...clusters.map(clusterText),
-    ...hsms.map(hsmText),
+    ...contents.map((each) => clusterText(each.clusterId, history, each)),
+    ...unknown.map((clusterId) => clusterText(clusterId, history, undefined)),
     ...(kms ? [kmsText(kms)] : []),
     ...(s3 ? [s3Text(s3)] : []),
     ...(ebs ? [ebsText(ebs)] : []),

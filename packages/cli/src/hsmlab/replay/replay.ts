@@ -3,7 +3,6 @@ import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { KeyHandle } from '@hsmlab/domain'
 import {
   type BrokenLog,
-  historyAt,
   isCurrent,
   isoTimeText,
   keyLife,
@@ -12,10 +11,11 @@ import {
   type HistoryPoint,
   replayDiff,
   replayReportText,
+  stateAt,
   verifyReplay,
 } from '@hsmlab/audit'
-import type { Problem } from '@hsmlab/protocol/local'
-import { movedClock, withClockNote } from '../moved-clock.ts'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import { type MovedClock, movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult } from '../outcome.ts'
 import { textTable } from '../table.ts'
 import type { Edge } from '../typed-time.ts'
@@ -24,30 +24,50 @@ import { diffText } from './diff-text.ts'
 import { historyJson, historyText } from './history-text.ts'
 import { handleOf } from './key-handle.ts'
 import { keyLifeJson, keyLifeText, keyUnknownText } from './key-life-text.ts'
+import { isFuture, momentText } from './moment-text.ts'
 import { placeOf } from './place.ts'
 
 export type ReplayOptions = Readonly<{ verify?: boolean; at?: string; key?: string; diff?: ReadonlyArray<string> }>
 
 const exitOf = (broken: ReadonlyArray<BrokenLog>): ExitCode => (broken.some(isCurrent) ? EXIT.failed : EXIT.done)
 
-const showHistory = async (instance: InstanceAddress, place?: HistoryPoint): Promise<Outcome> => {
-  const history = await historyAt(instance, place)
-  if (E.isLeft(history)) return history
-  const [json, text] = [() => historyJson(history.right), () => historyText(history.right)]
-  return E.right(lazyResult(json, text, exitOf(history.right.broken)))
+const showState = async (instance: InstanceAddress, { json: clock }: MovedClock, at?: string): Promise<Outcome> => {
+  const place = at === undefined ? E.right(undefined) : await placeOf(instance, at)
+  if (E.isLeft(place)) return place
+  const state = await stateAt(instance, place.right)
+  if (E.isLeft(state)) return state
+  const { atMicros, history, contents, unknown } = state.right
+  // Position 0 is before the first event, and has no time.
+  const moment = at === undefined || atMicros === 0 ? undefined : { atMicros, ...clock }
+  const json = (): object => ({
+    ...(moment && { atMicros, isFuture: isFuture(moment) }),
+    ...historyJson(history),
+    ...(contents.length > 0 && { contents }),
+    ...(unknown.length > 0 && { unknown }),
+  })
+  const text = (): string => `${moment === undefined ? '' : `${momentText(moment)}\n\n`}${historyText(state.right)}`
+  return E.right(lazyResult(json, text, unknown.length > 0 ? EXIT.failed : exitOf(history.broken)))
 }
 
 /** `now` means the end of every log, even for an HSM whose clock is ahead. */
-const placeOrNow = (text: string, edge: Edge): E.Either<Problem, HistoryPoint | undefined> =>
-  text.trim().toLowerCase() === 'now' ? E.right(undefined) : placeOf(text, edge)
+const placeOrNow = async (
+  instance: InstanceAddress,
+  text: string,
+  edge: Edge,
+): AsyncResult<HistoryPoint | undefined> =>
+  text.trim().toLowerCase() === 'now' ? E.right(undefined) : placeOf(instance, text, edge)
 
-const showDiff = async (instance: InstanceAddress, places: ReadonlyArray<string>): Promise<Outcome> => {
+const showDiff = async (
+  instance: InstanceAddress,
+  clock: MovedClock,
+  places: ReadonlyArray<string>,
+): Promise<Outcome> => {
   const [first = '', second = 'now', ...more] = places
   if (more.length > 0) {
     const message = `--diff takes FROM and TO, and got ${places.length} values. Put a time with blanks in quotes: --diff "yesterday 09:00" now`
     return E.left({ code: 'InvalidArgument', message })
   }
-  const [from, to] = [placeOrNow(first, 'from'), placeOrNow(second, 'at')]
+  const [from, to] = [await placeOrNow(instance, first, 'from'), await placeOrNow(instance, second, 'at')]
   if (E.isLeft(from)) return from
   if (E.isLeft(to)) return to
   const diff = await replayDiff(instance, from.right, to.right)
@@ -55,7 +75,7 @@ const showDiff = async (instance: InstanceAddress, places: ReadonlyArray<string>
   return E.right(
     lazyResult(
       () => diff.right,
-      () => diffText(diff.right),
+      () => diffText(diff.right, clock.json.aheadMicros),
       diff.right.uncompared === undefined ? exitOf(diff.right.broken) : EXIT.failed,
     ),
   )
@@ -106,12 +126,13 @@ const showVerified = async (instance: InstanceAddress): Promise<Outcome> => {
   return E.right(commandResult(report.right, replayReportText(report.right), same ? EXIT.done : failure))
 }
 
-const showPast = async (instance: InstanceAddress, { at, key, diff }: ReplayOptions): Promise<Outcome> => {
-  if (diff !== undefined) return showDiff(instance, diff)
-  if (key !== undefined) return showLife(instance, key)
-  if (at === undefined) return showHistory(instance)
-  const place = placeOf(at)
-  return E.isLeft(place) ? place : showHistory(instance, place.right)
+const showPast = async (
+  instance: InstanceAddress,
+  clock: MovedClock,
+  { at, key, diff }: ReplayOptions,
+): Promise<Outcome> => {
+  if (diff !== undefined) return showDiff(instance, clock, diff)
+  return key === undefined ? showState(instance, clock, at) : showLife(instance, key)
 }
 
 /**
@@ -120,6 +141,6 @@ const showPast = async (instance: InstanceAddress, { at, key, diff }: ReplayOpti
  */
 export const replay = async (instance: InstanceAddress, options: ReplayOptions): Promise<Outcome> => {
   if (options.verify === true) return withResets(instance, await showVerified(instance))
-  const outcome = await withResets(instance, await showPast(instance, options))
-  return E.isLeft(outcome) ? outcome : withClockNote(outcome, await movedClock(instance))
+  const clock = await movedClock(instance)
+  return withClockNote(await withResets(instance, await showPast(instance, clock, options)), clock)
 }

@@ -1,0 +1,164 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { decodeControlFact } from '@hsmlab/domain/cluster'
+import type { AsyncResult, LogName } from '@hsmlab/protocol/local'
+import { clockNotes } from '../format.ts'
+import type { Logs, LogSource } from '../logs/log-source.ts'
+import { readDecoded } from '../logs/scan-log.ts'
+import { isoTimeText } from '../replay/broken-text.ts'
+import { type BrokenLog, withDepartures } from '../replay/departures.ts'
+import { clockOf, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
+import { regionNow } from '../replay/when.ts'
+import { keyNames } from './key-names.ts'
+import { EVENT_LINES, logKindOf } from './lines/all-lines.ts'
+import { type ListedEvent, listedEvent } from './listed-event.ts'
+import { type CursorItem, type LogCursor, logCursor } from './log-cursor.ts'
+import { hasMachineTime, type LogEntry } from './log-decoder.ts'
+import { mergeLogs, type PacedLog } from './merge-logs.ts'
+import { boundsOf, checkFilter, type EventFilter, isLogSelected, keyTest, namesKeysOf, typesIn } from './selection.ts'
+
+export interface EventOutput {
+  readonly event: (event: ListedEvent) => void
+  /** A message about the listing, such as a log that cannot be read. */
+  readonly note: (text: string) => void
+  /** Resolves when the output can take more events. `false` ends the listing. */
+  readonly flush: () => Promise<boolean>
+}
+
+export interface EventReader {
+  /**
+   * Passes the events that are new since the last call to the output, and returns the selected logs that could not be read. With
+   * `isUnchanged`, the caller knows that no log was reset or has stopped, so only logs with a new length are read.
+   */
+  readonly read: (logs: Logs, isUnchanged?: boolean) => Promise<ReadonlyArray<BrokenLog>>
+  /** The number of records that were read. `undefined` for a log that the filter does not need. */
+  readonly lengthOf: (log: LogName) => number | undefined
+  readonly isSelected: (log: LogName) => boolean
+  readonly moves: () => ReadonlyArray<TimeMove>
+}
+
+/** The facts of the controller's log that the other logs need. `length` is that of the log, if it was running. */
+type Overview = Readonly<{
+  length: number | undefined
+  isComplete: boolean
+  moves: ReadonlyArray<TimeMove>
+  zones: Map<string, string>
+}>
+
+const controllerOf = ({ sources }: Logs): LogSource | undefined => sources.find(({ log }) => log === 'controller')
+
+const overviewOf = async (source: LogSource | undefined): Promise<Overview> => {
+  const moves: TimeMove[] = []
+  const zones = new Map<string, string>()
+  const read =
+    source &&
+    (await readDecoded(source, decodeControlFact, (_position, fact) => {
+      if (E.isLeft(fact)) return false
+      const { at: atMicros, event } = fact.right
+      if (event.type === 'TimeMoved') moves.push({ atMicros, aheadMicros: event.aheadMicros })
+      if (event.type === 'HsmCreationStarted') zones.set(event.hsmId, event.availabilityZone)
+      if (event.type === 'HsmReplacementStarted') zones.set(event.replacementId, zones.get(event.hsmId) ?? '')
+      return true
+    }))
+  return { length: source?.length, isComplete: read === undefined || E.isRight(read), moves, zones }
+}
+
+type MergedItem = Readonly<{ atMicros: number; emit: () => void }>
+
+/** Prepares a listing. Fails if the filter names a log, a type, a key or a point that does not exist. */
+export const eventReader = async (
+  first: Logs,
+  filter: EventFilter,
+  output: EventOutput,
+  isFollowing = false,
+): AsyncResult<EventReader> => {
+  let overview = await overviewOf(controllerOf(first))
+  const present = [...first.sources.map(({ log }) => log), ...[...overview.zones].flat()]
+  const checked = checkFilter(filter, overview.isComplete ? present : (filter.logs ?? []))
+  if (E.isLeft(checked)) return checked
+  const bounds = await boundsOf(first, overview.moves, filter)
+  if (E.isLeft(bounds)) return bounds
+  const key = filter.key === undefined ? undefined : await keyTest(first, filter.key, isFollowing, output.note)
+  if (key !== undefined && E.isLeft(key)) return key
+
+  let { from } = bounds.right
+  const isFuture = (): boolean => from !== undefined && from.atMicros > regionNow(overview.moves)
+  if (from !== undefined && isFuture())
+    output.note(`--from ${isoTimeText(from.atMicros)} lies in the future. Times without an offset are in UTC.`)
+  if (!overview.isComplete)
+    output.note("The controller's log cannot be read, so the times may not include hsmlab clock forward.")
+  clockNotes(clockOf(overview.moves)).forEach(output.note)
+
+  const [cursors, names] = [new Map<LogName, LogCursor>(), keyNames()]
+  const isSelected = (log: LogName): boolean =>
+    isLogSelected(filter, log, overview.zones) && typesIn(filter, log).size > 0
+  const isListed = (event: ListedEvent): boolean =>
+    key?.right(event) !== false && (from?.compare(event) ?? 0) >= 0 && (bounds.right.to?.compare(event) ?? 0) <= 0
+
+  const openCursor = (log: LogName): LogCursor => {
+    let types: ReadonlySet<string> | undefined
+    // The first event of an HSM has its zone, also while the controller is away.
+    const typesOf = ({ zone }: LogEntry): ReadonlySet<string> =>
+      isLogSelected(filter, log, new Map(zone === undefined ? [] : [[log, zone]])) ? typesIn(filter, log) : new Set()
+    const onReset = (): void => {
+      if (isSelected(log)) output.note(`The log ${log} was reset to an earlier position. Its new events follow.`)
+    }
+    return logCursor(
+      log,
+      (entry) => (types ??= typesOf(entry)).has(entry.event.type),
+      isFollowing ? onReset : undefined,
+    )
+  }
+
+  const pacedLog = (source: LogSource, broken: BrokenLog[]): PacedLog<MergedItem> => {
+    const { log } = source
+    const cursor = cursors.get(log) ?? openCursor(log)
+    cursors.set(log, cursor)
+    const [lines, isOnMachine] = [EVENT_LINES.get(logKindOf(log)), hasMachineTime(log)]
+    const inRegion = (at: number): number => (isOnMachine ? momentAtMachineTime(overview.moves, at).regionMicros : at)
+    const emit = ({ entry, isNew }: CursorItem): void => {
+      const line = isNew ? lines?.get(entry.event.type) : undefined
+      if (line === undefined) return void names.apply(entry)
+      const event = listedEvent(entry, line, names, inRegion)
+      if (isListed(event)) output.event(event)
+    }
+    return {
+      read: async (pace) => {
+        const problem = await cursor.read(source, pace)
+        if (problem !== undefined && isSelected(log)) broken.push({ log, ...problem })
+      },
+      *take() {
+        for (const item of cursor.take()) yield { atMicros: inRegion(item.entry.at), emit: () => emit(item) }
+      },
+    }
+  }
+
+  const lengthOf: EventReader['lengthOf'] = (log) => cursors.get(log)?.length()
+
+  const read: EventReader['read'] = async (logs, isUnchanged = false) => {
+    const controller = controllerOf(logs)
+    if (logs !== first && (!isUnchanged || (controller?.length ?? overview.length) !== overview.length)) {
+      const next = await overviewOf(controller)
+      if (next.isComplete) overview = next
+    }
+    const selected = logs.sources.map(({ log }) => log).filter(isSelected)
+    const due = logs.sources
+      .filter(({ log }) => selected.some((other) => other === log || namesKeysOf(log, other)))
+      .filter(({ log, length }) => !isUnchanged || (length !== undefined && length !== lengthOf(log)))
+      // Events of the same microsecond have the same order, whether the instance runs or not.
+      .sort((a, b) => (a.log < b.log ? -1 : 1))
+    const broken: BrokenLog[] = []
+    await mergeLogs(
+      due.map((source) => pacedLog(source, broken)),
+      ({ emit }) => emit(),
+      output.flush,
+    )
+    // Later events are new, even if a fault or a reset gives them an earlier time.
+    if (!isUnchanged && broken.length === 0 && !isFuture()) from = undefined
+    return withDepartures(
+      logs,
+      broken.sort((a, b) => (a.log < b.log ? -1 : 1)),
+    )
+  }
+
+  return E.right({ read, lengthOf, isSelected, moves: () => overview.moves })
+}

@@ -1,0 +1,54 @@
+import type { KmsEvent } from '@hsmlab/aws-kms'
+import { handleText } from '@hsmlab/domain'
+import { labelText } from '../keys/hsm-key.ts'
+import type { KeyId } from './lines/line.ts'
+import type { LogEntry } from './log-decoder.ts'
+
+/** `id` is a key reference or an ARN. `names` has the key's label, or its aliases. */
+export type NamedKey = Readonly<{ id: string; names: ReadonlyArray<string> }>
+
+/** The labels and aliases that keys have at the current event. A deleted key keeps its last names. */
+export interface KeyNames {
+  /** Receives the events in the order of the listing. Returns the keys that the event affects, even if it does not name them. */
+  readonly apply: (entry: LogEntry) => ReadonlyArray<KeyId>
+  readonly named: (key: KeyId, clusterId: string | undefined) => NamedKey
+}
+
+/** Whether `KeyNames` needs this event. */
+export const setsName = ({ position, event, sightings }: LogEntry): boolean =>
+  sightings?.some(({ record }) => record !== undefined) ?? (position === 1 || event.type.startsWith('Alias'))
+
+export const keyNames = (): KeyNames => {
+  const labels = new Map<string, string>()
+  const targets = new Map<string, string>()
+  const aliases = new Map<string, ReadonlyArray<string>>()
+
+  const applyKms = (event: KmsEvent): ReadonlyArray<KeyId> => {
+    if (!('aliasArn' in event)) return []
+    const name = event.aliasArn.slice(event.aliasArn.indexOf('alias/'))
+    const before = targets.get(event.aliasArn)
+    if (before !== undefined) aliases.set(before, aliases.get(before)?.filter((each) => each !== name) ?? [])
+    targets.delete(event.aliasArn)
+    if (event.type === 'AliasPointed') {
+      targets.set(event.aliasArn, event.keyArn)
+      aliases.set(event.keyArn, [...(aliases.get(event.keyArn) ?? []), name])
+    }
+    return before === undefined ? [] : [before]
+  }
+
+  return {
+    apply: ({ log, position, event, clusterId, sightings = [] }) => {
+      // After a reset, a log is read again from its start.
+      if (log === 'kms' && position === 1) for (const each of [targets, aliases]) each.clear()
+      if (log === 'kms') return applyKms(event as KmsEvent)
+      for (const { handle, record } of sightings)
+        if (record !== undefined) labels.set(`${clusterId} ${handle}`, labelText(record.mutable.CKA_LABEL))
+      return sightings.map(({ handle }) => handle)
+    },
+    named: (key, clusterId) => {
+      if (typeof key === 'string') return { id: key, names: aliases.get(key) ?? [] }
+      const label = labels.get(`${clusterId} ${key}`) ?? ''
+      return { id: handleText(key), names: label === '' ? [] : [label] }
+    },
+  }
+}

@@ -1,0 +1,56 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { Logs } from '../logs/log-source.ts'
+import { resetNotes, resetsOf, withResetNote } from '../open/resets.ts'
+import { withAllLogs } from '../open/with-logs.ts'
+import { hostLossText } from '../records/loss-text.ts'
+import { readFromFolderText } from '../replay/broken-text.ts'
+import type { BrokenLog } from '../replay/departures.ts'
+import { timeMovesIn } from '../replay/moment.ts'
+import { type EventOutput, type EventReader, eventReader } from './event-reader.ts'
+import type { EventFilter } from './selection.ts'
+
+export const unreadText = ({ log, message, departure }: BrokenLog): string =>
+  `INCOMPLETE: Events of ${log}${departure === undefined ? '' : ', which has left its cluster,'} are missing. ${message}`
+
+/** The history that no log has any more. */
+export const lossNotes = (logs: Logs, { moves, isSelected }: EventReader): ReadonlyArray<string> => {
+  const { hostLosses = E.right([]) } = logs
+  return [
+    ...resetNotes(resetsOf(logs, moves())),
+    ...logs.sources
+      .filter(({ log, openSinceMicros }) => openSinceMicros !== undefined && isSelected(log))
+      .map(
+        ({ log }) => `The service of ${log} has not stopped cleanly, so the last events of that log may be missing.`,
+      ),
+    ...(E.isLeft(hostLosses) ? [hostLosses.left.message] : hostLosses.right.map((loss) => hostLossText(loss))),
+  ]
+}
+
+/** Like `listEvents`, on logs that are already open. */
+export const listEventsIn = async (
+  logs: Logs,
+  filter: EventFilter,
+  output: EventOutput,
+): AsyncResult<ReadonlyArray<BrokenLog>> => {
+  const reader = await eventReader(logs, filter, output)
+  if (E.isLeft(reader))
+    return reader.left.code === 'InvalidArgument'
+      ? reader
+      : E.left(withResetNote(reader.left, resetsOf(logs, await timeMovesIn(logs))))
+  const broken = await reader.right.read(logs)
+  const fromFolder = (logs.readFromFolder ?? []).map(readFromFolderText)
+  for (const note of [...lossNotes(logs, reader.right), ...fromFolder, ...broken.map(unreadText)]) output.note(note)
+  return E.right(broken)
+}
+
+/**
+ * Passes the events of a running or stopped instance to `output`, merged by time. Returns the selected logs that could not be read to their
+ * end. Fails if the filter names something that does not exist.
+ */
+export const listEvents = (
+  instance: InstanceAddress,
+  filter: EventFilter,
+  output: EventOutput,
+): AsyncResult<ReadonlyArray<BrokenLog>> => withAllLogs(instance, (logs) => listEventsIn(logs, filter, output))

@@ -1,0 +1,59 @@
+import { readFileSync } from 'node:fs'
+import test from 'ava'
+import { type Base64, isObject, utf8Bytes } from '@hsmlab/event-sourcing'
+import { lineTable } from '../../src/events/lines/line.ts'
+import { listing } from '../support/listing.ts'
+import { FIRST, logs, memoryLog } from '../support/memory-logs.ts'
+import { right } from '../support/results.ts'
+
+const GOLDEN = [
+  [FIRST, 'domain/test/hsm/golden/v1'],
+  ...['v1', 'promotion-v1', 'replacement-v1'].map((name) => ['controller', `domain/test/cluster/golden/${name}`]),
+  ...['v1', 'surroundings-v1'].map((name) => ['controller', `domain/test/network/golden/${name}`]),
+  ...['kms', 's3', 'cloudtrail', 'databases', 'cloudwatch'].map((log) => [log, `aws-${log}/test/golden/v1`]),
+  ['ebs', 'aws-ec2/test/golden/v1'],
+  ['iam', 'aws-identity/test/golden/v1'],
+  ['log-groups', 'aws-cloudwatch/test/logs/golden/v1'],
+  ['key-uses', 'client-proxy/test/golden/key-uses-v1'],
+]
+
+const SECRET_MEMBER = /^sealed|verifier$|^(?:mac|proof|keyMd5|userData|CKA_CHECK_VALUE)$|^(?:data|database|block)Key$/i
+const MARKER = 'PLANTEDX'
+
+const plant = (name: string, value: unknown) => (SECRET_MEMBER.test(name) && !isObject(value) ? MARKER : value)
+
+for (const [log = '', file] of GOLDEN) {
+  test(`each event of ${file} has a complete line without its secret members`, async (t) => {
+    const lines = readFileSync(new URL(`../../../../${file}.jsonl`, import.meta.url), 'utf8')
+      .trim()
+      .split('\n')
+    const payloads = lines.map((line) => utf8Bytes(JSON.stringify(JSON.parse(line), plant)))
+    const { result, events, texts } = await listing(logs([memoryLog(log, payloads)]), { hasRoutine: true })
+    t.deepEqual(right(result), [])
+    t.is(events.length, lines.length)
+    t.false(JSON.stringify(events).includes(MARKER))
+    t.deepEqual(
+      texts.filter((text) => /undefined|NaN|\[object|^ | $| [ ,]/.test(text)),
+      [],
+    )
+  })
+}
+
+test('a line prints only its listed members, and the compiler refuses a missing line and bytes', (t) => {
+  type Event = { type: 'Stored'; name: string; size?: number; seal: { id: string; key: Base64 } } | { type: 'Gone' }
+  const table = lineTable<Event>()
+  // @ts-expect-error -- `Gone` has no line.
+  table({ Stored: '{name}' })
+  // @ts-expect-error -- The member is bytes.
+  table({ Stored: '{seal.key}', Gone: '' })
+  // @ts-expect-error -- The member contains bytes.
+  table({ Stored: ['{name}', 'seal'], Gone: '' })
+  // @ts-expect-error -- There is no such member.
+  table({ Stored: ['{label}', 'name'], Gone: '' })
+  const line = table({ Stored: ['{name} stored[, {size} bytes]', 'seal.id'], Gone: '' }).get('Stored')
+  const event = { type: 'Stored', name: '{seal.key}', seal: { id: 'a', key: MARKER } }
+  t.deepEqual(line?.describe(event, { keyText: String, inRegion: Number }), {
+    text: '{seal.key} stored',
+    data: { name: '{seal.key}', seal: { id: 'a' } },
+  })
+})

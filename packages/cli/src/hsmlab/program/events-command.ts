@@ -1,0 +1,46 @@
+import { type Command, Option } from 'commander'
+import type { EventsOptions } from '../events/events.ts'
+import { commandUnder, type Common, type Context } from './context.ts'
+
+export const POINTS_HELP = `
+A POINT is a time, a position or a reference:
+  2h, yesterday, 2026-05-17T09:00   a time, in UTC unless it has an offset
+  09:00+02:00                       a local time, with its offset
+  hsm-abcdefghijk:120, kms:7        a position, as "hsmlab events" prints it
+  hsm-abcdefghijk/18, cloudtrail/7  a reference, as "hsmlab audit" prints it`
+
+const HELP = `
+Each line has the time in UTC, the log and position, the type, and what
+happened. --json prints one event per line, with its data. No output contains
+key material or a password hash.
+${POINTS_HELP}
+
+Examples:
+  hsmlab events --key orders            the way of a key through all HSMs
+  hsmlab events --follow --from now     new events, as they happen
+  hsmlab events --type KeyDeleted       all deletions of keys`
+
+const listArgument = (text: string, before: ReadonlyArray<string> = []): ReadonlyArray<string> => [
+  ...before,
+  ...text.split(',').map((each) => each.trim()),
+]
+
+export const addEventsCommand = (program: Command, context: Context): void => {
+  commandUnder(program, 'events', 'List or follow the events of all logs')
+    .option(
+      '--log <LOGS>',
+      'list only these logs: controller, kms, an HSM id, a zone, hsm for all HSMs, and so on',
+      listArgument,
+    )
+    .option('--type <TYPES>', 'list only these types, such as KeyGenerated,KeyDeleted', listArgument)
+    .option('--key <NAME>', 'list only the events of this key: a label, a key reference, an alias or an ARN')
+    .option('--from <POINT>', 'start at this point')
+    .option('--to <POINT>', 'end at this point, including its whole day, minute or second')
+    .option('--all', 'include routine events, such as sessions, key uses and AWS calls')
+    .addOption(new Option('-f, --follow', 'go on with new events until Ctrl-C').conflicts('to'))
+    .addHelpText('after', HELP)
+    .action(async (options: Common & EventsOptions) => {
+      const { events } = await import('../events/events.ts')
+      context.end(await events(context.instance(options), options, context), options)
+    })
+}

@@ -1,0 +1,32 @@
+import test from 'ava'
+import { startInstance } from '../support/instance.ts'
+import { requireTool } from '../support/tools.ts'
+import { compareWithLedger } from './event-ledger.ts'
+
+const FAULTS = [
+  'kill-az ZONE',
+  'kill-hsm HSM',
+  'tamper HSM',
+  'clock-skew ZONE --millis 3600000',
+  'kill-service controller',
+  'pause-service region',
+  'kill-service audit',
+]
+
+test.serial('events agree with a ledger through dead services and a replaced HSM, in one process', async (t) => {
+  await compareWithLedger(t, await startInstance(t, { permanent: true }), FAULTS)
+})
+
+test.serial('events agree with a ledger over NATS, and a follower names the unreachable logs', async (t) => {
+  const binary = requireTool(t, 'nats-server')
+  if (binary === undefined) return
+  process.env['HSMLAB_NATS_SERVER'] = binary
+  const notes = await compareWithLedger(
+    t,
+    await startInstance(t, { permanent: true, args: ['--nats', 'local'] }),
+    FAULTS,
+  )
+  if (notes === undefined) return
+  for (const log of ['controller', 'kms', 'us-east-1']) t.regex(notes, new RegExp(`Unreachable logs.*: ${log}`))
+  t.notRegex(notes, /was reset|no longer exist/)
+})
