@@ -69,7 +69,7 @@ $ hsmlab chaos kill-az us-east-1a --data '../my copy'
 … hsmlab chaos heal us-east-1a --data '…/my copy'
 $ until hint=$(hsmlab status --data '../my copy' | grep -m1 '^ *hsmlab chaos heal'); do sleep 1; done; eval "$hint"
 $ hsmlab chaos list --data '../my copy'
-No …
+There are no active faults.
 $ hsmlab audit verify
 \`\`\``,
     {},
@@ -123,6 +123,6 @@ test.serial('Ctrl-C and a full disk undo a restore, and a killed restore can be 
   const disk = await smallDisk(t, (await makeHome(t)).file('small'), 16)
   if (disk === undefined) return
   const data = join(disk.path, 'data')
-  t.regex(await upUntil(t, data, from, 'keys', disk.fill), /ENOSPC|disk is full|No space/)
+  t.regex(await upUntil(t, data, from, 'keys', disk.fill), /ENOSPC|is full|No space/)
   t.deepEqual(await leftIn(data), [])
 })

@@ -51,8 +51,8 @@ type PidLock = Readonly<{ release: () => Promise<void> }>
 const take = async (path: string): Promise<E.Either<PidFileHeld, PidLock>> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const own = `${path}.${randomUUID()}`
-  await writeFile(own, `${process.pid}\n${await system.processes.ownIdentity()}\n`, { mode: 0o600 })
   try {
+    await writeFile(own, `${process.pid}\n${await system.processes.ownIdentity()}\n`, { mode: 0o600 })
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       if (await linkNew(own, path)) return E.right({ release: () => rm(path, { force: true }) })
       const holder = await holderOf(path)
