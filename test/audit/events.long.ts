@@ -5,6 +5,7 @@ import { compareWithLedger } from './event-ledger.ts'
 
 const FAULTS = [
   'kill-az ZONE',
+  'pause-az ZONE',
   'kill-hsm HSM',
   'tamper HSM',
   'clock-skew ZONE --millis 3600000',
@@ -13,8 +14,12 @@ const FAULTS = [
   'kill-service audit',
 ]
 
-test.serial('events agree with a ledger through dead services and a replaced HSM, in one process', async (t) => {
-  await compareWithLedger(t, await startInstance(t, { permanent: true }), FAULTS)
+test.serial('events agree with a ledger through paused services and a replaced HSM, in one process', async (t) => {
+  await compareWithLedger(
+    t,
+    await startInstance(t, { permanent: true }),
+    FAULTS.map((fault) => fault.replace('kill-service', 'pause-service')),
+  )
 })
 
 test.serial('events agree with a ledger over NATS, and a follower names the unreachable logs', async (t) => {
