@@ -22,13 +22,14 @@ import { measureKeyMemory } from './measure-key-memory.ts'
 import { measureKms } from './measure-kms.ts'
 import { measureLargeCluster } from './measure-large.ts'
 import { type ClusterSize, measureManyKeys } from './measure-many-keys.ts'
+import { measureListing } from './measure-listing.ts'
 import { measureNetwork } from './measure-network.ts'
 import { measureOwnProgram } from './measure-own-program.ts'
 import { measurePublish } from './measure-publish.ts'
 import { ALL_ROWS, measureRates, QUICK_ROWS } from './measure-rates.ts'
 import { measureS3 } from './measure-s3.ts'
 import { type KeyHolder, keysInModule, missingForTls } from './nginx.ts'
-import { replaySpeed } from './replay-speed.ts'
+import { replaySpeed, sampleEvents } from './replay-speed.ts'
 import { BenchFailure } from './run-tool.ts'
 import { type BenchInstance, startInstance, startSoftHsm, startTemporary } from './targets.ts'
 import { warmUp } from './warm-up.ts'
@@ -164,7 +165,10 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   say('replay …\n')
   await load.fill(embedded, REPLAYED_KEYS)
   await embedded.stop()
-  const replay = await replaySpeed(embedded.data, join(folder, 'replay'))
+  const samples = await sampleEvents(embedded.data)
+  const replay = await replaySpeed(samples, join(folder, 'replay'))
+  say('hsmlab events …\n')
+  const listing = await measureListing(samples, join(folder, 'listing'), quick ? 2 : 10)
   const counting = await measureCounting(join(folder, 'counting'))
   say('the history of a key …\n')
   const story = await measureKeyHistory(join(folder, 'story'), quick ? HISTORY_EVENTS / 10 : HISTORY_EVENTS)
@@ -198,6 +202,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
     zoneLoss,
     zoneCut,
     replay,
+    listing,
     story,
     counting,
     kms,

@@ -68,6 +68,24 @@ export type ZoneLoss = Readonly<{
  */
 export type ReplaySpeed = Readonly<{ events: number; sessions: number; mixed: number; keys: number }>
 
+/**
+ * Whole commands on a stopped instance with `events` mixed events: `replay`, `events`, `events --all`, and the latter until its reader has
+ * closed the pipe. `largePeakBytes` is the memory of `events` after sessions have filled the log up to `largeEvents`.
+ */
+export type ListingSpeed = Readonly<
+  Record<
+    | 'events'
+    | 'replayMillis'
+    | 'listMillis'
+    | 'allMillis'
+    | 'headMillis'
+    | 'peakBytes'
+    | 'largeEvents'
+    | 'largePeakBytes',
+    number
+  >
+>
+
 /** Processor time to count one use of a key, and to write one key's count. */
 export type CountingCost = Readonly<{ useMicros: number; writeMicros: number }>
 
@@ -245,6 +263,7 @@ export type Figures = Readonly<{
   publish?: PublishRate
   largeCluster: LargeCluster
   replay: ReplaySpeed
+  listing: ListingSpeed
   story: KeyHistorySpeed
   counting: CountingCost
   /** Live objects and buffers, after a garbage collection. */

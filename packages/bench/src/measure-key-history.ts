@@ -17,7 +17,7 @@ const BATCH_EVENTS = 200
 /** One in this many events is about the measured key. */
 const OWN_SHARE = 100
 const KEY = 'alias/hsmlab'
-const PRINT_PEAK_MEMORY = `data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))`
+export const PRINT_PEAK_MEMORY = `data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))`
 
 /** Encrypts with a key, and returns the resulting CloudTrail event. */
 const eventOfUse = async ({ endpoint, data }: BenchInstance, KeyId: string): Promise<string> => {

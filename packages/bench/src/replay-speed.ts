@@ -3,12 +3,12 @@ import * as E from 'fp-ts/lib/Either.js'
 import { levelDisk } from '@hsmlab/adapter-leveldb'
 import { opensslEngine } from '@hsmlab/adapter-node'
 import { withLogs } from '@hsmlab/audit'
-import { inspectLog, openEventStore, payloadOf } from '@hsmlab/event-store'
+import { type EventStore, inspectLog, openEventStore, payloadOf } from '@hsmlab/event-store'
 import { blankHsm, decodeHsmFact, evolveHsm, type HsmEvent } from '@hsmlab/domain/hsm'
 import type { ReplaySpeed } from './figures.ts'
 import { BenchFailure } from './run-tool.ts'
 
-const EVENTS = 100_000
+export const EVENTS = 100_000
 const BATCH = 1000
 const OWNER = { macKey: new Uint8Array(32).fill(1), identity: 'hsm-aaaaaaaaaaa' }
 
@@ -45,13 +45,15 @@ const typeOf = (payload: Uint8Array): HsmEvent['type'] => got('an event', decode
 const at = (payloads: ReadonlyArray<Uint8Array>, index: number): Uint8Array =>
   payloads[index % payloads.length] ?? new Uint8Array()
 
-/** Writes a log of `EVENTS` events into `folder`, by repeating `payloads`. */
-const writeLog = async (folder: string, payloads: ReadonlyArray<Uint8Array>): Promise<void> => {
-  const env = { disk: levelDisk(folder), primitives: opensslEngine() }
-  const store = got('a new log', await openEventStore(env, { ...OWNER, create: true })())
-  for (let begin = 0; begin < EVENTS; begin += BATCH) {
+/** Appends `count` events to a log by repeating `payloads`, and closes it. */
+export const appendEvents = async (
+  store: EventStore,
+  payloads: ReadonlyArray<Uint8Array>,
+  count: number,
+): Promise<void> => {
+  for (let begin = 0; begin < count; begin += BATCH) {
     const batch = Array.from({ length: BATCH }, (_, i) => at(payloads, begin + i))
-    got('writing a log', await got('writing a log', store.append(begin, batch)).durable())
+    got('writing a log', await got('writing a log', store.append(store.durableHead().revision, batch)).durable())
   }
   got('closing a log', await store.close()())
 }
@@ -72,22 +74,30 @@ const fold = async (folder: string): Promise<number> => {
 const mix = (rare: ReadonlyArray<Uint8Array>, common: ReadonlyArray<Uint8Array>): ReadonlyArray<Uint8Array> =>
   rare.flatMap((each, i) => [each, ...Array.from({ length: 9 }, (_, j) => at(common, 9 * i + j))])
 
-/** Measures long logs of real events. The first replay of each log only warms up the compiler. */
-export const replaySpeed = async (data: string, folder: string): Promise<ReplaySpeed> => {
+export type SampleEvents = Readonly<Record<'sessions' | 'mixed' | 'keys', ReadonlyArray<Uint8Array>>>
+
+/** Real events from the HSMs of a stopped instance. */
+export const sampleEvents = async (data: string): Promise<SampleEvents> => {
   const own = (await ownPayloads(data)).map((payload) => ({ payload, type: typeOf(payload) }))
   const of = (types: ReadonlySet<HsmEvent['type']>): ReadonlyArray<Uint8Array> =>
     own.filter(({ type }) => types.has(type)).map(({ payload }) => payload)
+  const [sessions, keys] = [of(OF_SESSIONS), of(OF_KEYS)]
+  return { sessions, keys, mixed: mix(keys, sessions) }
+}
+
+/** Measures long logs of real events. The first replay of each log only warms up the compiler. */
+export const replaySpeed = async ({ sessions, mixed, keys }: SampleEvents, folder: string): Promise<ReplaySpeed> => {
   const speedOf = async (name: string, payloads: ReadonlyArray<Uint8Array>): Promise<number> => {
     const log = join(folder, name)
-    await writeLog(log, payloads)
+    const env = { disk: levelDisk(log), primitives: opensslEngine() }
+    await appendEvents(got('a new log', await openEventStore(env, { ...OWNER, create: true })()), payloads, EVENTS)
     await fold(log)
     return fold(log)
   }
-  const [sessions, keys] = [of(OF_SESSIONS), of(OF_KEYS)]
   return {
     events: EVENTS,
     sessions: await speedOf('sessions', sessions),
-    mixed: await speedOf('mixed', mix(keys, sessions)),
+    mixed: await speedOf('mixed', mixed),
     keys: await speedOf('keys', keys),
   }
 }

@@ -78,6 +78,11 @@ const pauses = ({ pausesMillis, returnsMillis, failed }: ZoneLoss): string => {
 
 const mebibytes = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`
 
+const listingRow = (listing: Figures['listing']): ReadonlyArray<string> => [
+  `Listing ${whole(listing.events)} events`,
+  `${whole(listing.listMillis)} ms, with --all ${whole(listing.allMillis)} ms, into head ${whole(listing.headMillis)} ms; replay ${whole(listing.replayMillis)} ms; ${mebibytes(listing.peakBytes)}, and ${mebibytes(listing.largePeakBytes)} for ${whole(listing.largeEvents)} events`,
+]
+
 const MANY_KEYS_HEADER =
   'KEYS|RECORDS|AGREE AFTER HEAL|FIND ONE|LIST ALL|LONGEST SIGNATURE BESIDE IT|REPLAY|START|MEMORY'.split('|')
 
@@ -279,6 +284,7 @@ export const figuresText = (figures: Figures): string => {
       'Replay with every integrity check',
       `${whole(replay.mixed)} events/s, one in ten with a key; ${whole(replay.sessions)} of sessions alone, ${whole(replay.keys)} of keys alone (logs of ${whole(replay.events)})`,
     ],
+    listingRow(figures.listing),
     idleRow(idle),
     ['Live memory', `${mebibytes(memoryPerThousandKeysBytes)} per 1,000 keys on three HSMs`],
     ...(publish === undefined
