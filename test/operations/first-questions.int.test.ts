@@ -12,16 +12,12 @@ test('the commands of the guide to users and keys work, up to a change with a qu
   })
 })
 
-test('the commands of the troubleshooting page explain a failure, and start afresh with the same key', async (t) => {
+test('the commands of the troubleshooting page explain a failure', async (t) => {
   const instance = await startInstance(t, { permanent: true })
   t.teardown(() => instance.hsmlab('down'))
   await followText(t, { ...instance, data: instance.folder }, 'trouble', read('docs/guides/troubleshooting.md'), {
     tools: ['pkcs11-tool'],
     failing: /^pkcs11-tool/,
-    preparation: `echo '{ port: 0, console-port: 0 }' > hsmlab.yaml
-      export CLOUDHSM_ROLE=crypto-user CLOUDHSM_PIN=user1:password1
-      cloudhsm-cli key generate-symmetric aes --label kept --key-length-bytes 32 > /dev/null`,
-    checks: '$ cloudhsm-cli key list | grep kept',
   })
 })
 

@@ -49,7 +49,7 @@ test('a reset returns keys, users, KMS, S3, faults and the clock to the checkpoi
     await succeeds(t, instance, 'reset', '--to-checkpoint')
     t.deepEqual(await state(), before)
   }
-  t.regex((await instance.hsmlab('chaos', 'slow-join')).text, /heal f3$/m)
+  t.regex((await instance.hsmlab('chaos', 'slow-join')).text, /heal f3 --data /)
   await succeeds(t, instance, 'audit', 'verify')
 
   // The folder as a kill in the middle of a reset leaves it.

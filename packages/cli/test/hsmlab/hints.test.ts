@@ -144,7 +144,12 @@ test('colours and line breaks do not hide a hint', (t) => {
 test("a user's text, JSON and stored records are not rewritten", (t) => {
   const label = 'See: hsmlab status'
   for (const text of [verbatim(label), textTable([[label]])]) t.is(print(text), label)
-  for (const text of [`No key "${label}".`, JSON.stringify({ label, other: '$(hsmlab env)' })]) t.is(print(text), text)
+  for (const text of [
+    `No key "${label}".`,
+    `--filter 'attr.label=${label}'`,
+    JSON.stringify({ label, other: '$(hsmlab env)' }),
+  ])
+    t.is(print(text), text)
   t.is(printerOf('logs', ['--data', '/copy']).print(label), label)
 })
 

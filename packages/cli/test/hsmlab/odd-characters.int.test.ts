@@ -61,6 +61,14 @@ test('every command that reads keys escapes their labels, and its JSON keeps the
     const { json } = await hsmlab(data, `${line} --json`)
     t.true(JSON.stringify(json).includes(JSON.stringify(LABEL)), line)
   }
+  // A label that looks like a hint gets no folder.
+  t.is((await runCli(data, [...generate, 'Label: hsmlab down, ok', '--attributes', 'id=0x77'], user1)).code, 0)
+  const [handle] =
+    /0x[0-9a-f]{16}/.exec((await runCli(data, ['key', 'list', '--filter', 'attr.id=0x77'], user1)).output) ?? []
+  for (const line of [...withLabel.filter((each) => !each.includes(LABEL)), `audit key ${handle}`, 'events']) {
+    const { output, errors } = await hsmlab(data, `${line} --data ${data}`)
+    t.true(output.includes('Label: hsmlab down, ok') && !output.includes('down --data'), `${line}: ${output}${errors}`)
+  }
   const page = join(data, 'report.html')
   const others = [
     'status',

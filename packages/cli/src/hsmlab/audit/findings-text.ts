@@ -14,7 +14,7 @@ import {
 } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
 import { visible } from '@hsmlab/user-files'
-import type { Colour } from '../colour.ts'
+import { type Colour, verbatim } from '../colour.ts'
 import { textTable } from '../table.ts'
 
 type NameOf = (finding: Finding) => string
@@ -51,11 +51,11 @@ const groupText = (group: FindingGroup, nameOf: NameOf, colour: Colour, isWhole:
     const { id, evidence, mend } = each
     const own = ownOf(each)
     return [
-      `  ${colour.strong(visible(nameOf(each)))}  ${colour.faint(visible(id))}`,
+      verbatim(`  ${colour.strong(visible(nameOf(each)))}  ${colour.faint(visible(id))}`),
       ...indented('    ', [
-        own.message,
+        verbatim(own.message),
         ...headed('Who', [own.who]),
-        ...headed('Evidence', evidence.map(evidenceText)),
+        ...headed('Evidence', evidence.map(evidenceText).map(verbatim)),
         ...headed('Fix', [own.fix]),
         ...headed('Run', [...mend.commands, ...(mend.typed ?? []).map((line) => `aws-cloudhsm > ${line}`)]),
       ]),
@@ -63,7 +63,7 @@ const groupText = (group: FindingGroup, nameOf: NameOf, colour: Colour, isWhole:
   }
   return [
     `${severityText(first, colour)}  ${first.rule}: ${first.title}`,
-    ...indented('  ', [shared.message, ...headed('Who', [shared.who]), ...headed('Fix', [shared.fix])]),
+    ...indented('  ', [verbatim(shared.message), ...headed('Who', [shared.who]), ...headed('Fix', [shared.fix])]),
     ...shown.flatMap(findingLines),
     ...(shown === group ? [] : [`  And ${group.length - EXAMPLES} more. To list them, add --all.`]),
   ].join('\n')

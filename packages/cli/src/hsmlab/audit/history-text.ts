@@ -22,6 +22,7 @@ import {
   type View,
 } from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
+import { verbatim } from '../colour.ts'
 import { textTable } from '../table.ts'
 
 /** The maximum number of rows in a table, unless `--all` is given. */
@@ -63,7 +64,7 @@ export const keyHistoryText = (history: KeyHistory, isWhole: boolean): string =>
   const { keys, dependants } = history
   const listed = isWhole ? dependants : dependants.slice(0, ROWS_MAX)
   return joined([
-    keys.map((key) => keySummary(key).map(visible).join('\n  ')).join('\n'),
+    keys.map((key) => keySummary(key).map(visible).map(verbatim).join('\n  ')).join('\n'),
     tableText(custodyTable(history, isWhole)),
     limitedPeriod(history),
     notesOf(history).map(visible).join('\n'),

@@ -39,7 +39,10 @@ const printed = async (
     if (options.csv === true) return actionsCsv(history.lines, 'keys' in history ? history.dependants : [])
     const isWhole = options.all === true
     return [
-      terminalText(`${'keys' in history ? keyHistoryText(history, isWhole) : userHistoryText(history, isWhole)}\n`),
+      terminalText(
+        `${'keys' in history ? keyHistoryText(history, isWhole) : userHistoryText(history, isWhole)}\n`,
+        output,
+      ),
     ]
   }
   for (const chunk of inChunks(textsOf())) if (!output.write(chunk)) await once(output, 'drain')

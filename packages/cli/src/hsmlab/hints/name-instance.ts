@@ -4,7 +4,7 @@
  * folder, and completed here when they are printed.
  *
  * A hint is a command after a lead-in, such as a colon or "see". The definitions of the commands say whether it takes `--data`, and where
- * its arguments end. Text in double quotes or in `verbatim` belongs to the user, and stays as it is.
+ * its arguments end. Text in quotes or in `verbatim` belongs to the user, and stays as it is.
  */
 
 import type { Command } from 'commander'
@@ -13,7 +13,7 @@ import { withoutCodes } from '../colour.ts'
 /** The values are quoted for the shell. `isTyped`: the folder comes from `--data`, and not from a variable. */
 export type HintTarget = Readonly<{ folder: string; isTyped: boolean }> | Readonly<{ url: string }>
 
-const QUOTED_OR_COMMAND = /(?<!\))"(?!\$\(hsmlab )(?:[^"\\\n]|\\.)*"|hsmlab(?= [a-z])/g
+const QUOTED_OR_COMMAND = /(?<!\))"(?!\$\(hsmlab )(?:[^"\\\n]|\\.)*"|(?<=[ =])'[^'\n]*'|hsmlab(?= [a-z])/g
 const LEAD_IN = /(?:^ *|[:.,] +`?|\$\(|&& |\b(?:[Ss]ee|[Uu]se|with|or|and|then|from) |\blog \()$/
 const FOR_ANOTHER_HOST = /(?:\bthere(?: first)?| host|[Ww]here the instance runs[^.:]*): $/
 /** It leaves room for colour codes. */
