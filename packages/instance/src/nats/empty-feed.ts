@@ -15,10 +15,9 @@ import type { StartFailure } from '../start-failure.ts'
  * A running instance on the same account does: it needs its feed, and a copy with its keys would answer its requests.
  */
 export const emptyFeed = async (nats: NatsAccess, logger: Logger): Promise<StartFailure | undefined> => {
-  const warn = (error: string): undefined =>
-    void logger.log('warn', 'the feed was not emptied, and may hold records that are newer than the saved state', {
-      error,
-    })
+  const warn = (error: string): undefined => {
+    logger.log('warn', 'the feed was not emptied, and may hold records that are newer than the saved state', { error })
+  }
   const bus = await natsBus({ ...nats, name: 'operator', logger })()
   if (E.isLeft(bus)) return warn(describeStartFailure(bus.left))
   const isInUse = await prober(systemClock, bus.right, true)(subject(subjects.memberships))

@@ -178,6 +178,10 @@ export const restore = async <A>(
 export const settleKilledRestore = async (root: string): Promise<Problem | undefined> => {
   const held = await takePidFile(join(root, PID_FILE))
   if (E.isLeft(held)) return { code: held.left._tag, message: describeStartFailure(held.left, root) }
-  await settleDraft(root).finally(held.right.release)
-  return undefined
+  try {
+    await settleDraft(root)
+    return undefined
+  } finally {
+    await held.right.release()
+  }
 }
