@@ -194,7 +194,7 @@ test.serial("Go's transparency log verifier accepts the proofs, growth and tiles
   }
   type Signed = { otherLogs: ReadonlyArray<{ name: string; folder: string; key: string; records: number }> }
   const { otherLogs } = await instance.asked<Signed>('audit', 'checkpoint')
-  t.deepEqual(otherLogs.map(({ name }) => name).sort(), ['cloudtrail', 'key-uses', 'kms'])
+  t.deepEqual(otherLogs.map(({ name }) => name).sort(), ['cloudtrail', 'controller', 'key-uses', 'kms'])
   for (const { name, folder } of otherLogs) await cp(join(folder, 'checkpoint'), instance.file(name))
   // More than one tile of events.
   const client = as(t, instance)

@@ -17,7 +17,10 @@ export const sentence = (what: NotableChange, labelOf: (handle: number) => strin
     case 'KeyMade':
       return `Key ${shortName(what.label, what.handle)} created`
     case 'KeyDeleted':
+      if (what.kmsName !== undefined) return `HSM key of ${shortName(what.kmsName, what.handle)} deleted`
       return `Key ${shortName(labelOf(what.handle), what.handle)} deleted`
+    case 'KmsKeyChanged':
+      return `KMS key ${shortName(what.name, 0)} ${what.change}`
     case 'UserCreated':
       return `User ${what.username} created`
     case 'UserDeleted':
@@ -42,6 +45,10 @@ export const sentence = (what: NotableChange, labelOf: (handle: number) => strin
       return `${what.hsmId} is being replaced`
     case 'HsmDegraded':
       return `The controller cannot reach or use ${what.hsmId}`
+    case 'HsmTampered':
+      return `${what.hsmId} is DEGRADED after tampering`
+    case 'HsmZeroized':
+      return `${what.hsmId} zeroized`
     case 'HsmRecovered':
       return `${what.hsmId} is ACTIVE again`
   }
@@ -52,6 +59,7 @@ export type Mark = 'key' | 'refused' | 'fault' | 'healed' | 'other'
 /** The marker for an event in the list and on the time bar. */
 export const markOf = (what: NotableChange): Mark => {
   if (what._tag === 'KeyMade' || what._tag === 'KeyDeleted') return 'key'
+  if (what._tag === 'KmsKeyChanged' && ['created', 'deleted'].includes(what.change)) return 'key'
   return what._tag === 'LoginRefused' ? 'refused' : 'other'
 }
 

@@ -27,9 +27,11 @@ const verdict = (lines: ReadonlyArray<string>, mayLack?: RegExp): Verdict => ({
 
 const actionText = ({ by, kind, what, detail }: Action): string => `${by}: ${kind} ${what} (${detail})`
 
-/** A fault causes real backups. KMS logs in again after a restart, and may repeat the set-up of its user. */
-const isUpkeep = ({ by, kind, what, detail }: Action): boolean =>
-  what === 'took a backup' || (['', 'kmsuser'].includes(by) && (kind === 'login' || detail === 'of kmsuser'))
+/** A fault causes real backups, and events of the devices. KMS logs in again after a restart, and may repeat the set-up of its user. */
+const isUpkeep = ({ by, kind, what, detail, hsmId }: Action): boolean =>
+  hsmId !== undefined ||
+  what === 'took a backup' ||
+  (['', 'kmsuser'].includes(by) && (kind === 'login' || detail === 'of kmsuser'))
 
 /** An unreadable log may have had any line. A gap after a kill covers only counts and AWS calls, but no change or export in an HSM. */
 const coveredBy = ({ gaps = [], broken }: Pick<FindingsReport, 'gaps' | 'broken'>): RegExp | undefined => {

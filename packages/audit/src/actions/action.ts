@@ -19,6 +19,8 @@ export type Action = Readonly<{
   key: string
   /** Set for actions in HSMs. */
   clusterId?: string
+  /** Set if the action happened to an HSM itself, such as its zeroization or replacement. */
+  hsmId?: string
   /** An HSM user or the ARN of a caller. Empty for automatic actions. */
   by: string
   /** For an automatic action: the HSM user or the principal whose credentials hsmlab used. */

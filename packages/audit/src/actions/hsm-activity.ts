@@ -4,6 +4,7 @@ import { labelOf } from '../keys/hsm-key.ts'
 import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Action, ALL_SESSION_KEYS } from './action.ts'
+import { deviceActions } from './device-actions.ts'
 import { hsmKeyActions } from './hsm-key-actions.ts'
 import { hsmUserActions } from './hsm-user-actions.ts'
 
@@ -35,10 +36,15 @@ const namesOfKey = (whole: WholeKey): KeyNames => {
   return key?.record === undefined ? SESSION_KEY_NAMES : { id, name: labelOf(key) || handleText(key.handle) }
 }
 
-/** Reads the logs of the HSMs and of KMS. This also runs in a browser. */
+/** Reads the logs of the HSMs, the controller and KMS. This also runs in a browser. */
 export const hsmActivityIn = async (logs: Logs): Promise<HsmActivity> => {
   const users = hsmUserActions()
-  const index = await keyIndexIn(logs, undefined, users.watch)
+  const devices = deviceActions()
+  const index = await keyIndexIn(logs, undefined, (...seen) => {
+    users.watch(...seen)
+    devices.watch(...seen)
+  })
+  const ofDevices = await devices.actionsIn(logs)
   const keys = wholeKeys(index).map((whole) => ({ ...whole, ...namesOfKey(whole) }))
   const names = new Map<string, KeyNames>()
   for (const { kms, hsm, id, name } of keys) {
@@ -47,9 +53,9 @@ export const hsmActivityIn = async (logs: Logs): Promise<HsmActivity> => {
   }
   const onKeys = keys.flatMap(({ hsm }) => hsmKeyActions(index, hsm))
   return {
-    index,
+    index: { ...index, broken: [...index.broken, ...ofDevices.broken] },
     keys,
-    actions: onKeys.concat(users.actions()),
+    actions: onKeys.concat(users.actions(), ofDevices.actions),
     namesOf: ({ key, clusterId = '' }) =>
       key === '' ? undefined : (names.get(`${clusterId} ${key}`) ?? { id: key, name: key }),
   }

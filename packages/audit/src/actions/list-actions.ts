@@ -5,7 +5,7 @@
  * No single log has all actions, and concatenating the logs would count some of them several times. There are three sources:
  *
  * 1. The HSMs' logs have changes and logins, but no uses. Each HSM records its own copy of a change. The caller has already joined these
- *    copies into one action each (`across-hsms.ts`), and passes them as `ofHsms`.
+ *    copies into one action each (`across-hsms.ts`), and passes them as `ofHsms`, with the events of the devices (`device-actions.ts`).
  * 2. The client proxies' logs have what no HSM records: counts of uses such as signatures, and refused requests (`counted-actions.ts`).
  * 3. CloudTrail has the AWS calls. A change of a KMS key is also in KMS's own log, and the two records become one action
  *    (`aws-actions.ts`).

@@ -85,7 +85,7 @@ export const logDecoder = (log: LogName): LogDecoder => {
   return (index, payload) => {
     const fact = facts.decode(payload)
     if (E.isLeft(fact)) return undefined
-    const reference = log === 'kms' ? referenceTo(log, index) : undefined
+    const reference = log === 'kms' || log === 'controller' ? referenceTo(log, index) : undefined
     return { log, position: index + 1, at: fact.right.at, event: fact.right.event as AnyEvent, reference }
   }
 }

@@ -7,13 +7,14 @@ import { hexOf, type HsmKey, labelOf } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { KmsKeyHistory } from '../keys/kms-keys.ts'
 import type { HistoryHsmKey, HistoryKmsKey, KeyHistory } from './history.ts'
+import { protectionOf } from './protection.ts'
 
 const HALF = { CKO_SECRET_KEY: '', CKO_PRIVATE_KEY: ' private key', CKO_PUBLIC_KEY: ' public key' } as const
 
 const isPlain = (entry: readonly [string, unknown]): entry is [string, boolean | number] =>
   typeof entry[1] === 'boolean' || typeof entry[1] === 'number'
 
-const describedHsmKey = (key: HsmKey): HistoryHsmKey => {
+const describedHsmKey = ({ materialOf }: KeyIndex, key: HsmKey): HistoryHsmKey => {
   const { clusterId, handle, record, made, holders, deletedAtMicros } = key
   return {
     kind: 'hsm',
@@ -26,6 +27,7 @@ const describedHsmKey = (key: HsmKey): HistoryHsmKey => {
     owner: record?.owner ?? made?.by ?? '',
     sharedWith: record === undefined ? [] : sharedWith(record),
     attributes: Object.fromEntries(Object.entries({ ...record?.fixed, ...record?.mutable }).filter(isPlain)),
+    ...protectionOf(key, materialOf(key)),
     hsms: holders,
     ...(deletedAtMicros !== undefined && { deletedAtMicros }),
   }
@@ -52,5 +54,5 @@ const describedKmsKey = (state: KmsState, { key, aliases, deletedAtMicros }: Kms
 /** The current state of each part of a key. The KMS key comes first. */
 export const describedKeys = (index: KeyIndex, { kms, hsm }: WholeKey): KeyHistory['keys'] => [
   ...(kms === undefined ? [] : [describedKmsKey(index.kms, kms)]),
-  ...hsm.map(describedHsmKey),
+  ...hsm.map((key) => describedHsmKey(index, key)),
 ]

@@ -19,6 +19,10 @@ export type HistoryHsmKey = Readonly<{
   sharedWith: ReadonlyArray<string>
   /** The numeric and boolean attributes. Empty for a session key. */
   attributes: Readonly<Record<string, boolean | number>>
+  /** The number of approvals that the key needs, or 0. Missing for a session key, and in the bundles of earlier releases. */
+  quorum?: Readonly<{ manage: number; use: number }>
+  /** Covers all copies. `null`: unknown, as for an imported value. Missing where `quorum` is, and for a public key. */
+  everExtractable?: boolean | null
   /** The HSMs that have it now. */
   hsms: ReadonlyArray<string>
   deletedAtMicros?: number

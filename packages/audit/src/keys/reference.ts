@@ -4,12 +4,12 @@ import { isUsesLog } from '../logs/log-identity.ts'
 /**
  * Identifies a provable record as `LOG/N`, counted from 0. `hsm-abcdefghijk/23` is that HSM's audit record 23, `cloudtrail/7` a CloudTrail
  * event, `kms/7` a change in KMS, and `key-uses/7` a use count. Additional client proxies use `key-uses-2/7` and so on.
- * `hsm-abcdefghijk-changes/2` is a change in that HSM for which CloudHSM has no audit record.
+ * `hsm-abcdefghijk-changes/2` is a change in that HSM for which CloudHSM has no audit record. `controller/7` is an event of the controller.
  */
 export type Reference = string
 
 /** The provable logs besides those of the HSMs. */
-export const OTHER_PROVABLE_LOGS = ['cloudtrail', 'kms', 'key-uses'] as const
+export const OTHER_PROVABLE_LOGS = ['cloudtrail', 'kms', 'key-uses', 'controller'] as const
 
 export const changesLogOf = (hsmId: string): string => `${hsmId}-changes`
 

@@ -21,6 +21,7 @@ const HsmKey = t.type({
   sharedWith: Texts,
   hsms: Texts,
   attributes: t.UnknownRecord,
+  quorum: t.union([t.type({ manage: t.number, use: t.number }), t.undefined]),
 })
 const KmsKey = t.type({
   kind: t.literal('kms'),

@@ -69,7 +69,7 @@ type StoredFact = Readonly<{ at: number; type: string; version: number; data: Js
 const SEALED: ReadonlySet<string> = new Set(['sealed', 'sealedPassword'])
 
 /** The entry is built from the stored bytes and not from the decoded event, so that a later codec cannot change it. */
-const kmsEntry = (payload: Uint8Array): Uint8Array => {
+const factEntry = (payload: Uint8Array): Uint8Array => {
   const open = (name: string, value: unknown): unknown => (SEALED.has(name) ? undefined : value)
   const { at, type, version, data, cause } = JSON.parse(utf8Text(payload) ?? '{}', open) as StoredFact
   return fitting(utf8Bytes(canonicalJson({ at, type, version, data, call: callOf(cause?.records) })))
@@ -87,9 +87,10 @@ const otherLog = (logs: Logs, source: LogSource): ReadonlyArray<ProvableLog> => 
     case EVENTS_LOG:
       return named('cloudtrail', (visit) => trailLines(logs, {}, (line, index) => visit(fitting(line), index)))
     case KMS.name:
-      return named(KMS.name, (visit) =>
+    case 'controller':
+      return named(source.log, (visit) =>
         source.read(undefined, (position, payload) => {
-          visit(kmsEntry(payload), position)
+          visit(factEntry(payload), position)
           return true
         }),
       )
@@ -98,7 +99,7 @@ const otherLog = (logs: Logs, source: LogSource): ReadonlyArray<ProvableLog> => 
   }
 }
 
-/** The logs of CloudTrail events, KMS changes and use counts, if the data folder has them. */
+/** The logs of CloudTrail events, changes in KMS and the controller, and use counts, if the data folder has them. */
 export const otherLogs = (logs: Logs): ReadonlyArray<ProvableLog> =>
   logs.sources.flatMap((source) => otherLog(logs, source))
 

@@ -8,7 +8,10 @@ import { REGION_LOGS } from '@hsmlab/region/services'
 /** An event that is worth showing to somebody who monitors a cluster. Key replication and key repairs are omitted. */
 export type NotableChange =
   | Tagged<'KeyMade', { handle: number; label: string; owner: string }>
-  | Tagged<'KeyDeleted', { handle: number }>
+  | Tagged<'KeyDeleted', { handle: number; kmsName?: string }>
+  /** `name` is an alias, or else the key id. `clusterId` is that of the key's store. */
+  | Tagged<'KmsKeyChanged', { arn: string; name: string; change: string; clusterId: string | undefined }>
+  | Tagged<'HsmTampered' | 'HsmZeroized', { hsmId: string }>
   | Tagged<'UserCreated' | 'UserDeleted' | 'PasswordChanged', { username: string }>
   | Tagged<'LoginRefused', { username: string; hsmReturn: number }>
   | Tagged<'ClusterCreated' | 'ClusterActivated' | 'ClusterDeleted' | 'BackupTaken', { clusterId: string }>
@@ -27,7 +30,7 @@ const made = (record: KeyRecord): NotableChange => ({
   owner: record.owner,
 })
 
-const onHsm = ({ event }: HsmFact): NotableChange | undefined => {
+const onHsm = (hsmId: string, { event }: HsmFact): NotableChange | undefined => {
   switch (event.type) {
     case 'KeyGenerated':
     case 'KeyCreated':
@@ -40,12 +43,18 @@ const onHsm = ({ event }: HsmFact): NotableChange | undefined => {
     case 'UserDeleted':
     case 'PasswordChanged':
       return { _tag: event.type, username: event.username }
+    case 'HsmZeroized':
+      return { _tag: event.type, hsmId }
     case 'LoginRefused':
       return { _tag: event.type, username: event.username, hsmReturn: event.hsmReturn }
     default:
       return undefined
   }
 }
+
+/** Whether the controller found an ACTIVE HSM zeroized. The log has only this text for it. */
+export const isTamperReport = (event: ControlFact['event']): boolean =>
+  event.type === 'HsmDegraded' && event.reason === 'The HSM was zeroized.'
 
 const onController = ({ event }: ControlFact): NotableChange | undefined => {
   switch (event.type) {
@@ -58,7 +67,7 @@ const onController = ({ event }: ControlFact): NotableChange | undefined => {
     case 'HsmDeleted':
     case 'HsmDegraded':
     case 'HsmRecovered':
-      return { _tag: event.type, hsmId: event.hsmId }
+      return { _tag: isTamperReport(event) ? 'HsmTampered' : event.type, hsmId: event.hsmId }
     case 'HsmCreationFailed':
       return { _tag: 'HsmDegraded', hsmId: event.hsmId }
     case 'HsmReplacementStarted':
@@ -70,7 +79,7 @@ const onController = ({ event }: ControlFact): NotableChange | undefined => {
 
 /** The notable event for a fact of an HSM's log, if there is one. */
 export const hsmNotableEvent = (log: LogName, fact: HsmFact): NotableEvent | undefined => {
-  const what = onHsm(fact)
+  const what = onHsm(log, fact)
   return what === undefined ? undefined : { atMicros: fact.at, log, what }
 }
 

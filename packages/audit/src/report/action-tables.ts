@@ -54,6 +54,7 @@ const referenceText = (action: Action, isWhole = false): string => {
 
 /** An HSM is already named by the reference, and is only the first of those that recorded the action. */
 const throughText = (action: Subject): string =>
+  action.through.startsWith('hsm-') &&
   [action.through, changesLogOf(action.through)].some((log) => action.reference.startsWith(`${log}/`))
     ? 'HSM'
     : throughName(action)

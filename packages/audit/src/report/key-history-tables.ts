@@ -1,6 +1,7 @@
 import type { Action } from '../actions/action.ts'
 import { timeText } from '../format.ts'
 import type { KeyHistory, HistoryDependant, HistoryHsmKey, HistoryKmsKey } from '../key-history/history.ts'
+import { extractableText, quorumText } from '../key-history/protection.ts'
 import { settingFailureOf } from '../keys/settings.ts'
 import { clusterColumns, countedText, emptyText, lackTexts, type Table, timeNotes, type View } from './action-tables.ts'
 
@@ -24,7 +25,7 @@ const isSessionKey = ({ keys: [key] }: KeyHistory): boolean => key?.kind === 'hs
 const listed = (...parts: ReadonlyArray<string>): string => parts.filter((part) => part !== '').join(', ')
 
 const hsmKeySummary = (key: HistoryHsmKey): readonly [string, string] => {
-  const { name, label, id, clusterId, algorithm, owner, sharedWith, attributes, hsms, deletedAtMicros } = key
+  const { name, label, id, clusterId, algorithm, owner, sharedWith, hsms, deletedAtMicros } = key
   const nowhere = deletedAtMicros === undefined ? 'on no HSM' : ''
   return [
     `HSM key ${name}${label === '' ? '' : ` ${JSON.stringify(label)}`} in ${clusterId}`,
@@ -33,7 +34,8 @@ const hsmKeySummary = (key: HistoryHsmKey): readonly [string, string] => {
       id === '' ? '' : `id ${id}`,
       `owner ${owner}`,
       sharedWith.length === 0 ? '' : `shared with ${sharedWith.join(' and ')}`,
-      attributes['CKA_EXTRACTABLE'] === true && !isPublic(key) ? 'extractable' : '',
+      extractableText(key),
+      quorumText(key),
       deletedText(deletedAtMicros),
       hsms.length === 0 ? nowhere : `on ${hsms.join(' ')}`,
     ),

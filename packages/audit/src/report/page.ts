@@ -1,12 +1,12 @@
 import { html, type Markup } from '@hsmlab/html-report'
 import { timeText } from '../format.ts'
-import { countedText, timeNotes } from './action-tables.ts'
+import { actionTable, clusterColumns, countedText, emptyText, timeNotes } from './action-tables.ts'
 import { activityChart } from './activity-chart.ts'
 import { countOf } from './counts.ts'
 import { findingDetails, findingsSection } from './findings-section.ts'
 import { keyRows, personRows } from './folded-rows.ts'
 import { howToCheck, logsTable, logsVerdict } from './logs-section.ts'
-import { pageOf } from './markup.ts'
+import { htmlTable, pageOf } from './markup.ts'
 import type { AuditPeriod } from './period.ts'
 
 /** The names of the CSV files beside the page. */
@@ -16,6 +16,12 @@ const figure = (value: number, name: string): Markup =>
   html`<div><b>${value.toLocaleString('en')}</b><span>${name}${value === 1 ? '' : 's'}</span></div>`
 
 const link = (name: string): Markup => html`<a href="${encodeURIComponent(name)}">${name}</a>`
+
+const deviceTable = ({ activity }: AuditPeriod): Markup => {
+  const actions = activity.actions.filter(({ hsmId }) => hsmId !== undefined)
+  const empty = emptyText(activity, false).replace('nothing', 'no tampering, zeroization, degradation or replacement')
+  return htmlTable(actionTable('Devices', actions, { empty, hasOnePerson: true, columns: clusterColumns(actions) }))
+}
 
 const TOGGLE =
   "const all = [...document.querySelectorAll('details:not(td *)')], open = all.some((each) => !each.open); for (const each of all) each.open = open"
@@ -40,6 +46,7 @@ export const auditPage = (period: AuditPeriod, csv: CsvNames): string => {
     <h2>Activity</h2>
     ${activityChart(actions, fromMicros, toMicros)}
     <p class="faint">${countedText(activity)}</p>
+    ${deviceTable(period)}
     <h2>Keys</h2>
     <p class="controls">
       <button type="button" onclick="${TOGGLE}">Expand or fold all</button>

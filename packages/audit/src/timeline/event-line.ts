@@ -18,6 +18,7 @@ const TOGETHER_MICROS = 3_000_000
 
 const subjectOf = (what: NotableChange): string | number => {
   if ('handle' in what) return what.handle
+  if ('arn' in what) return what.arn
   if ('username' in what) return what.username
   return 'clusterId' in what ? what.clusterId : what.hsmId
 }

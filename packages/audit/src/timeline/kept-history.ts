@@ -5,6 +5,7 @@ import type { HasSha256 } from '@hsmlab/event-store'
 import type { ControlMethods, LocalClient, LogName } from '@hsmlab/protocol/local'
 import { keyEventOf } from '../key-life/key-event.ts'
 import type { KeyStep } from '../key-life/key-life.ts'
+import { type KmsKeyHistory, kmsKeysIn } from '../keys/kms-keys.ts'
 import { foldsToState } from '../logs/folds-to-state.ts'
 import { keptLogs } from '../logs/kept-logs.ts'
 import type { Logs } from '../logs/log-source.ts'
@@ -14,6 +15,7 @@ import { type NotableEvent, notableEventIn, hsmNotableEvent } from '../replay/no
 import { eventLine, type LineEvent } from './event-line.ts'
 import { type HsmLogReader, hsmLogReader, type ReadingSizes } from './hsm-log-reader.ts'
 import type { FoldedHsm } from './hsm-timeline.ts'
+import { withKmsEvents } from './kms-events.ts'
 import { shareRecords } from './shared-records.ts'
 
 /** The result of an update. `changed` lists the logs whose earlier records have changed. */
@@ -71,6 +73,10 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): Kept
   const line = eventLine()
   /** Logs whose records turned out to have changed while their older records were read. */
   const lost = new Set<LogName>()
+  let kmsKeys: ReadonlyArray<KmsKeyHistory> = []
+  let moves: ReadonlyArray<TimeMove> = []
+  /** The result of `events`, and the events of `line` that it was built from. */
+  let merged: Readonly<Record<'base' | 'all', ReadonlyArray<LineEvent>>> | undefined
 
   const seeFact = (log: HsmId, fact: HsmFact): void => {
     const notable = hsmNotableEvent(log, fact)
@@ -90,16 +96,22 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): Kept
       const offered = await call('logs', {})
       // After a failed call, the cached history stays unchanged until the next update.
       const logs = E.isRight(offered) ? offered.right.logs : []
+      const grown = new Set<LogName>()
       const ofRegion: NotableEvent[] = []
       const changed = new Set<LogName>([
         ...lost,
         ...(await region.update((log, payload) => {
           isNew = true
+          grown.add(log)
           const notable = notableEventIn(log, payload)
           if (notable !== undefined) ofRegion.push(notable)
         }, logs)),
       ])
-      const moves = ofRegion.length === 0 ? [] : await timeMovesIn(region.logs())
+      for (const log of new Set([...grown, ...changed])) {
+        if (log === 'controller') moves = await timeMovesIn(region.logs())
+        if (log === 'kms') kmsKeys = (await kmsKeysIn(region.logs())).keys
+        if (REGION_VIEW_LOGS.has(log)) merged = undefined
+      }
       for (const each of ofRegion) {
         line.add({ ...each, atMicros: momentAtRegionTime(moves, each.atMicros).machineMicros })
       }
@@ -153,7 +165,11 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): Kept
       })
       return read({ region: { clusters, timeMoves, ...(kms && { kms }) }, hsms, isRead })
     },
-    events: line.all,
+    events: () => {
+      const base = line.all()
+      if (merged?.base !== base) merged = { base, all: withKmsEvents(base, kmsKeys, moves) }
+      return merged.all
+    },
     keyLife: (handle) =>
       [...readers]
         .flatMap(([hsmId, reader]) => {

@@ -114,7 +114,7 @@ test('each position and each reference of a listing leads back to its event', as
     kinds.add(record.log)
     t.like(right(await entryAt(all, { _tag: 'reference', ...record })), { log, position })
   }
-  t.deepEqual(kinds, new Set([FIRST, SECOND, 'key-uses', 'kms', 'cloudtrail', `${FIRST}-changes`]))
+  t.deepEqual(kinds, new Set(['controller', FIRST, SECOND, 'key-uses', 'kms', 'cloudtrail', `${FIRST}-changes`]))
 })
 
 test('each log keeps its order although its clock was set back', async (t) => {

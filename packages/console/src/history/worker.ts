@@ -36,7 +36,8 @@ const newestOf = (
   for (let i = eventsUpTo(line, atMicros) - 1; i >= 0 && found.length < count; i -= 1) {
     const event = line[i]
     if (event === undefined) break
-    if (clusterId !== undefined && clusterOfEvent(event, clusterOfHsm) !== clusterId) continue
+    const isOfRegion = event.what._tag === 'KmsKeyChanged' && event.what.clusterId === undefined
+    if (clusterId !== undefined && !isOfRegion && clusterOfEvent(event, clusterOfHsm) !== clusterId) continue
     if (username === undefined || ('username' in event.what && event.what.username === username)) found.push(event)
   }
   return found

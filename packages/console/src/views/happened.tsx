@@ -14,7 +14,7 @@ import { Loaded } from '../components/loaded.tsx'
 import { atRegionTime, regionClock, viewedRegionMicros } from '../region-time.ts'
 import { fromHistory, timeMoves } from '../history/past.ts'
 
-type Line = Readonly<{ atMicros: number; text: string; mark: Mark; handle?: number }>
+type Line = Readonly<{ atMicros: number; text: string; mark: Mark; key?: Readonly<{ id: string; name: string }> }>
 
 const lines = computed<ReadonlyArray<Line>>(() => {
   const until = moment.value ?? Infinity
@@ -34,7 +34,10 @@ const lines = computed<ReadonlyArray<Line>>(() => {
       atMicros,
       text: sentence(what, labelOf),
       mark: markOf(what),
-      ...('handle' in what && { handle: what.handle }),
+      ...('handle' in what && {
+        key: { id: handleText(what.handle), name: nameOf(labelOf(what.handle), what.handle) },
+      }),
+      ...('arn' in what && { key: { id: what.arn, name: what.name } }),
     })),
     ...[...onPurpose, ...jumps].filter(({ atMicros }) => atMicros <= until),
   ]
@@ -58,15 +61,15 @@ export const Happened = (): JSX.Element => (
       {() => lines.value.length === 0 && <p class="f">Nothing yet.</p>}
     </Loaded>
     <ul class="log">
-      {lines.value.map(({ atMicros, text, mark, handle }) => (
+      {lines.value.map(({ atMicros, text, mark, key }) => (
         <li key={`${atMicros} ${text}`}>
           <button type="button" onClick={() => (moment.value = atMicros + 1)}>
             <small class="f m">{timeText(atMicros)}</small>
             <i class={`mark ${mark}`} />
             <span>{text}</span>
           </button>
-          {handle !== undefined && (
-            <a href={hrefOf('key', handleText(handle))} aria-label={`History of ${nameOf(labelOf(handle), handle)}`}>
+          {key !== undefined && (
+            <a href={hrefOf('key', key.id)} aria-label={`History of ${key.name}`}>
               History
             </a>
           )}

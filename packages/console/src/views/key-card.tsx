@@ -1,5 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact'
-import type { KeyHistory, HistoryHsmKey, HistoryKmsKey } from '@hsmlab/audit/replay'
+import {
+  extractableText,
+  type KeyHistory,
+  type HistoryHsmKey,
+  type HistoryKmsKey,
+  quorumText,
+} from '@hsmlab/audit/replay'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { Why } from '../components/why.tsx'
@@ -65,6 +71,8 @@ const factsOf = (key: HistoryHsmKey): Readonly<Record<string, string>> => ({
   Id: key.id,
   Owner: key.owner,
   'Shared with': key.sharedWith.join(', '),
+  Value: extractableText(key),
+  Approval: quorumText(key),
   Attributes: Object.entries(key.attributes)
     .flatMap(([name, value]) => (value === true ? cliNameOf(name) : []))
     .join(', '),

@@ -1,0 +1,146 @@
+/**
+ * Lists what happened to the HSMs themselves, from their logs and the controller's.
+ *
+ * An HSM writes the same record when its case is opened and when the controller decommissions it. Times cannot tell the two apart, because
+ * the controller's clock may be wrong. A zeroization therefore counts as tampering only if the controller found the HSM zeroized while it
+ * was ACTIVE, or has never ordered its removal.
+ */
+
+import * as E from 'fp-ts/lib/Either.js'
+import { type ControlFact, decodeControlFact } from '@hsmlab/domain/cluster'
+import type { WatchHsms } from '../keys/hsm-keys.ts'
+import { referenceTo } from '../keys/reference.ts'
+import type { Logs } from '../logs/log-source.ts'
+import { readDecoded } from '../logs/scan-log.ts'
+import type { BrokenLog } from '../replay/departures.ts'
+import { unreadableRecord } from '../replay/fold.ts'
+import { isTamperReport } from '../replay/notable-events.ts'
+import type { Action } from './action.ts'
+
+type DeviceRecord = Required<Pick<Action, 'atMicros' | 'reference' | 'clusterId' | 'through' | 'hsmId'>>
+
+/** The controller's knowledge of one HSM. */
+type Device = { wasActive?: true; replaces?: string; removalMicros?: number; tamperReport?: DeviceRecord }
+
+/** Collects the zeroizations while the key index reads the HSM logs. `actionsIn` then reads the controller's log. */
+export interface DeviceActions {
+  readonly watch: WatchHsms
+  readonly actionsIn: (
+    logs: Logs,
+  ) => Promise<Readonly<{ actions: ReadonlyArray<Action>; broken: ReadonlyArray<BrokenLog> }>>
+}
+
+const LOG = 'controller'
+
+const actionOf = (record: DeviceRecord, what: string, detail: string): Action => ({
+  ...record,
+  kind: 'change',
+  key: '',
+  by: '',
+  what,
+  detail,
+  count: 1,
+})
+
+const tampering = (record: DeviceRecord): Action =>
+  actionOf(record, 'HSM tampered with', `${record.hsmId} zeroized itself while it was in service`)
+
+const zeroization = (record: DeviceRecord, device: Device, isLogComplete: boolean): Action => {
+  const { wasActive = false, removalMicros, tamperReport } = device
+  if (tamperReport !== undefined || (wasActive && isLogComplete && removalMicros === undefined))
+    return tampering(record)
+  const zeroized = (cause: string): Action => actionOf(record, 'HSM zeroized', `${record.hsmId}, ${cause}`)
+  if (removalMicros === undefined) return zeroized('for an unknown cause')
+  return record.atMicros < removalMicros
+    ? zeroized('dated before its removal was ordered: either its case was opened, or a clock was wrong')
+    : zeroized('after its removal was ordered')
+}
+
+/** Updates the devices, and returns the event's action if it has one. CloudTrail has the calls that create and delete HSMs. */
+const follow = (
+  event: ControlFact['event'],
+  record: DeviceRecord,
+  deviceOf: (hsmId: string) => Device,
+): Action | undefined => {
+  const { hsmId, atMicros } = record
+  const device = deviceOf(hsmId)
+  switch (event.type) {
+    case 'HsmDegraded':
+    case 'HsmCreationFailed':
+      if (isTamperReport(event)) device.tamperReport = record
+      return actionOf(record, 'HSM degraded', `${hsmId}: ${event.reason}`)
+    case 'HsmRecovered':
+      return actionOf(record, 'HSM recovered', `${hsmId} is ACTIVE again`)
+    case 'HsmReplacementStarted':
+    case 'HsmRetirementScheduled':
+      if (event.type === 'HsmReplacementStarted') device.removalMicros ??= atMicros
+      deviceOf(event.replacementId).replaces = hsmId
+      return actionOf(record, 'HSM replacement started', `${hsmId} by ${event.replacementId}`)
+    case 'HsmCreated':
+      device.wasActive = true
+      if (device.replaces === undefined) return undefined
+      return actionOf({ ...record, hsmId: device.replaces }, 'HSM replaced', `${device.replaces} by ${hsmId}`)
+    case 'HsmDeletionStarted':
+    case 'HsmDeleted':
+      device.removalMicros ??= atMicros
+      return undefined
+    default:
+      return undefined
+  }
+}
+
+/** Reads beyond the cut, because the order to remove an HSM must not be missed if its zeroization was read. */
+const followController = async ({ sources }: Logs) => {
+  const devices = new Map<string, Device>()
+  const deviceOf = (hsmId: string): Device => {
+    const device = devices.get(hsmId) ?? {}
+    devices.set(hsmId, device)
+    return device
+  }
+  const actions: Action[] = []
+  const broken: BrokenLog[] = []
+  // The key index reports an unreachable controller.
+  const source = sources.find(({ log, absent }) => log === LOG && absent === undefined)
+  const visit = (position: number, fact: ReturnType<typeof decodeControlFact>): boolean => {
+    if (E.isLeft(fact)) {
+      broken.push({ log: LOG, ...unreadableRecord(LOG, position) })
+      return false
+    }
+    const { at: atMicros, event } = fact.right
+    if (!('hsmId' in event)) return true
+    const { hsmId, clusterId } = event
+    const action = follow(
+      event,
+      { atMicros, reference: referenceTo(LOG, position), clusterId, through: LOG, hsmId },
+      deviceOf,
+    )
+    if (action !== undefined && position < (source?.length ?? Infinity)) actions.push(action)
+    return true
+  }
+  const read = source && (await readDecoded(source, decodeControlFact, visit, Infinity))
+  if (read !== undefined && E.isLeft(read)) broken.push({ log: LOG, ...read.left })
+  return { devices, actions, broken }
+}
+
+export const deviceActions = (): DeviceActions => {
+  const clusters = new Map<string, string>()
+  const zeroized = new Map<string, DeviceRecord>()
+  return {
+    watch: (hsmId, { event }, { atMicros, reference }) => {
+      if (event.type === 'HsmProvisioned') clusters.set(hsmId, event.clusterId)
+      if (event.type === 'HsmZeroized' && reference !== undefined)
+        zeroized.set(hsmId, { atMicros, reference, clusterId: clusters.get(hsmId) ?? '', through: hsmId, hsmId })
+    },
+    actionsIn: async (logs) => {
+      const { devices, actions, broken } = await followController(logs)
+      const ofHsms = [...zeroized].map(([hsmId, record]) =>
+        zeroization(record, devices.get(hsmId) ?? {}, broken.length === 0),
+      )
+      // An HSM destroys its keys even if it cannot write its log.
+      const unlogged = [...devices].flatMap(([hsmId, { tamperReport }]) =>
+        zeroized.has(hsmId) ? [] : (tamperReport ?? []),
+      )
+      return { actions: [...ofHsms, ...unlogged.map(tampering), ...actions], broken }
+    },
+  }
+}
