@@ -5,7 +5,7 @@ import { instancePaths, isSystemError, systemReason, withControl } from '@hsmlab
 import { registerCopy } from '@hsmlab/audit'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { CHECKPOINT_FOLDER, isResetUnfinished } from '../data-folder/checkpoint-stages.ts'
-import { mirrorOf, passesWhile } from './mirror.ts'
+import { mirrorOf, passesWhile } from '../saved-state/mirror.ts'
 import { type ScratchFolder, scratchFolder } from './scratch-folder.ts'
 
 /** Another command may complete the reset while the folder is copied. */
@@ -21,7 +21,7 @@ const unpackState = async (file: string, copy: string): Promise<Problem | undefi
     code: 'SavedStateUnusable',
     message: `hsmlab cannot read ${file}: ${why}. Name a data folder, or a file that hsmlab save has written.`,
   })
-  const { unpack } = await import('./unpack.ts')
+  const { unpack } = await import('../saved-state/unpack.ts')
   const unpacked = await unpack(file, copy)
   if (E.isRight(unpacked))
     return existsSync(instancePaths(copy).controllerKeys) ? undefined : unusable('it has no keys of an instance')
