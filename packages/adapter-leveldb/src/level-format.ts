@@ -146,13 +146,14 @@ const EDIT_FIELDS: Readonly<Record<number, string>> = {
   7: 'nnnss',
   9: 'n',
 }
-const [LOG_NUMBER, NEXT_FILE, DELETED_FILE, NEW_FILE] = [2, 3, 6, 7]
+const [LOG_NUMBER, NEXT_FILE, LAST_SEQUENCE, DELETED_FILE, NEW_FILE] = [2, 3, 4, 6, 7]
 
 export type ListedTable = Readonly<{ number: number; size: number; smallest: Buffer; largest: Buffer }>
 
 export type Manifest = Readonly<{
   /** The number of the expected write-ahead log. */
   log: number
+  lastSequence: number
   /** The numbers of all tables that were ever listed. */
   tables: ReadonlySet<number>
   live: ReadonlyArray<ListedTable>
@@ -165,6 +166,7 @@ export const readManifest = (file: Buffer): Manifest => {
   const tables = new Set<number>()
   const live = new Map<number, ListedTable>()
   let log = 0
+  let lastSequence = 0
   let isComplete = false
   for (const edit of readFramed(file).records) {
     const { varint, take, offset } = cursorAt(edit)
@@ -174,6 +176,7 @@ export const readManifest = (file: Buffer): Manifest => {
       const [first = 0, number = 0, size = 0] = fields.filter((field) => typeof field === 'number')
       const [smallest, largest] = fields.filter((field) => typeof field !== 'number')
       if (tag === LOG_NUMBER) log = first
+      if (tag === LAST_SEQUENCE) lastSequence = first
       if (tag === NEXT_FILE) isComplete = true
       if (tag === DELETED_FILE) live.delete(number)
       if (tag !== NEW_FILE || smallest === undefined || largest === undefined) continue
@@ -181,5 +184,5 @@ export const readManifest = (file: Buffer): Manifest => {
       live.set(number, { number, size, smallest, largest })
     }
   }
-  return { log, tables, live: [...live.values()], isUsable: isComplete && !recoverFramed(file).hasDamage }
+  return { log, lastSequence, tables, live: [...live.values()], isUsable: isComplete && !recoverFramed(file).hasDamage }
 }

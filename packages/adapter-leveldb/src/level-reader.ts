@@ -42,16 +42,21 @@ const entriesOfBatch = (batch: Buffer): ReadonlyArray<Entry> => {
   return entries
 }
 
+const sequenceOf = ({ key }: Entry): number =>
+  key.readUIntLE(key.length - 7, 6) + key.readUInt8(key.length - 1) * 2 ** 48
+
 const lastFirst = (a: Run, b: Run): number => compareKeys(b.entry.key, a.entry.key)
 
 /** Yields the newest version of each key before `end`, without its sequence number. */
-function* merge(runs: Run[], end: Buffer): Generator<Entry> {
+function* merge(runs: Run[], end: Buffer, lastSequence: number): Generator<Entry> {
   let previous: Buffer | undefined
   runs.sort(lastFirst)
   for (let run = runs.pop(); run !== undefined && compareKeys(run.entry.key, end) < 0; run = runs.pop()) {
     const key = run.entry.key.subarray(0, -KEY_TRAILER_BYTES)
     const type = run.entry.key[key.length]
-    if (run.isStarted && (type === VALUE || type === DELETION) && previous?.equals(key) !== true) {
+    // LevelDB skips an entry whose type or sequence number is impossible.
+    const isValid = (type === VALUE || type === DELETION) && sequenceOf(run.entry) <= lastSequence
+    if (run.isStarted && isValid && previous?.equals(key) !== true) {
       previous = key
       if (type === VALUE) yield { key, value: run.entry.value }
     }
@@ -73,6 +78,7 @@ export const levelReader = async (location: string, names: ReadonlyArray<string>
   const recent = (await Promise.all(logs.map((name) => contentOf(location, name))))
     .flatMap((file) => recoverFramed(file).records.flatMap(entriesOfBatch))
     .sort((a, b) => compareKeys(a.key, b.key))
+  const lastSequence = recent.reduce((last, entry) => Math.max(last, sequenceOf(entry)), manifest.lastSequence)
 
   const checked = new Set<ListedTable>()
   function* entriesIn(table: ListedTable, start: Buffer): Generator<Entry> {
@@ -88,6 +94,10 @@ export const levelReader = async (location: string, names: ReadonlyArray<string>
     const tables = manifest.live.filter(({ largest }) => compareKeys(largest, start) >= 0)
     const first = recent.findIndex(({ key }) => compareKeys(key, start) >= 0)
     const ofLogs = first < 0 ? [] : [runOf(start, recent.slice(first).values())]
-    return merge([...ofLogs, ...tables.map((table) => runOf(table.smallest, entriesIn(table, start)))], boundOf(to))
+    return merge(
+      [...ofLogs, ...tables.map((table) => runOf(table.smallest, entriesIn(table, start)))],
+      boundOf(to),
+      lastSequence,
+    )
   }
 }

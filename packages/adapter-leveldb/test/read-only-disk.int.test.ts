@@ -77,6 +77,19 @@ test('a flipped bit, a cut and a loss of any file have the same effect as in Lev
   }
 })
 
+test('an entry with a damaged sequence number is missing, as it is for the owner', async (t) => {
+  const directory = await temporaryDirectory(t)
+  const level = new Level(join(directory, 'log'), { compression: false })
+  for (const key of ['a', 'b', 'c']) await level.put(key, `value ${key}`)
+  await level.close()
+  t.regex(await contentOf(levelDisk(directory)), /value b/)
+  const table = join(directory, 'log', '000005.ldb')
+  const bytes = readFileSync(table)
+  bytes.writeUInt8(1, bytes.indexOf('value b') - 1)
+  writeFileSync(table, bytes)
+  for (const disk of [readOnlyDisk, levelDisk]) t.is(await contentOf(disk(directory)), 'a=value a\nc=value c')
+})
+
 test('Linux shows the reader that the owner has the log open', async (t) => {
   const directory = await database(t, 1)
   const owner = new Level(join(directory, 'log'))

@@ -5,9 +5,7 @@ import type { HistoryHsmKey } from './history.ts'
 
 const wasSeenExtractable = ({ record, steps }: HsmKey): boolean =>
   record?.mutable.CKA_EXTRACTABLE === true ||
-  steps.some(
-    ({ event }) => event._tag === 'Wrapped' || ('record' in event && event.record?.mutable.CKA_EXTRACTABLE === true),
-  )
+  steps.some(({ event }) => event._tag === 'Wrapped' || ('record' in event && event.record.mutable.CKA_EXTRACTABLE))
 
 /** The quorum of a key, and whether its value was ever extractable in any copy. The logs have neither for a session key. */
 export const protectionOf = (
