@@ -22,6 +22,8 @@ const POLL_MILLIS = 250
 /** Reading the key uses makes a client proxy write its counts early, so they are polled only as often as it writes them anyway. */
 const POLLS_PER_USES = 8
 const SILENCE_MILLIS = 5000
+/** The polls report these logs. A paused service still holds the lock of its folder. */
+const UNREACHABLE = ['ServiceAway', 'StoreLocked']
 
 export type Poll = Readonly<{ offers: ReadonlyArray<LogOffer>; resets: number }>
 
@@ -72,7 +74,7 @@ export const eventFollower = (
     const result = await withLogs(async (logs) => E.right(await reader.read(logs, isUnchanged)))
     const problems = E.isLeft(result)
       ? [result.left.message]
-      : result.right.filter(({ code }) => code !== 'ServiceAway').map(unreadText)
+      : result.right.filter(({ code }) => !UNREACHABLE.includes(code)).map(unreadText)
     if (!isUnchanged) for (const text of failures.keys()) if (!problems.includes(text)) failures.delete(text)
     for (const text of problems) failures.set(text, (failures.get(text) ?? 0) + 1)
     // A read also fails when a reset or a start overtakes it, so a failure is reported only if it repeats.

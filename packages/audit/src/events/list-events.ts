@@ -5,7 +5,6 @@ import type { Logs } from '../logs/log-source.ts'
 import { resetNotes, resetsOf, withResetNote } from '../open/resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { hostLossText } from '../records/loss-text.ts'
-import { readFromFolderText } from '../replay/broken-text.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { type EventOutput, type EventReader, eventReader } from './event-reader.ts'
@@ -40,7 +39,9 @@ export const listEventsIn = async (
       ? reader
       : E.left(withResetNote(reader.left, resetsOf(logs, await timeMovesIn(logs))))
   const broken = await reader.right.read(logs)
-  const fromFolder = (logs.readFromFolder ?? []).map(readFromFolderText)
+  const fromFolder = (logs.readFromFolder ?? []).map(
+    (service) => `The service ${service} does not answer, so its logs were looked up in the data folder.`,
+  )
   for (const note of [...lossNotes(logs, reader.right), ...fromFolder, ...broken.map(unreadText)]) output.note(note)
   return E.right(broken)
 }

@@ -2,7 +2,7 @@ import test from 'ava'
 import { auditText, type AuditRecord } from '@hsmlab/domain/hsm'
 import { isoTimeText, type RegionClock, regionClock, secondText, timeText } from '@hsmlab/audit'
 import { seededRandom } from '@hsmlab/ports/memory'
-import { placeOf } from '../../src/hsmlab/replay/place.ts'
+import { typedPoint } from '../../src/hsmlab/replay/place.ts'
 import { type Edge, typedTime } from '../../src/hsmlab/typed-time.ts'
 
 /** A Thursday. */
@@ -139,7 +139,7 @@ test('every printed time selects its own record and no other unit, also after th
       const from = times.region - (times[which] % unit)
       const edges = (['from', 'to', 'at'] as const).map((edge) => microsOf(text, edge, clock))
       t.deepEqual(edges, [from, from + unit, from + unit - 1], `${text} in round ${round}`)
-      t.like(placeOf(text), { right: { _tag: 'time' } }, text)
+      t.like(typedPoint(text), { right: { _tag: 'time' } }, text)
     }
   }
 })
