@@ -83,6 +83,7 @@ test.serial('every reader leaves a folder unchanged, also two at once, and reads
   t.true((await read(state, 'audit', 'findings')).text.includes(join(state, 'etc')))
   t.like(await home.hsmlab('audit', 'check', 'bundle.json', 'exported', '--key', 'exported/keys'), { status: 0 })
   t.regex((await read(state, 'audit', 'checkpoint')).text, /into \S+state\.hsmlab\. Name a folder for them with --out/)
+  t.regex((await read(state, 'audit', 'tail')).text, /hsmlab audit show --data \S+state\.hsmlab/)
   writeFileSync(state, readFileSync(state).subarray(0, -100))
   t.regex((await read(state, 'replay')).text, /cannot read \S+state\.hsmlab: it is damaged or incomplete/)
   t.deepEqual(readdirSync(temporary), [])

@@ -1,3 +1,4 @@
+import { existsSync, statSync } from 'node:fs'
 import { SingleBar } from 'cli-progress'
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
@@ -56,6 +57,10 @@ export const auditTail = async (
   { print, warn, json }: AuditOutput,
   onInterrupt: (run: () => void) => void,
 ): ExitResult => {
+  if (typeof instance === 'string' && existsSync(instance) && statSync(instance).isFile()) {
+    const message = `${instance} is a file, and only a running instance can be followed. To read a saved state: hsmlab audit show`
+    return E.left({ code: 'InvalidArgument', message })
+  }
   await warnOfClock(instance, warn)
   await warnOfResets(instance, warn)
   const see = auditPrinter(print, json, selection.hsmId !== undefined)
