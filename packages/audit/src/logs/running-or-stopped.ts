@@ -19,7 +19,7 @@ import { namingOriginals } from './original-paths.ts'
 /** A folder that was copied while its instance ran still names the socket of the original, whose logs have moved on. */
 const isCopyOfRunning = async (folder: string): Promise<boolean> => {
   const file = await readInstanceFile(folder)
-  if (file === undefined || !existsSync(instancePaths(folder).controllerKeys)) return false
+  if (file === undefined || !existsSync(instancePaths(folder).controller)) return false
   const home = dirname(file.controlSocket)
   if (!existsSync(join(home, 'instance.json'))) return false
   const [ours, theirs] = [statSync(folder, { bigint: true }), statSync(home, { bigint: true })]
