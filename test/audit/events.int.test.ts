@@ -57,7 +57,7 @@ $ (set -o pipefail; hsmlab events --all | head -n 1)`,
     await succeeds(t, instance, 'replay', '--diff', point, reference ?? point)
     t.is((await instance.hsmlab('audit', 'prove', point)).status, reference === undefined ? 1 : 0, point)
   }
-  const [{ hsmId = '', availabilityZone = '' } = {}] = await hsmsOf(instance)
+  const { hsmId = '', availabilityZone = '' } = (await hsmsOf(instance))[0] ?? {}
   const rows = [...read('docs/reference/events.md').matchAll(/^\| `.*?\|.*?\| `(\S+)` +\|/gm)]
   t.is(rows.length, 12)
   for (const [, folder = ''] of rows)

@@ -77,7 +77,7 @@ const NAMES_A_KEY = /(?:arn|handle|^key)$/i
 
 const plainText = (value: unknown): string => {
   if (Array.isArray(value)) return value.map(plainText).join(', ')
-  return isObject(value) ? Object.values(value).map(plainText).join('=') : String(value ?? '')
+  return isObject(value) ? Object.values(value).map(plainText).join('=') : String((value as Scalar) ?? '')
 }
 
 const valueText = (path: string, value: unknown, { keyText, inRegion }: LineContext): string => {
