@@ -5,8 +5,8 @@ import { generateDtsBundle } from 'dts-bundle-generator'
 import { root } from './sources.mjs'
 
 /**
- * Bundles the types of `hsmlab/testing` into one file, because an installed hsmlab has neither the workspace packages nor their libraries.
- * The declarations come from one project. `tsc -b` would read those of the libraries again for each package.
+ * Bundles the types of `hsmlab/testing` and `hsmlab/client`, because an installed hsmlab has neither the workspace packages nor their
+ * libraries. The declarations come from one project. `tsc -b` would read those of the libraries again for each package.
  */
 
 const PACKAGES = join(root, 'packages')
@@ -26,18 +26,23 @@ const writeProject = (folder) => {
       paths[name + subpath.slice(1)] = [join(folder, each, target.default.replace('dist/', ''))]
   }
   const compilerOptions = { paths, outDir, rootDir: PACKAGES, types: ['node'], composite: false, noCheck: true }
-  const project = { extends: join(root, 'tsconfig.base.json'), compilerOptions, files: ['../../src/index.ts'] }
+  const project = {
+    extends: join(root, 'tsconfig.base.json'),
+    compilerOptions,
+    files: ['../../src/index.ts', '../../src/client/index.ts'],
+  }
   writeFileSync(join(outDir, 'tsconfig.json'), JSON.stringify(project))
   return join(outDir, 'tsconfig.json')
 }
 
 const compiler = join(root, 'node_modules/typescript/bin/tsc')
 execFileSync(process.execPath, [compiler, '-p', writeProject(PACKAGES), '--singleThreaded'], { stdio: 'inherit' })
-const entry = {
-  filePath: join(outDir, 'testing/src/index.d.ts'),
+const entries = ['index.d.ts', 'client/index.d.ts'].map((file) => ({
+  filePath: join(outDir, 'testing/src', file),
   libraries: { inlinedLibraries: ['io-ts', 'fp-ts'] },
   output: { exportReferencedTypes: false, noBanner: true },
-}
-const [types] = generateDtsBundle([entry], { preferredConfigPath: writeProject(outDir) })
+}))
+const [index, client] = generateDtsBundle(entries, { preferredConfigPath: writeProject(outDir) })
 // One file for `import` and one for `require`. The compiler distinguishes them by their extension.
-for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(join(TYPES, name), types)
+for (const [name, types] of Object.entries({ index, client }))
+  for (const extension of ['d.ts', 'd.cts']) writeFileSync(join(TYPES, `${name}.${extension}`), types)

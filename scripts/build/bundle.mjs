@@ -13,7 +13,7 @@ import { root } from './sources.mjs'
 
 const BUNDLE = 'packages/cli/dist/bundle'
 const START = 'packages/cli/bin/start.mjs'
-const TESTING = 'packages/testing/dist/src/index.js'
+const TESTING = 'packages/testing/dist'
 
 const { bin } = JSON.parse(readFileSync(native.join(root, 'package.json'), 'utf8'))
 const CLIENT_COMMANDS = Object.keys(bin).filter((command) => command !== 'hsmlab')
@@ -53,6 +53,14 @@ const common = {
   write: false,
   // Whitespace would be a fifth of the package. Names are not minified, so that stack traces stay readable.
   minifyWhitespace: true,
+}
+
+const LEAN = {
+  // Node prints the line of an uncaught exception.
+  lineLimit: 200,
+  // esbuild leaves out the unused exports of ES modules.
+  mainFields: ['module', 'main'],
+  alias: { 'fp-ts/lib': 'fp-ts/es6' },
 }
 
 /** classic-level locates its native addon relative to one file, so that file is not bundled. */
@@ -102,32 +110,34 @@ const bundlePrograms = (file, members, sourceMaps, plugins = []) =>
     define: { 'import.meta.url': 'bundleUrl' },
     // `vm.Script` has no stable `import()`.
     supported: { 'dynamic-import': false },
-    // Node prints the line of an uncaught exception.
-    lineLimit: 200,
-    // esbuild leaves out the unused exports of ES modules.
-    mainFields: ['module', 'main'],
-    alias: { 'fp-ts/lib': 'fp-ts/es6' },
+    ...LEAN,
   })
 
 /** jest would give the kit a suite's mocks of Node's modules, and its fake timers. The bundle requires no other modules. */
 const WITHOUT_MOCKS =
   "require = process.getBuiltinModule ?? require; const { setTimeout, clearTimeout } = require('node:timers');"
 
-/** `hsmlab/testing`, for `import` and for runners that load packages by `require`. */
-const bundleTesting = () =>
+/** A module that users import, for `import` and for runners that load packages by `require`. */
+const bundleLibrary = (entry, forImport, forRequire) =>
   [
     {
-      outfile: join(BUNDLE, 'testing.js'),
+      outfile: forImport,
       format: 'esm',
       banner: { js: 'const { setTimeout, clearTimeout } = globalThis' },
     },
     {
-      outfile: 'packages/testing/dist/bundle/index.cjs',
+      outfile: forRequire,
       format: 'cjs',
       define: { 'import.meta.url': 'hereUrl' },
       banner: { js: `${WITHOUT_MOCKS} const hereUrl = require('node:url').pathToFileURL(__filename).href` },
     },
-  ].map((options) => build({ ...common, entryPoints: [TESTING], plugins: [directImports], ...options }))
+  ].map((options) => build({ ...common, ...LEAN, entryPoints: [entry], plugins: [directImports], ...options }))
+
+/** `hsmlab/testing` and `hsmlab/client`. */
+const bundleLibraries = () => [
+  ...bundleLibrary(`${TESTING}/src/index.js`, join(BUNDLE, 'testing.js'), `${TESTING}/bundle/index.cjs`),
+  ...bundleLibrary(`${TESTING}/src/client/index.js`, `${TESTING}/bundle/client.js`, `${TESTING}/bundle/client.cjs`),
+]
 
 const CONSOLE = 'packages/console/src'
 const CONSOLE_FILES = join(BUNDLE, 'console')
@@ -205,7 +215,7 @@ export const bundle = async ({ sourceMaps = false } = {}) => {
   ]
   const [ofPrograms, others] = await Promise.all([
     Promise.all(files.map((file) => bundlePrograms(file, membersOf(file), sourceMaps))),
-    Promise.all([...bundleTesting(), bundleConsole()]),
+    Promise.all([...bundleLibraries(), bundleConsole()]),
   ])
   replaceFiles(
     new Map([

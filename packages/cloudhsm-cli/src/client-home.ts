@@ -75,8 +75,12 @@ const attempt = async (path: string, rights: string, write: () => Promise<void>)
   }
 }
 
-export const clientHome = (environment: Environment): ClientHome => {
-  const installed = installedFolder()
+/** AWS's folder, if it holds hsmlab's client. The settings of AWS's own client name real HSMs, and are never read. */
+export const sharedClientFolder = (): string | undefined =>
+  existsSync(join(AWS_PREFIX, 'lib/hsmlab', RECORD_NAME)) ? AWS_PREFIX : undefined
+
+export const clientHome = (environment: Environment, findInstalled = installedFolder): ClientHome => {
+  const installed = findInstalled()
   const folder = installed === undefined ? dataDirectory(undefined, environment) : settingsHomeOf(installed)
   // A data folder has the certificate of its first cluster outside `etc`.
   const hsmCaFile = installed === undefined ? join(folder, 'customerCA.crt') : certificateIn(folder)

@@ -43,19 +43,17 @@ export const lookUp = <A>(table: Readonly<Record<string, A>>, name: string): A =
   return found
 }
 
-export const signingMechanism = (name: SigningAlgorithm): Mechanism =>
-  lookUp(
-    forEachHash((bits) => ({
-      [`ECDSA-SHA${bits}`]: { type: CKM[`CKM_ECDSA_SHA${bits}`], parameter: NO_PARAMETER },
-      [`HMAC-SHA${bits}`]: { type: CKM[`CKM_SHA${bits}_HMAC`], parameter: NO_PARAMETER },
-      [`RSA-PKCS1-SHA${bits}`]: { type: CKM[`CKM_SHA${bits}_RSA_PKCS`], parameter: NO_PARAMETER },
-      [`RSA-PSS-SHA${bits}`]: {
-        type: CKM[`CKM_SHA${bits}_RSA_PKCS_PSS`],
-        parameter: { _tag: 'pss', ...padding(bits), saltLength: bits / 8 },
-      },
-    })),
-    name,
-  )
+const SIGNING_MECHANISMS = forEachHash((bits) => ({
+  [`ECDSA-SHA${bits}`]: { type: CKM[`CKM_ECDSA_SHA${bits}`], parameter: NO_PARAMETER },
+  [`HMAC-SHA${bits}`]: { type: CKM[`CKM_SHA${bits}_HMAC`], parameter: NO_PARAMETER },
+  [`RSA-PKCS1-SHA${bits}`]: { type: CKM[`CKM_SHA${bits}_RSA_PKCS`], parameter: NO_PARAMETER },
+  [`RSA-PSS-SHA${bits}`]: {
+    type: CKM[`CKM_SHA${bits}_RSA_PKCS_PSS`],
+    parameter: { _tag: 'pss', ...padding(bits), saltLength: bits / 8 },
+  },
+}))
+
+export const signingMechanism = (name: SigningAlgorithm): Mechanism => lookUp(SIGNING_MECHANISMS, name)
 
 export const encryptionMechanism = (name: EncryptionAlgorithm, aad: Uint8Array = EMPTY): Mechanism => {
   if (aad.length > 0 && name !== 'AES-GCM') throw new TypeError('Only AES-GCM takes aad.')

@@ -1,19 +1,11 @@
 import type { Base64 } from '@hsmlab/event-sourcing'
 
 export { CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
-export type {
-  ChaosResult,
-  ClientConfig,
-  DueWork,
-  FaultRequest,
-  Login,
-  StartOptions,
-  TestCluster,
-} from './test-cluster.ts'
+export type { ChaosResult, ClientConfig, DueWork, FaultRequest, StartOptions, TestCluster } from './test-cluster.ts'
 export type { EncryptionAlgorithm, KeyPairType, SecretKeyType, SigningAlgorithm } from './algorithms.ts'
-export { HsmError } from './application-methods.ts'
-export type { HsmClient } from './hsm-client.ts'
-export type { HsmKey, KeyOptions } from './named-methods.ts'
+export { HsmError } from './hsm-error.ts'
+export type { HsmClient, HsmKey, Login } from './hsm-client.ts'
+export type { KeyOptions } from './named-methods.ts'
 export { startCluster } from './start-cluster.ts'
 export { type IsolatedTests, isolateTests, type TestRunner } from './isolate-tests.ts'
 

@@ -10,13 +10,13 @@ import {
   refusalSummary,
   type WorkDone,
 } from '@hsmlab/protocol/local'
-import { HsmError } from './application-methods.ts'
+import { HsmError } from './hsm-error.ts'
 import { noteCluster } from './guard/process-guard.ts'
-import { hsmClient } from './hsm-client.ts'
+import { hsmClient, hsmClientOverNats, type Login } from './hsm-client.ts'
 import { CLOCK_JUMP, lostSetUp } from './lost-set-up.ts'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
 import { type Changes, shellEnvironment } from './process-environment.ts'
-import type { ChaosResult, Login, StartOptions, TestCluster } from './test-cluster.ts'
+import type { ChaosResult, StartOptions, TestCluster } from './test-cluster.ts'
 
 const CHILD = fileURLToPath(new URL('../bundle/cluster-process.js', import.meta.url))
 const TIMEOUT_MILLIS = 60_000
@@ -145,7 +145,8 @@ const launchCluster = async ({
     cryptoUser: CRYPTO_USER,
     environment: { ...process.env, ...variables },
     login: async ({ role, username, password }: Login = { role: 'crypto-user', ...CRYPTO_USER }) => {
-      const target = (await call('operator', 'openClient', [])) as number
+      const target = (await call('operator', 'openClient', [])) as number | 'proxy'
+      if (target === 'proxy') return hsmClientOverNats(facts.pkcs11Socket, { role, username, password })
       const client = hsmClient((method, args) => call(target, method, args))
       await client.login(role, username, new TextEncoder().encode(password))
       return client

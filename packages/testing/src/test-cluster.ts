@@ -1,5 +1,5 @@
 import type { ControlMethods, FaultName, InstanceStatus, ResultOf } from '@hsmlab/protocol/local'
-import type { HsmClient } from './hsm-client.ts'
+import type { HsmClient, Login } from './hsm-client.ts'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
 
 export type StartOptions = ClusterOptions &
@@ -14,8 +14,6 @@ export type StartOptions = ClusterOptions &
 export type FaultRequest = Readonly<{ fault: FaultName; [value: string]: unknown }>
 
 export type ChaosResult = ResultOf<ControlMethods['chaosInject']>
-
-export type Login = Readonly<{ role: 'admin' | 'crypto-user'; username: string; password: string }>
 
 /** A scheduled task that ran when the clock was advanced, described in one sentence. */
 export type DueWork = Readonly<{ at: Date; text: string }>
@@ -38,7 +36,7 @@ export interface TestCluster extends Omit<ClusterFacts, 'variables' | 'changes' 
   readonly cryptoUser: Omit<Login, 'role'>
   /** The environment of this process, with the variables by which the AWS CLI, SDKs and PKCS#11 find the cluster. */
   readonly environment: NodeJS.ProcessEnv
-  /** Returns a logged-in client. The default is the crypto user. */
+  /** Returns a logged-in client. The default is the crypto user. With `nats`, it has only the methods of `hsmlab/client`. */
   readonly login: (who?: Login) => Promise<HsmClient>
   /**
    * Injects a fault like `hsmlab chaos`: `{ fault: 'kill-az', zone: 'us-east-1a' }`. It lasts `forMillis`, or until

@@ -64,7 +64,7 @@ const armourOf = (bytes: Uint8Array): string => {
   return text ?? Buffer.from(bytes).toString('latin1')
 }
 
-const pemOf = (
+export const pemOf = (
   path: string,
   bytes: Uint8Array,
   content: PemContent,

@@ -1,9 +1,7 @@
 import { connect, type DetailedPeerCertificate, type TLSSocket } from 'node:tls'
 import * as E from 'fp-ts/lib/Either.js'
-import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
 import { isOfCustomer } from '../x509/listener-chain.ts'
 import { systemReason } from './system-reason.ts'
-import { connectionOf, feed } from './unix-socket.ts'
 
 export type NetworkServer = Readonly<{ host: string; port: number }>
 
@@ -26,11 +24,10 @@ const chainOf = (socket: TLSSocket): ReadonlyArray<Uint8Array> => {
 }
 
 /** Connects to a cluster over the network. Nothing is sent until the server's chain has been verified against the customer's CA. */
-export const connectToNetwork = <Peer extends LocalPeer>(
+export const connectToNetwork = (
   { host, port }: NetworkServer,
   { customerCa, certificates, key, serverName = '' }: TlsTrust,
-  peerOf: (connection: LocalConnection) => Peer,
-): Promise<E.Either<string, Peer>> =>
+): Promise<E.Either<string, TLSSocket>> =>
   new Promise((resolve) => {
     const presented = certificates === undefined || key === undefined ? {} : { cert: certificates, key }
     const asked = serverName === '' ? {} : { servername: serverName }
@@ -50,10 +47,7 @@ export const connectToNetwork = <Peer extends LocalPeer>(
         return fail('its certificate is refused, because it does not chain to the CA certificate in the settings')
       }
       socket.setTimeout(0)
-      socket.off('error', broken)
       socket.off('end', ended)
-      const peer = peerOf(connectionOf(socket))
-      feed(socket, peer)
-      resolve(E.right(peer))
+      resolve(E.right(socket))
     })
   })

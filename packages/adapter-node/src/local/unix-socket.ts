@@ -1,4 +1,4 @@
-import { connect } from 'node:net'
+import { connect, type Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
@@ -43,25 +43,31 @@ export const listenOnUnixSocket = (
   serve: (connection: LocalConnection) => LocalPeer,
 ): TaskEither<ListenFailure, SocketListener> => listenAt(path, (socket) => feed(socket, serve(connectionOf(socket))))
 
+/** Connects to `path`. The caller must listen for the socket's errors before it awaits anything else. */
+export const dialUnixSocket = (path: string): Promise<E.Either<ConnectFailure, Socket>> =>
+  new Promise((resolve) => {
+    const socket = connect({ path })
+    const fail = (cause: Error): void => {
+      const code = codeOf(cause)
+      const absent = code === 'ENOENT' || code === 'ECONNREFUSED' || (code === 'ENOTSOCK' && !system.sockets.areFiles)
+      resolve(E.left(absent ? { _tag: 'NobodyListens' } : { _tag: 'SocketUnavailable', cause }))
+    }
+    socket.once('error', fail)
+    socket.once('connect', () => resolve(E.right(socket.off('error', fail))))
+  })
+
+/** Passes the incoming data of a socket to the peer that `peerOf` creates. */
+export const peerOn = <Peer extends LocalPeer>(socket: Duplex, peerOf: (connection: LocalConnection) => Peer): Peer => {
+  const peer = peerOf(connectionOf(socket))
+  feed(socket, peer)
+  return peer
+}
+
 /** Connects to `path`, and passes incoming data to the peer that `peerOf` creates. */
 export const connectToUnixSocket =
   <Peer extends LocalPeer>(
     path: string,
     peerOf: (connection: LocalConnection) => Peer,
   ): TaskEither<ConnectFailure, Peer> =>
-  () =>
-    new Promise((resolve) => {
-      const socket = connect(path)
-      const fail = (cause: Error): void => {
-        const code = codeOf(cause)
-        const absent = code === 'ENOENT' || code === 'ECONNREFUSED' || (code === 'ENOTSOCK' && !system.sockets.areFiles)
-        resolve(E.left(absent ? { _tag: 'NobodyListens' } : { _tag: 'SocketUnavailable', cause }))
-      }
-      socket.once('error', fail)
-      socket.once('connect', () => {
-        socket.off('error', fail)
-        const peer = peerOf(connectionOf(socket))
-        feed(socket, peer)
-        resolve(E.right(peer))
-      })
-    })
+  async () =>
+    E.map((socket: Socket) => peerOn(socket, peerOf))(await dialUnixSocket(path))

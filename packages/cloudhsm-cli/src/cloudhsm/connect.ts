@@ -1,200 +1,27 @@
-import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import {
-  connectToInstance,
-  connectToNetwork,
-  dataDirectory,
-  type Environment,
-  isDataFolder,
-  keyOfCertificate,
-  namedPath,
-  readPemFile,
-  type TlsTrust,
-} from '@hsmlab/adapter-node/local'
-import { ClientConfiguration, type ConfiguredCluster, HOSTNAME_PLACEHOLDER } from '@hsmlab/client'
-import { eniAddress } from '@hsmlab/domain'
+import { clientOn, type Environment } from '@hsmlab/adapter-node/local'
 import {
   CLIENT_METHODS,
   type ClientMethods,
   LOCAL_ERROR,
-  localClient,
   type LocalClient,
   type LocalError,
 } from '@hsmlab/protocol/local'
-import { addressRules, type AddressRules, isSimulated, listenerOf, mayBeHsm } from '../simulated-address.ts'
-import { configuredTools, findSettings, isDataChosen, type OwnSettings, readOwnSettings } from './own-settings.ts'
+import { dialProxy } from './dial-proxy.ts'
 
-type ConnectResult = Promise<E.Either<LocalError, LocalClient<ClientMethods>>>
-
-const NEVER_DIALLED =
-  'this is the address of a simulated HSM, which is never dialled. Set HSMLAB_DATA, or set HSMLAB_LISTENER or AWS_ENDPOINT_URL to the host of hsmlab up --listen. If hsmlab does listen at this address, run: configure-cli -a ADDRESS --listener'
-const LISTENER_HINT = ' (HSMLAB_LISTENER=HOST[:PORT] says where HSM addresses are resolved)'
-
-const refuse = (message: string): E.Either<LocalError, never> => E.left({ code: 'Unreachable', message })
-
-const enabledServers = ({ cluster }: ConfiguredCluster) => cluster.servers.filter(({ enable }) => enable)
-
-const trustOf = async (
-  { folder }: OwnSettings,
-  { cluster }: ConfiguredCluster,
-): Promise<E.Either<string, TlsTrust>> => {
-  const customerCa = await readPemFile(namedPath(cluster.hsm_ca_file, folder), 'certificate')
-  if (E.isLeft(customerCa)) return customerCa
-  const { client_cert_path: certificatePath, client_key_path: keyPath } = cluster
-  const trust = { customerCa: customerCa.right }
-  if (certificatePath === undefined || keyPath === undefined) return E.right(trust)
-  const certificates = await readPemFile(namedPath(certificatePath, folder), 'certificate')
-  if (E.isLeft(certificates)) return certificates
-  const key = await readPemFile(namedPath(keyPath, folder), 'privateKey')
-  if (E.isLeft(key)) return key
-  if (keyOfCertificate(certificates.right, key.right) === undefined) {
-    return E.left(`The key ${keyPath} is not that of the certificate ${certificatePath}`)
-  }
-  return E.right({ ...trust, certificates: certificates.right, key: key.right })
-}
-
-/** Tries the servers in turn, as the PKCS#11 module does. */
-const overNetwork = async (
-  own: OwnSettings,
-  configured: ConfiguredCluster,
-  rules: AddressRules,
-  warn: (text: string) => void,
-): ConnectResult => {
-  const { listener } = rules
-  const problems: string[] = []
-  for (const server of enabledServers(configured)) {
-    const { hostname, port } = server
-    // The resolver could read another spelling as another address.
-    const host = (mayBeHsm(server, listener) ? eniAddress(hostname) : undefined) ?? hostname
-    const isHsm = isSimulated(server, rules)
-    const target = isHsm ? listener : { host }
-    if (target === undefined) {
-      problems.push(`${host} port ${port}: ${NEVER_DIALLED}`)
-      continue
-    }
-    if (host === HOSTNAME_PLACEHOLDER) {
-      // The message matches that of AWS's tools.
-      problems.push(`Config key hostname has invalid value ${host}. Set it with: configure-cli -a ADDRESS`)
-      continue
-    }
-    const trust = await trustOf(own, configured)
-    if (E.isLeft(trust)) return refuse(trust.left)
-    // The label `hsm-10-0-1-10` tells the listener that it stands for this HSM.
-    const labels = [configured.cluster.cluster_id ?? [], isHsm ? `hsm-${host.replaceAll(/[.:]/g, '-')}` : []].flat()
-    const connected = await connectToNetwork(
-      { port, ...target },
-      { ...trust.right, serverName: labels.join('.') },
-      (connection) => localClient(CLIENT_METHODS, connection, warn),
-    )
-    if (E.isRight(connected)) return connected
-    const hint = mayBeHsm(server, listener) ? LISTENER_HINT : ''
-    problems.push(`${isHsm ? `${host} port ${port}: resolved at ` : ''}${connected.left}${hint}`)
-  }
-  return refuse(problems.join('; '))
-}
-
-/** Sends the settings. An hsmlab instance older than this tool lacks the method, which is not an error. */
-const configured = async (client: LocalClient<ClientMethods>, path: string, settings: string): ConnectResult => {
-  const answer = await client.call('configure', { settings, path: resolve(path) })
-  return E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.unknownMethod ? answer : E.right(client)
-}
-
-/** Attaches the CAs. Over the socket, hsmlab reads the client certificate itself, and does not know the folder of the settings. */
-const settingsText = async (
-  { configuration, folder }: OwnSettings,
-  chosen = configuration.clusters,
-): Promise<string> => {
-  const cas = await Promise.all(
-    chosen.map(({ cluster }) => readPemFile(namedPath(cluster.hsm_ca_file, folder), 'certificate')),
-  )
-  const clusters = chosen.map((one) => {
-    const { client_cert_path: certificate, client_key_path: key } = one.cluster
-    if (certificate === undefined || key === undefined) return one
-    const paths = { client_cert_path: namedPath(certificate, folder), client_key_path: namedPath(key, folder) }
-    return { ...one, cluster: { ...one.cluster, ...paths } }
-  })
-  return JSON.stringify(
-    ClientConfiguration.encode({
-      ...configuration,
-      clusters,
-      hsm_ca_certificates: cas.map(E.getOrElse(() => '')),
-      configured_tools: configuredTools(folder),
-    }),
-  )
-}
-
-/** All simulated HSMs are behind the same listener. */
-const serversText = (cluster: ConfiguredCluster, rules: AddressRules): string =>
-  [
-    ...new Set(
-      enabledServers(cluster).map((server) => (isSimulated(server, rules) ? '' : `${server.hostname} ${server.port}`)),
-    ),
-  ].join()
-
-/**
- * Selects the cluster to connect to. If clusters have different addresses, the returned settings keep only those that share the selected
- * cluster's address, because that server does not know the others. `undefined` if no cluster has an address.
- */
-const settingsFor = (
-  { configuration }: OwnSettings,
-  clusterId: string | undefined,
-  rules: AddressRules,
-): E.Either<
-  string,
-  Readonly<{ remote: ConfiguredCluster; clusters?: ReadonlyArray<ConfiguredCluster> }> | undefined
-> => {
-  const addressesOf = (cluster: ConfiguredCluster): string => serversText(cluster, rules)
-  const remotes = configuration.clusters.filter((one) => enabledServers(one).length > 0)
-  const [first] = remotes
-  if (first === undefined) return E.right(undefined)
-  if (remotes.every((one) => addressesOf(one) === addressesOf(first))) {
-    return E.right({ remote: remotes.find(({ cluster }) => cluster.cluster_id === clusterId) ?? first })
-  }
-  const ids = remotes.flatMap(({ cluster }) => cluster.cluster_id ?? []).join(', ')
-  if (clusterId === undefined) {
-    return E.left(`Several clusters are configured; choose one with --cluster-id: ${ids}`)
-  }
-  const remote = remotes.find(({ cluster }) => cluster.cluster_id === clusterId)
-  if (remote === undefined) return E.left(`Cluster ${clusterId} is not configured; these are: ${ids}`)
-  const clusters = remotes.filter((one) => addressesOf(one) === addressesOf(remote))
-  return E.right({ remote, clusters })
-}
-
-/**
- * Connects to hsmlab. Uses the data folder in `HSMLAB_DATA`, else the address in the tool's own settings, else the nearest data folder.
- * `clusterId` selects one of several clusters. `isSingle` is true if the process exits after one command.
- */
+/** Connects to hsmlab, and sends the settings. `isSingle` is true if the process exits after one command. */
 export const connectToProxy = async (
   environment: Environment,
   warn: (text: string) => void,
   clusterId?: string,
   isSingle = false,
-): ConnectResult => {
-  const file = findSettings(environment)
-  const read = await readOwnSettings(file)
-  if (E.isLeft(read)) return refuse(read.left)
-  const own = read.right
-  const data = dataDirectory(undefined, environment)
-  const named = isDataChosen(environment) ? data : file?.dataDirectory
-  const servers = named === undefined ? (own?.configuration.clusters.flatMap(enabledServers) ?? []) : []
-  const listener = listenerOf(environment)
-  const ofFolder = await addressRules(servers, listener, data)
-  const namesOnlyHsms = servers.length > 0 && servers.every((server) => isSimulated(server, ofFolder))
-  const local = namesOnlyHsms && isDataFolder(data) ? data : named
-  const rules = await addressRules(servers, listener, data, environment['AWS_ENDPOINT_URL'])
-  const chosen = local !== undefined || own === undefined ? E.right(undefined) : settingsFor(own, clusterId, rules)
-  if (E.isLeft(chosen)) return refuse(chosen.left)
-  if (own !== undefined && local === undefined && chosen.right === undefined && !existsSync(data)) {
-    return refuse(`${own.path} names no server. Set one with: configure-cli -a ADDRESS`)
-  }
-  const client =
-    own === undefined || chosen.right === undefined
-      ? await connectToInstance(local ?? data, ({ clientSocket }) => clientSocket, CLIENT_METHODS, warn)
-      : await overNetwork(own, chosen.right.remote, rules, warn)
-  // An older instance lacks this method, and the next request reports a lost connection.
-  if (E.isRight(client)) void client.right.call('announce', isSingle ? { uptimeMillis: process.uptime() * 1000 } : {})
-  return E.isLeft(client) || own === undefined
-    ? client
-    : configured(client.right, own.path, await settingsText(own, chosen.right?.clusters))
+): Promise<E.Either<LocalError, LocalClient<ClientMethods>>> => {
+  const dialled = await dialProxy(environment, 'cli', clusterId)
+  if (E.isLeft(dialled)) return dialled
+  const { socket, settings } = dialled.right
+  const client = clientOn(socket, CLIENT_METHODS, warn)
+  // An older instance lacks both methods, which is not an error. The next request reports a lost connection.
+  void client.call('announce', isSingle ? { uptimeMillis: process.uptime() * 1000 } : {})
+  const answer = settings && (await client.call('configure', { settings: settings.text, path: settings.path }))
+  return answer && E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.unknownMethod ? answer : E.right(client)
 }

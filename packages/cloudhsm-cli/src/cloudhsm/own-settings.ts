@@ -12,9 +12,12 @@ import {
 import { type ClientConfiguration, readClientConfiguration } from '@hsmlab/client'
 import { CLIENT_TOOLS, type ClientTool } from '@hsmlab/ports'
 import { problemText } from '@hsmlab/user-files'
-import { certificateIn, clientHome, settingsIn, UNCONFIGURED_PATH } from '../client-home.ts'
+import { certificateIn, clientHome, settingsIn, sharedClientFolder, UNCONFIGURED_PATH } from '../client-home.ts'
 
-/** The settings file of `cloudhsm-cli`. An explicitly named file may not exist. */
+/** The settings that a client in Node reads: those of `cloudhsm-cli`, or for `hsmlab/client` those of PKCS#11 programs. */
+export type NodeTool = Extract<ClientTool, 'cli' | 'pkcs11'>
+
+/** The settings file of a client. An explicitly named file may not exist. */
 export type SettingsFile = Readonly<{
   path: string
   /** The base for relative paths in the file: the parent of `etc`. */
@@ -29,9 +32,9 @@ export type OwnSettings = SettingsFile & Readonly<{ configuration: ClientConfigu
 const isDataNamed = (environment: Environment): boolean => (environment['HSMLAB_DATA'] ?? '') !== ''
 
 /** Whether `HSMLAB_DATA` selects the instance. A folder that contains only settings belongs to a client on another host. */
-export const isDataChosen = (environment: Environment): boolean => {
+export const isDataChosen = (environment: Environment, tool: NodeTool): boolean => {
   const data = dataDirectory(undefined, environment)
-  return isDataNamed(environment) && (isDataFolder(data) || !existsSync(clientConfigurationPath(data, 'cli')))
+  return isDataNamed(environment) && (isDataFolder(data) || !existsSync(clientConfigurationPath(data, tool)))
 }
 
 const isUnconfigured = (path: string, home: string): boolean => {
@@ -52,19 +55,24 @@ export const configuredTools = (home: string): ReadonlyArray<ClientTool> => {
 /** Under Compose, this file applies while the settings folder has none for the tool. */
 const DEFAULT_PATH = 'lib/cloudhsm-default.cfg'
 
-const settingsPath = (environment: Environment): string | undefined => {
+const settingsPath = (environment: Environment, tool: NodeTool): string | undefined => {
   const { CLOUDHSM_CONFIG_FILENAME: named = '' } = environment
   if (named !== '') return namedPath(named)
-  const inData = [clientConfigurationPath(dataDirectory(undefined, environment), 'cli')].find(existsSync)
-  const home = clientHome(environment)
-  const installed = [home.configurationFile('cli'), join(home.folder, DEFAULT_PATH)].find(existsSync)
+  const inData = [clientConfigurationPath(dataDirectory(undefined, environment), tool)].find(existsSync)
+  // Like a jar that Maven has copied, `hsmlab/client` is outside the installed client.
+  const isInProject = !isDataNamed(environment) && existsSync(dataDirectory(undefined, environment))
+  const home =
+    tool === 'cli'
+      ? clientHome(environment)
+      : clientHome(environment, () => (isInProject ? undefined : sharedClientFolder()))
+  const installed = [home.configurationFile(tool), join(home.folder, DEFAULT_PATH)].find(existsSync)
   if (!home.isInstalled || installed === undefined) return inData
   return inData !== undefined && isDataNamed(environment) && isUnconfigured(installed, home.folder) ? inData : installed
 }
 
 /** Finds the settings file in the lookup order that all clients use (docs/reference/client.md). */
-export const findSettings = (environment: Environment): SettingsFile | undefined => {
-  const path = settingsPath(environment)
+export const findSettings = (environment: Environment, tool: NodeTool = 'cli'): SettingsFile | undefined => {
+  const path = settingsPath(environment, tool)
   if (path === undefined) return undefined
   if (!existsSync(path)) return { path, folder: dirname(dirname(path)), dataDirectory: undefined }
   const dataDirectory = [dirname(dirname(realpathSync(path)))].find(isDataFolder)
@@ -74,10 +82,11 @@ export const findSettings = (environment: Environment): SettingsFile | undefined
 /** Resolves to `undefined` if there is no file or the instance reads it itself. Left: why the file cannot be used. */
 export const readOwnSettings = async (
   file: SettingsFile | undefined,
+  tool: NodeTool = 'cli',
 ): Promise<E.Either<string, OwnSettings | undefined>> => {
   if (file === undefined) return E.right(undefined)
   const { path, folder, dataDirectory } = file
-  if (dataDirectory !== undefined && realpathSync(path) === clientConfigurationPath(dataDirectory, 'cli'))
+  if (dataDirectory !== undefined && realpathSync(path) === clientConfigurationPath(dataDirectory, tool))
     return E.right(undefined)
   const text = await readNamedFile(path)
   if (E.isLeft(text)) return text

@@ -14,7 +14,7 @@ const ENDED = E.left({
   message: 'This client ended with a reset. Call cluster.login() again.',
 })
 
-/** Serves the typed clients of `hsmlab/testing`. The method `openClient` returns the number of a new client. */
+/** Serves the typed clients of `hsmlab/testing`. The method `openClient` returns the number of a new client, or `proxy` over NATS. */
 export const clientCalls = (
   instance: EmbeddedInstance | EmbeddedHere,
   {
@@ -38,9 +38,7 @@ export const clientCalls = (
   if ('onReset' in instance) instance.onReset(() => applications.clear())
 
   const openClient = async (): Promise<CallResult> => {
-    if (!('clients' in instance)) {
-      return E.left({ code: 'NotEmbedded', message: 'With nats there is no login(). Use PKCS#11 or cloudhsm-cli.' })
-    }
+    if (!('clients' in instance)) return E.right('proxy')
     const [cluster] = await instance.clients()
     if (cluster === undefined) return E.left({ code: 'NoCluster', message: 'There is no cluster.' })
     applications.set((lastId += 1), cluster.openApplication('tests', settings))

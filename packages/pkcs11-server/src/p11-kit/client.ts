@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { refuse } from '@hsmlab/pkcs11'
 import type { CallResult } from '../call-result.ts'
 import { EMPTY } from '../output.ts'
@@ -7,6 +7,7 @@ import { type Call, CALLS, type CallName, ERROR_CALL, HANDSHAKE, type RequestOf,
 import { type Dialect, DIALECTS, type Generation } from './dialect.ts'
 import { PROGRAM } from './frame-options.ts'
 import { createFrameReader, FRAME_HEADER_SIZE } from './frames.ts'
+import { joinedCall } from './joined-calls.ts'
 import { ckrName } from './return-value.ts'
 import { createWireReader } from './wire-reader.ts'
 import { createWireWriter } from './wire-writer.ts'
@@ -21,8 +22,14 @@ const FIRST_CODE = 16
  */
 export interface P11KitClient {
   readonly call: <N extends CallName>(name: N, values: RequestOf<N>) => Promise<CallResult<ResponseOf<N>>>
-  /** Sends C_Initialize like the library, without a reserved string. `hsmlab status` lists the client as `program`. */
-  readonly initialize: (program?: string) => Promise<CallResult<void>>
+  /** Sends a call and its Init call in one request. Only the dialect of our module has this. */
+  readonly callWithInit: <N extends 'C_Sign' | 'C_Verify' | 'C_Encrypt' | 'C_Decrypt'>(
+    name: N,
+    init: RequestOf<'C_SignInit'>,
+    values: RequestOf<N>,
+  ) => Promise<CallResult<ResponseOf<N>>>
+  /** Sends C_Initialize. Our module has a seed and its settings in `reserved`. `hsmlab status` lists the client as `program`. */
+  readonly initialize: (program?: string, reserved?: Uint8Array) => Promise<CallResult<void>>
   readonly receive: (chunk: Uint8Array) => void
   readonly closed: () => void
   /** The server's version byte; `undefined` until it arrives. */
@@ -46,13 +53,21 @@ export const createP11KitClient = (
   let negotiated: number | undefined
   let nextCode = FIRST_CODE
   let open = true
+  const usualOptions = dialect.ofModule ? EMPTY : MODULE_NAME
+
+  /** In our module's dialect, the reason follows a text for standard error and a line for the log. */
+  const readReason = (): string => {
+    const [, , reason = EMPTY] = dialect.ofModule ? [reader.string(), reader.string(), reader.string()] : []
+    return utf8Text(reason) || "p11-kit's protocol carries no reason."
+  }
 
   const read = ({ call }: PendingCall, source: Uint8Array, from: number, to: number): CallResult<unknown> => {
-    reader.reset(source, from, to, dialect)
+    // The frame reader uses its buffer again before the caller gets the result.
+    reader.reset(new Uint8Array(source.subarray(from, to)), 0, to - from, dialect)
     const number = reader.u32()
     const isError = number === ERROR_CALL
     const text = dialect.ofModule ? call.responseText : (reader.string() ?? EMPTY)
-    if (isError) return refuse(ckrName(reader.u64()), "p11-kit's protocol carries no reason.")
+    if (isError) return refuse(ckrName(reader.u64()), readReason())
     const isExpected =
       text.length === call.responseText.length && text.every((byte, i) => byte === call.responseText[i])
     if (number !== call.number || !isExpected) return MALFORMED
@@ -72,13 +87,8 @@ export const createP11KitClient = (
     pending.clear()
   }
 
-  const call = <N extends CallName>(
-    name: N,
-    values: RequestOf<N>,
-    options = MODULE_NAME,
-  ): Promise<CallResult<ResponseOf<N>>> => {
+  const request = <A>(known: Call, values: ReadonlyArray<unknown>, options = usualOptions): Promise<CallResult<A>> => {
     if (!open) return Promise.resolve(CLOSED)
-    const known = CALLS[name] as Call
     const code = nextCode++
     writer.begin(dialect)
     writer.u32(code)
@@ -89,8 +99,8 @@ export const createP11KitClient = (
     if (!dialect.ofModule) writer.string(known.requestText)
     known.writeRequest(writer, values)
     writer.patchU32(8, writer.length() - FRAME_HEADER_SIZE - options.length)
-    const answer = new Promise<CallResult<ResponseOf<N>>>((resolve) => {
-      pending.set(code, { call: known, settle: (settled) => resolve(settled as CallResult<ResponseOf<N>>) })
+    const answer = new Promise<CallResult<A>>((resolve) => {
+      pending.set(code, { call: known, settle: (settled) => resolve(settled as CallResult<A>) })
     })
     send(writer.finish())
     return answer
@@ -98,9 +108,11 @@ export const createP11KitClient = (
 
   send(Uint8Array.of(generation))
   return {
-    call,
-    initialize: (program) =>
-      call('C_Initialize', [HANDSHAKE, 0, Uint8Array.of(0)], program ? utf8Bytes(PROGRAM + program) : MODULE_NAME),
+    call: (name, values) => request(CALLS[name] as Call, values),
+    callWithInit: (name, init, values) =>
+      request(joinedCall(CALLS[`${name}Init`] as Call, CALLS[name] as Call), [init, values]),
+    initialize: (program, reserved = Uint8Array.of(0)) =>
+      request(CALLS.C_Initialize, [HANDSHAKE, 0, reserved], program ? utf8Bytes(PROGRAM + program) : usualOptions),
     receive: (chunk) => {
       if (!open || chunk.length === 0) return
       const rest = negotiated === undefined ? chunk.subarray(1) : chunk

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { whenDone } from '../call-result.ts'
-import type { CallName } from './calls.ts'
+import type { Call, CallName } from './calls.ts'
 import type { Handler, ServedCall } from './served-calls.ts'
 
 /** Joined calls are numbered above all of p11-kit's calls. */
@@ -24,17 +24,20 @@ const inTurn = (begin: Handler | undefined, step: Handler | undefined): Handler 
           E.isLeft(begun) ? begun : step(connection, ...(second as Values)),
         )
 
+/** The codec of two calls in one request. */
+export const joinedCall = (begin: Call, step: Call): Call => ({
+  ...step,
+  number: FIRST_JOINED + step.number,
+  readRequest: (reader) => [begin.readRequest(reader), step.readRequest(reader)],
+  writeRequest: (writer, [first, second]) => {
+    begin.writeRequest(writer, first as Values)
+    step.writeRequest(writer, second as Values)
+  },
+})
+
 const join = (begin: ServedCall, step: ServedCall): ServedCall => ({
   name: step.name,
-  call: {
-    ...step.call,
-    number: FIRST_JOINED + step.call.number,
-    readRequest: (reader) => [begin.call.readRequest(reader), step.call.readRequest(reader)],
-    writeRequest: (writer, [first, second]) => {
-      begin.call.writeRequest(writer, first as Values)
-      step.call.writeRequest(writer, second as Values)
-    },
-  },
+  call: joinedCall(begin.call, step.call),
   handler: inTurn(begin.handler, step.handler),
 })
 

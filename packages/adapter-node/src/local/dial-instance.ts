@@ -1,0 +1,51 @@
+import { existsSync } from 'node:fs'
+import type { Socket } from 'node:net'
+import { basename, join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import type { InstanceFile, LocalError } from '@hsmlab/protocol/local'
+import { shellWord } from '@hsmlab/user-files'
+import { NOT_RUNNING } from '../remote/connect-failure.ts'
+import { findInstance } from './instance.ts'
+import { upCommand } from './of-containers.ts'
+import { systemReason } from './system-reason.ts'
+import { dialUnixSocket } from './unix-socket.ts'
+
+const notRunning = (dataDirectory: string): E.Either<LocalError, never> =>
+  E.left({
+    code: NOT_RUNNING,
+    message: `hsmlab is not running on ${dataDirectory}. Start it with: ${upCommand(dataDirectory, '--data', shellWord(dataDirectory))}`,
+  })
+
+/** An instance may be running, but its files are damaged or belong to another user. */
+const unavailable = (why: string, isOthers: boolean): E.Either<LocalError, never> =>
+  E.left({
+    code: 'InstanceUnavailable',
+    message: `${why}. ${
+      isOthers
+        ? 'Run this as the user who started hsmlab. To let other users in, start it with: hsmlab up --share DIR'
+        : 'Start hsmlab again to replace it.'
+    }`,
+  })
+
+const isNoPermission = (why: string): boolean => /\(E(?:ACCES|PERM)\)/.test(why)
+
+/** Connects to a socket of the instance that runs on `dataDirectory`. */
+export const dialInstance = async (
+  dataDirectory: string,
+  socketOf: (instance: InstanceFile) => string,
+): Promise<E.Either<LocalError, Socket>> => {
+  const instance = await findInstance(dataDirectory)
+  if (E.isLeft(instance)) return unavailable(instance.left, isNoPermission(instance.left))
+  if (instance.right === undefined) return notRunning(dataDirectory)
+  const socket = socketOf(instance.right)
+  let connected = await dialUnixSocket(socket)
+  // A container mounts the folder at a different path than its host.
+  const beside = join(dataDirectory, basename(socket))
+  if (E.isLeft(connected) && connected.left._tag === 'NobodyListens' && !existsSync(socket)) {
+    connected = await dialUnixSocket(beside)
+  }
+  if (E.isRight(connected)) return connected
+  if (connected.left._tag === 'NobodyListens') return notRunning(dataDirectory)
+  const why = `The socket ${socket} cannot be used: ${systemReason(connected.left.cause)}`
+  return isNoPermission(why) ? unavailable(why, true) : E.left({ code: 'SocketUnavailable', message: why })
+}

@@ -1,0 +1,16 @@
+import { type Client, logIn, withCallerStack } from './log-in.ts'
+import { type ConnectOptions, optionsProblem } from './options.ts'
+import { dial } from './dial.ts'
+
+/**
+ * Connects to the client proxy of a running hsmlab, and logs in. Rejects with a `TypeError` for invalid options, and otherwise with
+ * `HsmError`: CKR_DEVICE_ERROR if the proxy cannot be reached, or the code of the refusal.
+ */
+export const connect: (options: ConnectOptions) => Promise<Client> = withCallerStack(
+  'connect',
+  async (options: ConnectOptions) => {
+    const problem = optionsProblem(options)
+    if (problem !== undefined) throw new TypeError(problem)
+    return logIn(await dial(options), options)
+  },
+)

@@ -1,0 +1,76 @@
+import { randomBytes } from 'node:crypto'
+import { basename } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import type { ProxySocket } from '@hsmlab/cloudhsm-cli'
+import type { CallResult } from '@hsmlab/pkcs11-server'
+import { createP11KitClient, MODULE_GENERATION, type P11KitClient } from '@hsmlab/pkcs11-server/p11-kit'
+import { HsmError } from '../hsm-error.ts'
+
+/** One program's connection to the client proxy, in the protocol of hsmlab's PKCS#11 module. */
+export interface Connection extends Pick<P11KitClient, 'call' | 'callWithInit'> {
+  readonly initialize: () => Promise<CallResult<void>>
+  /** Returns the value of a call, or throws its `HsmError`. */
+  readonly valueOf: <A>(result: CallResult<A>) => A
+  /** Rejects the open calls. It never fails. */
+  readonly close: () => Promise<void>
+  /** Ends the connection without a further call. */
+  readonly abort: () => void
+}
+
+/** Object handles follow from a random seed, so the key of another connection is invalid here. */
+const SEED_BYTES = 16
+const CLOSE_MILLIS_MAX = 1000
+const LOST = 'The connection to the client proxy has ended: hsmlab was stopped or reset, or the proxy has died.'
+const AGAIN = 'Close this client, and call connect again.'
+const NEEDS_LOGIN = ['CKR_SESSION_HANDLE_INVALID', 'CKR_SESSION_CLOSED', 'CKR_USER_NOT_LOGGED_IN']
+
+/** With `node -e`, the first argument is no script, and may be a secret. */
+const scriptName = (): string =>
+  process.execArgv.some((each) => /^(?:-[ep]+$|--eval|--print)/.test(each)) ? '' : basename(process.argv[1] ?? '')
+
+export const connectionOn = ({ socket, settings }: ProxySocket): Connection => {
+  let closing: Promise<void> | undefined
+  const send = (bytes: Uint8Array): void => {
+    // The requests of concurrent calls leave in one write. Fake timers do not affect a promise.
+    if (socket.writableCorked === 0) {
+      socket.cork()
+      void Promise.resolve().then(() => socket.uncork())
+    }
+    socket.write(bytes.slice())
+  }
+  const client = createP11KitClient(send, MODULE_GENERATION)
+  // Only the timer of an open call keeps the process alive.
+  socket.setNoDelay().unref()
+  socket
+    .on('data', client.receive)
+    .on('close', client.closed)
+    .on('error', () => socket.destroy())
+
+  const close = async (): Promise<void> => {
+    const timer = setTimeout(client.closed, CLOSE_MILLIS_MAX)
+    // The proxy also cleans up after a connection that just ends.
+    void (await client.call('C_Finalize', []))
+    clearTimeout(timer)
+    socket.destroy()
+  }
+
+  return {
+    call: client.call,
+    callWithInit: client.callWithInit,
+    initialize: () => {
+      const own = Buffer.from(settings === undefined ? '' : `${settings.text}\0pkcs11\0${settings.path}`)
+      const program = `${basename(process.execPath)}\0pkcs11\0${scriptName()}`
+      return client.initialize(program, Buffer.concat([randomBytes(SEED_BYTES), own]))
+    },
+    valueOf: (result) => {
+      if (E.isRight(result)) return result.right
+      const { _tag: code, message } = result.left
+      if (closing !== undefined) throw new HsmError('CKR_CRYPTOKI_NOT_INITIALIZED', 'This client was closed.')
+      if (socket.destroyed) throw new HsmError('CKR_DEVICE_ERROR', `${LOST} ${AGAIN}`)
+      const reason = message.replace('C_FindObjects.', 'findKeys.')
+      throw new HsmError(code, NEEDS_LOGIN.includes(code) ? `${reason} ${AGAIN}` : reason)
+    },
+    close: () => (closing ??= close()),
+    abort: () => void socket.destroy(),
+  }
+}

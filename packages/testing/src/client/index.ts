@@ -1,0 +1,6 @@
+export type { EncryptionAlgorithm, KeyPairType, SecretKeyType, SigningAlgorithm } from '../algorithms.ts'
+export { HsmError } from '../hsm-error.ts'
+export type { FoundKey, HsmKey, KeyOptions } from '../named-methods.ts'
+export { connect } from './connect.ts'
+export type { Client } from './log-in.ts'
+export type { ConnectOptions } from './options.ts'

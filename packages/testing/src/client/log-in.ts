@@ -1,0 +1,87 @@
+import type { ProxySocket } from '@hsmlab/cloudhsm-cli'
+import { CKF, CKU } from '@hsmlab/pkcs11'
+import { HsmError } from '../hsm-error.ts'
+import { type FoundKey, type NamedMethods, namedMethods } from '../named-methods.ts'
+import { connectionOn } from './connection.ts'
+import { keyOperations } from './key-operations.ts'
+import type { ConnectOptions } from './options.ts'
+import { type InSession, sessionPool } from './session-pool.ts'
+
+/** A logged-in connection to the client proxy. Its methods may run concurrently, reject with `HsmError`, and never retry. */
+export type Client = NamedMethods<FoundKey> &
+  Readonly<{
+    /** Logs out, and destroys the session keys. Open calls may reject; `close` itself never does. */
+    close: () => Promise<void>
+    [Symbol.asyncDispose]: () => Promise<void>
+  }>
+
+const TIMEOUT_MILLIS = 30_000
+/** The first cluster of the program's settings. */
+const SLOT = 1
+
+/** Rejects after `millis`. `work` goes on, and can call `check` to end once its caller has given up. */
+const inTime = <A>(millis: number, work: (check: () => void) => Promise<A>): Promise<A> =>
+  new Promise((resolve, reject) => {
+    let late: HsmError | undefined
+    const timer = setTimeout(() => {
+      const cause = `The client proxy has not answered within ${millis} ms. It may be paused or overloaded`
+      reject(
+        (late = new HsmError('CKR_DEVICE_ERROR', `${cause}, and the call may still take effect. See: hsmlab status`)),
+      )
+    }, millis)
+    const check = (): void => {
+      if (late !== undefined) throw late
+    }
+    void work(check)
+      .then(resolve, reject)
+      .finally(() => clearTimeout(timer))
+  })
+
+/** An error arises in the handler of a socket or a timer. This gives it the stack of the function that awaits it. */
+export const withCallerStack = <Args extends ReadonlyArray<unknown>, A>(
+  name: string,
+  method: (...args: Args) => Promise<A>,
+): typeof method => {
+  const traced = async (...args: Args): Promise<A> => {
+    try {
+      return await method(...args)
+    } catch (error) {
+      if (error instanceof HsmError) Error.captureStackTrace(error)
+      throw error
+    }
+  }
+  return Object.defineProperty(traced, 'name', { value: name })
+}
+
+/** Starts a program on a new connection, and logs it in. After a failure, the connection is closed. */
+export const logIn = async (
+  socket: ProxySocket,
+  { username, password, timeout = TIMEOUT_MILLIS }: ConnectOptions,
+): Promise<Client> => {
+  const connection = connectionOn(socket)
+  const { call, valueOf, close } = connection
+  const open = async (): Promise<number> =>
+    valueOf(await call('C_OpenSession', [SLOT, CKF.CKF_SERIAL_SESSION | CKF.CKF_RW_SESSION]))
+  const mainSession = await inTime(timeout, async () => {
+    valueOf(await connection.initialize())
+    const session = await open()
+    valueOf(await call('C_Login', [session, CKU.CKU_USER, Buffer.from(`${username}:${password}`)]))
+    return session
+  }).catch((error: unknown) => {
+    connection.abort()
+    throw error
+  })
+  const pooled = sessionPool(open)
+  const inSession: InSession = (work) =>
+    inTime(timeout, (check) =>
+      pooled((session, discard) => {
+        check()
+        return work(session, discard)
+      }),
+    )
+  const methods = Object.entries<(...args: never) => Promise<unknown>>(
+    namedMethods(keyOperations(connection, mainSession, inSession)),
+  )
+  const traced = Object.fromEntries(methods.map(([name, method]) => [name, withCallerStack(name, method)]))
+  return { ...(traced as NamedMethods<FoundKey>), close, [Symbol.asyncDispose]: close }
+}
