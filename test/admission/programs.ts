@@ -32,7 +32,10 @@ export const hasProgramTools = (t: ExecutionContext): boolean =>
   hasTools(t, 'pytest with PyKCS11', 'libhsmlab_pkcs11.so', 'openssl')
 
 /** Writes a settings file, and returns the environment of a client that has only this file. */
-const environmentWith = async ({ file, data, env }: Instance, settings: Settings): Promise<NodeJS.ProcessEnv> => {
+export const environmentWith = async (
+  { file, data, env }: Instance,
+  settings: Settings,
+): Promise<NodeJS.ProcessEnv> => {
   const { listener, clusterId, addresses, certificate, customerCa = join(data, 'customerCA.crt'), options } = settings
   const folder = join(await mkdtemp(file('client-')), 'etc')
   const cluster = {

@@ -46,7 +46,7 @@ export const createP11KitClient = (
   generation: Generation,
   dialect: Dialect = DIALECTS[generation][0],
 ): P11KitClient => {
-  const frames = createFrameReader()
+  const frames = createFrameReader(dialect.ofModule)
   const reader = createWireReader()
   const writer = createWireWriter()
   const pending = new Map<number, PendingCall>()

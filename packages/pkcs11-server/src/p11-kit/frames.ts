@@ -26,13 +26,13 @@ export interface FrameReader {
   readonly waiting: () => number
 }
 
-const faultOf = (code: number, options: number, body: number): FrameFault | undefined => {
-  if (code === 0) return 'code is 0'
+const faultOf = (options: number, body: number): FrameFault | undefined => {
   if (options > OPTIONS_SIZE_MAX) return 'options too long'
   return body > BODY_SIZE_MAX ? 'body too long' : undefined
 }
 
-export const createFrameReader = (): FrameReader => {
+/** `hasNotices`: the stream is that of a server to our module, which gets notices in frames with the code 0. */
+export const createFrameReader = (hasNotices = false): FrameReader => {
   let pending = EMPTY
   let filled = 0
   /** The remaining bytes of a skipped body. */
@@ -53,7 +53,7 @@ export const createFrameReader = (): FrameReader => {
       if (size === 0) return from
       const code = view.getUint32(from)
       const options = view.getUint32(from + 4)
-      const fault = faultOf(code, options, view.getUint32(from + 8))
+      const fault = code === 0 && !hasNotices ? 'code is 0' : faultOf(options, view.getUint32(from + 8))
       const isPassedOver = fault === 'body too long' && tooLong !== undefined && size <= SKIPPED_SIZE_MAX
       if (fault !== undefined && !isPassedOver) return fault
       if (isPassedOver) {

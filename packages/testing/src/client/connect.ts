@@ -1,6 +1,7 @@
+import { HsmError } from '../hsm-error.ts'
+import { dial } from './dial.ts'
 import { type Client, logIn, withCallerStack } from './log-in.ts'
 import { type ConnectOptions, optionsProblem } from './options.ts'
-import { dial } from './dial.ts'
 
 /**
  * Connects to the client proxy of a running hsmlab, and logs in. Rejects with a `TypeError` for invalid options, and otherwise with
@@ -11,6 +12,15 @@ export const connect: (options: ConnectOptions) => Promise<Client> = withCallerS
   async (options: ConnectOptions) => {
     const problem = optionsProblem(options)
     if (problem !== undefined) throw new TypeError(problem)
-    return logIn(await dial(options), options)
+    return logIn(await dial(options), options).catch((error: unknown) => {
+      // The proxy's advice is for a settings file, which a client with `address` does not read.
+      if (
+        options.address !== undefined &&
+        error instanceof HsmError &&
+        error.message.includes('--client-cert-hsm-tls-file')
+      )
+        error.message += ' With address, pass the options cert and key to connect instead.'
+      throw error
+    })
   },
 )

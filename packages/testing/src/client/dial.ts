@@ -20,6 +20,7 @@ import { HsmError } from '../hsm-error.ts'
 import type { ConnectOptions, PemSource } from './options.ts'
 
 const PORT = 2223
+const NO_RULES = { listener: undefined, subnets: [] }
 
 const orThrow = <A>(result: E.Either<string | Readonly<{ message: string }>, A>, code = 'CKR_DEVICE_ERROR'): A => {
   if (E.isRight(result)) return result.right
@@ -40,7 +41,8 @@ const dialAddress = async (address: string, { ca = '', cert, key }: ConnectOptio
   // An HTTP URL has one spelling for each IP address, so the resolver gets the address that was checked.
   const url = `http://${address}`
   if (/[/@]/.test(address) || !URL.canParse(url)) throw new TypeError('address must be HOST, HOST:PORT or [IPV6]:PORT.')
-  const server = { hostname: hostOf(url), port: Number(/:(\d+)$/.exec(address)?.[1] ?? PORT) }
+  const [host = '', port = PORT] = address.split(/:(?=\d+$)/)
+  const server = { hostname: isSimulated({ hostname: host }, NO_RULES) ? host : hostOf(url), port: Number(port) }
   const { env } = process
   if (
     isSimulated(

@@ -1,0 +1,112 @@
+import test from 'ava'
+import { type Client, connect, type ConnectOptions, HsmError } from '../src/client/index.ts'
+import { startCluster } from '../src/index.ts'
+
+const cluster = await startCluster({ strict: true })
+test.after.always(cluster.stop)
+const open = (options: Partial<ConnectOptions> = {}) =>
+  connect({ ...cluster.cryptoUser, socket: cluster.pkcs11Socket, ...options })
+
+const useEveryMethod = async (hsm: Client): Promise<void> => {
+  const label = crypto.randomUUID()
+  const { publicKey, privateKey } = await hsm.generateKeyPair('P-256', { label, token: false })
+  for (const key of await hsm.findKeys(label)) await hsm.getPublicKey(key)
+  await hsm.verify(publicKey, 'ECDSA-SHA256', 'a', await hsm.sign(privateKey, 'ECDSA-SHA256', 'a'))
+  const key = await hsm.generateKey('AES-256', { token: false })
+  await hsm.decrypt(key, 'AES-GCM', await hsm.encrypt(key, 'AES-GCM', 'a'))
+  await hsm.deleteKey(key)
+}
+
+test.serial('no method makes a call that a strict cluster refuses', async (t) => {
+  await useEveryMethod(await open())
+  t.is(await cluster.refusals(), '')
+})
+
+const FUNCTIONS = [
+  ...['Sign', 'Verify', 'Encrypt', 'Decrypt', 'FindObjects'].flatMap((name) => [name, `${name}Init`]),
+  ...'OpenSession GenerateKey GenerateKeyPair GetAttributeValue FindObjectsFinal DestroyObject'.split(' '),
+]
+
+for (const name of FUNCTIONS) {
+  test.serial(`one failure of C_${name} reaches the caller, and the client works afterwards`, async (t) => {
+    for (const after of [false, true]) {
+      const hsm = await open()
+      await cluster.inject({ fault: 'call', function: `C_${name}`, error: 'CKR_FUNCTION_FAILED', times: 1, after })
+      await t.throwsAsync(useEveryMethod(hsm), { code: 'CKR_FUNCTION_FAILED' })
+      await t.notThrowsAsync(useEveryMethod(hsm), `after: ${after}`)
+      await hsm.close()
+      await cluster.heal()
+    }
+  })
+}
+
+for (const fault of ['lose-sessions', 'lose-login', 'lose-handles'] as const) {
+  test.serial(`${fault} fails the next call with advice that works`, async (t) => {
+    const hsm = await open()
+    const key = await hsm.generateKey('HMAC', { label: fault })
+    await cluster.inject({ fault })
+    const message = fault === 'lose-handles' ? /findKeys/ : /call connect again/
+    await t.throwsAsync(hsm.sign(key, 'HMAC-SHA256', 'a'), { message })
+    const next = fault === 'lose-handles' ? hsm : await open()
+    t.is((await next.sign((await next.findKeys(fault))[0]!, 'HMAC-SHA256', 'a')).length, 32)
+  })
+}
+
+test.serial('an error has its code, its cause and the stack of its caller, and no password', async (t) => {
+  const logInWrongly = async () => void (await open({ password: 'not-the-one' }))
+  const error = await t.throwsAsync(logInWrongly, {
+    instanceOf: HsmError,
+    code: 'CKR_PIN_INCORRECT',
+    message: /password/,
+  })
+  t.regex(error.stack ?? '', /^HsmError: .*\n +at connect [^]*logInWrongly/)
+  t.false(error.stack?.includes('not-the-one'))
+})
+
+test.serial('calls that hang time out, and those still in the queue are never sent', async (t) => {
+  const hsm = await open({ timeout: 3000 })
+  await cluster.inject({ fault: 'call', function: 'C_GenerateKey', hang: true, after: true })
+  const calls = Array.from({ length: 70 }, () => hsm.generateKey('HMAC', { label: 'queued' }))
+  await Promise.all(
+    calls.map((call) => t.throwsAsync(call, { code: 'CKR_DEVICE_ERROR', message: /not answered within 3000 ms/ })),
+  )
+  await cluster.heal()
+  await hsm.generateKey('HMAC')
+  t.true((await (await open()).findKeys('queued')).length <= 64)
+})
+
+test.serial("a closed client says so, and another client's key is refused", async (t) => {
+  const [hsm, other] = [await open(), await open()]
+  const [key] = [await hsm.generateKey('HMAC'), await other.generateKey('HMAC')]
+  await t.throwsAsync(other.sign(key, 'HMAC-SHA256', 'a'), { code: 'CKR_KEY_HANDLE_INVALID' })
+  await hsm[Symbol.asyncDispose]()
+  await hsm.close()
+  await t.throwsAsync(hsm.sign(key, 'HMAC-SHA256', 'a'), { message: /This client was closed/ })
+})
+
+test.serial('a reset ends the client, and the error says how to go on', async (t) => {
+  await cluster.checkpoint()
+  const hsm = await open()
+  await hsm.findKeys('a')
+  await cluster.reset()
+  await t.throwsAsync(hsm.findKeys('a'), { message: /call connect again/ })
+  await useEveryMethod(await open())
+})
+
+test.serial('options that contradict each other or are misspelt are refused', async (t) => {
+  const wrong = [
+    { adress: 'x' },
+    { password: '' },
+    { socket: '' },
+    { ca: 'x' },
+    { timeout: 0 },
+    { timeout: Infinity },
+    { address: 'localhost', ca: 'x' },
+  ]
+  const atAddress = [{}, { ca: 'x', cert: 'x' }, { ca: 'x', address: 'tls://localhost' }].map((each) => ({
+    socket: undefined,
+    address: 'localhost',
+    ...each,
+  }))
+  for (const options of [...wrong, ...atAddress]) await t.throwsAsync(open(options as object), { name: 'TypeError' })
+})
