@@ -118,7 +118,7 @@ const WITHOUT_MOCKS =
   "require = process.getBuiltinModule ?? require; const { setTimeout, clearTimeout } = require('node:timers');"
 
 /** A module that users import, for `import` and for runners that load packages by `require`. */
-const bundleLibrary = (entry, forImport, forRequire) =>
+const bundleLibrary = (entry, forImport, forRequire, layout = {}) =>
   [
     {
       outfile: forImport,
@@ -131,12 +131,22 @@ const bundleLibrary = (entry, forImport, forRequire) =>
       define: { 'import.meta.url': 'hereUrl' },
       banner: { js: `${WITHOUT_MOCKS} const hereUrl = require('node:url').pathToFileURL(__filename).href` },
     },
-  ].map((options) => build({ ...common, ...LEAN, entryPoints: [entry], plugins: [directImports], ...options }))
+  ].map((options) =>
+    build({ ...common, ...LEAN, ...layout, entryPoints: [entry], plugins: [directImports], ...options }),
+  )
+
+/** A script often leaves an error of the client uncaught, and Node then prints the line that threw it. */
+const READABLE = { minifyWhitespace: false, lineLimit: 0 }
 
 /** `hsmlab/testing` and `hsmlab/client`. */
 const bundleLibraries = () => [
   ...bundleLibrary(`${TESTING}/src/index.js`, join(BUNDLE, 'testing.js'), `${TESTING}/bundle/index.cjs`),
-  ...bundleLibrary(`${TESTING}/src/client/index.js`, `${TESTING}/bundle/client.js`, `${TESTING}/bundle/client.cjs`),
+  ...bundleLibrary(
+    `${TESTING}/src/client/index.js`,
+    `${TESTING}/bundle/client.js`,
+    `${TESTING}/bundle/client.cjs`,
+    READABLE,
+  ),
 ]
 
 const CONSOLE = 'packages/console/src'

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
@@ -9,7 +10,7 @@ import { hsmsOf, succeeds } from '../support/cluster.ts'
 import { bin, type Home, makeHome, startInstance } from '../support/instance.ts'
 import { ownAddress } from '../support/network.ts'
 import { read, root } from '../support/repository.ts'
-import { run } from '../support/run.ts'
+import { killGroup, launch, run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
 const USER = { username: 'user1', password: 'password1' }
@@ -36,8 +37,12 @@ test.serial('status, the audit and the list of calls name the script of a progra
   const instance = await startInstance(t)
   t.is(await signWith(instance, { HSMLAB_DATA: instance.data }), 'signed')
   t.is(await signWith(instance, { HSMLAB_PKCS11_SOCKET: join(instance.data, 'pkcs11.sock') }), 'signed')
+  const stays = ['--import', 'data:text/javascript,process.stdin.resume()']
+  const child = launch(NODE, [...stays, await programIn(instance), '{}'], { env: instance.env })
+  t.teardown(() => killGroup(child))
+  await once(child.stdout, 'data')
   t.regex((await instance.hsmlab('status')).text, /orders\.cjs/)
-  t.regex((await instance.hsmlab('audit', 'key', 'orders')).text, /orders\.cjs.* sign +6 /)
+  t.regex((await instance.hsmlab('audit', 'key', 'orders')).text, /orders\.cjs.* sign +9 /)
   const listed = await run(NODE, [bin('hsmlab'), 'run', '--calls', '--', NODE, await programIn(instance), '{}'], {
     cwd: instance.folder,
   })
@@ -74,11 +79,11 @@ test.serial('over the network, the client checks the CA and presents its certifi
 
   for (const command of ['register-trust-anchor --path root.crt', 'set-enforcement --level cluster'])
     t.is((await runAsAdmin(instance, { certificate: 'own' }, `cluster mtls ${command}`)).status, 0)
-  await fails({}, /mTLS.*options cert and key/)
+  await fails({}, /client certificate.*options cert and key/)
   await works({ cert: file('own.crt'), key: await readFile(file('own.key'), 'utf8') })
   for (const listener of [address, undefined]) {
     t.is(await signWith(instance, await environmentWith(instance, { listener, certificate: 'own' })), 'signed')
-    t.regex(await signWith(instance, await environmentWith(instance, { listener })), /mTLS/)
+    t.regex(await signWith(instance, await environmentWith(instance, { listener })), /client certificate/)
   }
 })
 
@@ -142,8 +147,8 @@ test.serial("the kit's login has the named methods over NATS, and refuses the ot
 
 test("the client's bundle needs only Node's modules, and has nothing of the server", (t) => {
   const text = read(BUNDLE)
-  t.deepEqual(text.match(/require\(["'](?!node:|\\\n|\w{0,4}\\\n).*?\)/g), null)
+  t.deepEqual(text.match(/require\(["'](?!node:).*?\)/g), null)
   for (const name of ['servePkcs11', 'evolveHsm', 'openEventStore', 'CONTROL_METHODS'])
     t.false(text.includes(name), name)
-  t.true(text.length < 200_000, `${text.length} bytes`)
+  t.true(text.length < 280_000, `${text.length} bytes`)
 })

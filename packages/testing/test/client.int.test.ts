@@ -27,13 +27,18 @@ const FUNCTIONS = [
   ...'OpenSession GenerateKey GenerateKeyPair GetAttributeValue FindObjectsFinal DestroyObject'.split(' '),
 ]
 
+const FAILURES = [
+  [false, 'CKR_DEVICE_ERROR'],
+  [true, 'CKR_FUNCTION_FAILED'],
+] as const
+
 for (const name of FUNCTIONS) {
   test.serial(`one failure of C_${name} reaches the caller, and the client works afterwards`, async (t) => {
-    for (const after of [false, true]) {
+    for (const [after, error] of FAILURES) {
       const hsm = await open()
-      await cluster.inject({ fault: 'call', function: `C_${name}`, error: 'CKR_FUNCTION_FAILED', times: 1, after })
-      await t.throwsAsync(useEveryMethod(hsm), { code: 'CKR_FUNCTION_FAILED' })
-      await t.notThrowsAsync(useEveryMethod(hsm), `after: ${after}`)
+      await cluster.inject({ fault: 'call', function: `C_${name}`, error, times: 1, after })
+      await t.throwsAsync(useEveryMethod(hsm), { code: error })
+      await t.notThrowsAsync(useEveryMethod(hsm), `${error}, after: ${after}`)
       await hsm.close()
       await cluster.heal()
     }

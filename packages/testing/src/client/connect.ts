@@ -14,12 +14,11 @@ export const connect: (options: ConnectOptions) => Promise<Client> = withCallerS
     if (problem !== undefined) throw new TypeError(problem)
     return logIn(await dial(options), options).catch((error: unknown) => {
       // The proxy's advice is for a settings file, which a client with `address` does not read.
-      if (
-        options.address !== undefined &&
-        error instanceof HsmError &&
-        error.message.includes('--client-cert-hsm-tls-file')
-      )
-        error.message += ' With address, pass the options cert and key to connect instead.'
+      if (options.address !== undefined && error instanceof HsmError)
+        error.message = error.message.replace(
+          /: configure-pkcs11 --client-cert\S+ FILE \S+ FILE/,
+          ' the options cert and key.',
+        )
       throw error
     })
   },
