@@ -4,7 +4,7 @@ import { format, resolveConfig } from 'prettier'
 /**
  * `node scripts/release/fill-benchmarks.mjs FILE`: puts one run into docs/reference/benchmarks.md. FILE is the standard output of `hsmlab bench`.
  * Its tables replace the rows of the page's tables, in order. Its last paragraph, the machine, replaces the quotations. The output
- * of `hsmlab bench --distributed` has one table, and replaces only the section "Over NATS".
+ * of `hsmlab bench --only nats` has one table, and replaces only the section "Over NATS".
  */
 
 const PAGE = new URL('../../docs/reference/benchmarks.md', import.meta.url).pathname
@@ -24,7 +24,8 @@ const [file = fail('name a file with the output of hsmlab bench')] = process.arg
 const paragraphs = readFileSync(file, 'utf8').trim().split('\n\n')
 const machine = paragraphs.pop().replaceAll(/^/gm, '> ')
 const whole = readFileSync(PAGE, 'utf8')
-const page = paragraphs.length === 1 ? /^## Over NATS\n.*?(?=^## )/ms.exec(whole)[0] : whole
+const isOnlyNats = paragraphs.length === 1 && paragraphs[0].startsWith('OVER NATS')
+const page = isOnlyNats ? /^## Over NATS\n.*?(?=^## )/ms.exec(whole)[0] : whole
 const tables = page.match(TABLE).length
 if (tables !== paragraphs.length) fail(`${file} has ${paragraphs.length} tables, and the page has ${tables}`)
 

@@ -172,10 +172,22 @@ export type NatsFigures = Readonly<{
   idle: Upkeep
 }>
 
+/**
+ * P-256 signatures of `hsmlab/client` with eight concurrent calls, and of our own module with eight threads. `ratio` is the median of each
+ * round's ratio. `importMillis` is the import alone, in a new process. `emptyNodeMillis` is a whole Node process that does nothing.
+ */
+export type ClientFigures = Readonly<{
+  perSecond: number
+  ownModulePerSecond: number
+  ratio: number
+  importMillis: ReadonlyArray<number>
+  emptyNodeMillis: ReadonlyArray<number>
+}>
+
 /** Events per second that the feed acknowledged: with one event in a message, and with `runEvents`. */
 export type PublishRate = Readonly<{ single: number; inRuns: number; runEvents: number }>
 
-/** `addMillis`: time from CreateHsm until the last HSM was ACTIVE. Eight threads sign. */
+/** `addMillis`: time from CreateHsm until the last HSM was ACTIVE. Eight threads sign through our own module, after a warm-up. */
 export type LargeCluster = Readonly<{
   hsms: number
   addMillis: number
@@ -230,18 +242,10 @@ export type Machine = Readonly<{
 /** The results of zone losses on a running instance. */
 export type RunningFigures = Readonly<{ machine: Machine; zoneLoss: ZoneLoss; zoneCut: ZoneLoss }>
 
-export type DistributedFigures = Readonly<{
-  machine: Machine
-  rounds: number
-  secondsEach: number
-  distributed: NatsFigures
-}>
-
-export type Figures = Readonly<{
-  machine: Machine
-  rounds: number
-  secondsEach: number
+/** The results of all sections. */
+export type Measurements = Readonly<{
   rates: ReadonlyArray<Rate>
+  client?: ClientFigures
   distributed?: NatsFigures
   halfLoad?: HalfLoad
   network?: NetworkCost
@@ -269,6 +273,9 @@ export type Figures = Readonly<{
   /** Live objects and buffers, after a garbage collection. */
   memoryPerThousandKeysBytes: number
 }>
+
+/** The results of a run. It has only the members of the sections that ran. */
+export type Figures = Readonly<{ machine: Machine; rounds: number; secondsEach: number }> & Partial<Measurements>
 
 /** The median. With an even number of values it is the lower of the two in the middle. */
 export const median = (values: ReadonlyArray<number>): number => {

@@ -1,6 +1,7 @@
-export { bench, benchDistributed } from './bench.ts'
+export { bench } from './bench.ts'
 export { benchRunning } from './bench-running.ts'
 export * from './figures.ts'
 export { NAMES } from './load.ts'
 export { TLS_KEYS, type TlsKey } from './nginx.ts'
+export type { Section } from './sections.ts'
 export type { BenchNats } from './bench-nats.ts'

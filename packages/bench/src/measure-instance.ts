@@ -6,7 +6,7 @@ import type { AvailabilityZone } from '@hsmlab/domain'
 import { homeZonesOf } from '@hsmlab/domain/cluster'
 import type { Fault } from '@hsmlab/protocol/local'
 import { got, untilHealed } from './heal.ts'
-import type { Figures, ZoneLoss } from './figures.ts'
+import type { Measurements, ZoneLoss } from './figures.ts'
 import type { Load, LoadGenerator, Target } from './load.ts'
 import { type BenchInstance, startInstance } from './targets.ts'
 
@@ -14,7 +14,7 @@ import { type BenchInstance, startInstance } from './targets.ts'
 export const measureStarts = async (
   folder: string,
   times: number,
-): Promise<Readonly<{ instance: BenchInstance; readyMillis: Figures['readyMillis'] }>> => {
+): Promise<Readonly<{ instance: BenchInstance; readyMillis: Measurements['readyMillis'] }>> => {
   const first: number[] = []
   let data = ''
   for (let i = 0; i < times; i += 1) {

@@ -4,11 +4,12 @@ import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
 import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import { postSigned } from '@hsmlab/adapter-node/aws'
-import type { LargeCluster } from './figures.ts'
+import { type LargeCluster, median } from './figures.ts'
 import { got } from './heal.ts'
-import type { LoadGenerator } from './load.ts'
+import type { Load, LoadGenerator } from './load.ts'
 import { BenchFailure } from './run-tool.ts'
 import { type BenchInstance, startInstance } from './targets.ts'
+import { NEW_INSTANCE_CALLS, warmUp } from './warm-up.ts'
 
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 /** The maximum number of HSMs in a cluster ("AWS CloudHSM quotas"). */
@@ -49,20 +50,30 @@ const addHsm = async (instance: BenchInstance, control: ControlClient, index: nu
 export const measureLargeCluster = async (
   load: LoadGenerator,
   folder: string,
-  millis: number,
-  hsms = HSMS,
+  module: string | undefined,
+  { rounds, millis }: Readonly<{ rounds: number; millis: number }>,
 ): Promise<LargeCluster> => {
   const instance = await startInstance(folder, ['--hsm-quota', QUOTA])
   try {
     const grown = await withControl(instance.data, async (control) => {
       let lastMillis = Number.NaN
-      for (let count = ZONES.length; count < hsms; count += 1) lastMillis = await addHsm(instance, control, count)
+      for (let count = ZONES.length; count < HSMS; count += 1) lastMillis = await addHsm(instance, control, count)
       return E.right(lastMillis)
     })
     const addMillis = got('HSMs', grown)
-    await load.makeKeys(instance)
-    const { perSecond, failed } = await load.run(instance, 'ecdsa', 'threads', 8, millis)
-    return { hsms, addMillis, signaturesPerSecond: perSecond, failed, residentBytes: await instance.residentBytes() }
+    const target = { ...instance, ...(module !== undefined && { module }) }
+    await load.makeKeys(target)
+    const sign = (length: number): Promise<Load> => load.run(target, 'ecdsa', 'threads', 8, length)
+    await warmUp(async (step) => (await sign(step)).perSecond, NEW_INSTANCE_CALLS)
+    const loads: Load[] = []
+    for (let round = 0; round < rounds; round += 1) loads.push(await sign(millis))
+    return {
+      hsms: HSMS,
+      addMillis,
+      signaturesPerSecond: median(loads.map(({ perSecond }) => perSecond)),
+      failed: loads.reduce((sum, { failed }) => sum + failed, 0),
+      residentBytes: await instance.residentBytes(),
+    }
   } finally {
     await instance.stop()
   }

@@ -1,5 +1,7 @@
 /** V8 optimizes a function after a number of calls, so a warm-up of a fixed time leaves slow calls and slow machines cold. */
 const CALLS = 3000
+/** Concurrent signatures on a new instance, none of whose code has been optimized yet. */
+export const NEW_INSTANCE_CALLS = 30_000
 const STEP_MILLIS = 250
 /** Slower calls spend their time in OpenSSL or on the disk. */
 const MILLIS_MAX = 20_000

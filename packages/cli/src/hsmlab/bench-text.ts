@@ -1,7 +1,14 @@
 import { textTable } from './table.ts'
 import {
   type NatsFigures,
-  type DistributedFigures,
+  type ClientFigures,
+  type CountingCost,
+  type IdleCost,
+  type KeyHistorySpeed,
+  type ListingSpeed,
+  type OwnProgram,
+  type PublishRate,
+  type ReplaySpeed,
   type Figures,
   type ProcessorTimes,
   type Upkeep,
@@ -23,6 +30,12 @@ import {
   TLS_KEYS,
   type TlsKey,
 } from '@hsmlab/bench'
+
+type Row = ReadonlyArray<string>
+
+/** Formats a figure if its section has run. */
+const ifMeasured = <A, B>(figure: A | undefined, format: (figure: A) => B): ReadonlyArray<B> =>
+  figure === undefined ? [] : [format(figure)]
 
 const whole = (value: number): string => Math.round(value).toLocaleString('en-US')
 const millis = (values: ReadonlyArray<number>): string => `${whole(median(values))} ms`
@@ -78,7 +91,7 @@ const pauses = ({ pausesMillis, returnsMillis, failed }: ZoneLoss): string => {
 
 const mebibytes = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`
 
-const listingRow = (listing: Figures['listing']): ReadonlyArray<string> => [
+const listingRow = (listing: ListingSpeed): ReadonlyArray<string> => [
   `Listing ${whole(listing.events)} events`,
   `${whole(listing.listMillis)} ms, with --all ${whole(listing.allMillis)} ms, into head ${whole(listing.headMillis)} ms; replay ${whole(listing.replayMillis)} ms; ${mebibytes(listing.peakBytes)}, and ${mebibytes(listing.largePeakBytes)} for ${whole(listing.largeEvents)} events`,
 ]
@@ -174,8 +187,8 @@ const lossRows = ({
   zoneLoss,
   zoneCut,
 }: Pick<Figures, 'zoneLoss' | 'zoneCut'>): ReadonlyArray<ReadonlyArray<string>> => [
-  ['A zone dies while one thread signs', pauses(zoneLoss)],
-  ['A zone is cut off while one thread signs', pauses(zoneCut)],
+  ...ifMeasured(zoneLoss, (loss) => ['A zone dies while one thread signs', pauses(loss)]),
+  ...ifMeasured(zoneCut, (loss) => ['A zone is cut off while one thread signs', pauses(loss)]),
 ]
 
 const stolenText = (stolen: number | undefined): string =>
@@ -219,11 +232,10 @@ const distributedTable = ({ oneThread: one, eightThreads: eight, failed, withPro
     ['A program signs once a second', upkeepText(withProgram)],
   ])
 
-/** Formats the results of the benchmark over NATS. */
-export const distributedFiguresText = ({ distributed, machine, rounds, secondsEach }: DistributedFigures): string =>
-  [distributedTable(distributed), '', `${machineText(machine)} Medians of ${rounds} × ${secondsEach} s.`].join('\n')
-
-const countingRow = ({ counting: { useMicros, writeMicros }, rates }: Figures): ReadonlyArray<string> => {
+const countingRow = (
+  { useMicros, writeMicros }: CountingCost,
+  rates: ReadonlyArray<Rate> = [],
+): ReadonlyArray<string> => {
   const one = rates.find(({ operation, workers }) => operation === 'ecdsa' && workers === 1)?.ownModule?.p50Micros
   const share = one === undefined ? '' : `, ${((100 * useMicros) / one).toFixed(2)} % of a P-256 signature`
   return [
@@ -232,88 +244,115 @@ const countingRow = ({ counting: { useMicros, writeMicros }, rates }: Figures): 
   ]
 }
 
-const idleRow = ({ seconds, whole: all, metrics }: Figures['idle']): ReadonlyArray<string> => [
+const idleRow = ({ seconds, whole: all, metrics }: IdleCost): ReadonlyArray<string> => [
   'An idle instance',
   `${(all * 100).toFixed(2)} % of a core over ${seconds} s; collecting metrics ${(metrics * 100).toFixed(2)} %`,
 ]
 
-/** Formats the results of the complete benchmark. */
-export const figuresText = (figures: Figures): string => {
-  const { machine, rounds, secondsEach, rates, readyMillis, idle, ownProgram, replay, story, publish } = figures
-  const { memoryPerThousandKeysBytes, kms, s3, databases, manyKeys, largeCluster, halfLoad, network, handshakes } =
-    figures
-  const historyRow = [
-    `A key's history among ${whole(story.events)} events`,
-    `${whole(story.millis)} ms and ${mebibytes(story.peakBytes)}, with ${whole(story.uses)} uses of the key`,
-  ]
-  const others = [
-    halfLoadRow(halfLoad),
-    networkRow(network),
-    ...handshakeRows(handshakes),
-    ...TLS_KEYS.map((key) =>
-      offloadRow(
-        handshakes.find((rate) => rate.key === key),
-        key,
-      ),
+const clientRows = ({
+  perSecond,
+  ownModulePerSecond,
+  importMillis,
+  emptyNodeMillis,
+}: ClientFigures): ReadonlyArray<Row> => [
+  [
+    'P-256 from hsmlab/client, 8 calls',
+    `${whole(perSecond)}/s, own module with 8 threads ${whole(ownModulePerSecond)}/s, ratio ${ratioText(perSecond, ownModulePerSecond)}`,
+  ],
+  ['Import of hsmlab/client', `${millis(importMillis)}; an empty Node process ${millis(emptyNodeMillis)}`],
+]
+
+const tlsRows = (handshakes: ReadonlyArray<HandshakeRate>): ReadonlyArray<Row> => [
+  ...handshakeRows(handshakes),
+  ...TLS_KEYS.map((key) =>
+    offloadRow(
+      handshakes.find((rate) => rate.key === key),
+      key,
     ),
-    ['Start to ready', `${millis(readyMillis.first)} the first time, ${millis(readyMillis.again)} again`],
-    [
-      'hsmlab run -- true',
-      `${millis(ownProgram.runMillis)}; an empty Node process ${millis(ownProgram.emptyNodeMillis)}`,
-    ],
-    ['From a saved state to ready', millis(ownProgram.fromStateMillis)],
-    [
-      'Reset to a checkpoint',
-      `${millis(ownProgram.resetMillis)}; a temporary instance ${millis(ownProgram.temporaryResetMillis)}`,
-    ],
-    ['Reset between two tests', millis(ownProgram.kitResets.emptyMillis)],
-    [
-      'Reset after a test without HSMs',
-      `no call ${millis(ownProgram.kitResets.afterNoCallMillis)}; standard KMS keys ${millis(ownProgram.kitResets.afterKmsMillis)}`,
-    ],
-    [
-      `Reset with ${whole(ownProgram.kitResets.keys)} keys`,
-      `HSM keys ${millis(ownProgram.kitResets.hsmKeysMillis)}; KMS keys ${millis(ownProgram.kitResets.kmsKeysMillis)}`,
-    ],
-    [
-      'chaos explore, a program of 0.1 s',
-      `${whole(ownProgram.exploreRunsPerMinute)} runs a minute with ${ownProgram.exploreJobs} jobs`,
-    ],
-    ...lossRows(figures),
-    [
-      'Replay with every integrity check',
-      `${whole(replay.mixed)} events/s, one in ten with a key; ${whole(replay.sessions)} of sessions alone, ${whole(replay.keys)} of keys alone (logs of ${whole(replay.events)})`,
-    ],
-    listingRow(figures.listing),
-    idleRow(idle),
-    ['Live memory', `${mebibytes(memoryPerThousandKeysBytes)} per 1,000 keys on three HSMs`],
-    ...(publish === undefined
-      ? []
-      : [
-          [
-            'Events that the feed takes, synced',
-            `${whole(publish.single)}/s one by one, ${whole(publish.inRuns)}/s in runs of ${publish.runEvents}`,
-          ],
-        ]),
-    largeRow(largeCluster),
-  ]
+  ),
+]
+
+const ownProgramRows = (ownProgram: OwnProgram): ReadonlyArray<Row> => [
+  [
+    'hsmlab run -- true',
+    `${millis(ownProgram.runMillis)}; an empty Node process ${millis(ownProgram.emptyNodeMillis)}`,
+  ],
+  ['From a saved state to ready', millis(ownProgram.fromStateMillis)],
+  [
+    'Reset to a checkpoint',
+    `${millis(ownProgram.resetMillis)}; a temporary instance ${millis(ownProgram.temporaryResetMillis)}`,
+  ],
+  ['Reset between two tests', millis(ownProgram.kitResets.emptyMillis)],
+  [
+    'Reset after a test without HSMs',
+    `no call ${millis(ownProgram.kitResets.afterNoCallMillis)}; standard KMS keys ${millis(ownProgram.kitResets.afterKmsMillis)}`,
+  ],
+  [
+    `Reset with ${whole(ownProgram.kitResets.keys)} keys`,
+    `HSM keys ${millis(ownProgram.kitResets.hsmKeysMillis)}; KMS keys ${millis(ownProgram.kitResets.kmsKeysMillis)}`,
+  ],
+  [
+    'chaos explore, a program of 0.1 s',
+    `${whole(ownProgram.exploreRunsPerMinute)} runs a minute with ${ownProgram.exploreJobs} jobs`,
+  ],
+]
+
+const replayRow = ({ mixed, sessions, keys, events }: ReplaySpeed): Row => [
+  'Replay with every integrity check',
+  `${whole(mixed)} events/s, one in ten with a key; ${whole(sessions)} of sessions alone, ${whole(keys)} of keys alone (logs of ${whole(events)})`,
+]
+
+const publishRow = ({ single, inRuns, runEvents }: PublishRate): Row => [
+  'Events that the feed takes, synced',
+  `${whole(single)}/s one by one, ${whole(inRuns)}/s in runs of ${runEvents}`,
+]
+
+const historyRow = (history: KeyHistorySpeed): Row => [
+  `A key's history among ${whole(history.events)} events`,
+  `${whole(history.millis)} ms and ${mebibytes(history.peakBytes)}, with ${whole(history.uses)} uses of the key`,
+]
+
+const measureRows = (figures: Figures): ReadonlyArray<Row> => [
+  ...(figures.rates === undefined ? [] : [halfLoadRow(figures.halfLoad), networkRow(figures.network)]),
+  ...ifMeasured(figures.client, clientRows).flat(),
+  ...ifMeasured(figures.handshakes, tlsRows).flat(),
+  ...ifMeasured(figures.readyMillis, ({ first, again }) => [
+    'Start to ready',
+    `${millis(first)} the first time, ${millis(again)} again`,
+  ]),
+  ...ifMeasured(figures.ownProgram, ownProgramRows).flat(),
+  ...lossRows(figures),
+  ...ifMeasured(figures.replay, replayRow),
+  ...ifMeasured(figures.listing, listingRow),
+  ...ifMeasured(figures.idle, idleRow),
+  ...ifMeasured(figures.memoryPerThousandKeysBytes, (bytes) => [
+    'Live memory',
+    `${mebibytes(bytes)} per 1,000 keys on three HSMs`,
+  ]),
+  ...ifMeasured(figures.publish, publishRow),
+  ...ifMeasured(figures.largeCluster, largeRow),
+]
+
+const figureTable = (title: string, rows: ReadonlyArray<Row>): ReadonlyArray<string> =>
+  rows.length === 0 ? [] : [textTable([[title, 'FIGURE'], ...rows])]
+
+const wideTable = (header: Row, rows: ReadonlyArray<Row> | undefined): ReadonlyArray<string> =>
+  rows === undefined ? [] : [textTable([header, ...rows])]
+
+/** Formats the results of the sections that have run. */
+export const figuresText = (figures: Figures): string => {
+  const { machine, rounds, secondsEach, rates, distributed, story, counting, kms, s3, databases, manyKeys } = figures
+  const auditRows = [...ifMeasured(story, historyRow), ...ifMeasured(counting, (cost) => countingRow(cost, rates))]
   return [
-    textTable([HEADER, ...rates.map(row)]),
-    '',
-    textTable([['MEASURE', 'FIGURE'], ...others]),
-    '',
-    ...(figures.distributed === undefined ? [] : [distributedTable(figures.distributed), '']),
-    textTable([['AUDIT', 'FIGURE'], historyRow, countingRow(figures)]),
-    '',
-    textTable([KMS_HEADER, ...kms.map(kmsRow)]),
-    '',
-    textTable([S3_HEADER, ...s3.map(s3Row)]),
-    '',
-    textTable([DATABASE_HEADER, ...databases.map(databaseRow)]),
-    '',
-    textTable([MANY_KEYS_HEADER, ...manyKeys.map(manyKeysRow)]),
-    '',
-    `${machineText(machine)} Medians of ${rounds} × ${secondsEach} s;`,
-    'all targets and the load generator on this one machine, one target at a time.',
-  ].join('\n')
+    ...wideTable(HEADER, rates?.map(row)),
+    ...figureTable('MEASURE', measureRows(figures)),
+    ...ifMeasured(distributed, distributedTable),
+    ...figureTable('AUDIT', auditRows),
+    ...wideTable(KMS_HEADER, kms?.map(kmsRow)),
+    ...wideTable(S3_HEADER, s3?.map(s3Row)),
+    ...wideTable(DATABASE_HEADER, databases?.map(databaseRow)),
+    ...wideTable(MANY_KEYS_HEADER, manyKeys?.map(manyKeysRow)),
+    `${machineText(machine)} Medians of ${rounds} × ${secondsEach} s;\n` +
+      'all targets and the load generator on this one machine, one target at a time.',
+  ].join('\n\n')
 }

@@ -142,3 +142,23 @@ test('a reset is printed for both kinds of instance', (t) => {
 test('the costs of an idle instance and of its metrics are printed in percent of a core', (t) => {
   t.regex(rowOf('An idle instance', {}) ?? '', /1\.25 % of a core over 60 s; collecting metrics 0\.30 %/)
 })
+
+test('a run of one section prints only its rows', (t) => {
+  const { machine, rounds, secondsEach } = figures
+  const client = {
+    perSecond: 3000,
+    ownModulePerSecond: 4000,
+    ratio: OF_THE_ROUNDS,
+    importMillis: [90, 20, 30],
+    emptyNodeMillis: [40],
+  }
+  const tables = figuresText({ machine, rounds, secondsEach, client }).split('\n\n').slice(0, -1)
+  t.deepEqual(
+    tables.flatMap((table) => table.replaceAll(/ {2,}/g, '|').split('\n')),
+    [
+      'MEASURE|FIGURE',
+      'P-256 from hsmlab/client, 8 calls|3,000/s, own module with 8 threads 4,000/s, ratio 0.75',
+      'Import of hsmlab/client|30 ms; an empty Node process 40 ms',
+    ],
+  )
+})

@@ -1,6 +1,7 @@
-import { type Command, Option } from 'commander'
+import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { needsLinux } from '@hsmlab/adapter-node/local'
+import type { Section } from '@hsmlab/bench'
 import { hideLogins, type NatsOptions } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { commandResult } from '../outcome.ts'
@@ -13,6 +14,7 @@ type Bench = Common &
   Readonly<{
     seconds?: number
     quick?: true
+    only?: ReadonlyArray<Section>
     running?: true
     docker?: true
     distributed?: true
@@ -22,6 +24,40 @@ type Bench = Common &
 const SECONDS_DEFAULT = 2
 const SECONDS_QUICK = 1
 
+const SECTIONS: Readonly<Record<Section, string>> = {
+  start: 'the time from start to ready',
+  idle: 'the processor time of an idle instance',
+  pkcs11: 'PKCS#11 calls beside SoftHSM2, at half load and over TCP',
+  client: 'hsmlab/client beside the PKCS#11 module, and its import',
+  nats: 'signatures over NATS beside embedded mode',
+  feed: 'events published to NATS',
+  tls: 'TLS handshakes of nginx',
+  zones: 'the pause when a zone dies or is cut off',
+  kms: 'KMS calls',
+  s3: 'S3 uploads and downloads',
+  databases: 'pgbench on RDS',
+  replay: 'the replay of logs',
+  events: 'hsmlab events on a long log',
+  audit: "a key's history, and the counting of its uses",
+  keys: 'clusters with many keys',
+  memory: 'the memory of 1,000 keys',
+  hsms: 'a cluster of 28 HSMs',
+  testing: 'hsmlab run, saved states, resets and chaos explore',
+}
+
+const sectionsHelp = (): string =>
+  ['\nSections:', ...Object.entries(SECTIONS).map(([name, summary]) => `  ${name.padEnd(11)}${summary}`)].join('\n')
+
+const sectionNamed = (name: string): Section => {
+  if (Object.hasOwn(SECTIONS, name)) return name as Section
+  throw new InvalidArgumentError(`There is no section "${name}". Choose from: ${Object.keys(SECTIONS).join(', ')}.`)
+}
+
+const sectionsArgument = (text: string, earlier: ReadonlyArray<Section> = []): ReadonlyArray<Section> => [
+  ...earlier,
+  ...text.split(',').map((name) => sectionNamed(name.trim())),
+]
+
 export const addBenchCommand = (program: Command, { printOutcome, print, data, dataHere, io }: Context): void => {
   const command = commandUnder(program, 'bench', 'Measure signing, start-up, replay, memory and failover')
     .option(
@@ -30,19 +66,22 @@ export const addBenchCommand = (program: Command, { printOutcome, print, data, d
       wholeNumber(1, 600),
     )
     .option('--quick', 'take fewer measurements, each only once')
+    .addOption(
+      new Option('--only <SECTIONS>', 'measure only these sections, separated by commas, such as client,kms')
+        .argParser(sectionsArgument)
+        .conflicts(['running', 'docker', 'distributed']),
+    )
     .option('--running', 'measure only the loss of a zone, on the running instance instead of a new one')
     .option('--docker', 'like --running, for an instance in containers; docker stops the zones')
-    .option(
-      '--distributed',
-      'measure only signatures over NATS, and compare them with embedded mode and a plain NATS request',
-    )
+    .option('--distributed', 'the same as --only nats')
     .addOption(new Option('--echo <SUBJECT>', 'answer the bare requests of another hsmlab bench').hideHelp())
+    .addHelpText('after', sectionsHelp)
   for (const option of natsOptions('use this NATS server instead of a new one')) command.addOption(option)
   command.action(async (options: Bench) => {
     const message = needsLinux('hsmlab bench')
     if (message !== undefined) return printOutcome(E.left({ code: 'NeedsLinux', message }), options)
     // Imported lazily, so that other commands start quickly.
-    const [{ bench, benchDistributed, benchRunning }, texts, { readNatsAccess }] = await Promise.all([
+    const [{ bench, benchRunning }, texts, { readNatsAccess }] = await Promise.all([
       import('@hsmlab/bench'),
       import('../bench-text.ts'),
       import('@hsmlab/instance/nats-access'),
@@ -71,8 +110,7 @@ export const addBenchCommand = (program: Command, { printOutcome, print, data, d
       access: own,
       ...hideLogins(natsArguments(options), [...options.nats, ...options.natsMonitor]),
     }
-    if (options.distributed === true)
-      return show(await benchDistributed({ seconds, quick, nats }, log), texts.distributedFiguresText)
-    show(await bench({ seconds, quick, nats }, log), texts.figuresText)
+    const only = options.distributed === true ? (['nats'] as const) : options.only
+    show(await bench({ seconds, quick, nats, only }, log), texts.figuresText)
   })
 }

@@ -1,0 +1,106 @@
+import { spawn } from 'node:child_process'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { text } from 'node:stream/consumers'
+import { pathToFileURL } from 'node:url'
+import { findAbove } from '@hsmlab/adapter-node/local'
+import { READY_MADE } from '@hsmlab/instance/facts'
+import { type ClientFigures, median } from './figures.ts'
+import type { LoadGenerator, Target } from './load.ts'
+import { BenchFailure, runTool, stopServer } from './run-tool.ts'
+import { nodeMillis } from './time-commands.ts'
+import { NEW_INSTANCE_CALLS, warmUp } from './warm-up.ts'
+
+/** The file that the package exports as `hsmlab/client`. */
+const CLIENT = 'packages/testing/dist/bundle/client.js'
+const CONCURRENT_CALLS = 8
+const IMPORTS = 9
+
+/** Each input line is a duration in milliseconds. The program signs for that time and prints its rate. A failed call ends it. */
+const SIGNER = `
+import { createInterface } from 'node:readline'
+const { connect } = await import(process.argv[2])
+const hsm = await connect(JSON.parse(process.argv[3]))
+const { privateKey } = await hsm.generateKeyPair('P-256')
+const message = Buffer.alloc(32)
+for await (const millis of createInterface(process.stdin)) {
+  const begun = performance.now()
+  let done = 0
+  const loop = async () => {
+    for (; performance.now() - begun < Number(millis); done += 1) await hsm.sign(privateKey, 'ECDSA-SHA256', message)
+  }
+  await Promise.all(Array.from({ length: ${CONCURRENT_CALLS} }, loop))
+  console.log(String((1000 * done) / (performance.now() - begun)))
+}
+await hsm.close()`
+
+const IMPORTER = `
+const begun = performance.now()
+await import(process.argv[2])
+console.log(String(performance.now() - begun))`
+
+/** Writes a program, and returns the arguments with which Node runs it on the client. */
+const writeProgram = async (file: string, source: string): Promise<ReadonlyArray<string>> => {
+  await writeFile(file, source)
+  return [file, pathToFileURL(findAbove(import.meta.url, CLIENT)).href]
+}
+
+/** One process signs in all rounds, because a new one would lose its optimized code. */
+const startSigner = async (folder: string, socket: string) => {
+  const { username, password } = READY_MADE.cryptoUser
+  const program = await writeProgram(join(folder, 'signer.mjs'), SIGNER)
+  const child = spawn(process.execPath, [...program, JSON.stringify({ socket, username, password })])
+  const errors = text(child.stderr)
+  const lines = createInterface(child.stdout)[Symbol.asyncIterator]()
+  // A write fails if the program has exited. `rateOf` then reports its error output.
+  child.stdin.on('error', () => undefined)
+  const rateOf = async (millis: number): Promise<number> => {
+    child.stdin.write(`${millis}\n`)
+    const line = await lines.next()
+    if (line.done === true) throw new BenchFailure(`the program with hsmlab/client has exited. ${await errors}`.trim())
+    return Number(line.value)
+  }
+  return { rateOf, stop: () => stopServer(child) }
+}
+
+const measureImport = async (folder: string): Promise<Pick<ClientFigures, 'importMillis' | 'emptyNodeMillis'>> => {
+  const program = await writeProgram(join(folder, 'importer.mjs'), IMPORTER)
+  const [importMillis, emptyNodeMillis]: [number[], number[]] = [[], []]
+  for (let run = 0; run < IMPORTS; run += 1) {
+    importMillis.push(Number(await runTool(process.execPath, program, { NODE_EXTRA_CA_CERTS: undefined })))
+    emptyNodeMillis.push(await nodeMillis('-e', '0'))
+  }
+  return { importMillis, emptyNodeMillis }
+}
+
+/** Signs with `hsmlab/client` and with the module of `target` in turn, and times the client's import. */
+export const measureClient = async (
+  load: LoadGenerator,
+  target: Target & Readonly<{ socket: string }>,
+  folder: string,
+  { rounds, millis }: Readonly<{ rounds: number; millis: number }>,
+): Promise<ClientFigures> => {
+  await load.makeKeys(target)
+  const moduleRateOf = async (length: number): Promise<number> => {
+    const { perSecond, failed } = await load.run(target, 'ecdsa', 'threads', CONCURRENT_CALLS, length)
+    if (failed > 0) throw new BenchFailure(`${failed} signatures of the PKCS#11 module failed`)
+    return perSecond
+  }
+  const measured: Array<Readonly<{ client: number; module: number }>> = []
+  const signer = await startSigner(folder, target.socket)
+  try {
+    for (const rateOf of [signer.rateOf, moduleRateOf]) await warmUp(rateOf, NEW_INSTANCE_CALLS)
+    for (let round = 0; round < rounds; round += 1) {
+      measured.push({ client: await signer.rateOf(millis), module: await moduleRateOf(millis) })
+    }
+  } finally {
+    await signer.stop()
+  }
+  return {
+    perSecond: median(measured.map(({ client }) => client)),
+    ownModulePerSecond: median(measured.map(({ module }) => module)),
+    ratio: median(measured.map(({ client, module }) => client / module)),
+    ...(await measureImport(folder)),
+  }
+}
