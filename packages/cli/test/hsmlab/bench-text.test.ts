@@ -1,6 +1,7 @@
 import test from 'ava'
 import { figuresText } from '../../src/hsmlab/bench-text.ts'
 import type { Figures, HandshakeRate, Rate } from '@hsmlab/bench'
+import { hsmlab } from '../support/run-hsmlab.ts'
 
 /** The median of each round's ratio. It can be far from the ratio of the two medians. */
 const OF_THE_ROUNDS = 7
@@ -161,4 +162,12 @@ test('a run of one section prints only its rows', (t) => {
       'Import of hsmlab/client|30 ms; an empty Node process 40 ms',
     ],
   )
+})
+
+test('bench --only refuses an unknown section and lists the known ones', async (t) => {
+  for (const name of ['clients', '', 'constructor']) {
+    const { code, errors } = await hsmlab('unused', `bench --only kms,${name}`)
+    t.is(code, 2)
+    t.true(errors.includes(`There is no section "${name}". Choose from: start, idle,`), errors)
+  }
 })

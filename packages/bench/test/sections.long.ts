@@ -1,0 +1,31 @@
+import test from 'ava'
+import { p11KitModule, pkcs11Module } from '@hsmlab/pkcs11-module'
+import { leaveOut } from '@hsmlab/ports/programs'
+import type { Figures } from '../src/figures.ts'
+import { runTool } from '../src/run-tool.ts'
+import { HSMLAB } from '../src/targets.ts'
+
+const RUN_MEMBERS = ['machine', 'rounds', 'secondsEach']
+const NO_PROGRAMS = { PATH: '/nonexistent' }
+
+const benchOnly = async (sections: string, env = {}): Promise<Figures> =>
+  JSON.parse(
+    await runTool(process.execPath, [HSMLAB, 'bench', '--quick', '--json', '--only', sections], env),
+  ) as Figures
+
+test.serial('a section without PKCS#11 calls runs without a compiler', async (t) => {
+  t.deepEqual(Object.keys(await benchOnly('start', NO_PROGRAMS)), [...RUN_MEMBERS, 'readyMillis'])
+})
+
+test.serial('the client section compares hsmlab/client with the module, and times its import', async (t) => {
+  if (p11KitModule() === undefined || pkcs11Module() === undefined)
+    return leaveOut(t, 'this machine lacks p11-kit or a C compiler')
+  const { client, ...others } = await benchOnly('client')
+  t.deepEqual(Object.keys(others), RUN_MEMBERS)
+  t.is(client!.ratio, client!.perSecond / client!.ownModulePerSecond)
+  t.true(
+    Object.values(client!)
+      .flat()
+      .every((figure) => figure > 0),
+  )
+})
