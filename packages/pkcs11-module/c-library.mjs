@@ -305,4 +305,7 @@ export const buildLibraries = async (libraries) => {
   else if (process.platform in SYSTEMS) await sideBySide(ofHere, buildOwn)
   else say(`the C libraries of ${libraries[0].home} are not compiled: they are not written for ${process.platform}`)
   if (objectFolder !== undefined) rmSync(objectFolder, { recursive: true })
+  // An installation builds several packages in one process.
+  objectFolder = undefined
+  objects.clear()
 }
