@@ -31,7 +31,7 @@ export const requireRelease = async (t: ExecutionContext, owner: Owner): Promise
 }
 
 /** Returns a PATH with Node, npm, a shell and these tools, but no compiler. */
-export const pathWith = async (t: ExecutionContext, ...tools: ReadonlyArray<ToolName>): Promise<string> => {
+export const pathWith = async (t: Owner, ...tools: ReadonlyArray<ToolName>): Promise<string> => {
   const folder = await makeFolder(t)
   for (const path of [process.execPath, '/bin/sh', ...['npm' as const, ...tools].map((name) => findTool(name) ?? '')]) {
     await symlink(path, join(folder, basename(path)))

@@ -152,6 +152,7 @@ const finders = {
   nginx: inSbin('nginx'),
   /** A C compiler. */
   cc: () => onPath('cc'),
+  'node 20.19': inTools('oldest-node/node_modules/oldest/bin/node'),
   'node 24': inNodes(24),
   'node 26': inNodes(26),
   openssl: () => onPath('openssl'),
@@ -169,6 +170,7 @@ const finders = {
   /** The C header of PKCS#11. */
   'pkcs11.h': () => ['/usr/include/p11-kit-1/p11-kit/pkcs11.h'].find((file) => existsSync(file)),
   'pkcs11-tool': () => onPath('pkcs11-tool'),
+  pkcs11js: inTools('pkcs11js/node_modules/pkcs11js'),
   /** PostgreSQL 15 or newer, which runs the simulated databases. */
   postgres: () => onPath('postgres') ?? debianPostgres(),
   promtool: findPromtool,

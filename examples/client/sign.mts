@@ -1,0 +1,37 @@
+// Signs until --seconds have passed, or until Ctrl-C. In a clone: npm run example. See docs/guides/connect.md.
+import { randomBytes, verify } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { parseArgs } from 'node:util'
+import { connect, type HsmError } from 'hsmlab/client'
+
+const text = { type: 'string' } as const
+const { seconds = '60', address, ca } = parseArgs({ options: { seconds: text, address: text, ca: text } }).values
+if (!(Number(seconds) > 0)) throw new TypeError('--seconds takes a positive number.')
+
+const hsm = await connect({ username: 'user1', password: 'password1', address, ca })
+const [found] = await hsm.findKeys('example', { type: 'private' })
+const key = found ?? (await hsm.generateKeyPair('P-256', { label: 'example' })).privateKey
+const publicKey = await hsm.getPublicKey(key)
+
+const start = Date.now()
+let [signed, failed, pause, lastSuccess, end] = [0, 0, 0, start, start + Number(seconds) * 1000]
+const rate = () => Math.round((signed * 1000) / (Date.now() - start))
+const totals = () => `${signed} signed and verified, ${rate()}/s, ${failed} failed, longest pause ${pause} ms`
+setInterval(() => console.log(totals()), 1000).unref()
+process.on('SIGINT', () => (end = 0))
+
+while (Date.now() < end) {
+  const message = randomBytes(32)
+  const result = await hsm.sign(key, 'ECDSA-SHA256', message).catch((error: HsmError) => error)
+  pause = Math.max(pause, Date.now() - lastSuccess)
+  if (result instanceof Error || !verify('sha256', message, publicKey, result)) {
+    console.error(`Failure ${++failed}: ${result instanceof Error ? result.message : 'The signature is wrong.'}`)
+    await sleep(250)
+  } else {
+    signed++
+    lastSuccess = Date.now()
+  }
+}
+await hsm.close()
+console.log(`Total: ${totals()}`)
+process.exitCode = failed === 0 ? 0 : 1

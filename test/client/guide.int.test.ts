@@ -1,0 +1,51 @@
+import { writeFile } from 'node:fs/promises'
+import test from 'ava'
+import { NODE, NPM } from '@hsmlab/ports/programs'
+import { historyOf } from '../support/audit/key-history.ts'
+import { startInstance, upOnWarmHost } from '../support/instance.ts'
+import { root } from '../support/repository.ts'
+import { launch, run } from '../support/run.ts'
+import { auditCounts, guideProject, outputOf, totalIn } from './guide-setup.ts'
+
+test.serial('npm run example exits with a total that equals the count of the audit', async (t) => {
+  const instance = await startInstance(t)
+  const { status, text } = await run(NPM, ['run', 'example', '--', '--seconds', '0.3'], {
+    cwd: root,
+    env: instance.env,
+  })
+  t.is(status, 0, text)
+  auditCounts(t, await historyOf(instance, 'example'), totalIn(t, text))
+  t.regex((await instance.hsmlab('audit', 'key', 'example')).text, /sign\.mjs/)
+})
+
+/** Signs four times at once for each chunk of its input. */
+const SIGNER = `import { verify } from 'node:crypto'
+import { withHsm } from './with-hsm.mjs'
+const keyOn = async (hsm) => (await hsm.findKeys('orders', { type: 'private' }))[0]
+const publicKey = await withHsm(async (hsm) => hsm.getPublicKey(await keyOn(hsm)))
+const clients = new Set()
+console.log('ready')
+for await (const message of process.stdin) {
+  const sign = (hsm) => {
+    clients.add(hsm)
+    return keyOn(hsm).then((key) => hsm.sign(key, 'ECDSA-SHA256', message)).catch((error) => { console.log(error.code); throw error })
+  }
+  const signatures = await Promise.all([1, 2, 3, 4].map(() => withHsm(sign)))
+  console.log(signatures.filter((each) => verify('sha256', message, publicKey, each)).length, 'valid,', clients.size, 'clients')
+}`
+
+test.serial("after kill -9 of hsmlab, the guide's helper repeats concurrent calls on one new connection", async (t) => {
+  const instance = await startInstance(t, { permanent: true })
+  const type = await guideProject(instance)
+  t.is((await type('node first.mjs')).text, 'true\n')
+  await writeFile(instance.file('signer.mjs'), SIGNER)
+  const signer = launch(NODE, [instance.file('signer.mjs')], { env: instance.env })
+  const prints = outputOf(t, signer)
+  await prints(/ready/)
+
+  await instance.kill()
+  signer.stdin.write('order')
+  await prints(/CKR_DEVICE_ERROR/)
+  const [output] = await Promise.all([prints(/clients\n/), upOnWarmHost(t, instance)])
+  t.regex(output, /^4 valid, 2 clients$/m)
+})

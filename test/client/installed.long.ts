@@ -1,0 +1,92 @@
+import { cp, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import type { KeyHistory } from '@hsmlab/audit'
+import { NODE, type Program } from '@hsmlab/ports/programs'
+import { makeFolder, npm, pack } from '../install/installed.ts'
+import { pathWith } from '../install/release-setup.ts'
+import type { Arguments } from '../support/instance.ts'
+import { root } from '../support/repository.ts'
+import { launch, run } from '../support/run.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
+import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
+import { auditCounts, signsThrough, totalIn } from './guide-setup.ts'
+
+/** Uses `hsmlab/client` from the packed package, outside the clone and without a C compiler on the PATH. */
+
+const TSC = [
+  join(root, 'node_modules/typescript/bin/tsc'),
+  '--strict',
+  '--module',
+  'nodenext',
+  '--target',
+  'es2022',
+  '--types',
+  'node',
+]
+
+const owner = sharedOwner(test)
+let cwd = ''
+
+test.before(async (t) => {
+  cwd = await makeFolder(owner)
+  await writeFile(join(cwd, 'package.json'), '{}')
+  const { path } = await pack(owner)
+  await npm(['install', '--prefer-offline', path, '@types/node@20.19.43'], cwd, { PATH: await pathWith(owner) })
+  await cp(join(cwd, 'node_modules/hsmlab/examples/client'), cwd, { recursive: true })
+  t.like(await run(NODE, [...TSC, 'sign.mts'], { cwd }), { status: 0, text: '' })
+})
+
+/** Starts the installed hsmlab in the project's folder, where programs find it without a variable. */
+const start = async (t: ExecutionContext, PATH: string, ...upArgs: Arguments) => {
+  const options = { cwd, env: { PATH, HOME: cwd } }
+  const done = async (program: Program, ...args: Arguments): Promise<string> => {
+    const { status, stdout, text } = await run(program, args, options)
+    if (status !== 0) throw new Error(`${args.join(' ')}: ${text}`)
+    return stdout.toString()
+  }
+  const hsmlab = (...args: Arguments): Promise<string> => done(NODE, 'node_modules/.bin/hsmlab', ...args)
+  t.teardown(() => hsmlab('down').then(() => rm(join(cwd, '.hsmlab'), { recursive: true })))
+  await hsmlab('up', '--detach', '--port', '0', ...upArgs)
+  return { options, done, hsmlab }
+}
+
+for (const [name, args] of Object.entries({ 'in one process': [], 'over NATS': ['--nats', 'local'] })) {
+  test.serial(`on the oldest Node, the example loses no signature with a zone ${name}`, async (t) => {
+    const node = optionalTool(t, 'node 20.19')
+    if (node === undefined || !hasTools(t, 'nats-server')) return
+    const { options, hsmlab } = await start(t, await pathWith(t, 'nats-server'), ...args)
+    const example = launch(node, ['sign.mjs', '--seconds', '600'], options)
+    const total = await signsThrough(t, example, () => hsmlab('chaos', 'kill-az', 'us-east-1a'))
+    auditCounts(t, JSON.parse(await hsmlab('audit', 'key', 'example', '--json')) as KeyHistory, total)
+  })
+}
+
+const TYPED = `
+const use = async (): Promise<client.Client> => {
+  await using hsm = await client.connect({ username: 'user1', password: 'password1' })
+  const key = await hsm.generateKey('AES-256')
+  const plain: Buffer = await hsm.decrypt(key, 'AES-GCM', await hsm.encrypt(key, 'AES-GCM', 'order'))
+  console.log(plain.toString())
+  // @ts-expect-error
+  void (() => hsm.generateKey('AES-257'))
+  return hsm
+}
+use().then((closed) => closed.findKeys('any')).catch((error) => console.log(error instanceof client.HsmError && error.code))
+`
+
+test.serial(
+  'import and require have types, await using closes the client, and Node 24 runs the example directly',
+  async (t) => {
+    const node = optionalTool(t, 'node 20.19')
+    if (node === undefined || !hasTools(t, 'node 24')) return
+    const { done } = await start(t, await pathWith(t))
+    await writeFile(join(cwd, 'typed.mts'), `import * as client from 'hsmlab/client'${TYPED}`)
+    await writeFile(join(cwd, 'typed.cts'), `import client = require('hsmlab/client')${TYPED}`)
+    await done(NODE, ...TSC, 'typed.mts', 'typed.cts')
+    const expected = 'order\nCKR_CRYPTOKI_NOT_INITIALIZED\n'
+    for (const name of ['typed.mjs', 'typed.cjs']) t.is(await done(node, name), expected)
+    t.is(await done(toolOf(t, 'node 24'), 'typed.mts'), expected)
+    totalIn(t, await done(toolOf(t, 'node 24'), 'sign.mts', '--seconds', '0.3'))
+  },
+)
