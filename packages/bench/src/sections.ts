@@ -184,6 +184,7 @@ const tls: Measure = async (context) => {
   }
   const instance = await startWarm(context)
   const softHsm = await startBaseline(context)
+  if (softHsm !== undefined) await (await context.generator()).makeKeys(softHsm)
   const places = {
     own: keysInModule({ ...instance, module, env: { HSMLAB_PKCS11_SOCKET: instance.socket } }),
     softHsm: softHsm && keysInModule(softHsm.inProcess),
