@@ -54,7 +54,7 @@ export const entryAt = async ({ sources }: Logs, point: EventPoint): AsyncResult
 }
 
 /** The point of the state after an event. A call or a use changes no state, so it stands for its time. */
-export const pointAfter = ({ log, position, at }: LogEntry): HistoryPoint =>
+const pointAfter = ({ log, position, at }: LogEntry): HistoryPoint =>
   foldsToState(log)
     ? { _tag: 'position', log, length: position }
     : { _tag: 'time', atMicros: ({ fromMachine }) => (hasMachineTime(log) ? fromMachine(at) : at) }

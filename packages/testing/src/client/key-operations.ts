@@ -14,7 +14,7 @@ const FOUND_PER_CALL = 1000
 
 const templateOf = (attributes: Attributes): RequestOf<'C_FindObjectsInit'>[1] =>
   (Object.keys(attributes) as ReadonlyArray<AttributeName>).flatMap((name) => {
-    const value = programAttribute(name, attributes as object)
+    const value = programAttribute(name, attributes)
     return value === undefined ? [] : { type: CKA[name], value }
   })
 
