@@ -56,6 +56,7 @@ test('docker compose starts a cluster that serves the AWS CLI and the console, a
   await instance.killZone('us-east-1a')
   await signsAndVerifies(t, instance, programs)
   t.like((await historyOf(instance, 'pair')).totals, [{ by: 'user1', what: 'sign', count: 2 }])
+  t.regex((await instance.hsmlab('events', '--key', 'pair')).text, /KeyPairGenerated[^]*KeyInserted/)
   await instance.compose('down', '--timeout', '10')
   const replayed = await instance.hsmlab('replay', '--verify')
   t.is(replayed.status, 0, replayed.text)

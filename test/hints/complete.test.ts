@@ -19,8 +19,8 @@ const EXEMPT: ReadonlyArray<string> = [
   'client-proxy/src/key-uses/key-uses.ts: hsmlab repair',
   // They name the option --listen, and a test must not try these addresses outside a network namespace.
   // admission/simulated-address.int.test.ts follows the rest of the hint there.
-  'cloudhsm-cli/src/cloudhsm/connect.ts: configure-cli -a',
-  'cloudhsm-cli/src/cloudhsm/connect.ts: hsmlab up',
+  'cloudhsm-cli/src/cloudhsm/dial-proxy.ts: configure-cli -a',
+  'cloudhsm-cli/src/cloudhsm/dial-proxy.ts: hsmlab up',
   'pkcs11-module/native/network.c: hsmlab up',
   // The same holds for the jar. jce/clusters.int.test.ts checks these refusals in a network namespace.
   'jce-provider/java/hsmlab/client/Addresses.java: configure-jce -a',
@@ -45,6 +45,8 @@ test('every command in a hint of the HSMs and their clients has a case in hints.
         read(path)
           .replaceAll(COMMENT, '')
           .replaceAll(/awsCommand\(['`]/g, 'aws ')
+          // That file serves two tools, and its cases use one of them.
+          .replaceAll(/configure-\$\{tool\}/g, path.endsWith('dial-proxy.ts') ? 'configure-cli' : '$&')
           .match(COMMAND) ?? []
       )
         .filter((command) => !READ_ONLY.test(command))

@@ -69,7 +69,7 @@ export const SETUP_CASES: ReadonlyArray<HintCase> = [
   ...clusterCases(),
   ...pinCases('HSMLAB_PKCS11_MODULE', 'pkcs11-module/native/functions.c'),
   ...pinCases('P11_KIT_MODULE', 'pkcs11-server/src/p11-kit/served-calls.ts'),
-  ...addressCases('cli', 'cloudhsm-cli/src/cloudhsm/connect.ts', 'cloudhsm-cli user list'),
+  ...addressCases('cli', 'cloudhsm-cli/src/cloudhsm/dial-proxy.ts', 'cloudhsm-cli user list'),
   ...addressCases('jce', 'jce-provider/java/hsmlab/client/Network.java', 'jce find'),
   {
     title: 'a locked user',

@@ -21,6 +21,7 @@ const COMMANDS: ReadonlyArray<readonly [line: string, output: RegExp, exitCode?:
   ['hsmlab why --json', /^[[{]/],
   ['hsmlab clock', /\d{4}-\d\d-\d\d/],
   ['hsmlab clock forward 1s', /\d{4}-\d\d-\d\d/],
+  ['hsmlab events', /"sample" generated/],
   ['hsmlab replay', /sample/],
   ['hsmlab audit show', /CN_GENERATE_KEY/],
   ['hsmlab audit verify', /hsm-/],

@@ -163,7 +163,7 @@ export const dialSocket = async (path: string): DialResult => {
   const dialled = await dialUnixSocket(path)
   if (E.isRight(dialled)) return dialled
   const why = dialled.left._tag === 'NobodyListens' ? 'nothing listens there' : systemReason(dialled.left.cause)
-  return refuse(`The socket ${path} cannot be used: ${why}. Is hsmlab up?`)
+  return refuse(`The socket ${path} cannot be used: ${why}. Is the instance running?`)
 }
 
 /** A connection to the client proxy, and the settings that the client must send on it. */
