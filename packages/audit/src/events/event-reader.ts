@@ -2,10 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import { decodeControlFact } from '@hsmlab/domain/cluster'
 import type { AsyncResult, LogName } from '@hsmlab/protocol/local'
 import { clockNotes } from '../format.ts'
+import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'
 import { isoTimeText } from '../replay/broken-text.ts'
-import { type BrokenLog, withDepartures } from '../replay/departures.ts'
+import { type BrokenLog, isCurrent, withDepartures } from '../replay/departures.ts'
 import { clockOf, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 import { regionNow } from '../replay/when.ts'
 import { keyNames } from './key-names.ts'
@@ -49,17 +50,18 @@ const controllerOf = ({ sources }: Logs): LogSource | undefined => sources.find(
 const overviewOf = async (source: LogSource | undefined): Promise<Overview> => {
   const moves: TimeMove[] = []
   const zones = new Map<string, string>()
+  let isDecoded = true
   const read =
     source &&
     (await readDecoded(source, decodeControlFact, (_position, fact) => {
-      if (E.isLeft(fact)) return false
+      if (E.isLeft(fact)) return (isDecoded = false)
       const { at: atMicros, event } = fact.right
       if (event.type === 'TimeMoved') moves.push({ atMicros, aheadMicros: event.aheadMicros })
       if (event.type === 'HsmCreationStarted') zones.set(event.hsmId, event.availabilityZone)
       if (event.type === 'HsmReplacementStarted') zones.set(event.replacementId, zones.get(event.hsmId) ?? '')
       return true
     }))
-  return { length: source?.length, isComplete: read === undefined || E.isRight(read), moves, zones }
+  return { length: source?.length, isComplete: isDecoded && (read === undefined || E.isRight(read)), moves, zones }
 }
 
 type MergedItem = Readonly<{ atMicros: number; emit: () => void }>
@@ -73,7 +75,9 @@ export const eventReader = async (
 ): AsyncResult<EventReader> => {
   let overview = await overviewOf(controllerOf(first))
   const present = [...first.sources.map(({ log }) => log), ...[...overview.zones].flat()]
-  const checked = checkFilter(filter, overview.isComplete ? present : (filter.logs ?? []))
+  // Only the controller knows all zones and HSMs.
+  const possible = overview.isComplete ? [] : (filter.logs ?? []).filter(isOfHsms)
+  const checked = checkFilter(filter, [...present, ...possible])
   if (E.isLeft(checked)) return checked
   const bounds = await boundsOf(first, overview.moves, filter)
   if (E.isLeft(bounds)) return bounds
@@ -152,12 +156,13 @@ export const eventReader = async (
       ({ emit }) => emit(),
       output.flush,
     )
-    // Later events are new, even if a fault or a reset gives them an earlier time.
-    if (!isUnchanged && broken.length === 0 && !isFuture()) from = undefined
-    return withDepartures(
+    const unread = await withDepartures(
       logs,
       broken.sort((a, b) => (a.log < b.log ? -1 : 1)),
     )
+    // Later events are new, even if a fault or a reset gives them an earlier time.
+    if (!isUnchanged && !unread.some(isCurrent) && !isFuture()) from = undefined
+    return unread
   }
 
   return E.right({ read, lengthOf, isSelected, moves: () => overview.moves })

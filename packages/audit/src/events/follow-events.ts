@@ -67,7 +67,9 @@ export const eventFollower = (
   note: EventOutput['note'],
 ): (() => Promise<void>) => {
   let last: Poll | undefined
-  let [polls, isLost, mustReadAll] = [0, false, true]
+  let [polls, mustReadAll] = [0, true]
+  /** The codes of the polls that have failed since the last success. */
+  const causes = new Set<string>()
   const failures = new Map<string, number>()
 
   const read = async (isUnchanged: boolean): Promise<void> => {
@@ -89,18 +91,22 @@ export const eventFollower = (
     const polled = await poll()
     polls += 1
     if (E.isLeft(polled)) {
-      if (isLost) return
+      const { code, message } = polled.left
       // After a stop, the last events are in the data folder.
-      await read(false)
-      note('The instance is unreachable. Its events follow when it is back.')
-      ;[isLost, mustReadAll] = [true, true]
+      if (causes.size === 0) await read(false)
+      // A later cause, such as a refused token, may need the user's action.
+      if (!causes.has(code))
+        note(`The instance is unreachable, and its events follow when it is back. Cause: ${message}`)
+      causes.add(code)
+      mustReadAll = true
       return
     }
     const now = polled.right
-    if (isLost) note('The instance is reachable again.')
+    if (causes.size > 0) note('The instance is reachable again.')
     const isSame = last !== undefined && situationOf(last) === situationOf(now)
     if (!isSame) for (const text of changeNotes(last, now, reader)) note(text)
-    ;[last, isLost] = [now, false]
+    last = now
+    causes.clear()
     if (mustReadAll || !isSame) await read(false)
     else if (now.offers.some(hasGrown)) await read(true)
   }

@@ -10,13 +10,13 @@ import { unlessStalled } from '../../src/logs/unless-stalled.ts'
 import { collector } from '../support/listing.ts'
 import { FIRST, logs, memoryLog, SECOND } from '../support/memory-logs.ts'
 import { DAMAGE, right } from '../support/results.ts'
-import { generate, hsm, type Step, user } from '../support/script.ts'
+import { control, generate, hsm, type Step, user } from '../support/script.ts'
 
 type State = 'running' | 'stored' | 'away' | 'damaged'
 type ModelLog = { state: State; records: Array<Readonly<{ name: string | undefined; payload: Uint8Array }>> }
 
 const followed = async (filter: EventFilter = {}) => {
-  const model = { logs: new Map<string, ModelLog>(), resets: 0, isDown: false }
+  const model = { logs: new Map<string, ModelLog>(), resets: 0, isDown: false, cause: 'NotRunning' }
   const sourceOf = ([log, { state, records }]: [string, ModelLog]): LogSource => {
     if (state === 'away') return absentLog(log, serviceAway)
     const source = memoryLog(
@@ -30,10 +30,10 @@ const followed = async (filter: EventFilter = {}) => {
     state === 'running'
       ? { log, length: records.length }
       : ({ log, length: 0, is: state === 'away' ? state : 'stored' } as const)
-  const down = E.left({ code: 'NotRunning', message: 'down' })
+  const down = () => E.left({ code: model.cause, message: model.cause })
   const instance: FollowedInstance = {
-    poll: async () => (model.isDown ? down : E.right({ resets: model.resets, offers: [...model.logs].map(offerOf) })),
-    withLogs: async (use) => (model.isDown ? down : use(logs([...model.logs].map(sourceOf)))),
+    poll: async () => (model.isDown ? down() : E.right({ resets: model.resets, offers: [...model.logs].map(offerOf) })),
+    withLogs: async (use) => (model.isDown ? down() : use(logs([...model.logs].map(sourceOf)))),
   }
   const { events, notes, output } = collector()
   const poll = eventFollower(instance, right(await eventReader(logs([]), filter, output, true)), output.note)
@@ -63,6 +63,7 @@ const ACTIONS = [
   'down',
 ] as const
 const steps = fc.array(fc.tuple(fc.constantFrom(...ACTIONS), fc.constantFrom(...LOGS), fc.nat(20)), {
+  minLength: 1,
   maxLength: 80,
   size: 'max',
 })
@@ -81,7 +82,6 @@ testProp(
         t.deepEqual(listed, [...(ledger.get(log) ?? [])])
       }
     }
-    t.pass()
     for (const [index, [action, log, number]] of plan.entries()) {
       const own = logOf(log)
       if (action === 'reset' || action === 'rewrite') {
@@ -112,7 +112,8 @@ test('a follower reports each outage, reset and damage once, and nothing in betw
   t.is(await notesAfter(append(FIRST, generate(1, 'a'), 1)), '')
   t.regex(await notesAfter((logOf(FIRST).state = 'away')), /^Unreachable logs.*: hsm-a+$/)
   t.regex(await notesAfter((logOf(FIRST).state = 'running')), /^Logs that are reachable again: hsm-a+$/)
-  t.regex(await notesAfter((model.isDown = true)), /^The instance is unreachable.*$/)
+  t.regex(await notesAfter((model.isDown = true)), /^The instance is unreachable.* NotRunning$/)
+  t.regex(await notesAfter((model.cause = 'TokenRefused')), /^The instance is unreachable.* TokenRefused$/)
   t.is(await notesAfter((model.isDown = false)), 'The instance is reachable again.')
   t.regex(await notesAfter((model.resets = 1)), /^The instance was reset.*$/)
   t.regex(await notesAfter(logOf(FIRST).records.pop()), /^The log hsm-a+ was reset.*$/)
@@ -121,7 +122,10 @@ test('a follower reports each outage, reset and damage once, and nothing in betw
 })
 
 test('a follower waits for its key, and lists a new event although its time is before the start', async (t) => {
-  const { events, poll, append } = await followed({ key: 'later', from: { _tag: 'time', atMicros: 100 } })
+  const { events, poll, logOf, append } = await followed({ key: 'later', from: { _tag: 'time', atMicros: 100 } })
+  // The damaged log of a deleted HSM will never have further events.
+  append('controller', control('HsmDeleted', { hsmId: SECOND }), 1)
+  logOf(SECOND).state = 'damaged'
   await poll()
   for (const step of [generate(1, 'other'), generate(2, 'later')]) append(FIRST, step, 50)
   await poll()

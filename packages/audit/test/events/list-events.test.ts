@@ -171,3 +171,9 @@ test('a closed output ends the listing after one batch', async (t) => {
   right(await listEventsIn(logs([{ ...long, read }]), {}, { ...collector().output, flush: async () => false }))
   t.is(visits, 4)
 })
+
+test("without the controller's log, the times get a note and a misspelt log is still refused", async (t) => {
+  const all = logs([memoryLog('controller', [Uint8Array.of(0)]), boots(FIRST, [1])])
+  t.regex((await listing(all, { logs: [FIRST] })).notes.join(), /times may not include/)
+  t.like((await listing(all, { logs: ['kmz'] })).result, { left: { code: 'InvalidArgument' } })
+})

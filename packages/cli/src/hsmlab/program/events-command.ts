@@ -16,7 +16,7 @@ key material or a password hash.
 ${POINTS_HELP}
 
 Examples:
-  hsmlab events --key orders            the way of a key through all HSMs
+  hsmlab events --key orders            the events of one key on all HSMs
   hsmlab events --follow --from now     new events, as they happen
   hsmlab events --type KeyDeleted       all deletions of keys`
 
