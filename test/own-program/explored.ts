@@ -15,6 +15,7 @@ export type Finding = Readonly<{
 export type ExploreResult = Readonly<{
   status: number | null
   findings: ReadonlyArray<Finding>
+  notes: ReadonlyArray<string>
   notTried: number
   page: string
 }>

@@ -12,7 +12,7 @@ export type PrivateHome = Home &
   }>
 
 /** A whole search completes its list of runs, and then confirms each finding. */
-const SEARCH_MILLIS_MAX = 600_000
+const SEARCH_MILLIS_MAX = 900_000
 
 /** A home in which `hsmlab` uses a separate temporary folder. */
 export const privateHome = async (t: Owner, more: NodeJS.ProcessEnv = {}): Promise<PrivateHome> => {

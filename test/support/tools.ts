@@ -146,6 +146,7 @@ const finders = {
   knotd: inSbin('knotd'),
   mocha: inRunners('mocha/bin/mocha.js'),
   'nats-server': findNatsServer,
+  opossum: inTools('kit-clients/node_modules/opossum'),
   /** The folder of the packages npm10, npm12, pnpm10 and pnpm. */
   'package managers': inTools('managers/node_modules'),
   nft: inSbin('nft'),
@@ -182,6 +183,7 @@ const finders = {
   /** A Python with recent versions of pytest and botocore, and with moto, vcr and other mocks. */
   'pytest with mocks': inTools('pytest-mocks/bin/python3'),
   'pytest with PyKCS11': debianPythonWith('pytest, PyKCS11'),
+  'python with tenacity': debianPythonWith('tenacity'),
   'pytest with xdist': debianPythonWith('pytest, PyKCS11, xdist, pip'),
   python3: () => onPath('python3'),
   p11tool: () => onPath('p11tool'),

@@ -46,7 +46,8 @@ export const watchRequest = async (
   fingerprint: () => number,
 ): Promise<WatchedCall> => {
   const hasSession = (): boolean => sessions?.isOfRole(sessionTokenOf(head) ?? '') === true
-  const watched = watch.begin(action, { fingerprint, hasSession, ...programOfRequest(action, head) })
+  const isRetry = (): boolean => Number(/\battempt=(\d+)/.exec(head.headers['amz-sdk-request'] ?? '')?.[1]) > 1
+  const watched = watch.begin(action, { fingerprint, hasSession, isRetry, ...programOfRequest(action, head) })
   const expire = async ({ wait }: Strike): Promise<void> => {
     await wait()
     sessions?.expireRoles()

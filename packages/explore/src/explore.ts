@@ -112,10 +112,10 @@ const searchOn = async (
   const result = await search({
     ...options,
     hasTime: () => !isStopped() && performance.now() - begin < seconds * 1000,
-    run: async (plan, job, cancel) => {
+    run: async (plan, job, { cancel, hasFullWait }) => {
       if (isStopped()) return undefined
       const stop = cancel === undefined ? signal : AbortSignal.any([signal, cancel])
-      const trial = await catchLabFailure(() => run((own) => labOf(job, own), plan, stop))
+      const trial = await catchLabFailure(() => run((own) => labOf(job, own), plan, stop, hasFullWait))
       if (E.isLeft(trial) && !stop.aborted) problem ??= trial.left
       if (E.isLeft(trial)) return undefined
       if (trial.right !== undefined) runs += 1

@@ -83,7 +83,7 @@ const repeatOn = async (
     const baseline = await measureBaseline(lab, state.subject, signal)
     const run = trialRunner(state.subject, foreground === undefined ? baseline : unlimited(baseline), lab)
     return repeatedOf(
-      await run(hostLab(host, state, signal, foreground), plan.right, signal),
+      await run(hostLab(host, state, signal, foreground), plan.right, signal, true),
       foreground !== undefined && foreground.command !== step.command,
     )
   })

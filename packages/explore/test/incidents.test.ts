@@ -60,6 +60,25 @@ const withStatus =
     }
   }
 
+const withBreaker =
+  (millis: number): Program =>
+  ({ sign, now }) => {
+    let openUntil = 0
+    return () => {
+      if (now() < openUntil) return false
+      if (!sign()) openUntil = now() + millis
+      return now() >= openUntil
+    }
+  }
+
+/** After its first failure, it makes the call `next` until it exits. */
+const exitsAfter =
+  (limit: number, next: 'fail' | 'lookUp'): Program =>
+  (cluster) => {
+    let failures = 0
+    return () => cluster[failures === 0 ? 'sign' : next]() || ((failures += 1) === limit && cluster.exit())
+  }
+
 const COMMAND = { isCommand: true }
 
 /** Each program with its effect, the id of its worst finding, and the beginning of its fix. */
@@ -95,6 +114,20 @@ const CASES: Readonly<Record<string, readonly [Program, IncidentOptions, string?
     'down until restarted',
     'no-recovery/incident/model:until-restart',
     'Connect again',
+  ],
+  'a server that exits at its first error': [
+    exitsAfter(1, 'fail'),
+    {},
+    'down until restarted',
+    'no-recovery/incident/model:until-restart',
+    'Catch the error. The whole server exited after 1 failed call.',
+  ],
+  'a server that exits because it cannot find its key again': [
+    exitsAfter(5, 'lookUp'),
+    {},
+    'down until restarted',
+    'no-recovery/incident/model:until-restart',
+    'Catch the error. The whole server exited after 5 failed calls.',
   ],
   'a server that replaces its key': [replacesKey, {}, 'data loss', 'loses-data/s3-object/key', 'Do not take an error'],
   'a command that replaces its key': [
@@ -245,4 +278,15 @@ test('a check that the healed cluster refuses once is repeated', async (t) => {
   let checks = 0
   const result = await incidentOfModel(careful, { check: ({ fail }) => (checks += 1) !== 2 || fail() })
   t.true(result.outcome === 'survived' && result.checks?.includes('check'))
+})
+
+test('an open circuit breaker and a late exit cost only requests, at any speed', async (t) => {
+  for (const millis of [5, 3000]) {
+    const resultOf = (program: Program) => incidentOfModel(program, { millis, failOn: 4 })
+    t.true(isWaived(await resultOf(withBreaker(60_000))))
+    t.is((await resultOf(withBreaker(Infinity))).effect, 'down until restarted')
+    const supervised = await resultOf(exitsAfter(5, 'fail'))
+    t.true(isWaived(supervised))
+    t.regex(supervised.notes?.join() ?? '', /a supervisor restarts it/)
+  }
 })

@@ -43,25 +43,6 @@ test('a pool that loses an entry with each error is found at any usual size, and
   }
 })
 
-test('a circuit breaker that stays open for a minute is no finding, unlike one that never closes', async (t) => {
-  const withBreaker = (millis: number): Model => ({
-    objects: {},
-    server: async (world) => {
-      let [failures, openUntil] = [0, 0]
-      return async () => {
-        if (world.now() < openUntil) throw new Error('503')
-        await sign(world).catch((error: unknown) => {
-          if ((failures += 1) >= 5) openUntil = world.now() + millis
-          throw error
-        })
-        failures = 0
-      }
-    },
-  })
-  t.is((await exploreModel(withBreaker(60_000), SERVING)).verdict, 'passed')
-  t.is((await exploreModel(withBreaker(Infinity), SERVING)).verdict, 'failed')
-})
-
 test("a timer's calls are in the list at any speed, and its end is a finding", async (t) => {
   for (const speed of [{}, { call: 700 }]) {
     const correct = await exploreModel(withTimer(500, 2500, true), { ...SERVING, speed })

@@ -14,6 +14,7 @@ export type Cluster = Readonly<{
   fail: () => boolean
   objects: ModelStore['objects']
   now: () => number
+  exit: () => false
 }>
 
 /** Starts the program, and returns the handler of a request. A command is started for each run. */
@@ -53,6 +54,7 @@ export const incidentOfModel = async (program: Program, options: IncidentOptions
   )
   const [store, api] = [new ModelStore({ key: 'old' }), apiOf(name)]
   const calls: SeenCall[] = []
+  const events: Array<HitEvidence['events'][number]> = []
   let [time, isDown, losesCall] = [1, false, false]
   const record = (result: string, reason = '', reasonCode = '') => {
     const own =
@@ -75,6 +77,11 @@ export const incidentOfModel = async (program: Program, options: IncidentOptions
   const cluster: Cluster = {
     objects: store.objects,
     now: () => time,
+    exit: () => {
+      events.push({ at: time, kind: 'problem', text: 'the program ended: exit 1', isUnexpected: true, isExit: true })
+      handle = () => false
+      return false
+    },
     fail: () => record('CKR_DEVICE_ERROR'),
     lookUp: () =>
       isDown
@@ -103,7 +110,7 @@ export const incidentOfModel = async (program: Program, options: IncidentOptions
     isHsmDown: async () => isDown,
     heal: async () => void (isDown = false),
     forwardClock: async () => undefined,
-    events: () => [],
+    events: () => events,
     now: cluster.now,
     signal: new AbortController().signal,
   }
@@ -127,5 +134,5 @@ export const incidentOfModel = async (program: Program, options: IncidentOptions
   ;[isDown, losesCall] = [true, isInFlight]
   await stage.call()
   void required(await observer.afterLoad())
-  return observer.evaluate({ scenario, calls, spans, events: [] }).incident
+  return observer.evaluate({ scenario, calls, spans, events }).incident
 }

@@ -18,6 +18,8 @@ export type World = Pick<ModelStore, 'objects' | 'keys'> &
      */
     call: <A>(name: string, effect: () => A, timeout?: number, role?: number) => Promise<A>
     now: () => number
+    /** Ends the process with a result code. */
+    exit: (code: string) => void
     /** Returns the time at which a new session of a role expires. */
     newSession: () => number
     /** Returns the function that closes the session. */
@@ -56,7 +58,7 @@ type Rule = {
 /** Milliseconds for a call, for the start of the program with this number, and for the start of a second copy. */
 export type Speed = Readonly<{ call?: number; start?: (number: number) => number; copy?: number }>
 
-type Process = { isAlive: boolean; resumed?: Promise<void> }
+type Process = { isAlive: boolean; resumed?: Promise<void>; end?: (result: Result) => void }
 
 const NEVER = new Promise<never>(() => undefined)
 
@@ -155,6 +157,11 @@ export class ModelLab implements Lab {
       keys: this.store.keys,
       call: (name, effect, timeout, role) => this.call(name, effect, process, timeout, role),
       now: this.now,
+      exit: (code) => {
+        process.isAlive = false
+        this.handler = () => Promise.reject(new Error('refused'))
+        process.end?.({ code })
+      },
       newSession: () => {
         const short = this.rules.find(({ fault, seen }) => fault === 'short-session' && seen === 0)
         if (short === undefined) return this.time + 3_600_000
@@ -180,7 +187,7 @@ export class ModelLab implements Lab {
   private start(work: (process: Process) => Promise<unknown>, delay = 0): RunningCommand {
     const process: Process = { isAlive: true }
     let end = (_result: Result): void => undefined
-    const ended = new Promise<Result>((resolve) => (end = resolve))
+    const ended = new Promise<Result>((resolve) => (end = process.end = resolve))
     const working = delay === 0 ? work(process) : this.pause(delay).then(() => work(process))
     working.then(
       (code) => end({ code: typeof code === 'string' ? code : OK }),
@@ -277,7 +284,7 @@ export const exploreModel = (model: Model, options: Options = {}): Promise<Repor
     }
     const result = await search({
       ...settings,
-      run: (plan) => runner.run(labOf, plan, signal),
+      run: (plan, _job, { hasFullWait }) => runner.run(labOf, plan, signal, hasFullWait),
       onProgress: () => undefined,
     })
     const facts = {

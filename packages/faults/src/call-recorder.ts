@@ -62,6 +62,7 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
         atMicros: clock.wallMicros(),
         ...(isStruck && { struck: true }),
         ...(details.hasSession?.() === true && { hasSession: true }),
+        ...(details.isRetry?.() === true && { isRetry: true }),
       }
       let place = own.calls.length < RECORDED_MAX ? own.calls.push(begun) - 1 : undefined
       const setHeld = (isHeld: boolean): void => {

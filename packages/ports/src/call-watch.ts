@@ -90,6 +90,8 @@ export type CallDetails = Readonly<{
   fingerprint?: () => number
   /** Whether an AWS call is signed with the session of a role. */
   hasSession?: () => boolean
+  /** Whether an AWS SDK has marked the request as its own retry. */
+  isRetry?: () => boolean
 }>
 
 /** A request quota of AWS. `scope` is the account and Region, or the key store, that has the quota. */

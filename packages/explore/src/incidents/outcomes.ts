@@ -11,10 +11,13 @@ import {
 } from '@hsmlab/scenario/engine'
 import { changesOf, type Stretch } from '../compare/changes.ts'
 import { resourceIds } from '../compare/resource-ids.ts'
+import { isLasting } from '../search/advice.ts'
 import { causeOfCall } from '../search/cluster-causes.ts'
 import type { Ending } from '../trial/attempt.ts'
 import type { CleanBehaviour, Outcome } from '../trial/evaluate.ts'
+import { failedCallsIn, isLateExit } from '../trial/late-exit.ts'
 import { RELEASES } from '../trial/leaks.ts'
+import { FULL_WAIT_MILLIS } from '../trial/recovery.ts'
 import { retryStormIn } from '../trial/retry-storm.ts'
 import type { Interruption } from '../trial/symptom.ts'
 import { steadyStateOf } from './steady-state.ts'
@@ -83,11 +86,33 @@ export const hitRunOf = ({ runs }: Observation, { calls }: HitEvidence) => {
   return { run, calls: callsOf(run), clean: callsOf(runs.findLast(({ result }) => result.code === OK)) }
 }
 
+/** The exit of a server that served again after its restart. It is not late if the server was stuck on an error that no waiting ends. */
+export const exitOf = (
+  { interruption, runs }: Observation,
+  { events, calls }: HitEvidence,
+): Readonly<{ failedCalls: number; isLate: boolean }> | undefined => {
+  const exit = events.find(({ isExit }) => isExit === true)
+  if (exit === undefined || interruption?._tag !== 'until-restart') return undefined
+  const failed = failedCallsIn(calls.filter(({ at, struck }) => struck === true && at <= exit.at))
+  const later = runs.filter(({ from }) => from > (failed[0]?.at ?? Infinity) && from <= exit.at)
+  const failedBefore = failed.filter(({ at }) => at < (later[0]?.from ?? Infinity)).length
+  const isStuck = failed.slice(-1).some((call) => isLasting(causeOfCall(call, false)))
+  const isLate = !isStuck && isLateExit(exit.text, failed, { results: later.map(({ result }) => result), failedBefore })
+  return { failedCalls: failed.length, isLate }
+}
+
 /** Describes the service alone, so that an accepted loss cannot hide an outage. */
 const serviceOf = (observation: Observation, evidence: HitEvidence): Outcome => {
   const { limits, loadEndedAt } = observation
   const isServer = limits.server !== undefined
-  const all = failuresOf(observation, evidence)
+  const exit = exitOf(observation, evidence)
+  // An exit is no request.
+  const events = evidence.events.filter(({ isExit }) => isExit !== true || exit === undefined)
+  const all = failuresOf(observation, { ...evidence, events })
+  const outage = observation.interruption && {
+    ...observation.interruption,
+    ...(exit && { failedCallsBeforeExit: exit.failedCalls }),
+  }
   const [first] = all
   // A command that has failed runs again only to show an outage, and a lease may lock those runs out.
   const count = isServer ? all.length : Math.max(1, all.filter(({ to }) => to <= loadEndedAt).length)
@@ -95,7 +120,7 @@ const serviceOf = (observation: Observation, evidence: HitEvidence): Outcome => 
   const hit = hitRunOf(observation, evidence)
   return {
     ending: endingOfRun(isServer ? undefined : first?.result),
-    interruption: observation.interruption ?? lost,
+    interruption: exit?.isLate === true ? (lost ?? outage) : (outage ?? lost),
     storm: observation.isSerial ? retryStormIn(hit.calls, hit.clean) : undefined,
     changes: changesOf([]),
     calls: evidence.calls,
@@ -159,7 +184,11 @@ export const comparisonsOf = (
     const isSingleRun = limits.server === undefined && isSerial && before.length === 1
     const isDown = interruption?._tag === 'for-good'
     const ofServer: Ending = isDown
-      ? { _tag: 'not-serving', result: { code: NO_ANSWER, ...interruption.result } }
+      ? {
+          _tag: 'not-serving',
+          result: { code: NO_ANSWER, ...interruption.result },
+          millis: Math.max(FULL_WAIT_MILLIS, limits.server?.recovery ?? 0),
+        }
       : { _tag: 'succeeded' }
     // A check that needs a server that is down, or whose own client has stale addresses, says nothing about the data.
     const isVoid =

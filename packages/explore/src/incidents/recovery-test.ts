@@ -31,9 +31,10 @@ export const testServer = async (stage: RecoveryStage, limits: RecoveryLimits): 
   const exits = () => stage.events().filter(({ isExit }) => isExit === true)
   let knownExits = 0
   const serve = async (): Promise<Partial<Result> | undefined> => {
-    const failure = await untilServing(
+    const { failure } = await untilServing(
       { ...stage, send: stage.call, hasExited: () => exits().length > knownExits },
       { ...limits, successes: limits.successes * (stage.hasFailed() ? POOL_FACTOR : 1) },
+      true,
     )
     const exit = exits()[knownExits]
     return exit === undefined ? failure : { why: exit.text }

@@ -23,10 +23,10 @@ import { adviceFor, fixOf, isLasting } from '../search/advice.ts'
 import { causeOfCall } from '../search/cluster-causes.ts'
 import { acceptableAs, identifySymptom, INCIDENT } from '../search/ids.ts'
 import { evaluate, possibleLossesOf } from '../trial/evaluate.ts'
-import { unansweredIn, unansweredText } from '../trial/notes.ts'
+import { LATE_EXIT_TEXT, unansweredIn, unansweredText } from '../trial/notes.ts'
 import { interruptionText, RANK, type Symptom } from '../trial/symptom.ts'
 import { hitsOr, verdictOf } from '../trial/verdict.ts'
-import { comparisonsOf, failuresOf, hitRunOf, holdingsOf, isDuring, type Observation } from './outcomes.ts'
+import { comparisonsOf, exitOf, failuresOf, hitRunOf, holdingsOf, isDuring, type Observation } from './outcomes.ts'
 
 /** Decides which findings fail a command. */
 export type Gate = Readonly<{ failOn: Report['failOn']; acceptances: ReadonlyArray<Acceptance> }>
@@ -133,6 +133,7 @@ const failedResult = (
     found: [...symptoms.map(sentenceOf), ...unexplained].join(' '),
     findings: symptoms.flatMap(ownFindings),
     ...remedy,
+    ...(exitOf(observation, evidence)?.isLate === true && { notes: [`The server ${LATE_EXIT_TEXT}`] }),
   }
 }
 

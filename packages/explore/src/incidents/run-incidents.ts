@@ -18,6 +18,7 @@ import {
 } from '@hsmlab/scenario/engine'
 import { containerProblem } from '../host/container-command.ts'
 import { timersText } from '../report/text.ts'
+import { FULL_WAIT_MILLIS } from '../trial/recovery.ts'
 import { incidentsJunit } from './junit.ts'
 import { incidentsPage } from './page.ts'
 import { FILES_NOT_CHECKED } from './result.ts'
@@ -122,6 +123,10 @@ export const runIncidents = async (
   io.log(
     `Running the incidents one after the other, each ${options.docker === undefined ? 'on a new instance' : 'with a new start of the container'}.`,
   )
+  if (options.recipe.subject.request !== undefined)
+    io.log(
+      `A server that stops serving gets at least ${FULL_WAIT_MILLIS / 1000} s to recover, so such an incident takes longer.`,
+    )
   const rows = await withSetup(options, io, signal, (prepared) =>
     runAll(shipped.right, prepared, io, onIncident, signal),
   )

@@ -1,6 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ExploreStep, type FailureMode, type Phase, plainLine } from '@hsmlab/scenario/engine'
-import { apiOf, type Call, COUNT_MAX, failureModesOf, faultsByMode, seriesOf, serviceOf } from './failure-modes.ts'
+import {
+  apiOf,
+  type Call,
+  COUNT_MAX,
+  failureModesOf,
+  faultsByMode,
+  isPersistent,
+  seriesOf,
+  serviceOf,
+} from './failure-modes.ts'
 
 export type CallFault = Readonly<{ _tag: 'call'; call: Call; mode: FailureMode }>
 
@@ -43,6 +52,9 @@ export const hasMode = (plan: Plan, wanted: FailureMode): boolean =>
   callFaultsOf(plan).some(({ mode }) => mode === wanted)
 
 export const hasRace = (plan: Plan): boolean => hasMode(plan, 'race')
+
+export const allowsFailure = (plan: Plan): boolean =>
+  hasRace(plan) || plan.some((fault) => (fault._tag === 'call' ? isPersistent(fault.mode) : fault.isFatal === true))
 
 /** The phase of a server in which a fault is injected. */
 export const phaseOf = (fault: PlannedFault): Phase => (fault._tag === 'call' && fault.call.phase) || 'serving'

@@ -190,8 +190,9 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
   // A busy machine can cause a hang, and another run can cause a failure. Neither can destroy this run's resources.
   const isDisturbed = ({ repeats, example: { symptom } }: Finding): boolean =>
     !repeats && !facts.isInterrupted && (symptom.kind === 'hangs' || (isParallel && symptom.kind !== 'loses-data'))
+  const isUnconfirmed = ({ example }: Finding): boolean => example.recovery === 'not-in-short-wait'
   const named = searched.findings
-    .filter((finding) => !isDisturbed(finding))
+    .filter((finding) => !isDisturbed(finding) && !isUnconfirmed(finding))
     .map((finding) => ({ finding, ...acceptableAs(finding) }))
   const { findings: open, accepted, stale } = withAccepted(named, acceptances)
   const numberOf = new Map(
@@ -212,7 +213,8 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
   }))
   const all = [...trials].toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })).map(([, trial]) => trial)
   const notHit = missedFaultsOf(all)
-  const isDone = omitted.every(({ reason }) => reason !== 'time' && reason !== 'test')
+  const isDone =
+    omitted.every(({ reason }) => reason !== 'time' && reason !== 'test') && !searched.findings.some(isUnconfirmed)
   const isConclusive =
     isDone && (all.some(hasReached) || facts.shard !== undefined) && !notHit.some(({ isGap }) => isGap)
   const withoutFailure = isConclusive ? 'passed' : 'inconclusive'
@@ -239,6 +241,9 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
       ...waitWarnings(all),
       ...leakWarnings(all),
       ...hiddenWarnings(hidden),
+      ...searched.findings
+        .filter(isUnconfirmed)
+        .map(({ example }) => `${sentenceOf(example)} The search ended before it could wait longer.`),
       ...searched.findings
         .filter(isDisturbed)
         .map(

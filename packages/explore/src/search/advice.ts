@@ -1,3 +1,4 @@
+import { countText } from '@hsmlab/event-sourcing'
 import type { ProgramCall } from '@hsmlab/protocol/local'
 import type { Fix } from '@hsmlab/scenario/engine'
 import type { Symptom } from '../trial/symptom.ts'
@@ -106,7 +107,8 @@ const NO_TIMEOUT =
 const HANG =
   'Limit each wait and retry loop. Release locks when a call fails. If the program is only slow, raise --timeout.'
 const LOCKED_OUT = `${HANDLING.crash} If it waits for a lease that lasts longer on purpose, raise --lease.`
-const EXITS = 'Catch the error. One failed call ends the whole server, so retry it, or fail only its request.'
+const exitAdvice = (failedCalls: number): string =>
+  `Catch the error. The whole server exited${failedCalls === 0 ? '' : ` after ${countText(failedCalls, 'failed call')}`}. Fail only the affected request, and keep serving.`
 const RECONNECT =
   'Connect again after an error. Open a new session before you close the failed one, because closing the last session ends the login and the key handles. Give a pool its entry back also when a call fails.'
 const RELEASE =
@@ -128,7 +130,14 @@ const recoveryAdvice = ({ hasTimerStopped }: Symptom, calls: AdvisedCalls): stri
  * program has. It is empty if only the user's check knows what is wrong.
  */
 export const adviceFor = (symptom: Symptom, cause: Cause | ClusterCause, calls: AdvisedCalls): string => {
-  const { kind, leaked, interruption, differences: [difference] = [], isOfSecondRun = false } = symptom
+  const {
+    kind,
+    leaked,
+    interruption,
+    failedCallsBeforeExit,
+    differences: [difference] = [],
+    isOfSecondRun = false,
+  } = symptom
   if (kind === 'check-fails' && difference === undefined) return ''
   if (cause === 'race' && difference !== undefined) {
     if (difference.kind === 'S3 object') return RACED_OBJECT
@@ -144,7 +153,8 @@ export const adviceFor = (symptom: Symptom, cause: Cause | ClusterCause, calls: 
       return cause === 'stale' ? STALE_READ : SILENT
     case 'no-recovery':
       if (isOfSecondRun) return LOCKED_OUT
-      if (symptom.hasExited === true && interruption?._tag !== 'for-good') return EXITS
+      if (failedCallsBeforeExit !== undefined)
+        return exitAdvice(failedCallsBeforeExit) + (isLasting(cause) ? ` ${HANDLING[cause]}` : '')
       if (isLasting(cause)) return HANDLING[cause]
       return interruption?._tag === 'for-good' ? LOCKED_OUT : recoveryAdvice(symptom, calls)
     case 'hangs':

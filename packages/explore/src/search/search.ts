@@ -10,6 +10,10 @@
  *    shrinks each failing pair at once, by removing the faults that the failure does not need.
  * 3. It groups the failed trials into findings, and repeats an example of a finding alone, to see whether it fails again.
  *
+ * A server with an open circuit breaker looks like a broken one for a minute, and to wait that long in every failing run would be slow. The
+ * runs of steps 1 and 2 therefore wait briefly. The example of each finding is then repeated with the full wait, and that result replaces
+ * the first. If the server recovers, the next run of that finding becomes its example, because it may have another cause.
+ *
  * A job is a worker with its own instance, and runs one plan at a time. A stall is a fault that leaves a call unanswered, so its run mostly
  * waits. With several jobs, stalls therefore run beside the other plans, on extra jobs. The stalls of one service run in turn, and end once
  * the program has waited `LONG_WAIT_MILLIS` for one, because a timeout is usually a setting of that service's client.
@@ -42,12 +46,15 @@ export type SearchProgress = Readonly<{
   findings: ReadonlyArray<Readonly<{ kind: string; sentence: string }>>
 }>
 
+/** `hasFullWait`: see `recovery.ts`. */
+type RunOptions = Readonly<{ hasFullWait: boolean; cancel?: AbortSignal | undefined }>
+
 export type SearchOptions = ListOptions &
   Readonly<{
     seed: number
     jobs: number
     /** Runs one plan. No two runs with the same `job` overlap. `undefined`: the search was stopped, `cancel` was aborted, or the plan's test cannot run. */
-    run: (plan: Plan, job: number, cancel?: AbortSignal) => Promise<Trial | undefined>
+    run: (plan: Plan, job: number, options: RunOptions) => Promise<Trial | undefined>
     /** Whether another plan may start. Shrinking and confirming findings ignore the time limit. */
     hasTime: () => boolean
     /** `planned` grows when pairs are drawn. */
@@ -75,6 +82,12 @@ export const LONG_WAIT_MILLIS = 20_000
 /** Stalled runs are idle, so they run beside the jobs. */
 const STALL_JOBS_MAX = 4
 
+const FULL_WAIT: RunOptions = { hasFullWait: true }
+const UNREPEATED_OUTAGE =
+  'the server stopped serving in one run, and recovered at once when that run was repeated. It may be flaky.'
+
+const needsFullWait = ({ recovery }: Trial): boolean => recovery === 'not-in-short-wait'
+
 const range = (from: number, length: number): ReadonlyArray<number> =>
   Array.from({ length }, (_, index) => from + index)
 
@@ -85,7 +98,7 @@ const sortedByPlan = <A extends Trial>(list: Iterable<A>): ReadonlyArray<A> =>
 class Search {
   private readonly options: SearchOptions
   private readonly trials = new Map<string, Trial>()
-  private readonly failed: FailedTrial[] = []
+  private failed: FailedTrial[] = []
   private readonly omitted: Omission[] = []
   private readonly cancelStalls = new AbortController()
   /** The runs that were repeated to confirm a finding, by `keyOf`. */
@@ -100,8 +113,8 @@ class Search {
     this.options = options
   }
 
-  private async trialOf(plan: Plan, job: number, cancel?: AbortSignal): Promise<Trial | undefined> {
-    const trial = this.trials.get(keyOf(plan)) ?? (await this.options.run(plan, job, cancel))
+  private async trialOf(plan: Plan, job: number, options: RunOptions): Promise<Trial | undefined> {
+    const trial = this.trials.get(keyOf(plan)) ?? (await this.options.run(plan, job, options))
     if (trial !== undefined) this.trials.set(keyOf(plan), trial)
     return trial
   }
@@ -110,7 +123,7 @@ class Search {
   private async shrink(trial: FailedTrial, job: number): Promise<FailedTrial> {
     const { plan, symptom } = trial
     for (const index of plan.length > 1 ? [...plan.keys()].toReversed() : []) {
-      const smaller = await this.trialOf(plan.toSpliced(index, 1), job)
+      const smaller = await this.trialOf(plan.toSpliced(index, 1), job, FULL_WAIT)
       if (smaller !== undefined && hasFailed(smaller) && smaller.isReached && smaller.symptom.rank <= symptom.rank)
         return this.shrink(smaller, job)
     }
@@ -122,26 +135,68 @@ class Search {
     const { shard, selection, run } = this.options
     const error = plainErrorOf(trial)
     if (error === undefined || isInShard(shard, error) || !isSelected(selection, error)) return
-    const plain = this.borrowed.get(keyOf([error])) ?? (await run([error], job))
+    const plain = this.borrowed.get(keyOf([error])) ?? (await run([error], job, { hasFullWait: false }))
     if (plain !== undefined) this.borrowed.set(keyOf([error]), plain)
   }
 
   private async runOne(plan: Plan, job: number): Promise<Trial | undefined> {
-    const { hasTime, calls, onProgress } = this.options
-    const trial = hasTime()
-      ? await this.trialOf(plan, job, hasMode(plan, 'stall') ? this.cancelStalls.signal : undefined)
-      : undefined
+    const { hasTime } = this.options
+    const cancel = hasMode(plan, 'stall') ? this.cancelStalls.signal : undefined
+    const trial = hasTime() ? await this.trialOf(plan, job, { hasFullWait: false, cancel }) : undefined
     if (trial === undefined) return void this.omitted.push({ reason: hasTime() ? 'test' : 'time', plan })
-    if (hasFailed(trial)) {
-      this.failed.push(await this.shrink(trial, job))
-      this.found = groupsOf(this.failed, this.trials, calls).map(({ id, prefix, trials: [first] }) => ({
+    this.done += 1
+    await this.collect(trial, job)
+    return trial
+  }
+
+  /** Adds a trial to the findings, in the place of any earlier run of its plan, and reports the progress. */
+  private async collect(trial: Trial, job: number): Promise<void> {
+    const shrunk = hasFailed(trial) ? [await this.shrink(trial, job)] : []
+    const [key, before] = [keyOf(trial.plan), this.failed.length]
+    this.failed = [...this.failed.filter(({ plan }) => keyOf(plan) !== key), ...shrunk]
+    if (hasFailed(trial) || this.failed.length < before) {
+      this.found = groupsOf(this.failed, this.trials, this.options.calls).map(({ id, prefix, trials: [first] }) => ({
         kind: first.symptom.lead === undefined ? prefix : id,
         sentence: sentenceOf(first),
       }))
-      await this.borrowPlainError(trial, job)
     }
-    onProgress({ done: (this.done += 1), planned: this.planned, findings: this.found })
-    return trial
+    if (hasFailed(trial)) await this.borrowPlainError(trial, job)
+    this.options.onProgress({ done: this.done, planned: this.planned, findings: this.found })
+  }
+
+  private groups(): ReadonlyArray<Group> {
+    return groupsOf(sortedByPlan(this.failed), new Map([...this.borrowed, ...this.trials]), this.options.calls)
+  }
+
+  private async repeatWithFullWait({ plan, symptom }: FailedTrial, job: number): Promise<void> {
+    const again = await this.options.run(plan, job, FULL_WAIT)
+    if (again === undefined) return
+    const notes = [
+      ...(again.notes ?? []),
+      ...(again.recovery === undefined && again.failure === undefined ? [UNREPEATED_OUTAGE] : []),
+    ]
+    this.trials.set(keyOf(plan), { ...again, notes })
+    if (this.options.jobs === 1 && again.symptom?.kind === symptom.kind) this.repeated.set(keyOf(plan), again)
+    await this.collect(again, job)
+  }
+
+  /** These runs mostly wait, so they use all jobs. After a server has recovered in one run of a finding, its other runs start together. */
+  private async giveFullWaits(): Promise<void> {
+    const tried = new Set<string>()
+    for (let count = 1; ; count = this.options.jobs) {
+      const due = this.groups()
+        .filter(({ trials: [first] }) => needsFullWait(first))
+        .flatMap(({ trials }) => trials.filter(needsFullWait).slice(0, count))
+      if (due.every(({ plan }) => tried.has(keyOf(plan)))) return
+      const work = async (job: number): Promise<void> => {
+        for (const trial of due) {
+          if (tried.has(keyOf(trial.plan))) continue
+          tried.add(keyOf(trial.plan))
+          await this.repeatWithFullWait(trial, job)
+        }
+      }
+      await Promise.all(range(FIRST_JOB, this.options.jobs).map(work))
+    }
   }
 
   /** Each job takes the next series, and runs its plans in turn, until one of them has waited long for a stalled call. */
@@ -183,6 +238,8 @@ class Search {
   /** Repeats runs of a group one at a time, so that runs which share a file or a port cannot disturb each other. */
   private async confirm(group: Group, earlier: ReadonlyArray<Finding>): Promise<Finding> {
     const [first] = group.trials
+    // The search was stopped before the full wait.
+    if (needsFullWait(first)) return { ...group, example: first, repeats: false }
     // A finding is not repeated if an earlier one has confirmed the same symptom, unless it concerns resources or the user's check.
     const isKnownByKindAlone = first.symptom.rank > RANK.silentFailure && first.symptom.lead === undefined
     if (isKnownByKindAlone && earlier.some(({ prefix, repeats }) => prefix === group.prefix && repeats))
@@ -190,11 +247,13 @@ class Search {
     // A long wait for a stalled call is its own evidence, and would take as long again.
     if ((first.waited ?? 0) >= LONG_WAIT_MILLIS) return { ...group, example: first, repeats: true }
     for (const example of group.trials.slice(0, CONFIRMATIONS_MAX)) {
-      const again = this.repeated.get(keyOf(example.plan)) ?? (await this.options.run(example.plan, FIRST_JOB))
+      const hasFullWait = example.recovery !== 'not-in-full-wait'
+      const again =
+        this.repeated.get(keyOf(example.plan)) ?? (await this.options.run(example.plan, FIRST_JOB, { hasFullWait }))
       this.repeated.set(keyOf(example.plan), again)
       if (again === undefined) break
       if (hasFailed(again) && again.symptom.kind === example.symptom.kind && again.isReached)
-        return { ...group, example, repeats: true }
+        return { ...group, example: needsFullWait(example) ? again : example, repeats: true }
     }
     return { ...group, example: first, repeats: false }
   }
@@ -208,6 +267,7 @@ class Search {
       )
     const runOthers = async (): Promise<void> => {
       await runEach(plans.filter((plan) => !hasMode(plan, 'stall')))
+      await this.giveFullWaits()
       if (hasPairs(selection)) await runEach(this.drawPairs())
       // The search can no longer pass, so the running stalls are not worth waiting for.
       if (this.omitted.some(({ reason }) => reason === 'time')) this.cancelStalls.abort()
@@ -221,13 +281,9 @@ class Search {
   }
 
   private async confirmAll(): Promise<ReadonlyArray<Finding>> {
+    await this.giveFullWaits()
     const findings: Finding[] = []
-    for (const group of groupsOf(
-      sortedByPlan(this.failed),
-      new Map([...this.borrowed, ...this.trials]),
-      this.options.calls,
-    ))
-      findings.push(await this.confirm(group, findings))
+    for (const group of this.groups()) findings.push(await this.confirm(group, findings))
     return findings
   }
 

@@ -42,7 +42,9 @@ export const hiddenWarnings = (
 export const noteSentences = (trials: ReadonlyArray<Trial>): ReadonlyArray<string> =>
   [
     ...groupedBy(
-      trials.filter(({ _tag, note }) => _tag === 'survived' && note !== undefined),
-      ({ note = '' }) => note,
+      trials.flatMap(({ _tag, plan, notes = [] }) =>
+        _tag === 'survived' ? notes.map((note) => ({ plan, note })) : [],
+      ),
+      ({ note }) => note,
     ).values(),
   ].flatMap((alike) => alike.slice(0, 1).map(({ plan, note }) => `${conditionText(plan)}, ${note}`))

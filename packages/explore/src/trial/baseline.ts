@@ -39,8 +39,6 @@ export type Baseline = Readonly<{
 
 /** Longer than 60 s, the default read timeout of boto3 and the AWS CLI. */
 const STALL_MILLIS = 65_000
-/** Longer than 60 s, for which the circuit breakers of Resilience4j and pybreaker stay open by default. */
-const BREAKER_MILLIS = 65_000
 /** A check may wait for a result that does not exist yet in the starting state. */
 export const START_CHECK_MILLIS = 60_000
 /** The number of requests in a row that show a server's recovery. A command takes longer than a URL. */
@@ -53,7 +51,7 @@ const QUIET = { millis: 1000, factor: 3 }
 export const timeoutAfter = (cleanMillis: number): number => Math.min(3600, Math.ceil(10 + cleanMillis / 200)) * 1000
 
 export const limitsOf = (
-  { request, test, stall = STALL_MILLIS, watch = WATCH_MILLIS, timeout: chosen }: Omit<Subject, 'command'>,
+  { request, test, stall = STALL_MILLIS, watch = WATCH_MILLIS }: Omit<Subject, 'command'>,
   timeout: number,
   cleanMillis = 0,
 ): Baseline['limits'] => ({
@@ -61,7 +59,6 @@ export const limitsOf = (
   stall,
   watch,
   idleNames: [],
-  breaker: chosen ?? BREAKER_MILLIS,
   isTest: test !== undefined,
   waiting: { quiet: QUIET.millis + QUIET.factor * cleanMillis, calls: [] },
   server: request && { recovery: timeout, successes: SUCCESSES[request.url === undefined ? 'command' : 'url'] },

@@ -16,6 +16,7 @@
  * `Expectation` holds what the plan excuses. A persistent fault allows a clean failure. A race, in which a second copy of the program runs,
  * allows that too, and also the changes of two runs. A program that the plan kills is evaluated only by its second run, which has no
  * faults. A clean failure of a second run is "no recovery", unless the work is finished and the program also refuses a second clean run.
+ * A server that exits late in an outage is excused if its second run serves.
  */
 
 import { invariant } from '@hsmlab/event-sourcing'
@@ -24,14 +25,15 @@ import type { Changes } from '../compare/changes.ts'
 import { type Difference, extrasOf, undoneWorkOf } from '../compare/differences.ts'
 import { lossesOf, type Reference } from '../compare/losses.ts'
 import { underDisabledKeys, unreadableOf } from '../compare/stranded.ts'
-import { isPersistent, isRemoval } from '../plan/failure-modes.ts'
-import { callFaultsOf, hasRace, type Plan } from '../plan/plan.ts'
+import { isRemoval } from '../plan/failure-modes.ts'
+import { allowsFailure, callFaultsOf, hasRace, type Plan } from '../plan/plan.ts'
 import type { Attempt, ServerFacts } from './attempt.ts'
 import type { Baseline } from './baseline.ts'
 import { leakOf } from './leaks.ts'
 import {
   endingText,
   hasCrashed,
+  hasExitedLate,
   type Interruption,
   interruptionText,
   listing,
@@ -54,14 +56,12 @@ export type TrialOutcomes = Readonly<{ plan: Plan; first: Outcome; second: Outco
 
 const failsCheck = ({ check }: Outcome): boolean => check !== undefined && check.code !== OK
 
-export const allowsFailure = (plan: Plan): boolean =>
-  hasRace(plan) || plan.some((fault) => (fault._tag === 'call' ? isPersistent(fault.mode) : fault.isFatal === true))
-
 /** What an outcome is compared with, and what it may do without a finding. `plan`: the faults under which it came about. */
 type Expectation = Readonly<{
   plan: Plan
   clean: ReadonlyArray<Changes>
   mayFail: boolean
+  mayExit?: boolean
   mayLeaveMore: boolean
   mayFailCheck: boolean
 }>
@@ -135,18 +135,19 @@ const interrupted = (interruption: Interruption, { server }: CleanBehaviour['lim
   return {
     text: `${who} ${interruptionText(interruption)}${result.code === undefined ? '' : ` (${result.code})`}`,
     reason: result.why,
-    hasExited: _tag === 'until-restart' && result.code === undefined,
+    failedCallsBeforeExit: interruption.failedCallsBeforeExit,
     interruption,
   }
 }
 
-const noRecovery: Detector = ({ ending, storm, interruption, hasTimerStopped }, _expected, { limits }) => {
+const noRecovery: Detector = ({ ending, storm, interruption, hasTimerStopped }, { mayExit = false }, { limits }) => {
   if (interruption !== undefined && interruption._tag !== 'lost')
     return { kind: 'no-recovery', rank: RANK.noRecovery, ...interrupted(interruption, limits) }
   const ended = { rank: RANK.noRecovery, text: endingText(ending, limits), reason: reasonOf(ending) } as const
-  if (ending._tag !== 'not-serving' && hasCrashed(ending)) return { kind: 'crashes', ...ended }
-  if (['exited', 'not-serving'].includes(ending._tag))
-    return { kind: 'no-recovery', ...ended, hasTimerStopped, hasExited: ending._tag === 'exited' }
+  if (ending._tag === 'not-serving') return { kind: 'no-recovery', ...ended, hasTimerStopped }
+  if (hasCrashed(ending) && !mayExit) return { kind: 'crashes', ...ended }
+  if (ending._tag === 'exited' && !mayExit)
+    return { kind: 'no-recovery', ...ended, failedCallsBeforeExit: ending.failedCalls }
   if (storm !== undefined) {
     const text = `the program calls ${storm.name} at least ${storm.attempts} times without a pause`
     return { kind: 'retry-storm', rank: RANK.noRecovery, text }
@@ -230,12 +231,13 @@ export const evaluate = ({ plan, first, second }: TrialOutcomes, baseline: Clean
   const mayLeaveMore = callFaultsOf(plan).some(
     ({ mode, call }) => mode === 'unavailable' || (mode === 'persistent' && isRemoval(call)),
   )
-  const expected = { ...expectationOfFirst(plan, baseline), plan, mayFail: allowsFailure(plan), mayLeaveMore }
+  const mayExit = hasExitedLate(first.ending) && second?.ending._tag === 'succeeded'
+  const expected = { ...expectationOfFirst(plan, baseline), plan, mayFail: allowsFailure(plan), mayExit, mayLeaveMore }
   const symptom = first.ending._tag === 'killed' ? undefined : symptomOf(first, expected, baseline)
   // A server that loses its sessions during the start-up has the same bug as one that loses them later.
   const losesSessionState = callFaultsOf(plan).some(({ mode }) => ['sessions', 'login', 'handles'].includes(mode))
   if (symptom?.kind === 'hangs' && first.ending._tag === 'not-ready' && losesSessionState)
     return { ...symptom, kind: 'no-recovery' }
-  // The second run takes precedence, because it happens only after a kill or a clean failure.
+  // The second run takes precedence, because it happens only after a kill, a late exit or a clean failure.
   return (second && secondRunSymptom(second, baseline)) ?? symptom
 }

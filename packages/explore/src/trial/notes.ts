@@ -3,13 +3,11 @@
 import { countText } from '@hsmlab/event-sourcing'
 import type { ProgramCall } from '@hsmlab/protocol/local'
 import { countsBy } from '../compare/changes.ts'
-import { callFaultsOf, type Plan } from '../plan/plan.ts'
+import { type CallFault, callFaultsOf, type Plan } from '../plan/plan.ts'
 import type { Baseline } from './baseline.ts'
 import type { Outcome } from './evaluate.ts'
-import { endingText } from './symptom.ts'
-
-/** The end of a process does the work of these calls. */
-const CLEANS_UP = /^C_(?:Close|Logout|Finalize|DestroyObject|FindObjectsFinal)/
+import { CLEANS_UP } from './late-exit.ts'
+import { endingText, hasExitedLate } from './symptom.ts'
 
 const hasFailed = ({ struck, result }: ProgramCall): boolean => struck === true && result !== 'OK'
 
@@ -30,25 +28,55 @@ export const unansweredIn = (
 export const unansweredText = (success: string, name: string): string =>
   `${success}, although a call of ${name} never succeeded. Check what it used in the place of that result, and let a --check verify it.`
 
-const serverNote = (
-  name: string,
-  { outage, calls, hasTimerStopped }: Outcome,
-  { watch }: Baseline['limits'],
+/** Follows the subject `the server`. */
+export const LATE_EXIT_TEXT =
+  'exits after repeated failures, and serves when it is started again. Check that a supervisor restarts it in production.'
+
+/** The program may have found out that a call without an answer took effect. */
+const withholdsResult = ({ mode }: CallFault): boolean => !['lost-answer', 'stale', 'race'].includes(mode)
+
+/** Describes the requests that have succeeded without any result of the call, if there are some. */
+const successWithout = (
+  { call: { name, phase, isTimed } }: CallFault,
+  { outage, allCalls = [] }: Outcome,
+  { idleNames }: Baseline['limits'],
 ): string | undefined => {
-  if (hasTimerStopped === true)
-    return `the server does not call ${name} again within ${watch / 1000} s, although a clean run calls it in the background. Check that its thread or timer survives an error.`
-  if (outage?.isCutShort === true)
-    return `the server is so slow that the outage lasted for only ${countText(outage.sent, 'request')}. To see whether a larger pool drains, raise --watch to some minutes.`
-  const isIgnored = outage?.failed === 0 && calls.filter(hasFailed).length >= outage.sent && !CLEANS_UP.test(name)
-  return isIgnored ? unansweredText('every request succeeds', name) : undefined
+  const own = allCalls.filter((call) => call.name === name)
+  if (CLEANS_UP.test(name) || !own.some(hasFailed)) return undefined
+  if (phase === 'start-up') return own.every(hasFailed) ? 'the server answers requests' : undefined
+  if (outage === undefined || outage.failed === outage.sent) return undefined
+  // Requests do not depend at once on a background call, or on one that renews a cache.
+  const [isIdle, isRare] = [idleNames.includes(name), isTimed === true]
+  if (outage.failed === 0) return isIdle && isRare ? undefined : 'every request succeeds'
+  return isIdle || isRare ? undefined : 'some requests succeed'
 }
 
-/** The end of a sentence that begins with the faults of `plan`. */
-export const noteOf = (plan: Plan, outcome: Outcome, { calls, limits }: Baseline): string | undefined => {
+const serverNotes = (fault: CallFault, outcome: Outcome, limits: Baseline['limits']): ReadonlyArray<string> => {
+  const [{ name }, { outage, hasTimerStopped }] = [fault.call, outcome]
+  const success = withholdsResult(fault) ? successWithout(fault, outcome, limits) : undefined
+  return [
+    success === undefined ? [] : unansweredText(success, name),
+    hasTimerStopped === true
+      ? `the server does not call ${name} again within ${limits.watch / 1000} s, although a clean run calls it in the background. Check that its thread or timer survives an error.`
+      : [],
+    outage?.isCutShort === true
+      ? `the server is so slow that the outage lasted for only ${countText(outage.sent, 'request')}. To see whether a larger pool drains, raise --watch to some minutes.`
+      : [],
+  ].flat()
+}
+
+const callNotes = (plan: Plan, outcome: Outcome, { calls, limits }: Baseline): ReadonlyArray<string> => {
   const [fault] = callFaultsOf(plan)
-  if (fault === undefined || plan.length > 1 || outcome.ending._tag !== 'succeeded') return undefined
-  if (limits.server !== undefined) return serverNote(fault.call.name, outcome, limits)
-  // The program may have found out that a call without an answer took effect.
-  const name = ['lost-answer', 'stale', 'race'].includes(fault.mode) ? undefined : unansweredIn(outcome.calls, calls)
-  return name && unansweredText(endingText(outcome.ending, limits), name)
+  if (fault === undefined || plan.length > 1) return []
+  if (limits.server !== undefined) return serverNotes(fault, outcome, limits)
+  const name = withholdsResult(fault) ? unansweredIn(outcome.calls, calls) : undefined
+  return name === undefined ? [] : [unansweredText(endingText(outcome.ending, limits), name)]
+}
+
+/** The ends of sentences that begin with the faults of `plan`. They apply only if the trial has no finding. */
+export const notesOf = (plan: Plan, outcome: Outcome, baseline: Baseline): ReadonlyArray<string> => {
+  if (hasExitedLate(outcome.ending)) return [`the server ${LATE_EXIT_TEXT}`]
+  if (outcome.ending._tag !== 'succeeded') return []
+  const slow = `the server needs more than ${(baseline.limits.server?.recovery ?? 0) / 1000} s to serve again. Check that it waits on purpose, as a circuit breaker does.`
+  return [...callNotes(plan, outcome, baseline), ...(outcome.recovery === 'slow' ? [slow] : [])]
 }

@@ -7,7 +7,12 @@ import { type RunTrial, type Trial, trialRunner } from './trial.ts'
 /** Runs the plans of a search. */
 export interface PlanRunner {
   /** `labOf` creates a lab for the whole program, or for one of its tests. `undefined`: the test is left out. Rejects with `LabFailure`. */
-  readonly run: (labOf: (subject: Subject) => Lab, plan: Plan, signal: AbortSignal) => Promise<Trial | undefined>
+  readonly run: (
+    labOf: (subject: Subject) => Lab,
+    plan: Plan,
+    signal: AbortSignal,
+    hasFullWait: boolean,
+  ) => Promise<Trial | undefined>
   /** The tests that could not be searched, with the reason. */
   readonly leftOut: ReadonlyMap<string, string>
 }
@@ -28,13 +33,13 @@ export const planRunner = (subject: Subject, baseline: Baseline, stop: AbortSign
   }
   return {
     leftOut,
-    run: async (labOf, plan, signal) => {
+    run: async (labOf, plan, signal, hasFullWait) => {
       const test = testOf(plan)
-      if (test === undefined || test === subject.test) return ofProgram(labOf(subject), plan, signal)
+      if (test === undefined || test === subject.test) return ofProgram(labOf(subject), plan, signal, hasFullWait)
       const own = { ...subject, test }
       const measured = ofTests.get(test) ?? measure(labOf(own), own, test)
       ofTests.set(test, measured)
-      return (await measured)?.(labOf(own), plan, signal)
+      return (await measured)?.(labOf(own), plan, signal, hasFullWait)
     },
   }
 }

@@ -32,7 +32,7 @@ export type Rank = keyof typeof RANKS
 export const RANK = { dataLoss: 1, silentFailure: 2, noRecovery: 3, leftovers: 4, cleanFailure: 5 } as const
 
 /** How an incident interrupted a program's service. `result`: one of the failures. A failed start or an exit has no code. */
-export type Interruption = Readonly<{ result: Partial<Result> }> &
+export type Interruption = Readonly<{ result: Partial<Result>; failedCallsBeforeExit?: number }> &
   (
     | Readonly<{ _tag: 'lost'; count: number; unit: 'request' | 'run' | 'start' }>
     /** `for-good`: a restart did not help either, or was not possible. */
@@ -69,8 +69,8 @@ export type Symptom = Readonly<{
   checkOutput?: ReadonlyArray<string>
   leaked?: Leak['what']
   interruption?: Interruption
-  /** A server has exited by itself. */
-  hasExited?: boolean
+  /** Present if a server has exited by itself. */
+  failedCallsBeforeExit?: number | undefined
   hasTimerStopped?: boolean | undefined
   /** The symptom appeared when the program was run again, without faults. */
   isOfSecondRun?: boolean
@@ -92,6 +92,8 @@ export const listing = (
 const CRASH = /^(?:SIG\w+|exit 13[24569])$/
 
 export const hasCrashed = (ending: Ending): boolean => 'result' in ending && CRASH.test(ending.result.code)
+
+export const hasExitedLate = (ending: Ending): boolean => ending._tag === 'exited' && ending.isLate
 
 /** The line that best explains a failure. The log of hsmlab's own library is not the program's output. */
 export const reasonOf = (ending: Ending): string | undefined =>
@@ -121,6 +123,6 @@ export const endingText = (ending: Ending, { timeout, stall, server, isTest }: B
     case 'not-ready':
       return `the server does not become ready: ${ending.why}`
     case 'not-serving':
-      return `the server does not serve reliably within ${(server?.recovery ?? 0) / 1000} s after the fault (${code})`
+      return `the server does not serve reliably within ${ending.millis / 1000} s after the fault (${code})`
   }
 }

@@ -6,7 +6,8 @@
  *
  * 1. The lab, a private instance, returns to the starting state, and the program runs under the plan. One such start is an attempt.
  * 2. The program runs again without faults, on the state that it left, if it was killed, or if it failed without damage and either changed
- *    something or was allowed to fail. A test suite expects a fresh state, so it never runs again.
+ *    something or was allowed to fail. So does a server that exited late in an outage. A test suite expects a fresh state, so it never runs
+ *    again.
  * 3. If the second attempt does not do its work, the first may have left a lease (a lock that expires). `lease.ts` waits and retries. If a
  *    retry is no longer locked out, it replaces the second attempt.
  * 4. `evaluate` compares the attempts with the baseline, which describes the clean runs without faults. It returns the worst symptom, if
@@ -23,16 +24,16 @@
 import { LONG_TIMEOUT_MILLIS, type Subject } from '@hsmlab/scenario/engine'
 import { hasChanged, nameKey } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'
-import type { Plan } from '../plan/plan.ts'
+import { allowsFailure, type Plan } from '../plan/plan.ts'
 import { type Attempt, attempt } from './attempt.ts'
 import { type Baseline, cleanRun, FLAKY_HINT, limitsOf, timeoutAfter } from './baseline.ts'
-import { allowsFailure, evaluate, type Outcome, possibleLossesOf, type TrialOutcomes } from './evaluate.ts'
+import { evaluate, type Outcome, possibleLossesOf, type TrialOutcomes } from './evaluate.ts'
 import { hitsOf } from './hits.ts'
 import type { Lab } from './lab.ts'
 import { type Leak, leakOf } from './leaks.ts'
 import { leaseWaiter, type OutlastLease } from './lease.ts'
-import { noteOf } from './notes.ts'
-import { RANK, type Symptom } from './symptom.ts'
+import { notesOf } from './notes.ts'
+import { hasExitedLate, RANK, type Symptom } from './symptom.ts'
 import { type Verdict, verdictOf } from './verdict.ts'
 
 /** The evaluated run of one plan. */
@@ -45,13 +46,14 @@ export type Trial = Verdict &
     /** How many milliseconds the program waited for a stalled call. */
     waited: number | undefined
     leak?: Leak | undefined
-    note?: string | undefined
+    notes?: ReadonlyArray<string>
+    recovery?: Attempt['recovery']
     calls: ReadonlyArray<RecordedCall>
     output: ReadonlyArray<string>
   }>
 
-/** Runs one plan on a new instance. Rejects with `LabFailure`. */
-export type RunTrial = (lab: Lab, plan: Plan, signal: AbortSignal) => Promise<Trial>
+/** Runs one plan on a new instance. `hasFullWait`: see `recovery.ts`. Rejects with `LabFailure`. */
+export type RunTrial = (lab: Lab, plan: Plan, signal: AbortSignal, hasFullWait: boolean) => Promise<Trial>
 
 /** Limits the clean runs that are added to the baseline. */
 const RECHECKS_MAX = 5
@@ -80,15 +82,17 @@ const runAttempts = async (
   const first = await attempt(lab, { ...options, plan })
   const firstOnly = { plan, first, second: undefined }
   const { ending, changes } = first
-  const isHarmless =
-    ending._tag === 'failed' && (evaluate(firstOnly, baseline)?.rank ?? RANK.cleanFailure) === RANK.cleanFailure
+  const rank = (): number => evaluate(firstOnly, baseline)?.rank ?? RANK.cleanFailure
+  const isHarmless = hasExitedLate(ending)
+    ? rank() >= RANK.noRecovery
+    : ending._tag === 'failed' && rank() === RANK.cleanFailure
   const isRunAgain = ending._tag === 'killed' || (isHarmless && (allowsFailure(plan) || hasChanged(changes)))
   if (!isRunAgain || baseline.twice === undefined) return firstOnly
 
   let latest: TrialOutcomes = firstOnly
   let previous: Outcome | undefined
   const runAgain = async (): Promise<string | undefined> => {
-    const second = await attempt(lab, { ...options, plan: [] })
+    const second = await attempt(lab, { ...options, plan: [], hasFullWait: false })
     latest = { plan, first, second: withoutNotesOf(previous, first, second, baseline) }
     previous = second
     const symptom = evaluate(latest, baseline)
@@ -108,10 +112,11 @@ const trialOf = (attempts: TrialOutcomes, baseline: Baseline, output: Trial['out
   return {
     ...verdictOf(evaluate(attempts, baseline), hitsOf(plan, first, baseline), second ?? first, hasRecovered),
     plan,
-    failure: ending._tag === 'failed' ? ending.result.code : undefined,
+    failure: ending._tag === 'failed' || ending._tag === 'exited' ? ending.result.code : undefined,
     possibleLosses: possibleLossesOf(attempts, baseline),
     waited,
-    note: noteOf(plan, first, baseline),
+    notes: notesOf(plan, first, baseline),
+    recovery: first.recovery,
     leak: leakOf(plan, first, baseline),
     calls,
     output,
@@ -158,8 +163,8 @@ export const trialRunner = (subject: Subject, measured: Baseline, cleanLab?: Lab
     return trialOf(attempts, baseline, trial.output)
   }
 
-  return async (lab, plan, signal) => {
-    const { limits, millis: before } = baseline
+  return async (lab, plan, signal, hasFullWait) => {
+    const [limits, before] = [{ ...baseline.limits, hasFullWait }, baseline.millis]
     const trial = await runOnce(lab, plan, signal, limits)
     // A run in the foreground has no time limit, and its user decides whether to repeat it.
     if (plan.length > 1 || limits.timeout === Infinity) return trial
@@ -169,7 +174,7 @@ export const trialRunner = (subject: Subject, measured: Baseline, cleanLab?: Lab
     const { millis } = await runClean(lab, signal)
     if (millis < SLOWER_FACTOR * before) return trial
     const { timeout, server } = limitsOf(subject, timeoutAfter(millis))
-    baseline = { ...baseline, millis, limits: { ...limits, timeout, server } }
-    return runOnce(lab, plan, signal, baseline.limits)
+    baseline = { ...baseline, millis, limits: { ...baseline.limits, timeout, server } }
+    return runOnce(lab, plan, signal, { ...baseline.limits, hasFullWait })
   }
 }

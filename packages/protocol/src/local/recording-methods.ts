@@ -38,6 +38,8 @@ export const ProgramCall = struct(
     held: t.boolean,
     /** True for an AWS call that is signed with the session of a role. */
     hasSession: t.boolean,
+    /** True if an AWS SDK has marked the request as its own retry. */
+    isRetry: t.boolean,
     /** `bucket/key` of an S3 call on one object. For a copy, this is the destination. */
     object: t.string,
     /** The `fingerprintOf` the input of a call that decrypts or unwraps. */

@@ -44,7 +44,11 @@ export const searchProgress = (stream: HsmlabIo['errors'], lineMillis = LINE_MIL
   const bar = progressBar(stream, 'Exploring')
   return {
     show: ({ done, planned, findings }) =>
-      bar.show(done, planned, `${done}/${planned} plans, findings: ${findings.length}`),
+      bar.show(
+        done,
+        planned,
+        `${done}/${planned} plans, findings: ${findings.length}${done === planned ? ', confirming' : ''}`,
+      ),
     stop: bar.stop,
   }
 }

@@ -68,7 +68,7 @@ const addProgramOptions = (command: Command): Command =>
     .option('--scenario <FILE>', 'take the setup, deployment, program, request and check from this scenario')
     .option(
       '--timeout <TIME>',
-      'a run or recovery that takes longer counts as a hang [10s plus 5 times the clean run]',
+      'a run that takes longer counts as a hang; a server gets at least 65s to recover [10s plus 5 times the clean run]',
       time,
     )
     .option('--stall <TIME>', 'report a missing timeout if the program waits this long for one response [65s]', time)

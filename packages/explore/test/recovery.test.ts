@@ -1,0 +1,139 @@
+import test from 'ava'
+import { isLateExit } from '../src/trial/late-exit.ts'
+import { exploreModel, type Model, type World } from './model-lab.ts'
+import { retrying, STYLE } from './model-programs.ts'
+
+const only = (...names: string[]) => ({ selection: { only: names, skip: [] } })
+
+const signer = (world: World, attempts: number) => () =>
+  retrying(world, { ...STYLE, attempts })(() => world.call('kms:Sign', () => true, 1000))
+
+/** `onFailure` gets the number of failed requests in a row, and returns for how many milliseconds the server refuses requests. */
+const serverThat = (attempts: number, onFailure: (failures: number, world: World) => number | void): Model => ({
+  objects: {},
+  server: async (world) => {
+    if (world.objects.has('/lock')) throw new Error('locked')
+    let [failures, openUntil] = [0, 0]
+    return async () => {
+      if (world.now() < openUntil) throw new Error('503')
+      await signer(world, attempts)().catch((error: unknown) => {
+        openUntil = world.now() + (onFailure((failures += 1), world) ?? 0)
+        throw error
+      })
+      failures = 0
+    }
+  },
+})
+
+const breaker = (attempts: number, threshold: number, millis: number) =>
+  serverThat(attempts, (failures) => (failures >= threshold ? millis : 0))
+const exiting = (attempts: number, limit: number, code = 'exit 1') =>
+  serverThat(attempts, (failures, { exit }) => (failures === limit ? exit(code) : 0))
+
+test('a circuit breaker passes with any threshold and number of retries, unless it never closes', async (t) => {
+  for (const attempts of [1, 3]) {
+    for (const threshold of [1, 2, 20]) {
+      const correct = await exploreModel(breaker(attempts, threshold, 60_000))
+      t.like(correct, { verdict: 'passed', warnings: [] })
+      t.regex(correct.notes.join('\n'), /^.*needs more than 11 s to serve again.*$/)
+      const { findings } = await exploreModel(breaker(attempts, threshold, Infinity))
+      t.like(findings[0], { symptom: 'no-recovery', repeats: true })
+      for (const { sentence } of findings) t.regex(sentence, /within 65 s/)
+    }
+  }
+})
+
+test('a finding costs one full wait, however many runs show it', async (t) => {
+  const { findings, virtualMillis } = await exploreModel(breaker(1, 1, Infinity), only('error', 'throttled'))
+  t.like(findings, [{ plans: 4 }, undefined])
+  // The rest is four short waits and the clean runs.
+  t.true(virtualMillis < 2 * 65_000, `${virtualMillis}`)
+})
+
+test('a breaker that closes does not hide a bug with the same id', async (t) => {
+  const model: Model = {
+    objects: {},
+    server: async (world) => {
+      let [requests, openUntil] = [0, 0]
+      return async () => {
+        if (world.now() < openUntil) throw new Error('503')
+        requests += 1
+        await signer(world, 1)().catch(() => (openUntil = requests === 1 ? world.now() + 30_000 : Infinity))
+      }
+    },
+  }
+  t.regex((await exploreModel(model, only('error'))).findings[0]?.sentence ?? '', /kms:Sign #2 .* within 65 s/)
+})
+
+test('a server that waits out a breaker during its start-up passes, unless it never starts', async (t) => {
+  const waiting = (millis: number): Model => ({
+    objects: {},
+    server: async (world) => {
+      const sign = signer(world, 1)
+      await sign().catch(() => world.sleep(millis).then(sign))
+      return sign
+    },
+  })
+  t.is((await exploreModel(waiting(60_000), only('start-up', 'persistent'))).verdict, 'passed')
+  t.like((await exploreModel(waiting(1e9), only('start-up', 'persistent'))).findings, [{ symptom: 'hangs' }])
+})
+
+test('an outage that does not repeat gets a note', async (t) => {
+  let outages = 0
+  const model = serverThat(1, () => ((outages += 1) === 1 ? Infinity : 0))
+  t.regex((await exploreModel(model, only('error'))).notes.join(), /It may be flaky/)
+})
+
+test('a server that exits late in an outage is started again, and gets a note', async (t) => {
+  for (const model of [exiting(1, 2), exiting(3, 5), exiting(3, 30, 'SIGTERM')]) {
+    for (const speed of [{}, { call: 300 }]) {
+      const { verdict, notes, allowedFailures } = await exploreModel(model, { speed })
+      t.is(verdict, 'passed')
+      t.regex(notes.join(), /serves when it is started again/)
+      t.like(allowedFailures, [{ checks: ['resources', 'recovery'] }])
+    }
+  }
+})
+
+test('an exit at the first failed request is a finding whose advice has the number of failed calls', async (t) => {
+  t.regex((await exploreModel(exiting(1, 1))).findings[0]?.cure ?? '', /after 1 failed call\./)
+  t.regex((await exploreModel(exiting(3, 1))).findings[0]?.cure ?? '', /after 3 failed calls\./)
+})
+
+test('a late exit is a finding if it is a crash, or if the server cannot start again', async (t) => {
+  t.like((await exploreModel(exiting(1, 5, 'SIGSEGV'))).findings, [{ symptom: 'crashes' }])
+  const leavesLock = serverThat(1, (failures, { objects, exit }) => {
+    if (failures < 5) return
+    objects.set('/lock', 'held')
+    exit('exit 1')
+  })
+  t.like((await exploreModel(leavesLock)).findings, [{ prefix: 'no-recovery/second-run' }])
+})
+
+test("the SDK's retries of a background call count as one failure", (t) => {
+  const call = { name: 'kms:Sign', result: 'KMSInternalException', struck: true }
+  const later = { results: [{ code: 'HTTP 503' }], failedBefore: 1 }
+  t.false(isLateExit('exit 1', [call, { ...call, isRetry: true }], later, [call.name]))
+  t.true(isLateExit('exit 1', [call, call], undefined, [call.name]))
+})
+
+test('a server that answers without the result of its call gets a note, however few calls it made', async (t) => {
+  const notesOf = async (server: NonNullable<Model['server']>) =>
+    (await exploreModel({ objects: {}, server }, only('persistent'))).notes.join('\n')
+  const givesUpAfter = (refusals: number) => async (world: World) => {
+    let failures = 0
+    return async () =>
+      failures > refusals ||
+      signer(world, 1)().catch((error: unknown) => {
+        if ((failures += 1) <= refusals) throw error
+      })
+  }
+  const loadsKey = (isRetried: boolean) => async (world: World) => {
+    let hasKey = await signer(world, 1)().catch(() => !isRetried)
+    return async () => (hasKey ||= await signer(world, 1)())
+  }
+  t.regex(await notesOf(givesUpAfter(0)), /every request succeeds, although a call of kms:Sign never succeeded/)
+  t.regex(await notesOf(givesUpAfter(3)), /some requests succeed, although/)
+  t.regex(await notesOf(loadsKey(false)), /the server answers requests, although/)
+  t.deepEqual([await notesOf(givesUpAfter(Infinity)), await notesOf(loadsKey(true))], ['', ''])
+})
