@@ -28,10 +28,6 @@ const CIPHERTEXT_AT: Readonly<Partial<Record<Pkcs11Function, number>>> = {
   C_UnwrapKey: 3,
 }
 
-/** Our module cancels an operation after a failure with an Init call that has no mechanism. The program has not made that call. */
-const isCancellation = (name: Pkcs11Function, [, mechanism]: Values): boolean =>
-  mechanism === undefined && name.endsWith('Init')
-
 const KEY_FUNCTIONS = ['sign', 'verify', 'encrypt', 'decrypt', 'wrap', 'unwrap', 'derive'] as const
 
 const countRefusal = (
@@ -121,7 +117,6 @@ export const watchedConnection = (
     const hasRoom = WITH_ROOM.test(name)
     const ciphertextAt = CIPHERTEXT_AT[name]
     return (...values) => {
-      if (isCancellation(name, values)) return run(...values)
       const isLengthQuery = hasRoom && values.at(-1) === undefined
       const call = isLengthQuery ? watch.beginUnnumbered(name, usual) : watch.begin(name, detailsOf(name, values))
       const { line } = call

@@ -16,6 +16,8 @@ export interface ProgramLibrary {
   readonly noteRefusal: WatchedConnection['noteRefusal']
   /** Runs the handler of a call. It never throws. */
   readonly start: (request: Request) => Reply<unknown>
+  /** Like `start`, without faults, recording and tracing. */
+  readonly startUnwatched: (request: Request) => Reply<unknown>
   /** Switches to the library that `open` resolves to, and runs the call there. */
   readonly reopen: (request: Request, open: Promise<CryptokiConnection>, isOwn: boolean) => Promise<CallResult<unknown>>
   /** Logs a bug in hsmlab, and returns the error for the current call. The process keeps serving the other programs. */
@@ -46,14 +48,17 @@ export const programLibrary = (
   const ifWatched = (): WatchedConnection | undefined =>
     watch?.isOn() === true ? (watched ??= watchedConnection(cryptoki, watch, withOwnFix)) : undefined
 
-  const startNow = ({ served, values }: Request): Reply<unknown> => {
+  const startNow = (
+    { served, values }: Request,
+    connection: CryptokiConnection = ifWatched() ?? cryptoki,
+  ): Reply<unknown> => {
     if (served.handler === undefined) {
       const refusal = notSupported(served.name)
       ifWatched()?.noteRefusal(served.name, refusal)
       return E.left(refusal)
     }
     try {
-      return served.handler(ifWatched() ?? cryptoki, ...values)
+      return served.handler(connection, ...values)
     } catch (cause) {
       return defect(served.name, cause)
     }
@@ -71,6 +76,7 @@ export const programLibrary = (
       tracer === undefined
         ? startNow
         : (request) => tracer.run({ name: request.served.name }, () => startNow(request), failureOf),
+    startUnwatched: (request) => startNow(request, cryptoki),
     reopen: async (request, open, isOwn) => {
       const next = await open
       const before = watched ?? cryptoki

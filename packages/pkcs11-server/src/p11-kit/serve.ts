@@ -33,6 +33,7 @@ import { type Dialect, DIALECTS, type Generation, generationOf } from './dialect
 import { type FrameOptions, readFrameOptions } from './frame-options.ts'
 import { BODY_SIZE_MAX, createFrameReader, type FrameSink } from './frames.ts'
 import { programNotes } from './note-calls.ts'
+import { ownCalls } from './own-calls.ts'
 import { type ProgramLibrary, programLibrary } from './program-library.ts'
 import { LENIENCY_REFUSED, LENIENCY_REPORT } from './reported-refusal.ts'
 import { errorFrame, heldFrame, resetFrame, responseFrame } from './response-frame.ts'
@@ -103,6 +104,7 @@ const createResponder = (
 ) => {
   const program = callTracker && programNotes(callTracker)
   const writer = createWireWriter()
+  const { isOwn, answered, nameTool } = ownCalls()
   let acceptsWatchedFlag = false
   let pendingCount = 0
 
@@ -113,6 +115,7 @@ const createResponder = (
   }
 
   const count = (request: Request, outcome: CallResult<unknown>, notes: CallNotes | undefined): void => {
+    answered(request, outcome)
     if (E.isRight(outcome)) return programWatch?.succeeded()
     const key = keyOfCall(library.current(), request.served.name, request.values)
     const { _tag: code, reasonCode } = outcome.left
@@ -141,19 +144,21 @@ const createResponder = (
     if (isInitialize) acceptsWatchedFlag = state.dialect.ofModule && request.values[1] === ACCEPTS_WATCHED
     if (isInitialize) programWatch?.identify(undefined, undefined)
     const isWatched = acceptsWatchedFlag && !isInitialize && watch?.isOn() === true
-    const notes = program?.begin(served.name)
+    const isOfLibrary = state.dialect.ofModule && isOwn(request)
+    const notes = isOfLibrary ? undefined : program?.begin(served.name)
     const answer = (given: CallResult<unknown>): void => {
       const result = E.isLeft(given) && programWatch !== undefined ? E.left(programWatch.withOwnFix(given.left)) : given
       const outcome = outcomeOf(served.name, result)
-      if (state.isOpen) count(request, outcome, notes)
-      const logLine = report(served.name, outcome)
+      if (state.isOpen && !isOfLibrary) count(request, outcome, notes)
+      // The reason for a missing slot belongs into the program's log.
+      const logLine = isOfLibrary && served.name !== 'C_GetSlotInfo' ? undefined : report(served.name, outcome)
       if (state.isOpen) peer.send(responseFrame(writer, code, state.dialect, served, result, logLine, isWatched))
       if (notes !== undefined) program?.end(notes, outcome)
     }
     const { request: call, settings } = withoutSettings(request, state.dialect)
     const begin = (): Reply<unknown> =>
       !isInitialize || own === undefined || library.current().isInitialized()
-        ? library.start(call)
+        ? (isOfLibrary ? library.startUnwatched : library.start)(call)
         : library.reopen(call, own.open(settings, state.isResumed), settings !== undefined)
     const reply = notes === undefined || program === undefined ? begin() : program.run(notes, begin)
     if (!(reply instanceof Promise)) return answer(reply)
@@ -169,7 +174,7 @@ const createResponder = (
     reply.then(settle, (cause: unknown) => settle(library.defect(served.name, cause)))
   }
 
-  return { arrived: () => program?.arrived(), run, refuseBeforeHandler }
+  return { arrived: () => program?.arrived(), run, refuseBeforeHandler, nameTool }
 }
 
 /** Serves one client library for the lifetime of its connection. */
@@ -182,7 +187,7 @@ const serveClient = (
   const state: ConnectionState = { dialect: DIALECTS[0][0], code: 0, isOpen: true, isResumed: false, isReplayed: false }
   const watch = observers.watch && watchOfPeer(observers.watch, peer, state)
   const library = programLibrary(opened, logger, observers.tracer, watch, observers.programWatch?.withOwnFix)
-  const { arrived, run, refuseBeforeHandler } = createResponder(peer, state, library, observers)
+  const { arrived, run, refuseBeforeHandler, nameTool } = createResponder(peer, state, library, observers)
   const frames = createFrameReader()
   const reader = createWireReader()
   let generation: Generation | undefined
@@ -208,6 +213,7 @@ const serveClient = (
     if (program === undefined) return
     const identity = { program, ...(script !== undefined && { script }) }
     library.nameProgram(identity)
+    nameTool(tool)
     observers.programWatch?.identify(identity, tool)
   }
 

@@ -59,7 +59,8 @@ export const connectionOn = ({ socket, settings }: ProxySocket): Connection => {
     callWithInit: client.callWithInit,
     initialize: () => {
       const own = Buffer.from(settings === undefined ? '' : `${settings.text}\0pkcs11\0${settings.path}`)
-      const program = `${basename(process.execPath)}\0pkcs11\0${scriptName()}`
+      // The proxy lists the tool "node" as pkcs11, but knows that this client, and not the program, closes lost sessions.
+      const program = `${basename(process.execPath)}\0node\0${scriptName()}`
       return client.initialize(program, Buffer.concat([randomBytes(SEED_BYTES), own]))
     },
     valueOf: (result) => {
