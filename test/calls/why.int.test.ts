@@ -1,13 +1,17 @@
 import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import test from 'ava'
+import type { ExplainedSearch } from '@hsmlab/audit'
 import { NODE } from '@hsmlab/ports/programs'
 import type { Refusal } from '@hsmlab/protocol/local'
 import { ACCOUNT, allow, deny, policy, type Statement, to, userArn } from '@hsmlab/aws-front/testing'
 import { clientsOf, Plaintext } from '../policies/lab.ts'
 import { startOverNats } from '../support/nats.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { bin, dataOf, type Home, makeHome, PIN, startInstance, up, USER1 } from '../support/instance.ts'
-import { killGroup, launch } from '../support/run.ts'
+import { ADMIN, bin, dataOf, type Home, makeHome, PIN, startInstance, up, USER1 } from '../support/instance.ts'
+import { root } from '../support/repository.ts'
+import { killGroup, launch, run } from '../support/run.ts'
+import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 
 const refusals = async ({ asked }: Home): Promise<ReadonlyArray<Refusal>> =>
@@ -196,3 +200,40 @@ test.serial(
     await until(generate, ({ status }) => status === 0)
   },
 )
+
+test.serial("why has exactly the program's errors, and a working fix for a key that is not found", async (t) => {
+  if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
+  const instance = await startInstance(t)
+  const python = async (CLOUDHSM_PIN: string, ...args: string[]): Promise<string> => {
+    const env = { ...instance.env, PYTHONPATH: join(root, 'examples/signers'), CLOUDHSM_PIN }
+    return (await run(toolOf(t, 'python3'), ['-B', ...args], { env })).text.trim()
+  }
+  for (const call of ['C_Sign', 'C_Digest'])
+    await instance.hsmlab('chaos', 'call', call, '--error', 'CKR_DEVICE_ERROR', '--nth', '1')
+  const ledger = (await python(PIN, join(root, 'test/calls/own_calls.py')))
+    .split(/\r?\n/)
+    .filter((line) => line.startsWith('C_'))
+  t.deepEqual(ledger, ['C_Sign', 'C_Digest', 'C_SignInit'])
+
+  await instance.cloudhsmCli(ADMIN, ...'user create --username bob --role crypto-user --password password2'.split(' '))
+  const finds = () =>
+    python(
+      'bob:password2',
+      '-c',
+      'from cryptoki import *; s = open_session(); log_in(s); print(bool(find_key(s, b"orders")))',
+    )
+  const why = () => instance.asked<Readonly<{ refusals: Refusal[]; emptySearches?: ExplainedSearch[] }>>('why')
+  t.is(await finds(), 'False')
+  const { refusals: listed, emptySearches = [] } = await why()
+  t.deepEqual(
+    listed.flatMap(({ call, count }) => Array<string>(count).fill(call)),
+    ledger,
+  )
+  t.deepEqual(
+    emptySearches.map(({ reason }) => reason),
+    ['not-shared'],
+  )
+  await instance.cloudhsmCli(USER1, ...(emptySearches[0]?.cure.split('cloudhsm-cli ')[1]?.split(' ') ?? []))
+  t.is(await finds(), 'True')
+  t.is((await why()).emptySearches, undefined)
+})

@@ -43,6 +43,7 @@ export {
   proveRecord,
 } from './provable/signer.ts'
 export { gapNotes, periodText } from './gap-notes.ts'
+export { type ExplainedSearch, explainSearches, unexplainedSearch } from './keys/explain-searches.ts'
 export { parseReference } from './keys/reference.ts'
 export type { Proof } from './provable/prove.ts'
 export { brokenText, isoTimeText } from './replay/broken-text.ts'

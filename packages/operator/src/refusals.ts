@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Clock, inTime } from '@hsmlab/ports'
 import {
   type EarlierRefusals,
+  type EmptySearch,
   type LatestRefusals,
   mergedCauses,
   type RefusalCauses,
@@ -21,8 +22,10 @@ const RESTARTED = 'A service was restarted, so its earlier refusals are unknown.
 export const refusalHandlers = (
   { all, causes }: Omit<LatestRefusals, 'add'>,
   earlier?: EarlierRefusals,
+  emptySearches: () => ReadonlyArray<EmptySearch> = () => [],
 ): RefusalApi => ({
-  refusals: async () => E.right({ refusals: all(), silent: [] }),
+  refusals: async ({ withSearches }) =>
+    E.right({ refusals: all(), silent: [], ...(withSearches === true && { emptySearches: emptySearches() }) }),
   refusalCauses: async ({ sinceMicros }) => {
     if (sinceMicros === undefined || earlier === undefined) return E.right(causes())
     const missing = earlier.startMicros > sinceMicros ? [RESTARTED] : []
@@ -66,10 +69,10 @@ export const joinedRefusals = (
       }),
     )
   return {
-    refusals: async () => {
+    refusals: async (params) => {
       const askedMicros = clock.wallMicros()
       const results = await askAll(
-        (service) => service.refusals(),
+        (service) => service.refusals(params),
         (title) => ({ refusals: [], silent: [title] }),
       )
       const listed = {
@@ -77,6 +80,11 @@ export const joinedRefusals = (
           .flatMap(({ refusals }) => refusals.map((each) => withFaults(chaos, each)))
           .sort((a, b) => a.atMicros - b.atMicros),
         silent: results.flatMap(({ silent }) => silent),
+        ...(params.withSearches === true && {
+          emptySearches: results
+            .flatMap(({ emptySearches = [] }) => emptySearches)
+            .sort((a, b) => a.atMicros - b.atMicros),
+        }),
       }
       return E.right(monitor === undefined ? listed : await explainRefusals(monitor, listed, askedMicros))
     },

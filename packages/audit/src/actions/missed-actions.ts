@@ -1,15 +1,12 @@
 import type { Miss } from '@hsmlab/client-proxy/key-uses'
 import { handleText } from '@hsmlab/domain'
 import type { KeyRecord } from '@hsmlab/domain/hsm'
-import type { HsmKey, HsmKeyStep } from '../keys/hsm-key.ts'
+import type { HsmKey } from '../keys/hsm-key.ts'
+import { keyAt, recordOf } from '../keys/key-at.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Reference } from '../keys/reference.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
 import { type Action, throughOf } from './action.ts'
-
-const recordOf = ({ event }: HsmKeyStep): KeyRecord | undefined => ('record' in event ? event.record : undefined)
-
-const isSharedIn = ({ shares }: KeyRecord, user: string): boolean => shares[user]?.shared === true
 
 const matches = ({ handle, label, id, keyClass }: Miss, record: KeyRecord): boolean =>
   (handle ?? record.handle) === record.handle &&
@@ -19,19 +16,8 @@ const matches = ({ handle, label, id, keyClass }: Miss, record: KeyRecord): bool
 
 /** Whether the key existed at that time, had the sought names, and was neither owned by the user nor shared with them. */
 const wasHidden = (key: HsmKey, miss: Miss, atMicros: number): boolean => {
-  const { steps, deletedAtMicros = Infinity } = key
-  if (atMicros < (steps[0]?.atMicros ?? Infinity) || atMicros >= deletedAtMicros) return false
-  const before = steps.findLast((step) => step.atMicros <= atMicros && recordOf(step) !== undefined)
-  // A restored or replicated key has no state in its steps until its first change, which is undone here.
-  const after = before === undefined ? steps.find((step) => recordOf(step) !== undefined) : undefined
-  const step = before ?? after
-  const record = step === undefined ? key.record : recordOf(step)
-  if (record === undefined || after?.event._tag === 'Kept' || record.fixed.CKA_CLASS === 'CKO_PUBLIC_KEY') return false
-  const event = after?.event
-  if (event?._tag === 'Changed' && event.changes.some(({ name }) => name === 'CKA_LABEL' || name === 'CKA_ID'))
-    return false
-  const undone = event?._tag === 'Shared' ? event.shares.find(({ username }) => username === miss.user) : undefined
-  const isShared = undone === undefined ? isSharedIn(record, miss.user) : !undone.isShared
+  const { record, isShared } = keyAt(key, miss.user, atMicros) ?? {}
+  if (record === undefined || record.fixed.CKA_CLASS === 'CKO_PUBLIC_KEY') return false
   return matches(miss, record) && record.owner !== miss.user && !isShared
 }
 

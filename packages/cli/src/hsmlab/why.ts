@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
-import { timeText } from '@hsmlab/audit'
+import { type ExplainedSearch, timeText } from '@hsmlab/audit'
 import { runningTemporaryFolders } from '@hsmlab/instance'
 import { isFailure, isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
@@ -10,6 +10,7 @@ import { causeText } from './diagnosis-text.ts'
 import { clockFollower, movedClock, onClock } from './moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 import { ownShell } from './own-shell.ts'
+import { searchFollower, withCauses } from './why-searches.ts'
 
 const NONE = 'Nothing was refused since hsmlab started.'
 const LOOK_MILLIS = 250
@@ -19,13 +20,27 @@ const probesText = (probes: ReadonlyArray<Refusal>): string => {
   return `Not shown: probes that are usually harmless (${[...calls].join(', ')}). To see them: hsmlab why --all`
 }
 
+const rowLines = (rows: Readonly<Record<string, string | undefined>>, faint: Colour['faint']): ReadonlyArray<string> =>
+  Object.entries(rows).flatMap(([name, text]) =>
+    text === undefined ? [] : `  ${faint(`${name}:`.padEnd(7))} ${visible(text)}`,
+  )
+
+const searchText = (search: ExplainedSearch, { faint, strong }: Colour): string => {
+  const { atMicros, program, count, caller, sought, cause, cure } = search
+  const about = [visible(program), count === 1 ? [] : `${count} times`, 'not counted as a failure'].flat().join(', ')
+  return [
+    `${timeText(atMicros)}  ${strong('Search')}  no key found  ${faint(`(${about})`)}`,
+    ...rowLines({ Caller: caller, About: verbatim(sought), Cause: cause, Fix: cure }, faint),
+  ].join('\n')
+}
+
 const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string => {
   const { atMicros, client, call, code, count, caller, resource, cause, cure, program, keyLabel, faults } = refusal
   const who = program === undefined || program === client ? client : `${visible(program)}, ${client}`
   const about = [who, count === 1 ? [] : `${count} times`, isFailure(refusal) ? [] : 'usually expected']
     .flat()
     .join(', ')
-  const rows = Object.entries({
+  const rows = {
     Caller: caller,
     About: resource && verbatim(resource),
     Key: keyLabel && verbatim(keyLabel),
@@ -33,10 +48,10 @@ const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string =
     Outage: refusal.outages?.join(' '),
     Faults: faults?.join('; '),
     Fix: cure,
-  })
+  }
   return [
     `${timeText(atMicros)}  ${strong(visible(call))}  ${bad(visible(code))}  ${faint(`(${about})`)}`,
-    ...rows.flatMap(([name, text]) => (text === undefined ? [] : `  ${faint(`${name}:`.padEnd(7))} ${visible(text)}`)),
+    ...rowLines(rows, faint),
   ].join('\n')
 }
 
@@ -46,8 +61,8 @@ const silentText = (service: string): string =>
 /** A later diagnosis may add an outage to a refusal that was printed already. */
 const identityOf = (refusal: Refusal): string => JSON.stringify({ ...refusal, outages: undefined })
 
-const lastOf = (refusals: ReadonlyArray<Refusal>, count: number): ReadonlyArray<Refusal> =>
-  refusals.slice(Math.max(0, refusals.length - count))
+const lastOf = <A>(entries: ReadonlyArray<A>, count: number): ReadonlyArray<A> =>
+  entries.slice(Math.max(0, entries.length - count))
 
 /** `last`: the number of recent refusals to print. `foldsProbes`: one line replaces the probes of libraries. */
 export type WhyOptions = Readonly<{ instance: InstanceAddress; last: number; foldsProbes: boolean; colour: Colour }>
@@ -55,31 +70,41 @@ export type WhyOptions = Readonly<{ instance: InstanceAddress; last: number; fol
 /** Implements `hsmlab why`. */
 export const showRefusals = ({ instance, last, foldsProbes, colour }: WhyOptions): Promise<Outcome> =>
   withControl(instance, async (control): Promise<Outcome> => {
-    const answer = await control.call('refusals', {})
+    const answer = await control.call('refusals', { withSearches: true })
     if (E.isLeft(answer)) return answer
-    const { refusals: listed, silent, outages } = answer.right
+    const { refusals: listed, silent, outages, emptySearches: searches = [] } = answer.right
     const probes = foldsProbes ? listed.filter(isProbe) : []
     const all = listed.filter((each) => !probes.includes(each))
-    const clock = all.length === 0 ? undefined : await movedClock(instance)
+    const clock = all.length + searches.length === 0 ? undefined : await movedClock(instance)
     const refusals = clock === undefined ? [] : lastOf(all, last).map(onClock(clock))
-    const earlier = all.length - refusals.length
+    const emptySearches =
+      clock === undefined ? [] : (await withCauses(instance, lastOf(searches, last))).map(onClock(clock))
+    const earlier = all.length - refusals.length + searches.length - emptySearches.length
     const parts = [
       ...(probes.length === 0 ? [] : [colour.faint(probesText(probes))]),
       ...(earlier === 0
         ? []
         : [
             colour.faint(
-              `Not shown: ${earlier} earlier. To see them: hsmlab why ${all.some(isProbe) ? '--all ' : ''}--last ${all.length}`,
+              `Not shown: ${earlier} earlier. To see them: hsmlab why ${all.some(isProbe) ? '--all ' : ''}--last ${Math.max(all.length, searches.length)}`,
             ),
           ]),
-      ...refusals.map((refusal) => refusalText(refusal, colour)),
+      ...[...emptySearches, ...refusals]
+        .sort((a, b) => a.atMicros - b.atMicros)
+        .map((each) => ('sought' in each ? searchText(each, colour) : refusalText(each, colour))),
       ...(outages ?? []).map((cause) => causeText(cause, colour)),
       ...silent.map(silentText),
       ...(clock?.notes ?? []),
     ]
     return E.right(
       commandResult(
-        { refusals, silent, ...(outages && { outages }), ...clock?.json },
+        {
+          refusals,
+          silent,
+          ...(emptySearches.length > 0 && { emptySearches }),
+          ...(outages && { outages }),
+          ...clock?.json,
+        },
         parts.length === 0 ? NONE : parts.join('\n\n'),
       ),
     )
@@ -109,12 +134,13 @@ export const followRefusals = (
     onStop(() => stopping.abort())
     const readClock = clockFollower(instance, warn)
     let known: ReadonlySet<string> | undefined
+    const settled = searchFollower(last)
     const probed = new Set<string>()
     let wereSilent: ReadonlyArray<string> = []
     while (!stopping.signal.aborted) {
-      const answer = await control.call('refusals', {})
+      const answer = await control.call('refusals', { withSearches: true })
       if (E.isLeft(answer)) return answer.left.code === LOCAL_ERROR.connectionClosed ? E.right(EXIT.done) : answer
-      const { refusals: listed, silent, outages = [] } = answer.right
+      const { refusals: listed, silent, outages = [], emptySearches = [] } = answer.right
       const probes = foldsProbes ? listed.filter(isProbe) : []
       const refusals = listed.filter((each) => !probes.includes(each))
       if (probes.some(({ call }) => !probed.has(call))) warn(probesText(probes))
@@ -123,6 +149,12 @@ export const followRefusals = (
         known === undefined ? lastOf(refusals, last) : refusals.filter((each) => !known?.has(identityOf(each)))
       const timed = fresh.length === 0 ? [] : fresh.map(onClock(await readClock()))
       for (const refusal of timed) print(json ? `${JSON.stringify(refusal)}\n` : `${refusalText(refusal, colour)}\n\n`)
+      for (const search of await withCauses(instance, settled(emptySearches, performance.now()))) {
+        const text = searchText(onClock(await readClock())(search), colour)
+        // Each line of JSON is a refusal.
+        if (json) warn(text)
+        else print(`${text}\n\n`)
+      }
       const newlySilent = silent.filter((service) => !wereSilent.includes(service))
       if (newlySilent.length > 0) for (const { text } of outages) warn(`Outage: ${text}`)
       for (const service of newlySilent) warn(silentText(service))

@@ -22,6 +22,7 @@ import { adoptKey, adoptUser, maskedKey, maskedUser } from './clone-clusters.ts'
 import { countingCalls, countingMisses, missCounter, useBeginner } from './count-uses.ts'
 import { createKey } from './create-key.ts'
 import { destroyKey } from './destroy-key.ts'
+import { notingSearches } from './note-searches.ts'
 import { findKeys, findKeysIn } from './find-keys.ts'
 import { checkKey } from './first-holder.ts'
 import { generateKey, generateKeyPair } from './generate.ts'
@@ -197,6 +198,6 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     mtls: mtlsOf(application),
   }
   if (cluster.env.uses === undefined || application.isOwn) return opened
-  const storing = storingReads(opened, application, program)
+  const storing = storingReads(notingSearches(opened, application, program), application, program)
   return countingMisses(settings.countsItself === true ? storing : recordingRequests(countingCalls(storing)))
 }

@@ -3,6 +3,7 @@ import type { TraceContext, Tracer } from '@hsmlab/ports'
 import type { RequestTimes } from '@hsmlab/protocol'
 import type { LatestRefusals } from '@hsmlab/protocol/local'
 import type { ProgramWatch, RefusedProgram } from '../program-watch.ts'
+import type { EmptySearches } from './empty-searches.ts'
 
 /** One attempt of a call on one HSM. Times are monotonic milliseconds of this process, except `atHsm`, which uses the HSM's clock. */
 export type HsmAttempt = {
@@ -73,6 +74,7 @@ export interface CallTracker {
   readonly isDue: (now: number) => boolean
   /** The latest refusals, for `hsmlab why`. `end` adds each refused call. */
   readonly latest: LatestRefusals
+  readonly emptySearches?: EmptySearches
   /** Finishes the trace when the program has received its response. */
   readonly end: (notes: CallNotes, refusal: Rejection | undefined) => void
 }

@@ -2,6 +2,7 @@ import type { HasClock, MayTrace } from '@hsmlab/ports'
 import { errorKindOf, latestRefusals, type RecordedCall } from '@hsmlab/protocol/local'
 import type { CallTracker, CallNotes } from './call-notes.ts'
 import { type EndedCall, stepsOf } from './call-steps.ts'
+import { emptySearches } from './empty-searches.ts'
 import { recordOf, refusalOf } from './record-of.ts'
 
 /** One call is sampled per interval. */
@@ -120,6 +121,7 @@ export const openCallTracker = ({ clock, tracer }: HasClock & MayTrace): OpenCal
         return true
       },
       latest,
+      emptySearches: emptySearches(clock.wallMicros),
       end,
     },
     refusals: () => [...refusals.values()],

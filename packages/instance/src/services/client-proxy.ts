@@ -95,7 +95,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     title: 'client-proxy',
     logNames: [KEY_USES_LOG],
     ...logHandlers(keyUsesLog(uses), env.engine),
-    ...refusalHandlers(proxy.callTracker.latest, profiler.refusals),
+    ...refusalHandlers(proxy.callTracker.latest, profiler.refusals, proxy.callTracker.emptySearches?.all),
     ...recorder,
     ...profiler.api,
     clientSettings: async () => E.right(await clientSettingsIn(paths.root)),

@@ -32,5 +32,5 @@ export const explainRefusals = async (monitor: Monitor, listed: Refusals, askedM
   const outages = causes.filter(({ components }) =>
     components.some((each) => each === 'operator' || silent.includes(each)),
   )
-  return { refusals: refusals.map(explained), silent, ...(outages.length > 0 && { outages }) }
+  return { ...listed, refusals: refusals.map(explained), ...(outages.length > 0 && { outages }) }
 }

@@ -186,6 +186,7 @@ export {
   type RefusalCauses,
   refusalSummary,
 } from './refusal-causes.ts'
+export type { EmptySearch } from './empty-searches.ts'
 export { type LatestRefusals, latestRefusals, type NewRefusal, Refusal, type RefusalMethods } from './refusals.ts'
 export { HISTORY_METHODS, type HistoryMethods } from './history-methods.ts'
 export { type KeyTask, keyTaskArguments } from './key-task.ts'

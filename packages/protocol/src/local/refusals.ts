@@ -1,6 +1,7 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
 import { OutageCause } from './diagnosis.ts'
+import { EmptySearch } from './empty-searches.ts'
 import { isProbe } from './error-kind.ts'
 import { causeCounter, type RefusalCause, RefusalCauses } from './refusal-causes.ts'
 
@@ -36,13 +37,13 @@ export type Refusal = t.TypeOf<typeof Refusal>
 export const REFUSAL_METHODS = {
   /**
    * The latest refusals, oldest first. `silent` lists the services that did not respond, whose refusals are missing. `outages` are the
-   * current outages that keep calls from arriving, so that they leave no refusal.
+   * current outages that keep calls from arriving, so that they leave no refusal. `withSearches` adds `emptySearches`, oldest first.
    */
   refusals: {
-    params: t.strict({}),
+    params: t.partial({ withSearches: t.boolean }),
     result: struct(
       { refusals: t.readonlyArray(Refusal), silent: t.readonlyArray(t.string) },
-      { outages: t.readonlyArray(OutageCause) },
+      { outages: t.readonlyArray(OutageCause), emptySearches: t.readonlyArray(EmptySearch) },
     ),
   },
   /**
