@@ -13,6 +13,7 @@ import { openOperatorServer } from './operator/open-operator-server.ts'
 import type { ReadyMade } from './ready-made/make-ready-made.ts'
 import { dropCheckpoint } from './reset/checkpoint-folder.ts'
 import { lastingSocket } from './reset/lasting-socket.ts'
+import { logLengths } from './reset/log-lengths.ts'
 import { resetControl } from './reset/reset-control.ts'
 import { snapshotRequests } from './reset/snapshot-requests.ts'
 import { openActivity } from './services/activity.ts'
@@ -128,6 +129,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     operator: operator.right,
     requestStop,
     memory,
+    logLengths: (cut = false) => logLengths(root, cut),
     takeSnapshots,
     activity,
     hits,

@@ -10,6 +10,7 @@ import { CLOSE_MILLIS_MAX } from '../closers.ts'
 import type { ControlledServices, OperatorServer } from '../operator/open-operator-server.ts'
 import type { Activity, ResetScope } from '../services/activity.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
+import type { LogLengths } from './log-lengths.ts'
 
 export type RestartScope = Exclude<ResetScope, 'nothing'>
 
@@ -17,11 +18,12 @@ export type RestartScope = Exclude<ResetScope, 'nothing'>
 export type Restartable = Readonly<{
   root: string
   logger: Logger
-  operator: OperatorServer
+  operator: Pick<OperatorServer, 'saveFaults' | 'detach' | 'attach'>
   /** Set if the instance keeps logs in memory. */
   memory: MemoryFolders | undefined
   activity: Activity
   hits: FaultHits | undefined
+  logLengths: (cut?: boolean) => Promise<LogLengths | undefined>
   takeSnapshots: () => Promise<unknown>
   /** Ends the pauses and delays of faults until the services restart. */
   release: () => void
@@ -43,6 +45,9 @@ const DATABASES_LATE = E.left({
 })
 
 const READY_MILLIS_MAX = 30_000
+
+export const hasFaults = ({ saveFaults }: Restartable['operator']): boolean =>
+  saveFaults().faults.length + saveFaults('search').faults.length > 0
 
 /** Resolves to true if `work` ends in time, and before the instance begins to stop. */
 export const finishesInTime = async (
