@@ -4,8 +4,8 @@
 /** The budget of `npm test` with the test tools installed. Each run reports its time against it. */
 export const BUDGET_PROCESSOR_SECONDS = 300
 
-/** The long parts that CI runs: the README and the start pages, the shipped scenarios, and one installation. */
-export const LONG_IN_CI = ['start-pages', 'kits/vitest', 'compose-start', 'chaos/', 'install/release']
+/** The long parts that CI runs: the README and the start pages, the shipped scenarios, one installation, and KMS key stores. */
+export const LONG_IN_CI = ['start-pages', 'kits/vitest', 'compose-start', 'chaos/', 'install/release', 'kms/key-stores']
 
 /** CI runs only these tests of the other parts that guard a promise. @type {Record<string, string[]>} */
 export const CASES_IN_CI = {
