@@ -14,6 +14,7 @@ const orNull = <C extends t.Mixed>(codec: C) => t.union([codec, t.null, t.undefi
 const Inspected = t.array(
   t.type({
     Id: t.string,
+    Image: orNull(t.string),
     State: t.type({
       Running: t.boolean,
       Paused: t.boolean,
@@ -26,7 +27,7 @@ const Inspected = t.array(
       Healthcheck: orNull(t.type({ Test: orNull(t.array(t.string)) })),
     }),
     HostConfig: orNull(t.type({ RestartPolicy: orNull(t.partial({ Name: t.string, MaximumRetryCount: t.number })) })),
-    Mounts: orNull(t.array(t.partial({ Source: t.string, Name: t.string }))),
+    Mounts: orNull(t.array(t.partial({ Source: t.string, Name: t.string, Destination: t.string, Type: t.string }))),
     NetworkSettings: t.type({
       Networks: orNull(t.UnknownRecord),
       Ports: orNull(t.record(t.string, orNull(t.array(t.type({ HostPort: t.string }))))),
@@ -37,10 +38,12 @@ const Inspected = t.array(
 /** A snapshot of the container of a compose service. */
 export type Container = Readonly<{
   id: string
+  image: string
   project: string
   service: string
   /** The folder of the compose project. */
   folder: string
+  composeFiles: ReadonlyArray<string>
   /** True also for a paused container. */
   isRunning: boolean
   isPaused: boolean
@@ -58,6 +61,8 @@ export type Container = Readonly<{
   variableNames: ReadonlyArray<string>
   /** The host paths of the container's mounts. */
   mounts: ReadonlyArray<string>
+  /** The type of the mount at each path in the container: `bind`, `volume` or `tmpfs`. */
+  mountTypes: ReadonlyMap<string, string>
   networks: ReadonlyArray<string>
   /** The host port on which the container's lowest TCP port is published. */
   port: number | undefined
@@ -65,6 +70,7 @@ export type Container = Readonly<{
 
 const containerOf = ({
   Id,
+  Image,
   State,
   Config,
   HostConfig,
@@ -79,9 +85,11 @@ const containerOf = ({
   const [form, ...check] = Config.Healthcheck?.Test ?? []
   return {
     id: Id,
+    image: Image ?? '',
     project: Config.Labels[`${LABEL}.project`] ?? '',
     service: Config.Labels[`${LABEL}.service`] ?? '',
     folder: Config.Labels[`${LABEL}.project.working_dir`] ?? '',
+    composeFiles: Config.Labels[`${LABEL}.project.config_files`]?.split(',') ?? [],
     isRunning: State.Running,
     isPaused: State.Paused,
     isHealthy: State.Running && (State.Health?.Status ?? 'healthy') === 'healthy',
@@ -92,6 +100,7 @@ const containerOf = ({
     volumes: (Mounts ?? []).flatMap(({ Name }) => Name ?? []),
     variableNames: (Config.Env ?? []).map((line) => line.split('=')[0] ?? ''),
     mounts: (Mounts ?? []).flatMap(({ Source }) => Source ?? []),
+    mountTypes: new Map((Mounts ?? []).map(({ Destination = '', Type = '' }) => [Destination, Type])),
     networks: Object.keys(NetworkSettings.Networks ?? {}),
     port: published === undefined ? undefined : Number(published.HostPort),
   }

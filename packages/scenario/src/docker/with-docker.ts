@@ -4,6 +4,7 @@ import type { RunningInstance, ProgramContainer, CheckResult } from '../ports/in
 import { type Composition, programContainer } from './composition.ts'
 import { byDocker, inspect, stopContainers } from './containers.ts'
 import type { DockerFaults } from './docker-faults.ts'
+import { hiddenSettings } from './hidden-settings.ts'
 
 export type DockerUse = Readonly<{
   /** Each start of the program is a new start of its container, also if that is running. */
@@ -92,5 +93,7 @@ export const withDocker = (
   containers: {
     untilHealthy: faults.untilHealthy,
     program: (service, wantsPast) => programIn(composition, service, wantsPast, use),
+    hiddenSettings: (service) =>
+      byDocker(async () => hiddenSettings(composition.docker, await programContainer(composition, service))),
   },
 })

@@ -34,6 +34,8 @@ export interface Containers {
   readonly untilHealthy: () => AsyncResult<void>
   /** Starts the container of a compose service if it is not running. `wantsPast`: `follow` also prints earlier output. */
   readonly program: (service: string, wantsPast: boolean) => AsyncResult<ProgramContainer>
+  /** Describes the settings with HSM addresses that a running service would use on AWS, and that hsmlab's mounts hide. */
+  readonly hiddenSettings: (service: string) => AsyncResult<ReadonlyArray<string>>
 }
 
 /** A running hsmlab instance. Scenarios use the same sockets and AWS API as users do. */

@@ -106,3 +106,19 @@ export const runSetup = async (scenario: Scenario, actor: Actions, commands: Com
   const done = await actor.run({ do: 'run', command, timeout: LONG_TIMEOUT_MILLIS })
   return done === OK ? configureClient() : notRun(`the command of the setup failed: ${done}`)
 }
+
+/** Refuses an incident about configured addresses, if the running container does not have those of its deployment. */
+export const requireOwnSettings = async (
+  { name, incident, program }: Scenario,
+  { containers }: RunningInstance,
+): AsyncResult<unknown> => {
+  if (incident?.needs !== 'configure' || program?.service === undefined || containers === undefined)
+    return E.right(undefined)
+  const hidden = await containers.hiddenSettings(program.service)
+  if (E.isLeft(hidden) || hidden.right.length === 0) return hidden
+  return notRun(
+    `hsmlab's mounts hide the settings of the service ${program.service}, and its start configured no HSM address: ${hidden.right.join('; ')}. ` +
+      'On AWS, a client with fixed addresses cannot start after those HSMs were replaced. Run the configure tool with --cluster-id in the entrypoint. ' +
+      `To test the hidden settings, or to skip ${name}, see docs/guides/compose.md#built-in-settings`,
+  )
+}

@@ -25,7 +25,7 @@ import { untilAgreed } from './agreement.ts'
 import { alarmWatch } from './alarm-watch.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import { holdCall } from './hold-call.ts'
-import { notRun, prepareInstance, runSetup, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
+import { notRun, prepareInstance, requireOwnSettings, runSetup, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
 import type { IncidentObserver, IncidentStage, SearchPort } from './search-port.ts'
 import { type Stage, stageOf } from './stage.ts'
 import { type Load, startLoad } from './start-load.ts'
@@ -222,6 +222,8 @@ export const runScenario = async (
   const { cleanMillis, gate } = load
   const observed = (await observer?.beforeLoad()) ?? E.right(undefined)
   if (E.isLeft(observed)) return stopAll(observed)
+  const settings = await requireOwnSettings(scenario, instance)
+  if (E.isLeft(settings)) return stopAll(settings)
   const isShippedIncident = observer !== undefined && options.isShipped
   if (isShippedIncident && !actionsOf(scenario).some((action) => action.do === 'restart')) {
     const status = await instance.status()
