@@ -63,14 +63,17 @@ const installedFolder = (): string | undefined => {
 }
 
 const PERMISSION: ReadonlyArray<string> = ['EACCES', 'EPERM']
-const READ_ONLY = 'A container needs a writable folder there: see docs/guides/compose.md#from-your-container'
+const MOUNT_HINTS: Readonly<Record<string, string>> = {
+  EROFS: '. A container needs a writable folder there: see docs/guides/compose.md#from-your-container',
+  EBUSY: '. If the file is mounted into a container, leave that mount out: see docs/guides/compose.md#mounted-files',
+}
 
 const attempt = async (path: string, rights: string, write: () => Promise<void>): Promise<E.Either<string, void>> => {
   try {
     return E.right(await write())
   } catch (cause) {
     const code = isSystemError(cause) ? cause.code : ''
-    const hint = PERMISSION.includes(code) ? `. ${rights}` : code === 'EROFS' ? `. ${READ_ONLY}` : ''
+    const hint = PERMISSION.includes(code) ? `. ${rights}` : (MOUNT_HINTS[code] ?? '')
     return E.left(`Cannot write ${path}: ${systemReason(cause)}${hint}`)
   }
 }

@@ -9,6 +9,9 @@
 
 enum { WHY_ROOM = 512, SUBNETS_ROOM = 64 * 1024 };
 
+static const char CA_HINT[] = ". The client needs this cluster's customerCA.crt. Under Compose, use /opt/cloudhsm/customerCA.crt "
+                              "in place of a mounted or built-in CA: docs/guides/compose.md#mounted-files";
+
 /* Whether a server may be either an HSM or a listener. */
 static bool is_undecided(const remote_t *remote) {
   for (size_t i = 0; i < remote->server_count; i++) if (remote->servers[i].may_be_hsm && !remote->servers[i].is_simulated) return true;
@@ -87,16 +90,21 @@ static bool connect_to(remote_t *remote, const server_t *server, wire_t *wire, c
   return wire->tls != NULL;
 }
 
+/* Whether the CA file is unusable, or is not that of the server. */
+static bool is_about_ca(const remote_t *remote, const char *why) {
+  return strstr(why, "its certificate is refused") != NULL || (*remote->ca != '\0' && strstr(why, remote->ca) != NULL);
+}
+
 static void tell_problem(const remote_t *remote, const server_t *server, const char *why) {
-  char text[sizeof *server + sizeof remote->cluster_id + WHY_ROOM + 32];
+  char text[sizeof *server + sizeof remote->cluster_id + WHY_ROOM + sizeof CA_HINT + 32];
   if (strstr(server->name, "%%") != NULL) {
     /* AWS's library prints this message before it is configured. */
     snprintf(text, sizeof text, "Config key hostname has invalid value %.255s. Set it with: " CONFIGURE_TOOL " -a ADDRESS",
              server->name);
   } else {
     const char *id = remote->cluster_id;
-    snprintf(text, sizeof text, "%.63s%s%.255s port %.7s: %.511s", id, *id == '\0' ? "" : " at ", server->name, server->port,
-             why);
+    snprintf(text, sizeof text, "%.63s%s%.255s port %.7s: %.511s%s", id, *id == '\0' ? "" : " at ", server->name, server->port,
+             why, is_about_ca(remote, why) ? CA_HINT : "");
   }
   tell(text, strlen(text));
 }

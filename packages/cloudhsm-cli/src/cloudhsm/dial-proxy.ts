@@ -33,6 +33,8 @@ type DialResult = Promise<E.Either<LocalError, Socket>>
 const neverDialled = (tool: NodeTool): string =>
   `this is the address of a simulated HSM, which is never dialled. Set HSMLAB_DATA, or set HSMLAB_LISTENER or AWS_ENDPOINT_URL to the host of hsmlab up --listen. If hsmlab does listen at this address, run: configure-${tool} -a ADDRESS --listener`
 const LISTENER_HINT = ' (HSMLAB_LISTENER=HOST[:PORT] says where HSM addresses are resolved)'
+const CA_HINT =
+  ". The client needs this cluster's customerCA.crt. Under Compose, use /opt/cloudhsm/customerCA.crt in place of a mounted or built-in CA: docs/guides/compose.md#mounted-files"
 
 const refuse = (message: string): E.Either<LocalError, never> => E.left({ code: 'Unreachable', message })
 
@@ -43,7 +45,7 @@ const trustOf = async (
   { cluster }: ConfiguredCluster,
 ): Promise<E.Either<string, TlsTrust>> => {
   const customerCa = await readPemFile(namedPath(cluster.hsm_ca_file, folder), 'certificate')
-  if (E.isLeft(customerCa)) return customerCa
+  if (E.isLeft(customerCa)) return E.left(customerCa.left.replace(/\.?$/, CA_HINT))
   const { client_cert_path: certificatePath, client_key_path: keyPath } = cluster
   const trust = { customerCa: customerCa.right }
   if (certificatePath === undefined || keyPath === undefined) return E.right(trust)
@@ -87,7 +89,8 @@ const overNetwork = async (
     const labels = [configured.cluster.cluster_id ?? [], isHsm ? `hsm-${host.replaceAll(/[.:]/g, '-')}` : []].flat()
     const connected = await connectToNetwork({ port, ...target }, { ...trust.right, serverName: labels.join('.') })
     if (E.isRight(connected)) return connected
-    const hint = mayBeHsm(server, listener) ? LISTENER_HINT : ''
+    const addressHint = mayBeHsm(server, listener) ? LISTENER_HINT : ''
+    const hint = connected.left.includes('its certificate is refused') ? CA_HINT : addressHint
     problems.push(`${isHsm ? `${host} port ${port}: resolved at ` : ''}${connected.left}${hint}`)
   }
   return refuse(problems.join('; '))

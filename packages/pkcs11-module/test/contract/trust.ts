@@ -148,6 +148,7 @@ export const trustContract = (build: Build): void => {
         const { shown, told } = await trusting(file)
         t.is(shown, undefined)
         t.regex(told, reason)
+        t.regex(told, /needs this cluster's customerCA\.crt/)
       }
     }),
   )

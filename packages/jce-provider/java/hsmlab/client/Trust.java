@@ -15,12 +15,19 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * network listener's certificate (RFC 3820). All other issuers must be CAs. The CA file may also contain the cluster's own certificate.
  */
 final class Trust extends X509ExtendedTrustManager {
+  private static final String HINT = ". The client needs this cluster's customerCA.crt. Under Compose, use /opt/cloudhsm/customerCA.crt "
+      + "in place of a mounted or built-in CA: docs/guides/compose.md#mounted-files";
+
   private final Path file;
   private final List<X509Certificate> anchors;
 
   Trust(Path file) throws IOException {
     this.file = file;
-    anchors = UserFiles.certificates(file);
+    try {
+      anchors = UserFiles.certificates(file);
+    } catch (IOException cause) {
+      throw new IOException(cause.getMessage() + HINT, cause);
+    }
   }
 
   private static boolean isIssuedBy(X509Certificate certificate, X509Certificate issuer) {
@@ -49,7 +56,7 @@ final class Trust extends X509ExtendedTrustManager {
       boolean goesOn = i + 1 < chain.length && isIssuedBy(chain[i], chain[i + 1]);
       if (!goesOn || (i > 0 && chain[i + 1].getBasicConstraints() < 0)) break;
     }
-    throw new CertificateException("its certificate was not issued by the CA in " + file);
+    throw new CertificateException("its certificate was not issued by the CA in " + file + HINT);
   }
 
   @Override
