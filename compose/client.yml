@@ -44,3 +44,10 @@ services:
       - { type: tmpfs, target: /opt/cloudhsm/etc }
       - { type: tmpfs, target: /opt/cloudhsm/run }
     networks: [default, programs]
+
+  # For a Java image that keeps its entrypoint, or has no shell to source /opt/cloudhsm/prepare. Compose cannot append to a variable, so
+  # this value replaces the image's _JAVA_OPTIONS. For that reason, `client` does not set it.
+  java-client:
+    extends: client
+    environment:
+      _JAVA_OPTIONS: -Xbootclasspath/a:/opt/cloudhsm/lib/cloudhsm-jce.jar

@@ -38,4 +38,4 @@ write('lib/cloudhsm-default.cfg', { is_default: true, ...settings })
 
 // compose/client.yml explains the profile without a name.
 writeFileSync(join(VOLUME, 'aws-config'), '[default]\n[profile ""]\n')
-cpSync(new URL('check-mounts.sh', import.meta.url), join(VOLUME, 'check-mounts'))
+for (const name of ['check-mounts', 'prepare']) cpSync(new URL(`${name}.sh`, import.meta.url), join(VOLUME, name))

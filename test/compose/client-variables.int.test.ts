@@ -35,7 +35,7 @@ test('the Compose override replaces every variable that hsmlab run changes', asy
   const client = { extends: { file: join(root, 'compose/client.yml'), service: 'client' } }
   const override = {
     include: [join(root, 'compose/hsmlab.yml')],
-    services: { values: client, names: client, file: client },
+    services: { values: client, names: client, file: { extends: { ...client.extends, service: 'java-client' } } },
   }
   await writeFile(
     join(cwd, 'own.env'),
@@ -49,6 +49,10 @@ test('the Compose override replaces every variable that hsmlab run changes', asy
     const project = JSON.parse(stdout.toString()) as Project
     for (const service of Object.keys(services)) {
       const { environment = {} } = project.services[service] ?? {}
+      t.deepEqual(
+        Object.keys(environment).filter((name) => name.includes('JAVA')),
+        service === 'file' ? ['_JAVA_OPTIONS'] : [],
+      )
       for (const { name, value } of CHANGES)
         t.is(environment[name] ?? '', value || (name.includes('ENDPOINT') ? ENDPOINT : ''), `${service}: ${name}`)
     }

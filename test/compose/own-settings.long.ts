@@ -95,7 +95,7 @@ test("a container's own AWS settings lead no client away from hsmlab, and its mo
   const list = `${WITHOUT_MOUNTS}  - ./app:/app:ro`.replaceAll(/^/gm, '    ')
   await write('compose.override.yaml', OVERRIDE + list)
   t.regex(await type(`${start} -e WRITES_CA=yes app`), /"user1"/)
-  await write('compose.override.yaml', OVERRIDE.replace('check-mounts', `$&\n        ${LINK}`) + list)
+  await write('compose.override.yaml', OVERRIDE.replace('/prepare', `$&\n        ${LINK}`) + list)
   t.regex(await type(`${start} app`), /"user1"/)
   t.is(await readFile(join(folder, 'customerCA.crt'), 'utf8'), REAL_CA)
   t.is(await terminal.proxied(), '')

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { cp, readFile, symlink } from 'node:fs/promises'
+import { cp, readFile, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
 import { ownProgram, SH } from '@hsmlab/ports/programs'
@@ -69,23 +69,35 @@ test.serial('an allowed rule gives a warning in the profile, and the other rules
   t.regex((await hsmlab('up', '--allow-rule', 'client-adress')).text, /Did you mean client-address\?/)
 })
 
-test.serial('the commands of --with-node need only a shell, and an update keeps Node', async (t) => {
-  if (optionalTool(t, 'root') === undefined || !hasTools(t, 'busybox', 'unshare')) return
-  const { hsmlab, file } = await makeHome(t)
-  const install = (...args: ReadonlyArray<string>) =>
-    hsmlab('install-client', '--prefix', file('root/a client'), ...args)
-  t.like(await install('--with-node'), { status: 0 })
-  t.regex((await install()).text, /^Nothing to change: .*, with Node/)
-  t.regex(await readFile(file('root/a client/doc/node/LICENSE'), 'utf8'), /Node\.js/)
-  await cp(toolOf(t, 'busybox'), file('root/bin/sh'))
-  await symlink('sh', file('root/bin/readlink'))
-  await symlink('/a client/bin/configure-jce', file('root/bin/configure'))
-  const env = { PATH: '/bin', NODE_OPTIONS: '--require ./of-the-application.js' }
-  const { text } = await run(toolOf(t, 'unshare'), ['--net', '--root', file('root'), 'configure', '-a', 'hsm'], { env })
-  t.is(text.trim(), 'Wrote /a client/etc/cloudhsm-jce.cfg')
-  await install('--remove')
-  t.false(existsSync(file('root/a client/lib')))
-})
+test.serial(
+  'the commands of --with-node need only a shell, and warn of another processor; an update keeps Node',
+  async (t) => {
+    if (optionalTool(t, 'root') === undefined || !hasTools(t, 'busybox', 'unshare')) return
+    const { hsmlab, file, folder } = await makeHome(t)
+    const install = (...args: ReadonlyArray<string>) =>
+      hsmlab('install-client', '--prefix', file('root/a client'), ...args)
+    t.like(await install('--with-node'), { status: 0 })
+    t.regex((await install()).text, /^Nothing to change: .*, with Node/)
+    t.regex(await readFile(file('root/a client/doc/node/LICENSE'), 'utf8'), /Node\.js/)
+    await cp(toolOf(t, 'busybox'), file('root/bin/sh'))
+    await symlink('sh', file('root/bin/readlink'))
+    await symlink('/a client/bin/configure-jce', file('root/bin/configure'))
+    const env = { PATH: '/bin', NODE_OPTIONS: '--require ./of-the-application.js' }
+    const { text } = await run(toolOf(t, 'unshare'), ['--net', '--root', file('root'), 'configure', '-a', 'hsm'], {
+      env,
+    })
+    t.is(text.trim(), 'Wrote /a client/etc/cloudhsm-jce.cfg')
+    await writeFile(file('uname'), '#!/bin/sh\necho s390x\n', { mode: 0o755 })
+    const version = (PATH?: string) =>
+      run(ownProgram(file('root/a client/bin/configure-pkcs11')), ['--version'], { env: { PATH } })
+    t.like(await version(process.env['PATH']), { status: 0, stderr: '' })
+    const emulated = await version(folder)
+    t.regex(emulated.stderr, /processor is s390x, but .* built for (x86_64.*linux\/amd64|aarch64.*linux\/arm64)/)
+    t.is(emulated.status, 0)
+    await install('--remove')
+    t.false(existsSync(file('root/a client/lib')))
+  },
+)
 
 test.serial('--with-node installs nothing if Node has no licence', async (t) => {
   const { file } = await makeHome(t)

@@ -51,34 +51,43 @@ const makeCertificates = async (t: ExecutionContext, { folder, file }: Home): Pr
   return [...Object.keys(KEYS), 'unknown']
 }
 
-test.serial("the installed jar behaves like CloudHSM's provider, and its errors give the reason", async (t) => {
-  if (!hasTools(t, 'cloudhsm-jce.jar', 'openssl')) return
-  const home = await instance()
-  const { version } = await home.asked<{ version: string }>('install-client', '--prefix', home.file('client'))
-  const jars = [version, JCE_VERSION].map((each) => `cloudhsm-jce-${each}.jar`)
-  t.deepEqual(await readdir(home.file('client/java')), jars.toSorted())
-  await home.configure('configure-pkcs11', '--log-file', home.file('instance.log'))
-  const certificates = await makeCertificates(t, home)
-  const args = ['-cp', `client/java/${jars[1]}`, sourceOf('CloudHsmHabits'), ...certificates]
-  const env = { ...process.env, HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
-  const { status, text } = await run(toolOf(t, 'java'), args, { cwd: home.folder, env })
-  t.is(status, 0, text)
-  for (const line of [
-    /^HMAC: true$/m,
-    /^the IV of the HSM: noon$/m,
-    ...certificates.map((name) => new RegExp(`^${name} is copied: true$`, 'm')),
-    /^the given IV: AEADBadTagException: .*ignores a given one/m,
-    /^half a block: IllegalBlockSizeException: .*use PKCS5Padding/m,
-    /^SIGN is false: SignatureException: .*An attempt has been made to use a key .*CKR_KEY_FUNCTION_NOT_PERMITTED/m,
-    /^no value: InvalidKeySpecException: .*Attributes being specified are incomplete: /m,
-    /^DESede: InternalException: .*FIPS mode.*--mode NON_FIPS/m,
-    /^a wrong password: FailedLoginException: Incorrect credentials are passed for this operation: .*\(.+\)$/m,
-  ]) {
-    t.regex(text, line)
-  }
-  const log = await readFile(home.file('client/run/cloudhsm-jce.log'), 'utf8')
-  t.regex(log, /INFO AES-GCM [^]*ERROR IllegalBlockSizeException: [^]*ERROR KeyStoreException: [^]*ERROR C_Login: /)
-  t.false(log.includes('not the password'))
-  const heard = await readFile(home.file('instance.log'), 'utf8')
-  t.regex(heard, /ERROR Cipher: CKR_ARGUMENTS_BAD: IllegalBlockSizeException: /, 'the instance hears of them too')
-})
+test.serial(
+  "on the boot class path, the installed jar behaves like CloudHSM's provider, and its errors give the reason",
+  async (t) => {
+    if (!hasTools(t, 'cloudhsm-jce.jar', 'openssl')) return
+    const home = await instance()
+    const { version } = await home.asked<{ version: string }>('install-client', '--prefix', home.file('client'))
+    const jars = [version, JCE_VERSION].map((each) => `cloudhsm-jce-${each}.jar`)
+    t.deepEqual(await readdir(home.file('client/java')), jars.toSorted())
+    await home.configure('configure-pkcs11', '--log-file', home.file('instance.log'))
+    const certificates = await makeCertificates(t, home)
+    const args = [
+      '-Xbootclasspath/a:client/lib/cloudhsm-jce.jar',
+      '-cp',
+      `client/java/${jars[1]}`,
+      sourceOf('CloudHsmHabits'),
+      ...certificates,
+    ]
+    const env = { ...process.env, HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
+    const { status, text } = await run(toolOf(t, 'java'), args, { cwd: home.folder, env })
+    t.is(status, 0, text)
+    for (const line of [
+      /^HMAC: true$/m,
+      /^the IV of the HSM: noon$/m,
+      ...certificates.map((name) => new RegExp(`^${name} is copied: true$`, 'm')),
+      /^the given IV: AEADBadTagException: .*ignores a given one/m,
+      /^half a block: IllegalBlockSizeException: .*use PKCS5Padding/m,
+      /^SIGN is false: SignatureException: .*An attempt has been made to use a key .*CKR_KEY_FUNCTION_NOT_PERMITTED/m,
+      /^no value: InvalidKeySpecException: .*Attributes being specified are incomplete: /m,
+      /^DESede: InternalException: .*FIPS mode.*--mode NON_FIPS/m,
+      /^a wrong password: FailedLoginException: Incorrect credentials are passed for this operation: .*\(.+\)$/m,
+    ]) {
+      t.regex(text, line)
+    }
+    const log = await readFile(home.file('client/run/cloudhsm-jce.log'), 'utf8')
+    t.regex(log, /INFO AES-GCM [^]*ERROR IllegalBlockSizeException: [^]*ERROR KeyStoreException: [^]*ERROR C_Login: /)
+    t.false(log.includes('not the password'))
+    const heard = await readFile(home.file('instance.log'), 'utf8')
+    t.regex(heard, /ERROR Cipher: CKR_ARGUMENTS_BAD: IllegalBlockSizeException: /, 'the instance hears of them too')
+  },
+)

@@ -73,8 +73,9 @@ test('every algorithm, key and login of the provider works, and keytool and jars
   await succeed(t, home, [toolOf(t, 'javac'), '-d', 'classes', '-cp', classPath, ...files])
   const checks: CommandLine = [
     toolOf(t, 'java'),
+    `-Xbootclasspath/a:${home.file('opt/cloudhsm/lib/cloudhsm-jce.jar')}`,
     '-cp',
-    `classes:${classPath}`,
+    'classes',
     'Checks',
     address,
     home.file('ca.crt'),

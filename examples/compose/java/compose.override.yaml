@@ -8,7 +8,8 @@ services:
       - sh
       - -ec
       - |
-        sh /opt/cloudhsm/check-mounts
+        . /opt/cloudhsm/prepare
         HSM_CA=$$(cat /opt/cloudhsm/customerCA.crt) HSM_CLUSTER_ID=$$(cat /opt/cloudhsm/cluster-id) exec sh /app/start.sh
     build:
-      args: { CLIENT_URL: '' } # Saves the download of AWS's client, which hsmlab's would hide.
+      # Saves the download of AWS's client, and compiles with hsmlab's jar.
+      args: { CLIENT_URL: '', SDK_IMAGE: '${HSMLAB_IMAGE:-hsmlab}' }

@@ -4,4 +4,4 @@ set -eu
 echo "${HSM_CA:?}" > /opt/cloudhsm/etc/customerCA.crt
 # The tool gets the current addresses of the HSMs from DescribeClusters.
 /opt/cloudhsm/bin/configure-jce --cluster-id "${HSM_CLUSTER_ID:?}"
-exec java -cp '/opt/cloudhsm/java/*' /app/Signer.java
+exec java -jar /app/signer.jar

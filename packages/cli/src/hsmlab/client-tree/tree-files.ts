@@ -9,7 +9,7 @@ import { opensslEngine, opensslProvider, portableModule, vendorHeader } from '@h
 import type { ClientTool } from '@hsmlab/ports'
 import type { Problem } from '@hsmlab/protocol/local'
 import { providerFiles } from './key-storage-provider.ts'
-import { type FileCopy, launcherText, runtimeFiles } from './runtime-files.ts'
+import { type FileCopy, launcherText, PROCESSOR_CHECK_PATH, processorCheckText, runtimeFiles } from './runtime-files.ts'
 
 /** A file that `hsmlab install-client` installs. */
 export type TreeFile = Readonly<{
@@ -111,14 +111,13 @@ const opensslLibraries = (): ReadonlyArray<FileCopy> => {
 }
 
 /**
- * The jar is installed under two names: a pom.xml uses the version of AWS's client, and a script may use hsmlab's. The jar is missing if
- * hsmlab was built without a JDK.
+ * The jar is installed under three names: a pom.xml uses the version of AWS's client, a script may use hsmlab's, and the boot class path
+ * needs a fixed name. The jar is missing if hsmlab was built without a JDK.
  */
 const javaProvider = (): ReadonlyArray<FileCopy> => {
   const jar = jceProvider()
-  return jar === undefined
-    ? []
-    : [JCE_VERSION, packageVersion()].map((version) => [`java/cloudhsm-jce-${version}.jar`, jar] as const)
+  const versioned = [JCE_VERSION, packageVersion()].map((version) => `java/cloudhsm-jce-${version}.jar`)
+  return jar === undefined ? [] : [...versioned, 'lib/cloudhsm-jce.jar'].map((to) => [to, jar] as const)
 }
 
 /** The parts that this hsmlab was built without, each with its fix. */
@@ -158,6 +157,7 @@ export const treeFiles = async (
     ...settingsOf(prefix, tools),
     program(`${PROGRAM_FOLDER}/package.json`, `${JSON.stringify(manifest, undefined, 2)}\n`),
     ...(await Promise.all(copies.map(async ([to, from, mode]) => program(to, await readFile(from), mode)))),
+    ...(runtime === undefined ? [] : [program(PROCESSOR_CHECK_PATH, processorCheckText())]),
     // Commands are written last, so that an installed command always has its dependencies.
     ...commands.flatMap((command) => commandFiles(command, runtime)),
   ])

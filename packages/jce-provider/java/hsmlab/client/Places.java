@@ -1,6 +1,7 @@
 package hsmlab.client;
 
 import java.io.IOException;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -106,10 +107,14 @@ public final class Places {
     }
   }
 
-  /** The jar is in `java`, and its settings are in the adjacent `etc`. AWS's Windows layout has no `etc`. */
+  /**
+   * The jar is in `java` or `lib`, and its settings are in the adjacent `etc`. AWS's Windows layout has no `etc`. A class on the boot class
+   * path has no code source, so the class file's URL names the jar.
+   */
   private static Path besideJar() {
     try {
-      Path jar = Path.of(Places.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      if (!(Places.class.getResource("Places.class").openConnection() instanceof JarURLConnection entry)) return null;
+      Path jar = Path.of(entry.getJarFileURL().toURI());
       Path prefix = jar.toRealPath().getParent().getParent();
       return orDefault(prefix.equals(Platform.AWS_PROGRAMS) ? OF_AWS : prefix.resolve(SETTINGS));
     } catch (URISyntaxException | IOException | RuntimeException unknown) {
