@@ -19,8 +19,19 @@ const addTo =
   (...args) =>
     void loading[list].push(args)
 
-export default Object.assign(addTo('concurrent'), {
-  serial: addTo('serial'),
+const declarerOf = (list) => {
+  const add =
+    (modifier) =>
+    (title, run, ...args) => {
+      // The test that looks for forgotten ones could be excluded itself.
+      if (modifier === 'only' && process.env.CI) throw new Error(`CI runs all tests. Remove .only from "${title}".`)
+      loading[list].push({ modifier, title, run, args })
+    }
+  return Object.assign(add(), { only: add('only'), skip: add('skip'), todo: add('todo') })
+}
+
+export default Object.assign(declarerOf('concurrent'), {
+  serial: declarerOf('serial'),
   before: addTo('before'),
   after: { always: addTo('after') },
   afterEach: { always: addTo('afterEach') },
@@ -40,12 +51,25 @@ export const runPack = async (files) => {
   for (const [source, load] of files) {
     open.add((loading = { source, serial: [], concurrent: [], before: [], after: [], afterEach: [] }))
     console.error(`== ${source}`)
-    await load().catch((error) => loading.serial.push(['the file can be imported', () => Promise.reject(error)]))
+    await load().catch((error) =>
+      loading.serial.push({
+        modifier: 'only',
+        title: 'the file can be imported',
+        run: () => Promise.reject(error),
+        args: [],
+      }),
+    )
   }
   for (const file of open) {
-    // As in ava, serial tests run first.
-    const tests = [...file.serial, ...file.concurrent]
-    for (const [index, [title, run, ...args]] of tests.entries()) {
+    // As in ava, serial tests run first, and `only` applies to its own file.
+    const all = [...file.serial, ...file.concurrent]
+    const wanted = all.some(({ modifier }) => modifier === 'only') ? 'only' : undefined
+    for (const { modifier, title, run } of all) {
+      if (modifier === 'todo') ava.todo(`${file.source} › ${title}`)
+      else if (modifier !== wanted) ava.skip(`${file.source} › ${title}`, run)
+    }
+    const tests = all.filter(({ modifier }) => modifier === wanted)
+    for (const [index, { title, run, args }] of tests.entries()) {
       ava.serial(`${file.source} › ${title}`, async (t) => {
         if (index === tests.length - 1) t.teardown(() => close(file, t))
         t.teardown(() => runHooks(file.afterEach, t))

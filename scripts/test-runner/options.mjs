@@ -23,6 +23,7 @@ Builds, runs tests, and stores each file's output, result and time in ${OUTPUT}.
   --shard I/N         only share I of N, such as 1/3
   --match TITLE       only the tests with this title, in which * matches any text; may be repeated
   --list              print the selected files instead of running them
+  --inspect           wait for a debugger on 127.0.0.1:9229, without time limits; needs one test file
   --jobs N            run N processes at a time (default 4)
   --timeout-factor N  stop a long part after N times its usual time (default 4)
   --record            store the times of the passed long parts as their usual times
@@ -41,7 +42,7 @@ const parse = () => {
   const [flag, text] = /** @type {const} */ ([{ type: 'boolean' }, { type: 'string' }])
   const list = /** @type {const} */ ({ ...text, multiple: true })
   const selection = { except: list, tier: text, ci: flag, resume: flag, changed: flag, shard: text, match: list }
-  const others = { list: flag, jobs: text, 'timeout-factor': text, record: flag, 'no-build': flag }
+  const others = { list: flag, inspect: flag, jobs: text, 'timeout-factor': text, record: flag, 'no-build': flag }
   try {
     return parseArgs({ options: { ...selection, ...others, help: { ...flag, short: 'h' } }, allowPositionals: true })
   } catch (error) {
@@ -63,7 +64,7 @@ const filesOf = (name) => {
 
 /** @returns {string[]} */
 const affectedPackages = () => {
-  const args = ['node_modules/turbo/bin/turbo', 'ls', '--affected', '--output=json', '--no-update-notifier']
+  const args = ['node_modules/turbo/bin/turbo', 'ls', '--affected', '--output=json']
   const env = { ...process.env, TURBO_TELEMETRY_DISABLED: '1' }
   const { packages } = JSON.parse(execFileSync(process.execPath, args, { cwd: root, env, encoding: 'utf8' }))
   return packages.items.map((/** @type {{ path: string }} */ { path }) => path)
@@ -100,5 +101,6 @@ export const readOptions = () => {
   const ofShard = jobsFor(selected).flatMap(({ files }, index) => (index % shares === share - 1 ? files : []))
   const files = selected.filter((file) => ofShard.includes(file))
   if (files.length === 0) exit(values.changed ? 0 : 2, 'The arguments select no test file.')
+  if (values.inspect && (files.length > 1 || files[0]?.args)) exit(2, '--inspect needs exactly one test file.')
   return { ...values, files, named: named.flat(), match, jobs: Number(jobs), timeoutFactor: Number(factor) }
 }

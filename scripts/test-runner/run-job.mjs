@@ -23,12 +23,21 @@ const PATH = [join(import.meta.dirname, 'bin'), inherited.PATH].join(delimiter)
 const ENVIRONMENT = { HSMLAB_REGISTRY_CA_CERTS, ...inherited, PATH, AWS_EC2_METADATA_DISABLED: 'true' }
 
 /** @type {(job: Job, settings: Settings) => string[]} */
-const argumentsOf = ({ name, files: [{ args, tier, source, cases }] }, { seed, match, isVerbose }) => {
+const argumentsOf = ({ name, files: [{ args, tier, source, cases }] }, { seed, match, isVerbose, inspect }) => {
   if (args !== undefined) return args.map((each) => each.replace('$SEED', String(seed)))
   const file = tier === 'long' ? ['--serial', '--timeout', '2h', compiledOf(source)] : [`${BUNDLES}/${name}.test.js`]
   const colour = isVerbose && process.stdout.isTTY && process.stdout.hasColors() ? ['--color'] : []
-  return [AVA, ...colour, ...file, ...(cases ?? match).map((title) => `--match=${title}`)]
+  return [
+    AVA,
+    ...(inspect ? ['debug'] : []),
+    ...colour,
+    ...file,
+    ...(cases ?? match).map((title) => `--match=${title}`),
+  ]
 }
+
+/** @type {Record<string, string>} */
+const MODIFIERS = { skip: 'test.skip, or a test.only in the same file', todo: 'test.todo' }
 
 /**
  * Adds the tests in ava's output to `results`. A test that cannot run here logs `left out: REASON`, and ava counts it as passed. Returns
@@ -38,12 +47,12 @@ const argumentsOf = ({ name, files: [{ args, tier, source, cases }] }, { seed, m
 const countTests = (stdout, results) => {
   // ava repeats the failures below this line. Its symbols depend on whether the terminal supports Unicode.
   const [list = '', , totals = ''] = stdout.split(/^ {2}─$/m)
-  let isExplained = /^\d+ tests? failed$/.test(totals.trim())
-  for (const [, cross, title, logs = ''] of list.matchAll(
-    /^ {2}(?:[✔√]|([✘×]))(.*)\n((?:(?: {4}[ℹi] | {6}).*\n)*)/gm,
+  let isExplained = /^\d+ tests? failed(?:\s+\d+ tests? (?:skipped|todo))*$/.test(totals.trim())
+  for (const [, cross, modifier, title, logs = ''] of list.matchAll(
+    /^ {2}(?:[✔√]|([✘×])|- \[(skip|todo)\])(.*)\n((?:(?: {4}[ℹi] | {6}).*\n)*)/gm,
   )) {
     const result = results.find(({ id }) => results.length === 1 || title?.includes(` ${id} › `))
-    const reason = /^ {4}[ℹi] left out: (.*)$/m.exec(logs)?.[1]
+    const reason = modifier ? MODIFIERS[modifier] : /^ {4}[ℹi] left out: (.*)$/m.exec(logs)?.[1]
     if (result === undefined) isExplained = false
     else if (cross !== undefined) result.failed += 1
     else if (reason === undefined) result.passed += 1
@@ -63,11 +72,13 @@ export const runJob = async (job, settings) => {
   mkdirSync(dirname(join(root, log)), { recursive: true })
   writeFileSync(join(root, log), `$ HSMLAB_SEED=${settings.seed} node ${args.join(' ')}\n`)
   const command = [...(OFFLINE.includes(file.id) ? LOOPBACK_ONLY : []), process.execPath, ...args]
+  // ava refuses to debug in CI.
+  const isUnattended = file.tier === 'long' && !settings.inspect
   let { isGood, isLate, stopped } = await supervise(command, {
     // With CI=true a missing tool fails its test.
-    env: { ...ENVIRONMENT, HSMLAB_SEED: String(settings.seed), ...(file.tier === 'long' && { CI: 'true' }) },
+    env: { ...ENVIRONMENT, HSMLAB_SEED: String(settings.seed), ...(isUnattended && { CI: 'true' }) },
     // ava stops the other jobs after five minutes without a result.
-    secondsMax: file.tier === 'long' ? file.usualSeconds * settings.timeoutFactor : Infinity,
+    secondsMax: isUnattended ? file.usualSeconds * settings.timeoutFactor : Infinity,
     onTime: (seconds, processorSeconds) => {
       current.seconds += seconds
       current.processorSeconds += processorSeconds

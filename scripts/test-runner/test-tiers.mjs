@@ -1,9 +1,6 @@
 // @ts-check
 /** What `npm test` and CI run (docs/decisions/0034-tests-run-in-tiers.md). `npm run test:rest` runs all other `.test.ts` files. */
 
-/** The budget of `npm test` with the test tools installed. Each run reports its time against it. */
-export const BUDGET_PROCESSOR_SECONDS = 300
-
 /** The long parts that CI runs: the README and the start pages, the shipped scenarios, one installation, and KMS key stores. */
 export const LONG_IN_CI = ['start-pages', 'kits/vitest', 'compose-start', 'chaos/', 'install/release', 'kms/key-stores']
 

@@ -11,7 +11,7 @@ import { AVA, BUNDLES, runJob } from './run-job.mjs'
 import { SEED, SEED_MAX } from './seed.mjs'
 import { CAN_SUPERVISE, supervise } from './supervise.mjs'
 import { jobsFor } from './test-files.mjs'
-import { BUDGET_PROCESSOR_SECONDS, RUN_LAST, RUNS_ALONE } from './test-tiers.mjs'
+import { RUN_LAST, RUNS_ALONE } from './test-tiers.mjs'
 
 /** The test runner: builds, runs the selected files of all tiers in one queue, and prints a summary. */
 
@@ -81,11 +81,7 @@ const printTimes = () => {
   if (!CAN_SUPERVISE) return console.log('\nProcessor time is measured only on Linux, with bash.')
   const { user, system } = process.cpuUsage()
   const total = Math.round(buildSeconds + sum(results, 'processorSeconds') + (user + system) / 1e6)
-  const hasBudget = ALL_FILES.every((file) => files.includes(file) === (file.tier === 'quick'))
-  const budget = `, ${total > BUDGET_PROCESSOR_SECONDS ? 'OVER' : 'within'} the budget of ${BUDGET_PROCESSOR_SECONDS} s`
-  console.log(
-    `\nTime: ${clock(process.uptime())}. Processor time, with the build: ${total} s${hasBudget ? budget : ''}.`,
-  )
+  console.log(`\nTime: ${clock(process.uptime())}. Processor time, with the build: ${total} s.`)
   const expensive = results.toSorted((a, b) => b.processorSeconds - a.processorSeconds).slice(0, EXPENSIVE_FILES_SHOWN)
   for (const { id, processorSeconds } of expensive) console.log(`${processorSeconds.toFixed(1).padStart(8)} s  ${id}`)
 }

@@ -23,6 +23,7 @@ export type Settings = {
   match: string[]
   timeoutFactor: number
   isVerbose: boolean
+  inspect?: boolean | undefined
   'no-build'?: boolean
 }
 

@@ -38,9 +38,7 @@ const testFile = (
 ): string => `import fs from 'node:fs'; import test from 'ava'; ${top}
   test('${name} works', async (t) => { fs.appendFileSync('runs', '${name}\\n'); t.true(fs.existsSync('runs')); ${body} })`
 
-const tiers = (
-  cases = {},
-): string => `export const BUDGET_PROCESSOR_SECONDS = 1, RUNS_ALONE = '', RUN_LAST = [], OFFLINE = [], MAIN_END_TO_END = [],
+const tiers = (cases = {}): string => `export const RUNS_ALONE = '', RUN_LAST = [], OFFLINE = [], MAIN_END_TO_END = [],
   SLOW_PACKAGE_TESTS = [], LONG_IN_CI = ['passes'], CASES_IN_CI = ${JSON.stringify(cases)}`
 
 const makeRepository = async (t: ExecutionContext, files: Readonly<Record<string, string>> = {}) => {
@@ -68,6 +66,7 @@ const makeRepository = async (t: ExecutionContext, files: Readonly<Record<string
   return {
     write,
     tests,
+    testsInCi: () => run(NODE, runner, { cwd, env: { ...options.env, CI: 'true' } }),
     runs: () => read(join(cwd, 'runs')).trim().split('\n'),
     start: (...args: ReadonlyArray<string>) => launch(NODE, [...runner, ...args], options),
     pending: async (...args: ReadonlyArray<string>) => (await tests('--resume', '--list', ...args)).text.match(/\S+/g),
@@ -119,6 +118,17 @@ test('a file has not passed if --match or a missing program left tests out', asy
   t.deepEqual(await pending(), [B])
   t.like(await tests('--match', 'no such title'), { status: 1, stderr: 'No test has run. Check --match.\n' })
   t.deepEqual(await pending(), [A, B])
+})
+
+test('only, skip and todo leave tests out and are counted, and CI refuses only', async (t) => {
+  const { tests, testsInCi, runs } = await makeRepository(t, {
+    [A]: testFile('a', '', "test.serial['only']('chosen', (t) => t.pass());"),
+    [B]: testFile('b', '', "test.skip('skipped', (t) => t.fail()); test.todo('planned');"),
+  })
+  const { status, text } = await tests()
+  t.regex(text, /2 × test\.skip.*\n +1 × test\.todo\n2 passed, 0 failed, 3 left out/)
+  t.deepEqual([status, runs()], [0, ['b']])
+  t.regex((await testsInCi()).text, /Remove \.only from "chosen".*^1 passed, 1 failed/ms)
 })
 
 test('CI runs only the listed tests of a part, and fails if a title matches none', async (t) => {
