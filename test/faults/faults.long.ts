@@ -161,7 +161,10 @@ test.serial('an invalid fault is rejected with its cause', async (t) => {
     [['kill-az', 'us-east-1f'], /There is no zone us-east-1f; there are us-east-1a, us-east-1b, us-east-1c\./],
     [['pause-hsm', 'hsm-zzzzzzzzzzz'], /There is no hsm-zzzzzzzzzzz/],
     [['latency', 'us-east-1a,us-east-1z', '--millis', '5'], /There is no zone us-east-1z/],
-    [['disk-full', 'nats'], /place of disk-full must be a zone, an HSM, controller, proxy, audit or region\./],
+    [
+      ['disk-full', 'nats'],
+      /The parameter "place" of the fault disk-full must be a zone, an HSM, controller, proxy, audit or region\./,
+    ],
     [['flip-bit', hsmId], /is switched off\. Switch it on first/],
     [['restart-hsm', hsmId], /is switched off\. Switch it on first/],
     [['kill-service', 'nats-us-east-1a'], /hsmlab did not start nats-us-east-1a/],

@@ -1,7 +1,8 @@
 import { dirname } from 'node:path'
 import test from 'ava'
+import { NODE } from '@hsmlab/ports/programs'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
-import { makeHome, USER1, type Arguments } from '../support/instance.ts'
+import { bin, makeHome, USER1, type Arguments } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { restart, start } from './welcome-setup.ts'
@@ -30,6 +31,17 @@ test.serial('the hints start with the console, and name no path if commands find
   const hints = hintsIn((await run(toolOf(t, 'bash'), ['-c', up], { cwd: home.folder })).text).join('\n')
   t.regex(hints, /^ {2}hsmlab open +#.*\n {2}eval "\$\(hsmlab env\)" +#/)
   t.notRegex(hints, /\//)
+})
+
+test.serial('the hints name no program that is not installed', async (t) => {
+  for (const options of [[], ['--empty']]) {
+    const home = await makeHome(t)
+    t.teardown(() => home.hsmlab('down'))
+    const up = [bin('hsmlab'), 'up', '--detach', '--port', '0', '--data', home.data, ...options]
+    const hints = hintsIn((await run(NODE, up, { env: { PATH: home.folder } })).stdout.toString().trimEnd())
+    t.true(hints.length > 1)
+    for (const hint of hints) t.regex(hint, /^ {2}(?:hsmlab|eval|cloudhsm-cli) /)
+  }
 })
 
 test.serial('--empty reports an existing cluster, and programs can choose between two clusters', async (t) => {

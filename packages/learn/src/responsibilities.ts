@@ -64,14 +64,14 @@ export const responsibilities = ({
   })
   return [
     {
-      title: 'The way of a call',
+      title: 'The path of a call',
       figure: `${groupedCountText(programs, 'program')} logged in now`,
       cloudHsm: [you('your program'), TO, yours],
       keyStore: [you('your program'), TO, aws(`KMS, as ${KMS_USER}`), TO, yours],
       kms: [you('your program'), TO, aws('KMS'), TO, aws("AWS's HSMs")],
     },
     {
-      title: 'Take it when',
+      title: 'Choose it when',
       figure: `${groupedCountText(history.kms?.keyStores.length ?? 0, 'key store')}, ${groupedCountText(history.kms?.keys.length ?? 0, 'KMS key')}`,
       cloudHsm: [word('programs want PKCS#11, JCE or OpenSSL')],
       keyStore: [word('S3, EBS or RDS use keys in your HSMs')],
@@ -109,11 +109,11 @@ export const responsibilities = ({
       kms: [you(), word('IAM, key policy')],
     },
     {
-      title: 'Making and deleting keys',
+      title: 'Creating and deleting keys',
       figure: `${groupedCountText(keys.size, 'key')} in HSMs, ${ofKms} of them by KMS`,
       cloudHsm: [you()],
-      keyStore: [you(), word('by way of KMS')],
-      kms: [you(), word('by way of KMS')],
+      keyStore: [you(), word('through KMS')],
+      kms: [you(), word('through KMS')],
     },
     {
       title: 'Who could read a key',
@@ -125,7 +125,7 @@ export const responsibilities = ({
     same(
       'Backups',
       `${groupedCountText(backups, 'backup')} taken`,
-      [aws(), word('makes'), you(), word('restore')],
+      [aws(), word('takes them'), you(), word('restore them')],
       [aws()],
     ),
     {
@@ -138,7 +138,7 @@ export const responsibilities = ({
     same(
       'A lost admin password',
       `${groupedCountText(admins.size, 'admin')}${admins.size === 1 ? '; have two' : ''}`,
-      [you(), word('AWS cannot set it back')],
+      [you(), word('keep a second admin, as AWS cannot reset it')],
       [word('there is none')],
     ),
   ]

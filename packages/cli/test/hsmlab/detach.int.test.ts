@@ -26,7 +26,7 @@ test('a detached instance becomes ready, refuses a second start, restarts after 
 
   const again = await hsmlab(data, 'up --detach --empty --port 0')
   t.is(again.code, 0, again.errors)
-  t.regex(again.output, /is ready \(pid \d+, \d+ ms\)[^]*AWS endpoint[^]*describe-clusters/)
+  t.regex(again.output, /is ready \(pid \d+, \d+ ms\)[^]*AWS endpoint[^]*hsmlab env/)
   t.is(readFileSync(join(data, 'up.err'), 'utf8'), '')
   const down = await hsmlab(data, 'down')
   t.like(down, { code: 0, errors: '' })

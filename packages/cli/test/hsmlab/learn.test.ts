@@ -76,5 +76,7 @@ test('learn responsibilities includes figures from the running instance', async 
   const { data } = await controlledBy(t, STATUS)
   const { code, output } = await hsmlab(data, 'learn responsibilities')
   t.is(code, 0)
-  t.regex(output, /How many HSMs, and where +You +You +AWS +1 HSM in 1 zone; one fault stops you\n/)
+  t.regex(output, /How many HSMs, and where\n.* You\n.* You\n.* AWS\n.* 1 HSM in 1 zone; one fault stops you\n/)
+  t.regex(output, /AWS: takes them; You: restore them/)
+  t.notRegex(output, /.{81}/)
 })

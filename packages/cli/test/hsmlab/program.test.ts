@@ -138,11 +138,14 @@ test('chaos sends faults, their durations and heals to the instance', async (t) 
 test('chaos refuses an invalid fault in one sentence, without sending it', async (t) => {
   const { data, shown } = await controlledBy(t, status)
   for (const [line, expected] of [
-    ['kill-az moon', 'zone of kill-az must be a zone, such as us-east-1a.'],
-    ['kill-hsm us-east-1a', 'hsm of kill-hsm must be an HSM, such as hsm-abcdefghijk.'],
-    ['loss proxy --percent 0', 'percent of loss must be a whole number from 1 to 100.'],
-    ['loss proxy --percent many', 'percent of loss must be a whole number from 1 to 100.'],
-    ['cut proxy,,audit', 'places of cut must be zones, HSMs, controller, proxy, audit or region, with commas between.'],
+    ['kill-az moon', 'The parameter "zone" of the fault kill-az must be a zone, such as us-east-1a.'],
+    ['kill-hsm us-east-1a', 'The parameter "hsm" of the fault kill-hsm must be an HSM, such as hsm-abcdefghijk.'],
+    ['loss proxy --percent 0', 'The parameter "percent" of the fault loss must be a whole number from 1 to 100.'],
+    ['loss proxy --percent many', 'The parameter "percent" of the fault loss must be a whole number from 1 to 100.'],
+    [
+      'cut proxy,,audit',
+      'The parameter "places" of the fault cut must be zones, HSMs, controller, proxy, audit or region, with commas between.',
+    ],
   ]) {
     t.like(await hsmlab(data, `chaos ${line}`), { code: 1, output: '', errors: `hsmlab: ${expected}\n` })
   }
@@ -214,6 +217,11 @@ test('invalid arguments exit with code 2 and a suggestion', async (t) => {
     ['test', /: hsmlab run -- COMMAND/],
     ['explore -- ./app', /: hsmlab chaos explore -- COMMAND/],
     ['heal', /Did you mean hsmlab chaos heal\?/],
+    ['kill-zone', /: hsmlab chaos kill-az ZONE/],
+    ['chaos kill-zone us-east-1a', /: hsmlab chaos kill-az ZONE/],
+    ['audit orders', /: hsmlab audit key NAME/],
+    ['replay --from 1h', /: hsmlab events --from POINT/],
+    ['docs', /in this folder:\n.*docs\n/],
     ['keys', /: hsmlab audit inventory/],
     ['chaos incidents -- ./app', /: hsmlab chaos run incidents -- COMMAND/],
     ['chaos kill-az', /missing required argument 'ZONE'/],

@@ -1,6 +1,7 @@
 import { PassThrough } from 'node:stream'
 import type { Command } from 'commander'
 import { contextOf } from '../../src/hsmlab/program/context.ts'
+import { manualText } from '../../src/hsmlab/program/manual.ts'
 import { programOf } from '../../src/hsmlab/program/run.ts'
 
 export const PAGE = new URL('../../../../../docs/reference/options.md', import.meta.url)
@@ -55,7 +56,7 @@ const optionTables = (command: Command): ReadonlyArray<string> => {
 const notesOf = (command: Command): ReadonlyArray<string> => {
   let printed = ''
   command.configureOutput({ writeOut: (text) => void (printed += text) }).outputHelp()
-  const notes = printed.slice(command.helpInformation().length).trim()
+  const notes = printed.slice(command.helpInformation().length).replace(manualText(), '').trim()
   return notes === '' ? [] : [`\`\`\`text\n${notes}\n\`\`\``]
 }
 

@@ -37,7 +37,7 @@ export const bytesGiven = async (args: CliArguments, name: string): Attempt<Uint
   if (path !== undefined) return readBytes(path)
   // `base64` and `openssl base64` insert line breaks.
   const text = Base64Codec.decode(textOf(args, name)?.replaceAll(/\s/g, ''))
-  return E.isLeft(text) ? E.left(`Invalid value for --${name}: base64`) : E.right(fromBase64(text.right))
+  return E.isLeft(text) ? E.left(`Invalid value for --${name}: expected base64`) : E.right(fromBase64(text.right))
 }
 
 const hashFile = async (path: string, hash: Hash): Promise<void> => {

@@ -71,7 +71,7 @@ const clusterIdOf = (args: CliArguments): E.Either<string, ClusterId | undefined
   const clusterId = ClusterIdCodec.decode(text)
   return E.isRight(clusterId)
     ? clusterId
-    : E.left('Invalid value for --cluster-id: cluster- and 11 to 16 letters and digits')
+    : E.left('Invalid value for --cluster-id: expected cluster- and 11 to 16 letters and digits')
 }
 
 const HOST_NAME = /^(?=.{1,253}$)[a-z\d]([a-z\d-]*[a-z\d])?(\.[a-z\d]([a-z\d-]*[a-z\d])?)*$/i

@@ -23,7 +23,7 @@ export const decodedOf = <A>(
   rule: string,
 ): E.Either<string, A> => {
   const decoded = codec.decode(textOf(args, name))
-  return E.isRight(decoded) ? decoded : E.left(`Invalid value for --${name}: ${rule}`)
+  return E.isRight(decoded) ? decoded : E.left(`Invalid value for --${name}: expected ${rule}`)
 }
 
 /** Reads a whole number from `least` to `most`. `undefined`: the option is missing. */
@@ -37,5 +37,5 @@ export const countOf = (
   if (text === undefined) return E.right(undefined)
   const value = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN
   if (value >= least && value <= most) return E.right(value)
-  return E.left(`Invalid value for --${name}: a whole number from ${least} to ${most}`)
+  return E.left(`Invalid value for --${name}: expected a whole number from ${least} to ${most}`)
 }

@@ -212,13 +212,16 @@ test('keys that cannot be wrapped and unreadable input are rejected with a messa
   t.like(await bench.cli(wrap), { code: 1, data: 'The key "fixed" has CKA_EXTRACTABLE false.' })
   const unwrap = (method: string) => `key unwrap ${method} --filter attr.label=shared --key-type-class aes --label x`
   for (const [line, message] of [
-    [`${unwrap('aes-no-pad')} --data !`, 'Invalid value for --data: base64'],
+    [`${unwrap('aes-no-pad')} --data !`, 'Invalid value for --data: expected base64'],
     [
       `${unwrap('aes-no-pad')} --data-path ${bench.file('none')}`,
       `Cannot read ${bench.file('none')}: there is no such file or folder (ENOENT)`,
     ],
-    [`${unwrap('aes-gcm')} --iv 0x00 --tag-length-bits 64 --data AAAA`, 'Invalid value for --iv: 12 bytes'],
-    [`${unwrap('aes-gcm')} --iv x --tag-length-bits 64 --data AAAA`, 'Invalid value for --iv: hexadecimal digits'],
+    [`${unwrap('aes-gcm')} --iv 0x00 --tag-length-bits 64 --data AAAA`, 'Invalid value for --iv: expected 12 bytes'],
+    [
+      `${unwrap('aes-gcm')} --iv x --tag-length-bits 64 --data AAAA`,
+      'Invalid value for --iv: expected hexadecimal digits',
+    ],
     [
       `${unwrap('rsa-oaep')} --hash-function sha256 --mgf mgf1-sha1 --data AAAA`,
       'The mask generation function must be of the same hash as --hash-function',

@@ -29,7 +29,7 @@ export const makeACluster = ([firstZone, secondZone]: HomeZones): Exercise => ({
     },
     {
       title: 'Activate it',
-      text: 'The first admin gets a password. AWS does not know it, and cannot set it back.',
+      text: 'The first admin gets a password. AWS does not know it, and cannot reset it.',
       command: ACTIVATE,
       done: (action, { ticked: [first] }) => onCluster(action, 'ClusterActivated', first)?.clusterId,
     },

@@ -308,7 +308,7 @@ const validationError = (
 ): string | undefined => {
   if (value === undefined) return `${name} needs ${key}: ${codec.name}.`
   if (E.isRight(codec.decode(value))) return undefined
-  return `${key} of ${name} must be ${codec.name}. ${hint?.(value) ?? ''}`.trimEnd()
+  return `The parameter "${key}" of the fault ${name} must be ${codec.name}. ${hint?.(value) ?? ''}`.trimEnd()
 }
 
 const staleError = (fault: Fault): string | undefined => {

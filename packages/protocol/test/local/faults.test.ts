@@ -21,25 +21,31 @@ for (const [value, validationError] of [
   [{ zone: 'us-east-1a' }, 'A fault has a name: { fault: kill-az }.'],
   [{ fault: 'toString' }, 'There is no fault toString.'],
   [{ fault: 'kill-az' }, 'kill-az needs zone: a zone, such as us-east-1a.'],
-  [{ fault: 'kill-az', zone: 'moon' }, 'zone of kill-az must be a zone, such as us-east-1a.'],
+  [{ fault: 'kill-az', zone: 'moon' }, 'The parameter "zone" of the fault kill-az must be a zone, such as us-east-1a.'],
   [{ fault: 'kill-az', zone: 'us-east-1a', now: 1 }, 'kill-az does not take now; it takes zone.'],
   [{ fault: 'feed-down', zone: 'us-east-1a' }, 'feed-down does not take zone; it takes nothing.'],
-  [{ fault: 'loss', places: 'proxy', percent: 101 }, 'percent of loss must be a whole number from 1 to 100.'],
+  [
+    { fault: 'loss', places: 'proxy', percent: 101 },
+    'The parameter "percent" of the fault loss must be a whole number from 1 to 100.',
+  ],
   [{ fault: 'aws', action: 'kms:Decrypt', rate: '20%' }, 'aws needs error, latency, hang, stale or lose.'],
   [{ fault: 'aws', action: 'kms:Decrypt', hang: false }, 'aws needs error, latency, hang, stale or lose.'],
   [{ fault: 'aws', action: 'kms:CreateKey', hang: true, reads: 1 }, 'reads of aws needs stale.'],
   [
     { fault: 'aws', action: 'kms:Decrypt', latency: '200ms', rate: 0.2 },
-    'rate of aws must be a percentage, such as 20%.',
+    'The parameter "rate" of the fault aws must be a percentage, such as 20%.',
   ],
   [
     { fault: 'aws', action: 'kms:Decrypt', latency: '2m' },
-    'latency of aws must be a time of at most 60s, such as 200ms.',
+    'The parameter "latency" of the fault aws must be a time of at most 60s, such as 200ms.',
   ],
-  [{ fault: 'aws', action: 'Decrypt', latency: '1s' }, /^action of aws must be an action of AWS, such as kms:Decrypt/],
+  [
+    { fault: 'aws', action: 'Decrypt', latency: '1s' },
+    /^The parameter "action" of the fault aws must be an action of AWS, such as kms:Decrypt/,
+  ],
   [
     { fault: 'kill-service', service: 'nats-' },
-    /^service of kill-service must be controller, proxy, audit, region, nats-<zone>/,
+    /^The parameter "service" of the fault kill-service must be controller, proxy, audit, region, nats-<zone>/,
   ],
 ] as const) {
   test(`${JSON.stringify(value)} is rejected with a one-sentence error`, (t) => {

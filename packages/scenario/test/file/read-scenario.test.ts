@@ -60,7 +60,11 @@ const wrong: ReadonlyArray<readonly [title: string, change: readonly [string, st
   ],
   ['a value that a fault does not take', ['oneWay: true', 'oneway: true'], /:15: cut does not take oneway/],
   ['a value that a fault lacks', ['millis: 20, ', ''], /:16: latency needs millis/],
-  ['a place that is none', ["'zone-1, hsm-2'", "'zone-1, hms-2'"], /:15: places of cut must be zones, HSMs/],
+  [
+    'a place that is none',
+    ["'zone-1, hsm-2'", "'zone-1, hms-2'"],
+    /:15: The parameter "places" of the fault cut must be zones, HSMs/,
+  ],
   [
     'a key of the file that is misspelled',
     ['duration: 10s', 'durration: 10s'],

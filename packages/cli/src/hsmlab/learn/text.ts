@@ -65,16 +65,27 @@ export const progressJson = ({ exercise, done }: Progress) => ({
   }),
 })
 
-const cellText = (cell: Cell, colour: Colour): string =>
-  cell.map(({ text, by }) => (by === 'you' ? colour.strong(text) : text)).join(' ')
+/** The console shows each party as a badge. In plain text, a colon separates it from its duty. */
+const cellText = (cell: Cell, colour: Colour): string => {
+  const isPath = cell.some(({ text }) => text === '→')
+  const separatorOf = ({ by }: Cell[number]): string => (by === undefined ? ': ' : '; ')
+  return cell
+    .map(
+      (piece, index) =>
+        (index === 0 ? '' : isPath ? ' ' : separatorOf(piece)) +
+        (piece.by === 'you' ? colour.strong(piece.text) : piece.text),
+    )
+    .join('')
+}
 
-/** Formats a table that compares the responsibilities for each service. */
+/** Compares the services in one block for each responsibility. */
 export const responsibilitiesText = (rows: ReadonlyArray<Responsibility>, colour: Colour): string =>
-  textTable([
-    ['', ...SERVICES.map(({ name }) => name), 'HERE'].map(colour.faint),
-    ...rows.map(({ title, figure, cloudHsm, keyStore, kms }) => [
-      title,
-      ...[cloudHsm, keyStore, kms].map((cell) => cellText(cell, colour)),
-      colour.faint(figure),
-    ]),
-  ])
+  rows
+    .map(({ title, figure, cloudHsm, keyStore, kms }) => {
+      const cells = [cloudHsm, keyStore, kms].map((cell, index) => [
+        SERVICES[index]?.name ?? '',
+        cellText(cell, colour),
+      ])
+      return `${title}\n${textTable([...cells, ['In this instance', figure].map(colour.faint)], '  ')}`
+    })
+    .join('\n\n')

@@ -24,6 +24,7 @@ import { addHostCommands } from './host-commands.ts'
 import { addInitCommand } from './init-command.ts'
 import { addLearnCommand } from './learn-command.ts'
 import { addLifecycleCommands } from './lifecycle-commands.ts'
+import { manualText } from './manual.ts'
 import { addMetricsCommand } from './metrics-command.ts'
 import { addRunCommands } from './run-commands.ts'
 import { addSimulateCommand } from './simulate-command.ts'
@@ -45,6 +46,8 @@ const GROUPS: CommandGroups = {
 }
 
 const HELP = `
+Users and keys are managed with a separate program: see "cloudhsm-cli --help".
+
 "hsmlab COMMAND --help" lists the options of a command. To use an instance on
 another host, set HSMLAB_URL and HSMLAB_API_TOKEN: see "hsmlab env --help".
 
@@ -91,7 +94,7 @@ export const programOf = (context: Context): Command => {
       writeErr: (text) => writeText(io.errors, withVisibleArguments(text, context.args)),
     })
     .showHelpAfterError('(add --help for more)')
-    .addHelpText('after', HELP)
+    .addHelpText('after', () => `${HELP}\n\n${manualText()}`)
     .hook('preAction', (_program, command) => expandPathOptions(command))
     .hook('preAction', (root, command) => directHints(context, root, command))
     .hook('preAction', (_program, command) => finishReset(context, command))

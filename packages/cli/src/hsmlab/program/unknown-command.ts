@@ -1,8 +1,13 @@
 import type { Command } from 'commander'
 import { closest } from '@hsmlab/event-sourcing'
 import { withTypedFolder } from '../hints/direct-hints.ts'
+import { manualText } from './manual.ts'
 
 const INCIDENTS = 'To test your program in the incidents of AWS: hsmlab chaos run incidents -- COMMAND'
+const KILL_ZONE = ['kill-zone stop-zone fail-zone zone az', 'To kill a zone: hsmlab chaos kill-az ZONE'] as const
+const PERIOD =
+  'To list the events of a period: hsmlab events --from POINT\nTo compare two states: hsmlab replay --diff POINT now'
+const FOR_MANUAL = ['docs', 'doc', 'manual', 'man', 'guide']
 
 /** Words that people try in the place of a command, by the group in which they try them. */
 const GUESSES: Readonly<Record<string, ReadonlyArray<readonly [words: string, hint: string]>>> = {
@@ -14,6 +19,7 @@ const GUESSES: Readonly<Record<string, ReadonlyArray<readonly [words: string, hi
     ['explore search fuzz', 'To find the faults that break your program: hsmlab chaos explore -- COMMAND'],
     ['incidents incident', INCIDENTS],
     ['fault faults inject', 'To see the faults that you can inject: hsmlab chaos --help'],
+    KILL_ZONE,
     ['keys key', 'To list all keys: hsmlab audit inventory'],
     ['users user', 'To list the users of the HSMs: cloudhsm-cli user list'],
     ['ps ls list show info health doctor clusters hsms programs', 'To see what is running: hsmlab status'],
@@ -28,6 +34,7 @@ const GUESSES: Readonly<Record<string, ReadonlyArray<readonly [words: string, hi
   chaos: [
     ['incidents incident test', INCIDENTS],
     ['search fuzz', 'To find the faults that break your program: hsmlab chaos explore -- COMMAND'],
+    KILL_ZONE,
     ['stop clear reset undo', 'To end all faults: hsmlab chaos heal'],
     ['status ls show', 'To see the active faults: hsmlab chaos list'],
   ],
@@ -54,6 +61,7 @@ const harmlessIn = (group: Command): ReadonlyArray<Command> =>
     .filter((each) => each.parent !== null && !DESTRUCTIVE.includes(pathOf(each)))
 
 const hintFor = (program: Command, group: Command, word: string, args: ReadonlyArray<string>): string | undefined => {
+  if (FOR_MANUAL.includes(word)) return manualText()
   const guessed = GUESSES[group.name()]?.find(([words]) => words.split(' ').includes(word))
   if (guessed !== undefined) return withTypedFolder(guessed[1], program, args)
   const elsewhere = [program, ...program.commands].flatMap(harmlessIn).filter((each) => each.name() === word)
@@ -62,13 +70,20 @@ const hintFor = (program: Command, group: Command, word: string, args: ReadonlyA
     harmlessIn(group).map((each) => each.name()),
   )
   const meant = elsewhere.length > 0 ? elsewhere.map(pathOf).join(', or ') : near
-  return meant === undefined ? undefined : `(Did you mean ${meant}?)`
+  if (meant !== undefined) return `(Did you mean ${meant}?)`
+  return group.name() === 'audit'
+    ? withTypedFolder('To see the history of a key: hsmlab audit key NAME', program, args)
+    : undefined
 }
 
 /** Ends with a usage error and a hint if `args` begin with an unknown command. Commander's own hint could be `reset`. */
 export const refuseUnknownCommand = (program: Command, args: ReadonlyArray<string>): void => {
   let group = program
   for (const word of args.filter((each) => each !== '--' && each !== 'help')) {
+    const period =
+      group.name() === 'replay' ? args.find((each) => /^--(?:from|to|since|until)(?:=|$)/.test(each)) : undefined
+    if (period !== undefined)
+      group.error(`error: unknown option '${period}'\n${withTypedFolder(PERIOD, program, args)}`)
     if (group.commands.length === 0 || word.startsWith('-')) return
     const next = group.commands.find((each) => [each.name(), ...each.aliases()].includes(word))
     const lines = (): ReadonlyArray<string> =>

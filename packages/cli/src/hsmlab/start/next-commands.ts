@@ -1,4 +1,6 @@
+import { canStart } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/instance/facts'
+import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { ClusterStatus } from '@hsmlab/protocol/local'
 import { awsCommand } from '@hsmlab/user-files'
 import { ownShell } from '../own-shell.ts'
@@ -80,6 +82,7 @@ const withCluster = (started: StartSummary, cluster: ClusterStatus, folder: stri
     ['cloudhsm-cli interactive', 'manage users and keys'],
     [`hsmlab status${folder}`, 'show zones and HSMs'],
     [`hsmlab chaos kill-az ${zone}${folder}`, `stop a zone; undo with: hsmlab chaos heal${folder}`],
+    [`hsmlab events${folder}`, 'list what has happened'],
     [`hsmlab replay --verify${folder}`, 'check the live state against the logs'],
   ]
 }
@@ -98,7 +101,13 @@ const tries = (started: StartSummary, data: string | undefined): ReadonlyArray<T
   ]
 }
 
-const REMARK_COLUMN = 47
+/** hsmlab brings all the other programs with it. */
+const isInstalled = ([command]: Try): boolean => {
+  if (command.startsWith('pkcs11-tool ')) return canStart('pkcs11-tool') && moduleForPrograms() !== undefined
+  return !command.startsWith('aws ') || canStart('aws')
+}
+
+const REMARK_COLUMN = 32
 
 const tryText = ([command, remark]: Try): string => {
   if (remark === '') return `  ${command}`
@@ -109,4 +118,4 @@ const tryText = ([command, remark]: Try): string => {
 
 /** Example commands for the current clusters. `data` is the value of `--data`, if commands need it to find the instance. */
 export const nextCommands = (started: StartSummary, data: string | undefined): string =>
-  tries(started, data).map(tryText).join('\n')
+  tries(started, data).filter(isInstalled).map(tryText).join('\n')

@@ -24,7 +24,7 @@ const generateSecret =
     const length = countOf(args, 'key-length-bytes', 1, lengthMax)
     if (E.isLeft(length)) return length
     if (lengths !== undefined && !lengths.includes(length.right ?? 0)) {
-      return E.left(`Invalid value for --key-length-bytes: ${lengths.join(', ')}`)
+      return E.left(`Invalid value for --key-length-bytes: expected one of ${lengths.join(', ')}`)
     }
     const users = usersOf(args)
     if (E.isLeft(users)) return users
@@ -89,7 +89,7 @@ const generateRsa = async (context: CommandContext, args: CliArguments): Promise
   const exponent = textOf(args, 'public-exponent') ?? ''
   const CKA_PUBLIC_EXPONENT = numberBytes(exponent)
   if (CKA_PUBLIC_EXPONENT === undefined || BigInt(exponent) < 65_537n) {
-    return E.left('Invalid value for --public-exponent: an odd number, at least 65537')
+    return E.left('Invalid value for --public-exponent: expected an odd number, at least 65537')
   }
   return generatePair(context, args, CKM.CKM_RSA_X9_31_KEY_PAIR_GEN, {
     ...(bits.right === undefined ? {} : { CKA_MODULUS_BITS: bits.right }),

@@ -52,7 +52,7 @@ const wrappedKey = async ({ hasIvApart }: WrapMethod, args: CliArguments): Promi
   if (E.isLeft(data) || !hasIvApart) return data
   const iv = hexOf(args, 'iv')
   if (E.isLeft(iv)) return iv
-  if (iv.right.length !== IV_BYTES) return E.left(`Invalid value for --iv: ${IV_BYTES} bytes`)
+  if (iv.right.length !== IV_BYTES) return E.left(`Invalid value for --iv: expected ${IV_BYTES} bytes`)
   return E.right(Buffer.concat([iv.right, data.right]))
 }
 

@@ -37,7 +37,7 @@ export const usersOf = (
   whose: 'key' | 'private-key' = 'key',
 ): E.Either<string, Readonly<{ sharedWith: ReadonlyArray<Username>; quorum?: KeyQuorum }>> => {
   const users = t.readonlyArray(UsernameCodec).decode(textsOf(args, 'share-crypto-users'))
-  if (E.isLeft(users)) return E.left('Invalid value for --share-crypto-users: user names')
+  if (E.isLeft(users)) return E.left('Invalid value for --share-crypto-users: expected user names')
   const manage = countOf(args, `manage-${whose}-quorum-value`, 0, QUORUM_VALUE_MAX)
   if (E.isLeft(manage)) return manage
   const use = countOf(args, `use-${whose}-quorum-value`, 0, QUORUM_VALUE_MAX)

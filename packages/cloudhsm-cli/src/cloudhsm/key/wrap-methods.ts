@@ -25,7 +25,9 @@ export const hexOf = (args: CliArguments, name: string): E.Either<string, Uint8A
   const text = textOf(args, name)
   if (text === undefined) return E.right(NONE)
   const bytes = hexBytes(/^\s*0x/i.test(text) ? text : `0x${text.trim()}`)
-  return bytes === undefined ? E.left(`Invalid value for --${name}: hexadecimal digits`) : E.right(fromBase64(bytes))
+  return bytes === undefined
+    ? E.left(`Invalid value for --${name}: expected hexadecimal digits`)
+    : E.right(fromBase64(bytes))
 }
 
 const GCM_OPTIONS: ReadonlyArray<CliOption> = [
