@@ -1,10 +1,14 @@
 import test, { type ExecutionContext } from 'ava'
+import { COMPOSE } from '../install/readme-sections.ts'
 import { historyOf } from '../support/audit/key-history.ts'
 import { agreement } from '../support/cluster.ts'
 import { type Composition, startComposition } from '../support/compose/composition.ts'
+import { firstMissing, readSteps, sectionOf } from '../support/page.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
+import { read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
+import { until } from '../support/until.ts'
 import { signsAndVerifies } from './signs-and-verifies.ts'
 
 /** The short Docker Compose test, which `.ci/run` runs. */
@@ -40,6 +44,18 @@ const containersAreConfined = async (t: ExecutionContext, { docker }: Compositio
   for (const line of inspected) t.regex(line, /^\S+ 1000:1000 true \[ALL\]$/)
 }
 
+/** Types the README's commands between `up` and `down`. */
+const statusFindsKilledContainer = async (t: ExecutionContext, { compose, status }: Composition): Promise<void> => {
+  const steps = readSteps(sectionOf(read('README.md'), COMPOSE))
+  t.deepEqual([steps[0]?.command, steps.at(-1)?.command], ['docker compose up --wait', 'docker compose down'])
+  for (const { command, documented } of steps.slice(1, -1)) {
+    const { text } = await compose(...command.replace(' exec ', ' exec -T ').split(' ').slice(2))
+    t.is(firstMissing(documented, text), undefined, text)
+  }
+  await compose('start', 'controller')
+  await until(status, ({ diagnosis }) => diagnosis?.outages.length === 0)
+}
+
 test('docker compose starts a cluster that serves the AWS CLI and the console, and survives the loss of a zone', async (t) => {
   // The other Compose tests use the default Region, and a client subnet in it.
   const instance = await startComposition(t, { HSMLAB_REGION: 'ap-northeast-1', HSMLAB_CLIENT_SUBNET: '' })
@@ -53,6 +69,7 @@ test('docker compose starts a cluster that serves the AWS CLI and the console, a
   await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'pair', '--id', '01', '--private')
   await agreement(instance, 3)
   await signsAndVerifies(t, instance, programs)
+  await statusFindsKilledContainer(t, instance)
   await instance.killZone('us-east-1a')
   await signsAndVerifies(t, instance, programs)
   t.like((await historyOf(instance, 'pair')).totals, [{ by: 'user1', what: 'sign', count: 2 }])

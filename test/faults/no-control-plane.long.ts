@@ -1,4 +1,4 @@
-/** P18 with real processes and clients. The tests over NATS share an instance, and the last one locks its programs out. */
+/** P10 with real processes and clients. The tests over NATS share an instance, and the last one locks its programs out. */
 
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'

@@ -6,14 +6,16 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { NPM, type Program } from '@hsmlab/ports/programs'
 import { finding } from '../support/findings.ts'
+import { firstMissing, readSteps } from '../support/page.ts'
 import { until } from '../support/until.ts'
 import { read, root as repository } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
 import { hasTools, inTrixie, optionalTool, toolOf } from '../support/tools.ts'
+import { story, VARYING } from './readme-sections.ts'
 
 /**
- * Runs the README's commands on a Debian with only git and Node: no C compiler, no p11-kit and no test tools. Traffic goes only to loopback
- * and to the host's package registries.
+ * Runs the README's commands on a Debian with only git and Node: no C compiler, no p11-kit and no test tools. The user is not root, and not in
+ * UTC. Traffic goes only to loopback and to the host's package registries.
  */
 
 const CERTIFICATES = '/etc/ssl/certs/ca-certificates.crt'
@@ -54,7 +56,7 @@ const installNode = async (debian: string): Promise<void> => {
   symlinkSync('../lib/node_modules/npm/bin/npx-cli.js', join(debian, 'usr/bin/npx'))
 }
 
-test('npm ci, npm start, the first search and npm test work on a bare Debian as the README describes', async (t) => {
+test('npm ci, npm start, the story, the first search and npm test work on a bare Debian as the README describes', async (t) => {
   t.timeout(7_200_000)
   if (optionalTool(t, 'root') === undefined || !hasTools(t, 'debootstrap', 'git', 'unshare')) return
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-debian-'))
@@ -71,12 +73,19 @@ test('npm ci, npm start, the first search and npm test work on a bare Debian as 
 
   const env = {
     PATH: '/usr/sbin:/usr/bin:/sbin:/bin',
-    HOME: '/root',
+    HOME: '/home/reader',
+    TZ: 'JST-9',
+    COLUMNS: '80',
     NODE_EXTRA_CA_CERTS: CERTIFICATES,
     npm_config_registry: await npmSays('config', 'get', 'registry'),
   }
+  await succeeds(
+    t,
+    begin(...inTrixie(debian, checkout, ['sh', '-c', 'useradd --create-home reader && chown -R reader /mnt']), env),
+  )
+  const asReader = ['setpriv', '--reuid=reader', '--regid=reader', '--clear-groups']
   const there = (line: string): RunningCommand => {
-    const [command, inside] = inTrixie(debian, checkout, ['sh', '-c', `cd /mnt && ${line}`])
+    const [command, inside] = inTrixie(debian, checkout, [...asReader, 'sh', '-ec', `cd /mnt && ${line}`])
     return begin(command, inside, env)
   }
   await succeeds(t, there('npm ci'))
@@ -89,6 +98,11 @@ test('npm ci, npm start, the first search and npm test work on a bare Debian as 
     await succeeds(t, there('node_modules/.bin/hsmlab env')),
     /HSMLAB_PKCS11_MODULE is not set: .*apt-get install/,
   )
+  t.notRegex(instance.printed(), /^ +(?:pkcs11-tool|aws) /m)
+  const steps = readSteps(story())
+  const told = await succeeds(t, there(steps.map(({ command }) => command).join('\n')))
+  const expected = steps.flatMap(({ documented }) => documented).map((line) => line.replaceAll(VARYING, '…'))
+  t.is(firstMissing(expected, told), undefined, told)
   await succeeds(t, there('node_modules/.bin/hsmlab down'))
   await succeeds(t, instance)
   const [search] = /(?<=^\$ )hsmlab chaos explore .*buggy.*/m.exec(read('README.md')) ?? []

@@ -1,12 +1,17 @@
-/** The README's demonstrations. start-pages.long.ts runs the search. */
+import { sectionOf } from '../support/page.ts'
+import { read } from '../support/repository.ts'
+
+/** The README's demonstrations. readme.int.test.ts runs the story, compose-start.long.ts the containers, and start-pages.long.ts the search. */
+export const STORY = 'Follow a key through an outage'
+export const COMPOSE = 'Run it as containers'
 export const SEARCH = 'Find a bug that loses a key'
-export const ZONE_AND_AUDIT = ['Lose a zone', 'See who used a key']
 
-/** Its commands are those of the Compose guide. */
-export const COMPOSE = 'How it works'
+/** HSM ids, and the two zones that may generate the key. */
+export const VARYING = /hsm-[a-z2-7]{11}|us-east-1[ac]/g
 
-/** test/own-program/incidents.int.test.ts compares this section's table with a run. */
-export const INCIDENTS = "Rehearse AWS's incidents"
-
-/** HSM ids with their record numbers, times and durations. */
-export const VARYING = /hsm-[a-z2-7]{11}(\/\d+ \+\d+)?|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d|[\d.]+ s\b/g
+/** The story, with the wait that its text asks for. */
+export const story = (): string =>
+  sectionOf(read('README.md'), STORY).replace(
+    '$ hsmlab events',
+    '$$ until hsmlab events --key orders | grep -q "from peer"; do sleep 0.5; done\n$&',
+  )

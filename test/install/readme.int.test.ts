@@ -1,11 +1,11 @@
 import { dirname } from 'node:path'
 import test from 'ava'
-import { followSection } from '../support/page.ts'
+import { followSection, followText } from '../support/page.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { startInstance } from '../support/instance.ts'
-import { filesUnder, read } from '../support/repository.ts'
+import { filesUnder, read, root } from '../support/repository.ts'
 import { findTool } from '../support/tools.ts'
-import { COMPOSE, INCIDENTS, SEARCH, VARYING, ZONE_AND_AUDIT } from './readme-sections.ts'
+import { COMPOSE, SEARCH, STORY, story, VARYING } from './readme-sections.ts'
 
 test.serial('the commands of docs/guides/clusters.md create a cluster that generates keys', async (t) => {
   const instance = await startInstance(t, { args: ['--empty'] })
@@ -26,10 +26,8 @@ test('every section of the README that has commands is run by a test', (t) => {
   const [, ...sections] = read('README.md').split('\n## ')
   t.deepEqual(
     sections.filter((section) => section.includes('```')).map((section) => section.split('\n')[0]),
-    ['Use it in your project', COMPOSE, SEARCH, INCIDENTS, ...ZONE_AND_AUDIT],
+    [STORY, COMPOSE, SEARCH],
   )
-  for (const [line] of read('README.md').matchAll(/^docker .*/gm))
-    t.true(read('docs/guides/compose.md').includes(`$ ${line}`), line)
 })
 
 /** The test files that type the commands of each start page. */
@@ -49,24 +47,30 @@ test('every start page is run by a test', (t) => {
   }
 })
 
-test.serial(
-  "the README's keys survive a lost zone, and the manual mentions every warning of pkcs11-tool",
-  async (t) => {
-    const instance = await startInstance(t)
-    await followSection(t, instance, 'README.md', ZONE_AND_AUDIT, {
-      tools: ['aws', 'openssl', 'pkcs11-tool'],
-      preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,
+test.serial("the README's key reaches the zone that was down, and replay shows it after its deletion", async (t) => {
+  const instance = await startInstance(t, { permanent: true })
+  await followText(
+    t,
+    { data: instance.folder, env: { ...process.env, HSMLAB_DATA: instance.data } },
+    'story',
+    story(),
+    {
+      preparation: `cd '${root}'`,
       varying: VARYING,
-    })
-    const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
-    if (programs === undefined) return
-    const { stderr } = await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '-a', 'second', '-d', '02')
-    const warned = [...stderr.matchAll(/^warning: .*$/gm)].map(([line]) => line)
-    t.true(warned.length > 0)
-    const page = read('docs/guides/troubleshooting.md')
-    for (const line of warned) {
-      const [, attribute] = /C_GetAttributeValue\((\w+)\) failed: rv = CKR_ATTRIBUTE_TYPE_INVALID/.exec(line) ?? []
-      t.true(page.includes(`\`${attribute}\``), line)
-    }
-  },
-)
+    },
+  )
+})
+
+test.serial('the manual mentions every warning of pkcs11-tool', async (t) => {
+  const instance = await startInstance(t)
+  const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
+  if (programs === undefined) return
+  const { stderr } = await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '-a', 'second', '-d', '02')
+  const warned = [...stderr.matchAll(/^warning: .*$/gm)].map(([line]) => line)
+  t.true(warned.length > 0)
+  const page = read('docs/guides/troubleshooting.md')
+  for (const line of warned) {
+    const [, attribute] = /C_GetAttributeValue\((\w+)\) failed: rv = CKR_ATTRIBUTE_TYPE_INVALID/.exec(line) ?? []
+    t.true(page.includes(`\`${attribute}\``), line)
+  }
+})

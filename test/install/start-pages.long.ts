@@ -4,7 +4,7 @@ import { ownNetwork } from '../support/own-network.ts'
 import { followText, type PageOptions, sectionOf } from '../support/page.ts'
 import { read, root } from '../support/repository.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
-import { SEARCH, VARYING } from './readme-sections.ts'
+import { SEARCH } from './readme-sections.ts'
 
 /** Types the README and the start pages in an empty folder, without a running instance. readme.int.test.ts lists who runs the rest. */
 
@@ -48,7 +48,8 @@ test("the README's search finds the lost key, and passes the corrected program",
   await follow(t, sectionOf(read('README.md'), SEARCH), {
     preparation: `mkdir examples && cp -R '${root}/examples/data-key' examples/ && ln -s '${root}/node_modules' .`,
     failing: /buggy\.mjs/,
-    varying: VARYING,
+    checks:
+      "$ hsmlab chaos explore --only persistent --setup 'node corrected.mjs' -- node corrected.mjs\nNo findings. …",
   })
 })
 

@@ -1,6 +1,4 @@
 import test from 'ava'
-import { NODE } from '@hsmlab/ports/programs'
-import { makeProject } from '../kits/project.ts'
 import { startInstance } from '../support/instance.ts'
 import { followText } from '../support/page.ts'
 import { filesUnder, read } from '../support/repository.ts'
@@ -19,16 +17,6 @@ test('the commands of the troubleshooting page explain a failure', async (t) => 
     tools: ['pkcs11-tool'],
     failing: /^pkcs11-tool/,
   })
-})
-
-test("the README's test passes, and fails without the SDK's retries", async (t) => {
-  const runWith = async (AWS_MAX_ATTEMPTS: string) => {
-    const project = await makeProject(t, { AWS_MAX_ATTEMPTS })
-    await project.writeFilesOf('README.md')
-    return (await project.run(NODE, '--test')).text
-  }
-  t.regex(await runWith('3'), /pass 1\n. fail 0/)
-  t.regex(await runWith('1'), /fail 1/)
 })
 
 test('the table of defaults has every variable that the manual names for users', (t) => {

@@ -27,7 +27,7 @@ const stepOf = (text: string): Step => {
 const stepsOf = (block: string): ReadonlyArray<Step> => block.split(/^\$ /m).slice(1).map(stepOf)
 
 /** The commands of a page, in order. */
-const readSteps = (page: string): ReadonlyArray<Step> =>
+export const readSteps = (page: string): ReadonlyArray<Step> =>
   [...page.matchAll(/^```console\n(.*?)^```$/gms)].flatMap(([, block = '']) => stepsOf(block))
 
 /** `…` matches any text. */
@@ -40,7 +40,7 @@ const patternOf = (documented: string): RegExp =>
   )
 
 /** Matches the page's lines against the output in order, and returns the first line that is missing. */
-const firstMissing = (documented: ReadonlyArray<string>, output: string): string | undefined => {
+export const firstMissing = (documented: ReadonlyArray<string>, output: string): string | undefined => {
   const lines = output.split('\n').map((line) => line.trimEnd())
   let next = 0
   return documented.find((line) => {

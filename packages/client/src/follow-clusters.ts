@@ -1,6 +1,6 @@
 /*
  * A client needs a membership to find its first HSM, and only the controller lists the clusters. Asking on demand would tie each start of
- * a client to the controller. So a service follows the list by long polling, and stores each change before it uses it (P18).
+ * a client to the controller. So a service follows the list by long polling, and stores each change before it uses it (P10).
  *
  * The stored list is verified like a response. The controller's first response replaces it entirely, because the data folder may have
  * been restored meanwhile. From then on, the version of a membership only increases, whether the controller or an HSM reports it.

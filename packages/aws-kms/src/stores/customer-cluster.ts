@@ -38,7 +38,7 @@ export const describeCluster = async (
 
 type Hsms = NonNullable<Cluster['Hsms']>
 
-/** The use of keys waits no longer than this for CloudHSM's API (P18). */
+/** The use of keys waits no longer than this for CloudHSM's API (P10). */
 const BRIEF_MILLIS = 500
 
 /** Returns a function that lists a cluster's HSMs, or gives `undefined` if the API fails or is late. Its callers share a pending request. */

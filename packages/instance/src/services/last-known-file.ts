@@ -1,5 +1,5 @@
 /*
- * A service stores the controller's last responses in one small file, so that it can restart while the controller is down (P18). An
+ * A service stores the controller's last responses in one small file, so that it can restart while the controller is down (P10). An
  * outdated file is worse than none, because it could restore access that was withdrawn. So each change is written synchronously, before
  * the service acts on it, and a file that cannot be replaced is removed. Changes are as rare as those of HSMs and network rules.
  *

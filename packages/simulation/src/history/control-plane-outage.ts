@@ -52,7 +52,7 @@ const isUsable = (cluster: Cluster): boolean =>
         .every(({ serving }) => serving),
   )
 
-/** Runs the outage on a healthy cluster, and checks that programs log in, sign and create keys (P18). */
+/** Runs the outage on a healthy cluster, and checks that programs log in, sign and create keys (P10). */
 export const runOutage = async (
   cluster: Cluster,
   { controller, restarts }: ControlPlaneOutage,
@@ -72,7 +72,7 @@ export const runOutage = async (
     .filter(({ outcome }) => outcome._tag !== 'ok')
     .map(({ step, outcome }) => `${step.operation.type} gives ${JSON.stringify(outcome)}`)
   return (hasRecovered ? failures : ['the programs do not log in to all HSMs']).map((what) => ({
-    promise: 'P18',
+    promise: 'P10',
     what: `after restarts with the controller ${controller}, ${what}`,
   }))
 }

@@ -262,7 +262,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   },
   {
     title: 'a proxy that keeps the memberships only in memory',
-    promise: 'P18',
+    promise: 'P10',
     first: 2,
     mutant: {
       name: 'forget-the-clusters',
