@@ -79,7 +79,8 @@ for (const [title, [server, only, id, text, request]] of Object.entries(SEARCHES
   test.serial(`the search ${id === undefined ? 'passes' : 'fails'} a server with ${title}`, async (t) => {
     if (!hasTools(t, 'opossum', 'python with tenacity', 'curl')) return
     const { home, args } = await prepare(t, server, request)
-    const found = await runExplore(home, '--only', only, ...args)
+    // On a busy machine, the default timeout would outlast the breaker.
+    const found = await runExplore(home, '--timeout', '20s', '--only', only, ...args)
     t.deepEqual([found.status, idsOf(found)], id === undefined ? [0, []] : [1, [id]], JSON.stringify(found.findings))
     t.regex([...found.findings.flatMap(({ sentence, cure }) => [sentence, cure]), ...found.notes].join(' '), text)
   })

@@ -94,7 +94,7 @@ export const programOf = (context: Context): Command => {
       writeErr: (text) => writeText(io.errors, withVisibleArguments(text, context.args)),
     })
     .showHelpAfterError('(add --help for more)')
-    .addHelpText('after', () => `${HELP}\n\n${manualText()}`)
+    .addHelpText('after', () => `\n${manualText()}\n${HELP}`)
     .hook('preAction', (_program, command) => expandPathOptions(command))
     .hook('preAction', (root, command) => directHints(context, root, command))
     .hook('preAction', (_program, command) => finishReset(context, command))
