@@ -81,9 +81,9 @@ const withCluster = (started: StartSummary, cluster: ClusterStatus, folder: stri
     [`pkcs11-tool --module ${module} -O`, 'list the public key'],
     ['cloudhsm-cli interactive', 'manage users and keys'],
     [`hsmlab status${folder}`, 'show zones and HSMs'],
-    [`hsmlab chaos kill-az ${zone}${folder}`, `stop a zone; undo with: hsmlab chaos heal${folder}`],
+    [`hsmlab chaos kill-az ${zone}${folder}`, `undo with: hsmlab chaos heal${folder}`],
     [`hsmlab events${folder}`, 'list what has happened'],
-    [`hsmlab replay --verify${folder}`, 'check the live state against the logs'],
+    [`hsmlab replay --verify${folder}`, 'compare the state and logs'],
   ]
 }
 
@@ -107,7 +107,7 @@ const isInstalled = ([command]: Try): boolean => {
   return !command.startsWith('aws ') || canStart('aws')
 }
 
-const REMARK_COLUMN = 32
+const REMARK_COLUMN = 47
 
 const tryText = ([command, remark]: Try): string => {
   if (remark === '') return `  ${command}`
