@@ -53,7 +53,7 @@ const statusFindsKilledContainer = async (t: ExecutionContext, { compose, status
     t.is(firstMissing(documented, text), undefined, text)
   }
   await compose('start', 'controller')
-  await until(status, ({ diagnosis }) => diagnosis?.outages.length === 0)
+  await until(status, ({ diagnosis }) => diagnosis?.causes.length === 0)
 }
 
 test('docker compose starts a cluster that serves the AWS CLI and the console, and survives the loss of a zone', async (t) => {
