@@ -36,9 +36,12 @@ final class SignedData {
     data.reset();
     if (session == null) return;
     try {
-      end(new byte[0]);
+      session.cancel(isVerified);
     } catch (HsmException ended) {
-      // This error is expected, and ends the operation.
+      // An earlier failure has ended the operation already.
+    } finally {
+      hsm.giveBack(session);
+      session = null;
     }
   }
 
