@@ -9,6 +9,7 @@ export const CASES_IN_CI = {
   'released/clients': ['*installed client of release 0.6.0*'],
   'own-program/same-findings': ['*replaces_key.py*slowed*', '*buggy.mjs under race*unrelated*', '*hides_error is*'],
   'own-program/same-incidents': ['*no_retry.py*slowed*', '*server_careless.py*unrelated*', '*signer in hsm-restarts*'],
+  'own-program/servers': ['*tenacity and a supervisor', 'during-backup*opossum*', '*uncaught error in a timer'],
   'audit/under-faults': ['kill-az changes*', 'clock-skew changes*', 'the audit of a killed instance*'],
 }
 

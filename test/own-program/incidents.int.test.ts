@@ -8,6 +8,8 @@ const SERVER = ['--request', 'http://127.0.0.1:$PORT/', '--']
 const CONFIGURE = ['--configure', 'configure-pkcs11 --cluster-id $HSMLAB_CLUSTER_ID']
 
 test.serial('a careless server fails each incident that reaches it, and a careful one survives them', async (t) => {
+  // The careless server gets a minute for each recovery.
+  t.timeout(900_000)
   const python = requireTool(t, 'python3')
   if (python === undefined) return
   const homes = [await homeWith(t, 'signers'), await homeWith(t, 'signers')] as const
