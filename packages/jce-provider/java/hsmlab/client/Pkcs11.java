@@ -125,6 +125,7 @@ public final class Pkcs11 {
   public static final long CKP_CLOUDHSM_ML_DSA_44 = 1;
   public static final long CKP_CLOUDHSM_ML_DSA_65 = 2;
   public static final long CKP_CLOUDHSM_ML_DSA_87 = 3;
+  public static final int NULL_MECHANISM = 0xffffffff;
 
   private Pkcs11() {}
 }

@@ -9,7 +9,6 @@ public final class Session {
   private static final int OUTPUT_ROOM = 8 * 1024;
   private static final int ATTRIBUTE_ROOM = 64 * 1024;
   private static final int FOUND_MAX = 4096;
-  private static final int NULL_MECHANISM = 0xffffffff;
 
   private final Connection connection;
   private final long handle;
@@ -101,7 +100,7 @@ public final class Session {
 
   /** Ends a signature or a verification without a result: an Init call without a mechanism (PKCS#11 v3.0, 5.8). */
   public void cancel(boolean isVerification) {
-    perform(request(isVerification ? Call.VERIFY_INIT : Call.SIGN_INIT).u32(NULL_MECHANISM).u64(0));
+    perform(request(isVerification ? Call.VERIFY_INIT : Call.SIGN_INIT).u32(Pkcs11.NULL_MECHANISM).u64(0));
   }
 
   public long createObject(Template template) {
