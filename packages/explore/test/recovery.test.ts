@@ -1,5 +1,7 @@
 import test from 'ava'
+import { OK } from '@hsmlab/scenario/engine'
 import { isLateExit } from '../src/trial/late-exit.ts'
+import { untilServing } from '../src/trial/recovery.ts'
 import { exploreModel, type Model, type World } from './model-lab.ts'
 import { retrying, STYLE } from './model-programs.ts'
 
@@ -82,6 +84,29 @@ test('an outage that does not repeat gets a note', async (t) => {
   let outages = 0
   const model = serverThat(1, () => ((outages += 1) === 1 ? Infinity : 0))
   t.regex((await exploreModel(model, only('error'))).notes.join(), /It may be flaky/)
+})
+
+test('data that is lost in such an outage stays a finding', async (t) => {
+  let outages = 0
+  const model = serverThat(1, (_, { objects }) => {
+    if ((outages += 1) > 1) return 0
+    objects.delete('key')
+    return Infinity
+  })
+  const { findings } = await exploreModel({ ...model, objects: { key: 'the only copy' } }, only('error'))
+  t.like(findings, [{ id: 'loses-data/s3-object/key', repeats: false }])
+})
+
+test('a short series of successes late in the full wait is no recovery', async (t) => {
+  let [time, sent] = [0, 0]
+  const requests = {
+    send: async () => ({ code: time > 20_000 && (sent += 1) % 15 > 0 ? OK : 'HTTP 503' }),
+    now: () => time,
+    pause: async (millis: number) => void (time += millis),
+    hasExited: () => false,
+    signal: new AbortController().signal,
+  }
+  t.like(await untilServing(requests, { recovery: 10_000, successes: 10 }, true), { failure: { code: 'HTTP 503' } })
 })
 
 test('a server that exits late in an outage is started again, and gets a note', async (t) => {

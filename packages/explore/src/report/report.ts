@@ -10,7 +10,7 @@ import { type Cause, sentenceOf } from '../search/findings.ts'
 import { advisedCause } from '../search/cluster-causes.ts'
 import { acceptableAs, INCIDENT } from '../search/ids.ts'
 import { faultsOf, type Omission } from '../search/run-list.ts'
-import type { Finding, SearchResult } from '../search/search.ts'
+import { type Finding, needsFullWait, type SearchResult } from '../search/search.ts'
 import type { Shard } from '../search/shard.ts'
 import { hiddenWarnings, leakWarnings, noteSentences, waitWarnings } from '../search/warnings.ts'
 import type { Baseline } from '../trial/baseline.ts'
@@ -190,7 +190,7 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
   // A busy machine can cause a hang, and another run can cause a failure. Neither can destroy this run's resources.
   const isDisturbed = ({ repeats, example: { symptom } }: Finding): boolean =>
     !repeats && !facts.isInterrupted && (symptom.kind === 'hangs' || (isParallel && symptom.kind !== 'loses-data'))
-  const isUnconfirmed = ({ example }: Finding): boolean => example.recovery === 'not-in-short-wait'
+  const isUnconfirmed = ({ example }: Finding): boolean => needsFullWait(example)
   const named = searched.findings
     .filter((finding) => !isDisturbed(finding) && !isUnconfirmed(finding))
     .map((finding) => ({ finding, ...acceptableAs(finding) }))

@@ -86,7 +86,9 @@ const FULL_WAIT: RunOptions = { hasFullWait: true }
 const UNREPEATED_OUTAGE =
   'the server stopped serving in one run, and recovered at once when that run was repeated. It may be flaky.'
 
-const needsFullWait = ({ recovery }: Trial): boolean => recovery === 'not-in-short-wait'
+/** Lost data stays a finding, whatever a repetition shows. */
+export const needsFullWait = ({ recovery, symptom }: Trial): boolean =>
+  recovery === 'not-in-short-wait' && symptom?.kind !== 'loses-data'
 
 const range = (from: number, length: number): ReadonlyArray<number> =>
   Array.from({ length }, (_, index) => from + index)
