@@ -255,7 +255,7 @@ export class ModelLab implements Lab {
 
 type Options = Partial<
   Pick<SearchOptions, 'selection' | 'hasTime' | 'shard'> &
-    Pick<ReportOptions, 'failOn' | 'acceptances'> & { speed: Speed; watch: number }
+    Pick<ReportOptions, 'failOn' | 'acceptances'> & { speed: Speed; watch: number; stopsBeforeFullWait: boolean }
 >
 
 /** Runs the whole search against a model. `virtualMillis`: how long it would have taken with one job. */
@@ -284,13 +284,14 @@ export const exploreModel = (model: Model, options: Options = {}): Promise<Repor
     }
     const result = await search({
       ...settings,
-      run: (plan, _job, { hasFullWait }) => runner.run(labOf, plan, signal, hasFullWait),
+      run: async (plan, _job, { hasFullWait }) =>
+        hasFullWait && options.stopsBeforeFullWait ? undefined : runner.run(labOf, plan, signal, hasFullWait),
       onProgress: () => undefined,
     })
     const facts = {
       command: '',
       seed: 1,
-      isInterrupted: false,
+      isInterrupted: options.stopsBeforeFullWait ?? false,
       runs: 0,
       millis: 0,
       page: '',

@@ -52,6 +52,14 @@ test('a finding costs one full wait, however many runs show it', async (t) => {
   t.true(virtualMillis < 2 * 65_000, `${virtualMillis}`)
 })
 
+test('a search that is interrupted before the full wait neither accuses nor passes a server', async (t) => {
+  for (const millis of [60_000, Infinity]) {
+    const report = await exploreModel(breaker(1, 1, millis), { ...only('error'), stopsBeforeFullWait: true })
+    t.like(report, { verdict: 'inconclusive', findings: [] })
+    t.regex(report.warnings.join(), /The search ended before it could wait longer/)
+  }
+})
+
 test('a breaker that closes does not hide a bug with the same id', async (t) => {
   const model: Model = {
     objects: {},
