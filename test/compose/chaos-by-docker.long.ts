@@ -5,7 +5,7 @@ import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import type { Report } from '@hsmlab/scenario'
 import { temporaryFolder } from '../support/ci/machine.ts'
-import { container, type Containers, startContainers } from '../support/compose/composition.ts'
+import { container, type Containers, PROJECT, startContainers } from '../support/compose/composition.ts'
 import { bin } from '../support/instance.ts'
 import { launch, type CommandResult, run } from '../support/run.ts'
 import { until } from '../support/until.ts'
@@ -63,6 +63,41 @@ const interrupt = async (
   return (await ended)[0]
 }
 
+/** Docker hands out the lowest free address, so two servers that return in the opposite order swap their addresses. */
+const routesSurviveSwappedAddresses = async (t: ExecutionContext, { dockerd: { docker } }: Containers) => {
+  const network = `${PROJECT}_region`
+  const addressOf = async (name: string) =>
+    (
+      await docker(
+        'inspect',
+        '--format',
+        `{{(index .NetworkSettings.Networks "${network}").IPAddress}}`,
+        container(name),
+      )
+    ).text
+  const servers = await Promise.all(
+    ['nats-us-east-1b', 'nats-us-east-1c'].map(async (name) => ({ name, address: await addressOf(name) })),
+  )
+  const routesBecome = async (count: number) => {
+    for (const { name } of servers) {
+      await until(
+        async () =>
+          (await docker('exec', container(name), 'wget', '-Y', 'off', '-qO-', 'http://127.0.0.1:8222/routez')).text,
+        (text) => text.includes(`"num_routes": ${count}`),
+      )
+    }
+  }
+  servers.sort((a, b) => b.address.localeCompare(a.address, 'en', { numeric: true }))
+  for (const { name } of servers) await docker('network', 'disconnect', network, container(name))
+  await routesBecome(0)
+  for (const { name } of servers) await docker('network', 'connect', '--alias', name, network, container(name))
+  t.deepEqual(
+    await Promise.all(servers.map(({ name }) => addressOf(name))),
+    servers.map(({ address }) => address).toReversed(),
+  )
+  await routesBecome(2)
+}
+
 test('Docker injects the faults of scenarios, and they are removed on Ctrl-C or by the next run after kill -9', async (t) => {
   const containers = await startContainers(t, {})
   if (containers === undefined) return
@@ -72,6 +107,7 @@ test('Docker injects the faults of scenarios, and they are removed on Ctrl-C or 
   const chaos = (...args: ReadonlyArray<string>): Promise<CommandResult> =>
     run(...commandLine(containers, args), { cwd, env: containers.env, millisMax: 600_000 })
 
+  await routesSurviveSwappedAddresses(t, containers)
   t.is(await interrupt(t, containers, cwd, 'SIGINT'), 130)
   t.deepEqual(await harmsOf(containers), HEALED)
   await interrupt(t, containers, cwd, 'SIGKILL')

@@ -7,6 +7,12 @@ export const natsServerName = (zone: AvailabilityZone): string => `nats-${zone}`
 /** The host name of a zone's NATS server on that zone's network. */
 export const natsNearName = (zone: AvailabilityZone): string => `nats.${zone}`
 
+/**
+ * A NATS server gives up a route that resolves to the address and port which it had at its own start. Docker can swap the addresses of two
+ * containers that it reconnects, so each server has its own port.
+ */
+const routePort = (zone: AvailabilityZone, zones: ReadonlyArray<AvailabilityZone>): number => 6222 + zones.indexOf(zone)
+
 const tls = (indent: string): string =>
   ['cert_file: "server.pem"', 'key_file: "server.pem"', 'ca_file: "ca.crt"']
     .map((line) => `${indent}${line.replace(/"(.*)"/, `"${NATS_FOLDER}/$1"`)}`)
@@ -54,10 +60,10 @@ ${tls('  ')}
 
 cluster {
   name: hsmlab
-  listen: "0.0.0.0:6222"
-  advertise: "${natsServerName(zone)}:6222"
+  listen: "0.0.0.0:${routePort(zone, zones)}"
+  advertise: "${natsServerName(zone)}:${routePort(zone, zones)}"
   pool_size: -1
-  routes: [${zones.map((each) => `"nats-route://${natsServerName(each)}:6222"`).join(', ')}]
+  routes: [${zones.map((each) => `"nats-route://${natsServerName(each)}:${routePort(each, zones)}"`).join(', ')}]
   tls {
 ${tls('    ')}
     verify: true
