@@ -109,6 +109,7 @@ test('npm ci, npm start, the story, the first search and npm test work on a bare
   const found = await there(`PATH=/mnt/node_modules/.bin:$PATH && cd examples/data-key && ${search}`).ended
   t.is(found.status, 1, found.text)
   t.regex(found.text, /rank 1, data loss/)
+  t.is(found.text.match(/HSMLAB_PKCS11_MODULE is not set/g)?.length, 1)
   // Only the tests that start programs can depend on what is installed.
   const files = "test $(git grep -l ports/programs -- '*.test.ts')"
   const tested = await succeeds(t, there(`npm test -- --tier quick ${files}`))

@@ -91,7 +91,7 @@ export const linux: System = {
   libraries: {
     module: 'libhsmlab_pkcs11.so',
     ending: '.so',
-    cure: "Install p11-kit's (Debian: apt-get install p11-kit-modules), or a C compiler and hsmlab again.",
+    cure: "Install p11-kit's module (Debian: apt-get install p11-kit-modules), or reinstall hsmlab with a C compiler.",
   },
   awsClient: awsClient('libcloudhsm_pkcs11.so'),
   sockets: socketFiles(107),

@@ -5,13 +5,17 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { remoteVariables, type Variable, type Warn } from './remote-variables.ts'
 import { resolvesAccounts, s3ControlUrl } from './s3-control-url.ts'
 
+/** A search starts many instances, and one warning is enough. */
+let hasWarnedOfModule = false
+
 /** Adds the path of this installation's PKCS#11 module, unless the instance has named a shared module. */
 const moduleVariables = (others: ReadonlyArray<Variable>): ReadonlyArray<Variable> => {
   if (others.some(({ name }) => name === 'HSMLAB_PKCS11_MODULE')) return []
   const value = moduleForPrograms()
   if (value !== undefined) return [{ name: 'HSMLAB_PKCS11_MODULE', value }]
   // Standard output is evaluated by a shell.
-  process.stderr.write(`hsmlab: HSMLAB_PKCS11_MODULE is not set: ${MODULE_HINT}\n`)
+  if (!hasWarnedOfModule) process.stderr.write(`hsmlab: HSMLAB_PKCS11_MODULE is not set: ${MODULE_HINT}\n`)
+  hasWarnedOfModule = true
   return []
 }
 

@@ -107,7 +107,7 @@ const isInstalled = ([command]: Try): boolean => {
   return !command.startsWith('aws ') || canStart('aws')
 }
 
-const REMARK_COLUMN = 47
+const REMARK_COLUMN = 46
 
 const tryText = ([command, remark]: Try): string => {
   if (remark === '') return `  ${command}`
