@@ -1,8 +1,8 @@
-import { SingleBar } from 'cli-progress'
 import * as E from 'fp-ts/lib/Either.js'
 import { simulate, type SimulationFailure, type SimulationProgress, type SimulationReport } from '@hsmlab/simulation'
 import { simulationPool } from './simulation-pool.ts'
 import type { HsmlabIo } from './program/context.ts'
+import { progressBar } from './progress-bar.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 
 export type SimulateOptions = Readonly<{
@@ -14,18 +14,18 @@ export type SimulateOptions = Readonly<{
   jobs: number
 }>
 
-const BAR = 'simulating {bar} {value}/{total} histories, seed {seed}, {failures} broken, {eta} s to go'
+const BAR = 'simulating {bar} {value}/{total} histories, {text}, {eta} s to go'
 
 type Bar = Readonly<{ update: (progress: SimulationProgress) => void; stop: () => void }>
 
 /** Shows a progress bar if the stream is a terminal. */
 const progressOn = (stream: HsmlabIo['errors'], { seed, runs, seconds }: SimulateOptions): Bar => {
   if (stream.isTTY !== true || seconds !== undefined) return { update: () => undefined, stop: () => undefined }
-  const bar = new SingleBar({ stream, format: BAR, clearOnComplete: true, hideCursor: true, etaBuffer: 20 })
-  bar.start(runs, 0, { seed, failures: 0 })
+  const bar = progressBar(stream, BAR)
+  bar.show(0, runs, `seed ${seed}, 0 broken`)
   return {
-    update: ({ done, seed: current, failures }) => bar.update(done, { seed: current, failures }),
-    stop: () => bar.stop(),
+    update: ({ done, seed: current, failures }) => bar.show(done, runs, `seed ${current}, ${failures} broken`),
+    stop: bar.stop,
   }
 }
 

@@ -1,5 +1,4 @@
 import { existsSync, statSync } from 'node:fs'
-import { SingleBar } from 'cli-progress'
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import {
@@ -15,6 +14,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
+import { progressBar } from '../progress-bar.ts'
 import { warnOfResets, withResets } from '../with-resets.ts'
 import { auditPrinter } from './print.ts'
 import { whileReading } from './reading.ts'
@@ -70,13 +70,10 @@ export const auditTail = async (
 
 /** Implements `hsmlab audit verify`. If `errors` is a terminal, it shows a progress bar while files are read. */
 export const auditVerify = async (instance: InstanceAddress, errors: HsmlabIo['errors']): Promise<Outcome> => {
-  const bar = new SingleBar({ stream: errors, format: '{what} {bar} {value}/{total} files', clearOnComplete: true })
-  const showFiles = (what: string, done: number, total: number): void => {
-    if (done === 1) bar.start(total, 0, { what })
-    if (done === total) bar.stop()
-    else bar.update(done)
-  }
-  const report = await whileReading(errors, (progress) => verifyAudit(instance, showFiles, progress))
+  const bar = progressBar(errors, '{text} {bar} {value}/{total} files')
+  const showFiles = (what: string, done: number, total: number): void =>
+    done === total ? bar.hide() : bar.show(done, total, what)
+  const report = await whileReading(errors, (progress) => verifyAudit(instance, showFiles, progress)).finally(bar.stop)
   if (E.isLeft(report)) return report
   const { repairs, auditLost, ...verdicts } = report.right
   const json = { ...verdicts, ...(repairs.length > 0 && { repairs }), ...(auditLost.length > 0 && { auditLost }) }

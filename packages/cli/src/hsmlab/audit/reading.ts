@@ -1,6 +1,6 @@
-import { SingleBar } from 'cli-progress'
 import type { Progress } from '@hsmlab/audit'
 import type { HsmlabIo } from '../program/context.ts'
+import { progressBar } from '../progress-bar.ts'
 import { writeText } from '../write-text.ts'
 
 const QUIET_MILLIS = { terminal: 1000, log: 2000 }
@@ -23,11 +23,8 @@ const inLines = (errors: HsmlabIo['errors'], now: () => number): Display => {
 }
 
 const inBar = (errors: HsmlabIo['errors']): Display => {
-  const bar = new SingleBar({ stream: errors, format: 'Reading {text}', clearOnComplete: true })
-  return {
-    show: (text) => (bar.isActive ? bar.update(0, { text }) : bar.start(1, 0, { text })),
-    close: () => bar.stop(),
-  }
+  const bar = progressBar(errors, 'Reading {text}')
+  return { show: (text) => bar.show(0, 1, text), close: bar.stop }
 }
 
 /**

@@ -41,7 +41,7 @@ const inLog = (stream: HsmlabIo['errors'], lineMillis: number): Display => {
 /** Shows the progress of a search: a bar on a terminal, and lines elsewhere. */
 export const searchProgress = (stream: HsmlabIo['errors'], lineMillis = LINE_MILLIS): Display => {
   if (stream.isTTY !== true) return inLog(stream, lineMillis)
-  const bar = progressBar(stream, 'Exploring')
+  const bar = progressBar(stream, 'Exploring {bar} {percentage}% {text}')
   return {
     show: ({ done, planned, findings }) =>
       bar.show(

@@ -44,7 +44,7 @@ export const addDataCommands = (program: Command, context: Context): void => {
     .action(async (file: string, options: Common) => {
       io.onStopSignal(() => process.exit(EXIT.interrupted))
       const [{ save }, { progressBar }] = await Promise.all([import('../save.ts'), import('../progress-bar.ts')])
-      const bar = progressBar(io.errors, 'Saving')
+      const bar = progressBar(io.errors, 'Saving {bar} {percentage}% {text}')
       printOutcome(await save({ dataDirectory: data(options), file, onProgress: bar.show }).finally(bar.stop), options)
     })
 
