@@ -6,6 +6,7 @@ import { delay, openConnection } from './connection.ts'
 import { checkServer } from './nats-bus.ts'
 import { CONNECT_WITHIN_MILLIS, inboxOf } from './options.ts'
 import { type BusRights, natsPermissions } from './permissions.ts'
+import { retryAfterStall } from './retry-after-stall.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
 type CheckResult = E.Either<NatsStartFailure, void>
@@ -87,7 +88,7 @@ export const checkNats = async (access: NatsAccess, rights: ReadonlyArray<BusRig
   const { servers } = access
   const deadline = performance.now() + CONNECT_WITHIN_MILLIS
   for (;;) {
-    const results = await Promise.all(servers.map((server) => checkOne(access, server, rights)))
+    const results = await Promise.all(servers.map((server) => retryAfterStall(() => checkOne(access, server, rights))))
     const failures = results.filter(E.isLeft).map(({ left }) => left)
     const refusal = failures.find(({ _tag }) => _tag !== 'NatsUnreachable')
     if (refusal !== undefined) return E.left(refusal)

@@ -8,6 +8,7 @@ import { natsDatagrams } from './nats-datagrams.ts'
 import { natsRequests } from './nats-requests.ts'
 import { NAMESPACE, type NatsBusOptions } from './options.ts'
 import { probeAnyServer } from './probe-server.ts'
+import { retryAfterStall } from './retry-after-stall.ts'
 import { isRecentEnough } from './server-version.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
@@ -44,27 +45,28 @@ export const checkServer = ({ nats }: Connection, wantsFeed: boolean): E.Either<
  */
 export const natsBus =
   (options: NatsBusOptions): TaskEither<NatsStartFailure, NatsBus> =>
-  async () => {
-    const { namespace = NAMESPACE, feed: wantsFeed = true, logger } = options
-    const opened = await openConnection(options)
-    if (E.isLeft(opened)) return opened
+  () =>
+    retryAfterStall(async () => {
+      const { namespace = NAMESPACE, feed: wantsFeed = true, logger } = options
+      const opened = await openConnection(options)
+      if (E.isLeft(opened)) return opened
 
-    const connection = opened.right
-    const checked = checkServer(connection, wantsFeed)
-    const feed =
-      E.isRight(checked) && wantsFeed ? await openFeed(connection, options, namespace) : E.map(() => noFeed)(checked)
-    if (E.isLeft(feed)) {
-      await connection.close()
-      return feed
-    }
-    const subjectOf = (at: string): string => `${namespace}.${at}`
-    return E.right({
-      ...natsRequests(connection, logger, subjectOf),
-      ...natsDatagrams(connection, logger, subjectOf),
-      ...feed.right,
-      isConnected: connection.isUp,
-      probeServers: () => probeAnyServer(connection, options.servers),
-      flush: () => connection.nats.flush(),
-      close: connection.close,
+      const connection = opened.right
+      const checked = checkServer(connection, wantsFeed)
+      const feed =
+        E.isRight(checked) && wantsFeed ? await openFeed(connection, options, namespace) : E.map(() => noFeed)(checked)
+      if (E.isLeft(feed)) {
+        await connection.close()
+        return feed
+      }
+      const subjectOf = (at: string): string => `${namespace}.${at}`
+      return E.right({
+        ...natsRequests(connection, logger, subjectOf),
+        ...natsDatagrams(connection, logger, subjectOf),
+        ...feed.right,
+        isConnected: connection.isUp,
+        probeServers: () => probeAnyServer(connection, options.servers),
+        flush: () => connection.nats.flush(),
+        close: connection.close,
+      })
     })
-  }

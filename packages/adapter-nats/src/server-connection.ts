@@ -2,6 +2,7 @@ import type { Logger } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Connection, delay, openConnection } from './connection.ts'
 import type { NatsBusOptions } from './options.ts'
+import { retryAfterStall } from './retry-after-stall.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
 /** The connection to one server, and whether it is currently usable. */
@@ -84,7 +85,7 @@ export const connectToServer = (
     }
   }
 
-  const first = attempt()
+  const first = retryAfterStall(attempt)
   void first.then(keepTrying)
   void probe()
   return {

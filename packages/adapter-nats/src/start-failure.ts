@@ -17,6 +17,10 @@ export type NatsStartFailure =
   | Tagged<'FeedHasNoRoom', { stream: string; cause: unknown }>
   | Tagged<'NatsClusterIncomplete', { stream: string; cause: unknown }>
 
+/** Whether a slow server or a busy machine can cause the failure. */
+export const isTransient = ({ _tag }: NatsStartFailure): boolean =>
+  ['NatsUnreachable', 'JetStreamUnproven', 'FeedNotMade', 'NatsClusterIncomplete'].includes(_tag)
+
 const because = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause))
 
 const SUBJECTS_LISTED_MAX = 3

@@ -4,7 +4,7 @@ import test, { type ExecutionContext } from 'ava'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import * as E from 'fp-ts/lib/Either.js'
 import { connect, StorageType } from 'nats'
-import { describeStartFailure, natsBus } from '../src/index.ts'
+import { describeStartFailure, natsBus, zonedNatsBus } from '../src/index.ts'
 import type { NatsBusOptions } from '../src/options.ts'
 import { busFor, optionsFor, serverFor, withNats } from './support/real-server.ts'
 
@@ -41,6 +41,17 @@ const fakeOptions = (server: string): NatsBusOptions => ({
   name: 'test',
   logger: memoryLogger(),
   connectWithinMillis: 300,
+})
+
+test.serial('a bus starts although its own process stalls for longer than all timeouts', async (t) => {
+  const options = { ...fakeOptions(await fakeServer(t, { version: '2.10.27' })), feed: false }
+  const opening = Promise.all([natsBus(options)(), zonedNatsBus({ ...options, zones: ['a'] })()])
+  await new Promise(setImmediate)
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3200)
+  for (const bus of await opening) {
+    if (E.isRight(bus)) t.teardown(bus.right.close)
+    t.is(bus._tag, 'Right')
+  }
 })
 
 test('a server older than 2.10.23 is refused because of its version', async (t) => {

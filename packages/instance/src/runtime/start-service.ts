@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { levelFolders } from '@hsmlab/adapter-leveldb'
-import { describeStartFailure as describeBusFailure, natsBus, zonedNatsBus } from '@hsmlab/adapter-nats'
+import { describeStartFailure as describeBusFailure, isTransient, natsBus, zonedNatsBus } from '@hsmlab/adapter-nats'
 import { nodeCertificateVerifier, opensslEngine, processMetrics, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { servingLines, toSocket } from '@hsmlab/adapter-node/link'
 import { instancePaths } from '@hsmlab/adapter-node/local'
@@ -47,20 +47,13 @@ export const openBus = (
   return service.isZoned === true ? zonedNatsBus({ ...options, zones })() : natsBus(options)()
 }
 
-/** Failures that a slow NATS server can cause. */
-const MAY_PASS: ReadonlySet<string> = new Set([
-  'NatsUnreachable',
-  'JetStreamUnproven',
-  'FeedNotMade',
-  'NatsClusterIncomplete',
-])
 const RETRY_MILLIS = 1000
 
 /** Docker calls a container unhealthy when it exits, and that fails `docker compose up`. So a container waits for NATS instead. */
 const untilBusOpens = async (open: () => ReturnType<typeof openBus>, logger: Logger): ReturnType<typeof openBus> => {
   for (;;) {
     const opened = await open()
-    if (E.isRight(opened) || !MAY_PASS.has(opened.left._tag)) return opened
+    if (E.isRight(opened) || !isTransient(opened.left)) return opened
     logger.log('warn', 'waiting for NATS', { error: describeBusFailure(opened.left) })
     await sleep(systemClock, RETRY_MILLIS)
   }
