@@ -172,6 +172,11 @@ repositories { mavenLocal() }
 dependencies { testImplementation("junit:junit:4.13.2") }
 STEP`
 
+/** A daemon still writes to its folder after `--stop` has returned. */
+const STOP_GRADLE = `gradle --stop; for pid in $(find .gradle-home/daemon -name 'daemon-*.log' -printf '%f ' | tr -cd '0-9 '); do
+  while [ -e /proc/$pid/exe ]; do sleep 0.2; done
+done`
+
 /** The builds are offline. They need the plug-ins of the manual, JUnit 5.11.4 and JUnit 4.13.2 in Maven's local repository. */
 const JAVA_PROJECTS = [
   ['Maven with JUnit 5', 'mvn', 'pom.xml', pomWith(`<dependency>${JUPITER}</dependency>`), OWN_JAVA_TEST],
@@ -189,7 +194,7 @@ for (const [name, tool, file, build, own] of JAVA_PROJECTS) {
       { [file]: build.replace('STEP', ''), 'src/test/java/OwnTest.java': own },
       `PATH=${dirname(toolOf(t, tool))}:$PATH; ${tool}() { command ${tool} --offline ${options} "$@"; }`,
     )
-    if (tool === 'gradle') t.teardown(() => type('gradle --stop'))
+    if (tool === 'gradle') t.teardown(() => type(STOP_GRADLE))
     const usual = `${tool} test; echo reports: $(find . -name hsmlab -prune -o -name 'TEST-*' -printf %f).`
     const ownResults = own.includes('OwnTest') ? /reports: TEST-OwnTest\.xml\.$/m : /reports: \.$/m
     const { created, remaining, commands } = await init()
