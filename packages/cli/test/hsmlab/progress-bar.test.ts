@@ -1,6 +1,5 @@
 import { Writable } from 'node:stream'
 import test from 'ava'
-import type { Scenario } from '@hsmlab/scenario'
 import { progressOn } from '../../src/hsmlab/chaos/progress.ts'
 import { progressBar } from '../../src/hsmlab/progress-bar.ts'
 
@@ -43,7 +42,7 @@ test('a bar returns after it was hidden, but not after it was stopped', (t) => {
 
 test("a terminal gets a scenario's last event in full", (t) => {
   const { stream, written } = terminal()
-  const progress = progressOn(stream, { name: 'outage', duration: 8000 } as Scenario)
+  const progress = progressOn(stream, { name: 'outage', duration: 8000 })
   progress.onEvent({ at: 0, kind: 'phase', text: 'x'.repeat(100) })
   progress.stop()
   t.regex(written(), /--- x{100}\n/)
