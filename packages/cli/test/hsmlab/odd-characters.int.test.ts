@@ -106,6 +106,7 @@ test('only the listed files write to a stream without writeText', (t) => {
     'audit/history.ts',
     'events/events.ts',
     'program/context.ts',
+    'progress-bar.ts',
     'volume.ts',
     'write-text.ts',
   ])
