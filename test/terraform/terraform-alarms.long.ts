@@ -50,7 +50,7 @@ for (const [version, isStrict] of [
         '--move-time',
         ...(isStrict ? [] : ['--no-strict']),
       ]
-      const result = await run(NODE, [bin('hsmlab'), ...args], options)
+      const result = await run(NODE, [bin('hsmlab'), ...args], { ...options, millisMax: RUN_MILLIS_MAX })
       t.log(result.text)
       t.is(result.status, 0)
       const { events } = JSON.parse(await readFile(join(cwd, 'hsmlab-reports/alarms.json'), 'utf8')) as Report

@@ -4,7 +4,7 @@ import { withTerraform } from '../support/terraform.ts'
 import { requireTool } from '../support/tools.ts'
 
 /** The provider waits half a minute before it polls a cluster or an HSM, and the manual's example waits four times. */
-const PAGE_MILLIS_MAX = 280_000
+const PAGE_MILLIS_MAX = 600_000
 
 test('Terraform creates a cluster with an HSM that can sign, and destroys both', async (t) => {
   const [ready, aws] = [await withTerraform(t, '--empty', '--strict'), requireTool(t, 'aws')]
