@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
+import { execute, NODE } from '@hsmlab/ports/programs'
 import { closeWine } from '@hsmlab/ports/wine'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
@@ -65,8 +66,11 @@ test('the SDK and cloudhsm-cli work during a zone outage, and audit and replay a
 
 test('Ctrl-C stops hsmlab cleanly, and a second start is rejected while it runs', async (t) => {
   const home = await homeOnWindows(t)
-  if (home === undefined) return
+  if (home === undefined || requireTool(t, 'x86_64-w64-mingw32-gcc') === undefined) return
   const { wine, nodePath, script, folder } = home.windows
+  // The banner suggests pkcs11-tool only if it finds the program and the module.
+  await execute(NODE, [join(root, 'packages/pkcs11-module/build.mjs'), '--ready-made', 'win32-x64'])
+  writeFileSync(join(folder, 'pkcs11-tool.exe'), '')
   const instance = wine.start(nodePath, [script('hsmlab'), 'up', ...ANY_PORTS], { cwd: folder })
   const { text } = await until(
     async () => instance.printed(),
