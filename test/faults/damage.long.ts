@@ -253,7 +253,10 @@ test.serial('over NATS, commands wait for a crashed service, and a damaged audit
   if (home === undefined) return
   await makeKey(t, home, 'first')
   await killService(home.ready.pid, 'controller')
-  t.is((await home.status()).clusters.length, 1, 'the first answer is the right one')
+  const [during, replayed] = await Promise.all([home.status(), home.hsmlab('replay', '--verify')])
+  t.is(replayed.status, 0, replayed.text)
+  t.is(during.clusters.length, during.controllerAway ? 0 : 1, 'status waits two seconds, and then reports the outage')
+  t.is((await home.status()).clusters.length, 1)
   await killService(home.ready.pid, 'audit-sink')
   const verified = await home.hsmlab('audit', 'verify')
   t.is(verified.status, 0, verified.text)
