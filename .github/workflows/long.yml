@@ -9,7 +9,7 @@ permissions:
 jobs:
   long:
     runs-on: ubuntu-latest
-    timeout-minutes: 240
+    timeout-minutes: 360
     # As in ci.yml.
     container:
       image: node:24-bookworm
