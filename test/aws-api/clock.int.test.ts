@@ -39,9 +39,11 @@ test('moving the clock by eight days expires backups and deletes a KMS key, and 
 
   const key = await dyingKey(instance)
 
-  const { now, aheadMillis, isComplete, work } = await asked<Forward>('clock', 'forward', '8d')
+  // A backup is due a day after the end of the previous one, so the eighth can be seconds late.
+  const hours = 8 * 24 + 1
+  const { now, aheadMillis, isComplete, work } = await asked<Forward>('clock', 'forward', `${hours}h`)
   t.true(isComplete)
-  t.true(Math.abs(aheadMillis - 8 * DAY_MILLIS) < DAY_MILLIS / 24)
+  t.is(Math.round((24 * aheadMillis) / DAY_MILLIS), hours)
   isInOrder(t, work)
   t.is(work.filter(({ text }) => text.includes('was backed up')).length, 8)
 
