@@ -4,8 +4,8 @@ import test, { type ExecutionContext } from 'ava'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import * as E from 'fp-ts/lib/Either.js'
 import { connect, StorageType } from 'nats'
-import { describeStartFailure, natsBus, zonedNatsBus } from '../src/index.ts'
-import type { NatsBusOptions } from '../src/options.ts'
+import { checkNats, describeStartFailure, natsBus, zonedNatsBus } from '../src/index.ts'
+import { CONNECT_WITHIN_MILLIS, type NatsBusOptions } from '../src/options.ts'
 import { busFor, optionsFor, serverFor, withNats } from './support/real-server.ts'
 
 /** Returns the failure and the message that a user sees when a bus with `options` does not start. */
@@ -43,16 +43,21 @@ const fakeOptions = (server: string): NatsBusOptions => ({
   connectWithinMillis: 300,
 })
 
-test.serial('a bus starts although its own process stalls for longer than all timeouts', async (t) => {
-  const options = { ...fakeOptions(await fakeServer(t, { version: '2.10.27' })), feed: false }
-  const opening = Promise.all([natsBus(options)(), zonedNatsBus({ ...options, zones: ['a'] })()])
-  await new Promise(setImmediate)
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3200)
-  for (const bus of await opening) {
-    if (E.isRight(bus)) t.teardown(bus.right.close)
-    t.is(bus._tag, 'Right')
-  }
-})
+test.serial(
+  'the access check and a bus succeed although their process stalls for longer than all timeouts',
+  async (t) => {
+    const options = { ...fakeOptions(await fakeServer(t, { version: '2.10.27' })), feed: false }
+    const opening = Promise.all([natsBus(options)(), zonedNatsBus({ ...options, zones: ['a'] })()])
+    const checking = checkNats(options, [])
+    await new Promise(setImmediate)
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, CONNECT_WITHIN_MILLIS + 200)
+    for (const bus of await opening) {
+      if (E.isRight(bus)) t.teardown(bus.right.close)
+      t.is(bus._tag, 'Right')
+    }
+    t.deepEqual(await checking, E.right(undefined))
+  },
+)
 
 test('a server older than 2.10.23 is refused because of its version', async (t) => {
   const server = await fakeServer(t, { version: '2.9.10', jetstream: true })
