@@ -1,7 +1,7 @@
 import { type AuditCursor, type AuditHead, emptyAuditHead, firstAuditCursor } from '@hsmlab/domain/hsm'
 import type { HsmId } from '@hsmlab/domain'
 import { type Base64, canonicalJson } from '@hsmlab/event-sourcing'
-import type { AuditRepair, SignedAuditHead } from '@hsmlab/protocol/local'
+import type { AuditRepair, SignedAuditHead, SinkPosition } from '@hsmlab/protocol/local'
 import type { AuditSinkEvent } from './codec.ts'
 
 /** How far the sink has followed one HSM. */
@@ -32,6 +32,10 @@ export const followedLog = ({ logs }: Pick<AuditSinkState, 'logs'>, hsmId: HsmId
     signed: undefined,
     forkedAt: undefined,
   }
+
+/** The position of each HSM from which the sink has taken records. */
+export const sinkPositions = ({ logs }: AuditSinkState): ReadonlyArray<SinkPosition> =>
+  [...logs.values()].flatMap(({ hsmId, length, hash }) => (hash === undefined ? [] : { hsmId, length, hash }))
 
 export const evolveAuditSink = (state: AuditSinkState, event: AuditSinkEvent): AuditSinkState => {
   switch (event.type) {

@@ -1,5 +1,6 @@
 import { opensslPrimitives } from '@hsmlab/adapter-node'
-import type { HasSha256 } from '@hsmlab/event-store'
 
-/** SHA-256, which the hash chain of every log is checked with. */
-export const HASHES: HasSha256 = { primitives: opensslPrimitives() }
+/** The native SHA-256 and Ed25519, with which hash chains and signed heads are checked. */
+export const HASHES: Readonly<{ primitives: ReturnType<typeof opensslPrimitives> }> = {
+  primitives: opensslPrimitives(),
+}

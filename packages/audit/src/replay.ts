@@ -7,6 +7,7 @@ import { type KmsKeyLife, kmsKeyLifeIn } from './key-life/kms-key-life.ts'
 import { findKey } from './keys/find-key.ts'
 import { keyIndexIn } from './keys/key-index.ts'
 import { withLogs } from './open/with-logs.ts'
+import { checkEvidence } from './records/check-evidence.ts'
 import type { HistoryPoint } from './replay/history-point.ts'
 import { type History, historyIn } from './replay/history.ts'
 import { type ReplayReport, verifyLogs } from './replay/verify.ts'
@@ -39,4 +40,18 @@ export const kmsKeyLife = (instance: InstanceAddress, name: string): AsyncResult
   withLogs(instance, (logs) => kmsKeyLifeIn(logs, name))
 
 /** Replays all logs of a data folder. If the instance is running, each state is compared with the live state, byte for byte. */
-export const verifyReplay = (instance: InstanceAddress): AsyncResult<ReplayReport> => withLogs(instance, verifyLogs)
+export const compareReplay = (instance: InstanceAddress): AsyncResult<ReplayReport> => withLogs(instance, verifyLogs)
+
+/** Like `compareReplay`, and also checks that the evidence is whole. A loss that hsmlab has recorded leaves `same` true. */
+export const verifyReplay = async (instance: InstanceAddress): AsyncResult<ReplayReport> => {
+  const report = await compareReplay(instance)
+  if (E.isLeft(report)) return report
+  const evidence = await checkEvidence(instance)
+  if (E.isLeft(evidence)) return evidence
+  const { state } = evidence.right
+  return E.right({
+    ...report.right,
+    same: report.right.same && (state === 'intact' || state === 'lost'),
+    evidence: evidence.right,
+  })
+}

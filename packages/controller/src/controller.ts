@@ -19,7 +19,7 @@ import type { Cause, CauseOf } from '@hsmlab/event-sourcing'
 import type { DueWork, Unsubscribe } from '@hsmlab/ports'
 import type { HsmDescription, SignedMembership } from '@hsmlab/protocol'
 import type { EventStore } from '@hsmlab/event-store'
-import type { Fault, LogProblem } from '@hsmlab/protocol/local'
+import type { Fault, AsyncResult, BackupCheck, LogProblem } from '@hsmlab/protocol/local'
 import type { BackupRequests } from './backup-requests.ts'
 import type { ControllerRefusal, ControllerUnavailable } from './refusal.ts'
 
@@ -105,6 +105,8 @@ export interface Controller extends BackupRequests {
   readonly causedBy: (cause: CauseOf) => Controller
   /** The causes in the log whose API calls may still lack a CloudTrail record. */
   readonly causes: () => ReadonlyArray<Cause>
+  /** Compares the stored backups with their recorded digests. Fails if their store is unavailable. */
+  readonly verifyBackups: () => AsyncResult<BackupCheck>
   /** The current problems of the controller's log. */
   readonly problems: () => ReadonlyArray<LogProblem>
 

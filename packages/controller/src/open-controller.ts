@@ -10,6 +10,7 @@ import {
   hasContent,
   hsmSubnets,
   neededBackups,
+  storedBackups,
 } from '@hsmlab/domain/cluster'
 import { logProblem } from '@hsmlab/event-store'
 import { longPolls, subject } from '@hsmlab/ports'
@@ -33,7 +34,7 @@ import { sightings } from './sightings.ts'
 import { signedMembership, signedTrustAnchors } from './signed-membership.ts'
 import { stepExecutor } from './steps.ts'
 import { stepRunner } from './step-runner.ts'
-import { openVault, type Vault } from './vault.ts'
+import { openVault, type Vault, vaultProblem } from './vault.ts'
 import { watchHsmNodes } from './watch.ts'
 
 /** Clients can connect to the cluster: its HSMs have a cluster certificate. */
@@ -156,6 +157,14 @@ const runController = (
       hsm.state === 'CREATE_IN_PROGRESS' && (settings.delays.createHsm > 0 || (pace.holdsJoins && hasContent(hsm))),
     state: log.durable,
     store: log.store,
+    verifyBackups: async () => {
+      const backups = storedBackups(log.durable().plane)
+      const damaged = await vault.verify(backups)()
+      if (E.isLeft(damaged)) return E.left(vaultProblem(damaged.left))
+      // A backup may have been deleted during the check.
+      const needed = neededBackups(log.durable().plane)
+      return E.right({ checked: backups.length, damaged: damaged.right.filter((backupId) => needed.has(backupId)) })
+    },
     problems: () => {
       const trouble = log.trouble()
       return [

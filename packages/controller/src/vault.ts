@@ -3,9 +3,11 @@ import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { concatBytes } from '@noble/hashes/utils.js'
 import { type Tagged, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import type { Primitives } from '@hsmlab/crypto'
-import type { Backup } from '@hsmlab/domain/cluster'
+import type { BackupDigest } from '@hsmlab/domain/cluster'
 import type { BackupId } from '@hsmlab/domain'
+import { mayPass } from '@hsmlab/event-store'
 import type { Disk, KeyValueStore, StoreFailure } from '@hsmlab/ports'
+import type { Problem } from '@hsmlab/protocol/local'
 
 export type VaultFailure =
   | StoreFailure
@@ -16,7 +18,9 @@ export type VaultFailure =
 export interface Vault {
   /** Returns when the backup is durable. */
   readonly put: (backupId: BackupId, bytes: Uint8Array) => TaskEither<VaultFailure, void>
-  readonly get: (backup: Pick<Backup, 'backupId' | 'size' | 'digest'>) => TaskEither<VaultFailure, Uint8Array>
+  readonly get: (backup: BackupDigest) => TaskEither<VaultFailure, Uint8Array>
+  /** Reads the backups, and returns those that are missing or altered. */
+  readonly verify: (backups: ReadonlyArray<BackupDigest>) => TaskEither<VaultFailure, ReadonlyArray<BackupId>>
   readonly remove: (backupId: BackupId) => TaskEither<VaultFailure, void>
   /** The backups that were missing or altered when the vault was opened. */
   readonly damaged: ReadonlySet<BackupId>
@@ -55,6 +59,42 @@ const removePieces = async (
   return await store.batch(strays.map((key) => ({ type: 'del', key })))()
 }
 
+const readBackup = async (
+  store: KeyValueStore,
+  primitives: Pick<Primitives, 'sha256'>,
+  { backupId, size, digest }: BackupDigest,
+): Promise<E.Either<VaultFailure, Uint8Array>> => {
+  const pieces: Uint8Array[] = []
+  const read = await store.iterate(piecesOf(backupId), (entries) => {
+    for (const { value } of entries) pieces.push(value.slice())
+  })()
+  if (E.isLeft(read)) return read
+  const bytes = concatBytes(...pieces)
+  const isWhole = bytes.length === size && toBase64(primitives.sha256(bytes)) === digest
+  return isWhole ? E.right(bytes) : E.left({ _tag: 'BackupDamaged', backupId })
+}
+
+/** The backups that are missing or altered in a vault's store. Changes nothing, and fails if the store is unavailable. */
+export const damagedBackups = async (
+  store: KeyValueStore,
+  primitives: Pick<Primitives, 'sha256'>,
+  backups: ReadonlyArray<BackupDigest>,
+): Promise<E.Either<VaultFailure, ReadonlyArray<BackupId>>> => {
+  const damaged: BackupId[] = []
+  for (const backup of backups) {
+    const read = await readBackup(store, primitives, backup)
+    if (E.isLeft(read) && mayPass(read.left)) return read
+    if (E.isLeft(read)) damaged.push(backup.backupId)
+  }
+  return E.right(damaged)
+}
+
+/** The problem of a reader that cannot check the backups. */
+export const vaultProblem = ({ _tag: code }: VaultFailure): Problem => ({
+  code,
+  message: `The folder controller/backups cannot be read (${code}). Check its permissions, and see: hsmlab status`,
+})
+
 /**
  * Opens the vault, and removes all backups but the `kept` ones: the controller may have died while it stored or deleted
  * a backup. It verifies the `ready` ones.
@@ -64,7 +104,7 @@ export const openVault =
     disk: Disk,
     primitives: Pick<Primitives, 'sha256'>,
     kept: Pick<ReadonlySet<BackupId>, 'has'>,
-    ready: ReadonlyArray<Pick<Backup, 'backupId' | 'size' | 'digest'>> = [],
+    ready: ReadonlyArray<BackupDigest> = [],
   ): TaskEither<StoreFailure, Vault> =>
   async () => {
     const opened = await disk.open(true)()
@@ -102,28 +142,19 @@ export const openVault =
       return E.right(undefined)
     }
 
-    const get = async (store: KeyValueStore, backup: Pick<Backup, 'backupId' | 'size' | 'digest'>) => {
-      const { backupId, size, digest } = backup
-      const pieces: Uint8Array[] = []
-      const read = await store.iterate(piecesOf(backupId), (entries) => {
-        for (const { value } of entries) pieces.push(value.slice())
-      })()
-      if (E.isLeft(read)) return read
-      const bytes = concatBytes(...pieces)
-      const isWhole = bytes.length === size && toBase64(primitives.sha256(bytes)) === digest
-      return isWhole ? E.right(bytes) : E.left({ _tag: 'BackupDamaged', backupId } as const)
-    }
-
     const damaged = new Set<BackupId>()
     for (const backup of ready) {
-      const read: E.Either<VaultFailure, unknown> = await get(opened.right, backup)
+      const read = await readBackup(opened.right, primitives, backup)
       if (E.isLeft(read) && read.left._tag === 'BackupDamaged') damaged.add(backup.backupId)
     }
 
     return E.right({
       damaged,
       put: (backupId, bytes) => () => withStore((open) => put(open, backupId, bytes)),
-      get: (backup) => () => withStore((open) => get(open, backup)),
+      get: (backup) => () => withStore((open) => readBackup(open, primitives, backup)),
+      // A failed check leaves the store open, because a backup may be in progress.
+      verify: (backups) => async () =>
+        E.flatten(await withStore(async (open) => E.right(await damagedBackups(open, primitives, backups)))),
       remove: (backupId) => () => withStore((open) => removePieces(open, piecesOf(backupId), () => true)),
       close: async () => void (await store?.close()()),
     })

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AuditSink } from '@hsmlab/audit-sink'
+import { type AuditSink, sinkPositions } from '@hsmlab/audit-sink'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { AuditReader } from '@hsmlab/protocol/local'
 import type { AuditHandle } from './services.ts'
@@ -53,5 +53,6 @@ export const auditHandlers = (
     const forked = [...sink.state.logs.values()].flatMap(({ hsmId, forkedAt }) => (forkedAt === undefined ? [] : hsmId))
     return E.right({ heads: sink.signedHeads(), forked })
   },
+  sinkPositions: async () => E.right({ positions: sinkPositions(sink.state) }),
   auditRepairs: async () => E.right({ repairs: sink.repairs(), lost: sink.lost() }),
 })

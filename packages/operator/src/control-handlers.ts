@@ -19,7 +19,7 @@ import { followCalls } from './follow-calls.ts'
 import { joinedRecorder } from './recording.ts'
 import { joinedRefusals } from './refusals.ts'
 import type { HistoryReader, ScenarioRunner } from './services.ts'
-import { type StatusDeps, statusHandler } from './status-handler.ts'
+import { type StatusDeps, statusHandler, withTimeouts } from './status-handler.ts'
 import { watchHandler } from './watch-handler.ts'
 
 export type OperatorDeps = StatusDeps &
@@ -82,6 +82,8 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     audit: audit.audit,
     auditHeads: audit.auditHeads,
     auditRepairs: audit.auditRepairs,
+    sinkPositions: () => withTimeouts(deps).audit.sinkPositions(),
+    verifyBackups: controller.verifyBackups,
     customerCa: controller.customerCa,
     status: ({ diagnose }) => status(diagnose === true ? 'diagnose' : 'wait'),
     watch: watchHandler(() => status('follow'), clock),
@@ -144,6 +146,7 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     keyStory: (params, { onGone }) => deps.history('keyStory', params, onGone),
     actions: (params, { onGone }) => deps.history('actions', params, onGone),
     findings: (params, { onGone }) => deps.history('findings', params, onGone),
+    evidence: (params, { onGone }) => deps.history('evidence', params, onGone),
     invite: async (params) => deps.hosts?.invite(params) ?? oneProcess,
     forget: async (params) => deps.hosts?.forget(params) ?? oneProcess,
     hostLosses: deps.hostLosses,

@@ -45,6 +45,7 @@ export const localController = (
   ...logHandlers(controllerLog(controller), engine),
   ...dueWorkHandlers(controller.dueWork),
   ...replacementHandlers(controller),
+  verifyBackups: controller.verifyBackups,
   hurry: async ({ clusterId }) => {
     controller.hurry(clusterId)
     return E.right({})

@@ -55,8 +55,8 @@ type StatusMode = 'wait' | 'diagnose' | 'follow'
 
 const LATE = E.left({ code: LOCAL_ERROR.serviceAway, message: 'The service did not answer in time.' })
 
-/** Limits the wait for each call that the status makes. */
-const withTimeouts = ({ clock, controller, audit, hsmNodes, proxies, region }: StatusDeps): ServiceApis => {
+/** Adds a timeout to the calls that must not wait for a paused service. */
+export const withTimeouts = ({ clock, controller, audit, hsmNodes, proxies, region }: StatusDeps): ServiceApis => {
   const limited =
     <Args extends ReadonlyArray<unknown>, A>(call: (...args: Args) => CallResult<A>) =>
     async (...args: Args): CallResult<A> =>
@@ -64,7 +64,7 @@ const withTimeouts = ({ clock, controller, audit, hsmNodes, proxies, region }: S
   return {
     region,
     controller: { ...controller, clusters: limited(controller.clusters) },
-    audit: { ...audit, auditRepairs: limited(audit.auditRepairs) },
+    audit: { ...audit, auditRepairs: limited(audit.auditRepairs), sinkPositions: limited(audit.sinkPositions) },
     hsmNodes: hsmNodes.map((node) => ({
       ...node,
       describe: limited(node.describe),

@@ -3,6 +3,7 @@ import { type WholeKey, uniqueName, wholeKeys } from '../keys/find-key.ts'
 import { labelOf } from '../keys/hsm-key.ts'
 import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
+import { withWitnesses } from '../replay/departures.ts'
 import { type Action, ALL_SESSION_KEYS } from './action.ts'
 import { deviceActions } from './device-actions.ts'
 import { hsmKeyActions } from './hsm-key-actions.ts'
@@ -53,7 +54,7 @@ export const hsmActivityIn = async (logs: Logs): Promise<HsmActivity> => {
   }
   const onKeys = keys.flatMap(({ hsm }) => hsmKeyActions(index, hsm))
   return {
-    index: { ...index, broken: [...index.broken, ...ofDevices.broken] },
+    index: { ...index, broken: withWitnesses(logs, [...index.broken, ...ofDevices.broken]) },
     keys,
     actions: onKeys.concat(users.actions(), ofDevices.actions),
     namesOf: ({ key, clusterId = '' }) =>

@@ -13,7 +13,7 @@ import { trailGaps } from '../actions/trail-gaps.ts'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { withLogs } from '../open/with-logs.ts'
-import { type BrokenLog, withDepartures } from '../replay/departures.ts'
+import { type BrokenLog, withDepartures, withWitnesses } from '../replay/departures.ts'
 import { hsmFold, unreadableRecord } from '../replay/fold.ts'
 import { momentOf, type HistoryPoint } from '../replay/history-point.ts'
 import { endAt } from '../replay/history.ts'
@@ -92,7 +92,7 @@ const compare = async (logs: Logs, from: Stop, to: Stop): Promise<Pick<Diff, 'ch
   }
   return {
     changes: changesBetween(itemsAt(0), itemsAt(1)),
-    broken: await withDepartures(logs, broken),
+    broken: withWitnesses(logs, await withDepartures(logs, broken)),
     ...(uncompared.length > 0 && { uncompared }),
   }
 }

@@ -6,7 +6,7 @@ import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'
 import { isoTimeText } from '../replay/broken-text.ts'
-import { type BrokenLog, isCurrent, withDepartures } from '../replay/departures.ts'
+import { type BrokenLog, isCurrent, withDepartures, withWitnesses } from '../replay/departures.ts'
 import { clockOf, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 import { regionNow } from '../replay/when.ts'
 import { keyNames } from './key-names.ts'
@@ -162,7 +162,7 @@ export const eventReader = async (
     )
     // Later events are new, even if a fault or a reset gives them an earlier time.
     if (!isUnchanged && !unread.some(isCurrent) && !isFuture()) from = undefined
-    return unread
+    return selected.some(isOfHsms) ? withWitnesses(logs, unread) : unread
   }
 
   return E.right({ read, lengthOf, isSelected, moves: () => overview.moves })

@@ -11,7 +11,6 @@ import { connectControl, type ControlClient, type InstanceAddress, NOT_RUNNING }
 import type { AsyncResult, LogOffer } from '@hsmlab/protocol/local'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs } from '../logs/log-source.ts'
-import { unlessStalled } from '../logs/unless-stalled.ts'
 import { askResetRecord } from '../open/instance-resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { type EventOutput, type EventReader, eventReader } from './event-reader.ts'
@@ -123,10 +122,7 @@ const pollOn = async (control: ControlClient): AsyncResult<Poll> => {
 const followedInstance = (instance: InstanceAddress): FollowedInstance => {
   let control: ControlClient | undefined
   return {
-    withLogs: (use) =>
-      withAllLogs(instance, (logs) =>
-        use({ ...logs, sources: logs.sources.map((source) => unlessStalled(source, SILENCE_MILLIS)) }),
-      ),
+    withLogs: (use) => withAllLogs(instance, use, SILENCE_MILLIS),
     poll: async () => {
       const connected = control === undefined ? await connectControl(instance) : E.right(control)
       if (E.isLeft(connected)) return connected

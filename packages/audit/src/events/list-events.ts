@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { SINK_LOG } from '../logs/log-identity.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { resetNotes, resetsOf, withResetNote } from '../open/resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
@@ -11,7 +12,9 @@ import { type EventOutput, type EventReader, eventReader } from './event-reader.
 import type { EventFilter } from './selection.ts'
 
 export const unreadText = ({ log, message, departure }: BrokenLog): string =>
-  `INCOMPLETE: Events of ${log}${departure === undefined ? '' : ', which has left its cluster,'} are missing. ${message}`
+  log === SINK_LOG
+    ? `INCOMPLETE: ${message}`
+    : `INCOMPLETE: Events of ${log}${departure === undefined ? '' : ', which has left its cluster,'} are missing. ${message}`
 
 /** The history that no log has any more. */
 export const lossNotes = (logs: Logs, { moves, isSelected }: EventReader): ReadonlyArray<string> => {

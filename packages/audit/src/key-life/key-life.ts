@@ -6,7 +6,7 @@ import { hsmFollower } from '../keys/hsm-key-sightings.ts'
 import type { Reference } from '../keys/reference.ts'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
-import { type BrokenLog, withDepartures } from '../replay/departures.ts'
+import { type BrokenLog, withDepartures, withWitnesses } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { momentAtMachineTime, timeMovesIn } from '../replay/moment.ts'
 import { type KeyEvent, keyEventOf } from './key-event.ts'
@@ -57,5 +57,5 @@ export const keyLifeIn = async (logs: Logs, handle: KeyHandle): AsyncResult<KeyL
     if (E.isLeft(read)) broken.push({ log, ...read.left })
   }
   steps.sort((a, b) => a.atMicros - b.atMicros)
-  return E.right({ steps, broken: await withDepartures(logs, broken) })
+  return E.right({ steps, broken: withWitnesses(logs, await withDepartures(logs, broken)) })
 }

@@ -1,7 +1,7 @@
 import type { KmsState } from '@hsmlab/aws-kms'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
-import type { BrokenLog } from '../replay/departures.ts'
+import { type BrokenLog, withWitnesses } from '../replay/departures.ts'
 import { type Moment, type TimeMove, timeMovesIn } from '../replay/moment.ts'
 import { hexOf, type HsmKey } from './hsm-key.ts'
 import { type HsmKeys, hsmKeysIn, type WatchHsms } from './hsm-keys.ts'
@@ -47,7 +47,7 @@ export const keyIndexIn = async (logs: Logs, end?: Moment, watch?: WatchHsms): P
   const absent = logs.sources.flatMap(({ log, absent: why }) =>
     why !== undefined && (log === 'controller' || isOfHsms(log)) ? [{ log, ...why }] : [],
   )
-  const broken = [...absent, ...hsms.broken, ...kms.broken]
+  const broken = withWitnesses(logs, [...absent, ...hsms.broken, ...kms.broken])
   return {
     hsmKeys: hsms.keys,
     kmsKeys: kms.keys,

@@ -1,6 +1,9 @@
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import type { LogName } from '@hsmlab/protocol/local'
 
+/** The name of the audit sink's log in results. */
+export const SINK_LOG = 'audit'
+
 /** `key-uses`, or the log of an additional client proxy: `key-uses-2`, `key-uses-3`, … */
 export const isUsesLog = (log: LogName): boolean => /^key-uses(?:-[1-9]\d{0,8})?$/.test(log)
 

@@ -1,8 +1,9 @@
 import type { Either } from 'fp-ts/lib/Either.js'
-import type { AsyncResult, HostLoss, LogName, Problem, ResetRecord } from '@hsmlab/protocol/local'
+import type { LogRecord } from '@hsmlab/event-store'
+import type { AsyncResult, BackupCheck, HostLoss, LogName, Problem, ResetRecord } from '@hsmlab/protocol/local'
 
 /** Receives the payload of each record in order. Return false to stop reading. Only the logs of a running instance give `mac`. */
-export type VisitPayload = (position: number, payload: Uint8Array, mac?: () => string) => boolean
+export type VisitPayload = (position: number, payload: Uint8Array, mac?: () => string, record?: LogRecord) => boolean
 
 /** Awaited between batches of some hundred records. If it resolves to false, the read succeeds at once, and the rest stays unchecked. */
 export type Pace = () => Promise<boolean>
@@ -38,6 +39,10 @@ export type Logs = Readonly<{
   isRunning: boolean
   sources: ReadonlyArray<LogSource>
   readFromFolder?: ReadonlyArray<string>
+  /** The logs of the controller and the audit sink, if they are unreadable. A missing or outdated HSM log may then go unnoticed. */
+  unreadWitnesses?: ReadonlyArray<Problem & Readonly<{ log: LogName }>>
+  /** Reads all backups. Missing if the caller has supplied the logs. */
+  verifyBackups?: () => AsyncResult<BackupCheck>
   hostLosses?: Either<Problem, ReadonlyArray<HostLoss>>
   /** Missing if no reset has discarded history. */
   resetRecord?: ResetRecord | undefined

@@ -45,7 +45,7 @@ export const readRunningLog = (
           if (position < verifier.revision()) continue
           const record = fromBase64(text)
           const what = verifier.check(record)
-          if (what === undefined) wanted = visit(position, payloadOf(record), () => toBase64(macOf(record)))
+          if (what === undefined) wanted = visit(position, payloadOf(record), () => toBase64(macOf(record)), record)
           else damage = damaged(log, position, what)
         }
       }

@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { headCopyPath, levelStorage, readOnlyDisk } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readRunMarker, readServiceKeys, upCommand } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
-import { HsmIdCodec } from '@hsmlab/domain'
+import { AvailabilityZoneCodec, HsmIdCodec } from '@hsmlab/domain'
 import { describeOpenFailure, type HasSha256, inspectLog, payloadOf } from '@hsmlab/event-store'
 import { readDeviceKeys } from '@hsmlab/hsm-node'
 import { type AsyncResult, type LogName, LogsKept, type Problem } from '@hsmlab/protocol/local'
@@ -41,7 +41,7 @@ const storedLog = (
         replay: {
           fromSnapshot: () => false, // Snapshots are skipped, because the caller needs every record.
           record: (position, record) => {
-            if (goesOn && wanted && position < length) wanted = visit(position, payloadOf(record))
+            if (goesOn && wanted && position < length) wanted = visit(position, payloadOf(record), undefined, record)
           },
         },
       },
@@ -54,9 +54,16 @@ const storedLog = (
   },
 })
 
+/** The folder is missing until its first HSM is created. Other errors reject, because they do not show that a log is missing. */
+const namesIn = (folder: string): Promise<ReadonlyArray<string>> =>
+  readdir(folder).catch((cause: NodeJS.ErrnoException) => {
+    if (cause.code === 'ENOENT') return []
+    throw cause
+  })
+
 const hsmLogs = async (folder: string, env: HasSha256): Promise<ReadonlyArray<LogSource>> => {
   const storage = levelStorage(folder)
-  return (await storage.list()).filter(HsmIdCodec.is).map((hsmId) => {
+  return (await namesIn(folder)).filter(HsmIdCodec.is).map((hsmId) => {
     const { deviceKey } = storage.home(hsmId)
     return storedLog(env, hsmId, join(folder, hsmId), async () => {
       const keys = await readDeviceKeys(deviceKey)()
@@ -64,13 +71,6 @@ const hsmLogs = async (folder: string, env: HasSha256): Promise<ReadonlyArray<Lo
     })
   })
 }
-
-/** The folder is missing until the first HSM is created. Other errors reject, because the HSM logs would be left out unnoticed. */
-const zonesIn = (folder: string): Promise<ReadonlyArray<string>> =>
-  readdir(folder).catch((cause: NodeJS.ErrnoException) => {
-    if (cause.code === 'ENOENT') return []
-    throw cause
-  })
 
 /** The logs that are listed in a service's key file. */
 const listedLogs = async (dataDirectory: string, service: string): Promise<ReadonlyArray<string>> => {
@@ -91,14 +91,17 @@ export const logsInFolder = async (
   })
   // Data folders of earlier versions lack some logs. A log that was created but is now missing counts as unreadable.
   const created = [...(await listedLogs(dataDirectory, 'region')), ...(await listedLogs(dataDirectory, 'client-proxy'))]
-  const ofRegion = REGION_LOGS.filter((log) => created.includes(log) || existsSync(paths.regionLog(log)))
-  const hasUses = created.includes(KEY_USES_LOG) || existsSync(paths.keyUses)
+  const wasCreated = (log: LogName, folder: string): boolean =>
+    created.includes(log) || existsSync(folder) || existsSync(headCopyPath(folder))
+  const ofRegion = REGION_LOGS.filter((log) => wasCreated(log, paths.regionLog(log)))
+  // Every version has written this key file, and without it the list of logs is unknown.
+  const hasUses = wasCreated(KEY_USES_LOG, paths.keyUses) || !existsSync(paths.keyFile('client-proxy'))
   const logs = new Map<string, ReadonlyArray<LogSource>>([
     ['controller', [await source('controller', paths.controller)]],
     ['region', await Promise.all(ofRegion.map((log) => source(log, paths.regionLog(log))))],
     ['client-proxy', hasUses ? [await source(KEY_USES_LOG, paths.keyUses)] : []],
   ])
-  for (const zone of (await zonesIn(paths.hsms)).toSorted()) {
+  for (const zone of (await namesIn(paths.hsms)).filter(AvailabilityZoneCodec.is).toSorted()) {
     logs.set(serviceOf(zone), await hsmLogs(paths.hsmsIn(zone), env))
   }
   for (const service of await servicesElsewhere(dataDirectory)) logs.delete(service)
@@ -108,8 +111,11 @@ export const logsInFolder = async (
 /** Reads the logs of a stopped instance from disk, without modifying them. */
 export const storedLogs = async (dataDirectory: string, env: HasSha256): AsyncResult<Logs> => {
   const elsewhere = await servicesElsewhere(dataDirectory)
-  const { controller } = instancePaths(dataDirectory)
-  if (!existsSync(controller) && !existsSync(headCopyPath(controller)) && !elsewhere.includes('controller')) {
+  const { controller, hsms } = instancePaths(dataDirectory)
+  if (
+    ![controller, headCopyPath(controller), hsms].some((path) => existsSync(path)) &&
+    !elsewhere.includes('controller')
+  ) {
     return E.left({
       code: 'NoHistory',
       message: `There is no history in ${dataDirectory}. Start hsmlab with: ${upCommand(dataDirectory)}`,

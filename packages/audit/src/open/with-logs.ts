@@ -6,7 +6,7 @@ import {
   readHostLosses,
   readResetRecord,
 } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem, SinkPosition } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
 import { foldsToState } from '../logs/folds-to-state.ts'
 import { serviceOf } from '../logs/log-names.ts'
@@ -16,8 +16,12 @@ import { problemOfLog, serviceAway } from '../logs/out-of-reach.ts'
 import { runningLogs } from '../logs/running-logs.ts'
 import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { logsInFolder, storedLogs } from '../logs/stored-logs.ts'
-import { isAway } from '../problem.ts'
+import { storedPositions } from '../logs/stored-sink.ts'
+import { unlessStalled } from '../logs/unless-stalled.ts'
+import { witnessedLogs } from '../logs/witnessed-logs.ts'
+import { isAway, isDamage } from '../problem.ts'
 import { askResetRecord } from './instance-resets.ts'
+import { verifyBackups } from './verify-backups.ts'
 
 /** Reads the logs of an unreachable service from the data folder, if the folder has them. */
 const completedFrom = async (dataDirectory: string, logs: Logs): Promise<Logs> => {
@@ -31,6 +35,17 @@ const completedFrom = async (dataDirectory: string, logs: Logs): Promise<Logs> =
   return { ...logs, sources: [...others, ...[...found.values()].flat()], readFromFolder: [...found.keys()] }
 }
 
+/** Asks the audit sink, or reads its log in the data folder if it does not answer. */
+const positionsOf = async (
+  instance: InstanceAddress,
+  control: ControlClient,
+): AsyncResult<ReadonlyArray<SinkPosition>> => {
+  const answer = await control.call('sinkPositions', {})
+  if (E.isRight(answer)) return E.right(answer.right.positions)
+  const stored = isRemote(instance) ? answer : await storedPositions(instance)
+  return E.isRight(stored) || isDamage(stored.left) ? stored : E.left(serviceAway('audit-sink', 'the audit log'))
+}
+
 /** `control` is the connection to the instance, if it is running. */
 type LogsCallback<A> = (logs: Logs, control?: ControlClient) => AsyncResult<A>
 
@@ -39,6 +54,7 @@ const useRunning = async <A>(
   instance: InstanceAddress,
   control: ControlClient,
   use: LogsCallback<A>,
+  silenceMillis: number | undefined,
 ): AsyncResult<A> => {
   let lost: Problem | undefined
   const call: ControlClient['call'] = async (method, params, receive) => {
@@ -49,9 +65,15 @@ const useRunning = async <A>(
     lost = E.isLeft(operator) ? operator.left : problemOfLog(params.log, serviceAway)
     return E.left(lost)
   }
+  const positions = await positionsOf(instance, control)
   const logs = await runningLogs({ call }, HASHES)
   if (E.isLeft(logs)) return logs
-  const all = isRemote(instance) ? logs.right : await completedFrom(instance, logs.right)
+  const found = isRemote(instance) ? logs.right : await completedFrom(instance, logs.right)
+  const sources = found.sources.map((each) => (silenceMillis === undefined ? each : unlessStalled(each, silenceMillis)))
+  const all = {
+    ...(await witnessedLogs(HASHES, { ...found, sources }, positions)),
+    verifyBackups: () => verifyBackups(instance, found, control),
+  }
   const record = await askResetRecord({ call })
   if (E.isLeft(record)) return record
   const listed = await call('hostLosses', {})
@@ -62,18 +84,30 @@ const useRunning = async <A>(
 
 /**
  * Passes the logs of an instance to `use`. They are streamed by the services if the instance is running, and read from disk otherwise. They
- * stay readable until `use` resolves. Fails if a service becomes unreachable in the meantime.
+ * stay readable until `use` resolves. Fails if a service becomes unreachable in the meantime. With `silenceMillis`, a read fails
+ * instead of waiting longer for a paused service.
  */
-export const withAllLogs = <A>(instance: InstanceAddress, use: LogsCallback<A>): AsyncResult<A> =>
+export const withAllLogs = <A>(
+  instance: InstanceAddress,
+  use: LogsCallback<A>,
+  silenceMillis?: number,
+): AsyncResult<A> =>
   withRunningOrStopped(
     instance,
-    (control) => useRunning(instance, control, use),
+    (control) => useRunning(instance, control, use, silenceMillis),
     async (dataDirectory) => {
       const stored = await storedLogs(dataDirectory, HASHES)
       if (E.isLeft(stored)) return stored
       const record = await readResetRecord(dataDirectory)
       const hostLosses = namingOriginals(await readHostLosses(dataDirectory))
-      return E.isLeft(record) ? record : use({ ...stored.right, hostLosses, resetRecord: record.right })
+      if (E.isLeft(record)) return record
+      const logs = await witnessedLogs(HASHES, stored.right, await storedPositions(dataDirectory))
+      return use({
+        ...logs,
+        hostLosses,
+        resetRecord: record.right,
+        verifyBackups: () => verifyBackups(dataDirectory, logs),
+      })
     },
   )
 

@@ -7,8 +7,7 @@ import { canonicalJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/event-sou
 import { ENTRY_SIZE_MAX } from '@hsmlab/transparency-log'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { isUnauditedChange } from '../actions/unaudited-changes.ts'
-import { auditVerdicts } from '../records/verdicts.ts'
-import type { KeptAudit } from '../records/stored-audit.ts'
+import type { CheckedAudit } from '../records/kept-audit.ts'
 import { HASHES } from '../hashes.ts'
 import { callOf } from '../keys/kms-keys.ts'
 import { changesLogOf } from '../keys/reference.ts'
@@ -37,8 +36,8 @@ const intactRecords = (records: ReadonlyArray<ChainedAuditRecord>, end: number) 
 }
 
 /** The audit logs of all HSMs, with the same checks as `hsmlab audit verify`. */
-export const hsmLogs = (kept: KeptAudit): ReadonlyArray<ProvableLog> =>
-  auditVerdicts(kept).map(({ hsmId, findings }) => ({
+export const hsmLogs = (kept: CheckedAudit): ReadonlyArray<ProvableLog> =>
+  kept.verdicts.map(({ hsmId, findings }) => ({
     name: hsmId,
     findings,
     read: async (visit) => {

@@ -6,7 +6,7 @@ import { namingOriginals } from '../logs/original-paths.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { withAllLogs } from '../open/with-logs.ts'
-import { keptAudit } from '../records/kept-audit.ts'
+import { type CheckedAudit, checkedAudit } from '../records/kept-audit.ts'
 import { logKey } from './log-key.ts'
 import { changeLogs, hsmLogs, otherLogs, type ProvableLog } from './provable-logs.ts'
 import {
@@ -28,6 +28,8 @@ export type SignOptions = Readonly<{
   only?: ReadonlyMap<string, ReadonlySet<number>> | undefined
   /** Exports all entries to this folder. Without it, only the folder of a running instance keeps the checkpoints. */
   exportTo?: string | undefined
+  /** Signs only the HSMs' audit logs, as this function reads them. They must be newer than the stored checkpoints. */
+  onlyAudit?: () => AsyncResult<CheckedAudit>
   progress?: Progress | undefined
 }>
 
@@ -80,10 +82,14 @@ export const signLogs = async (
   if (E.isLeft(inTarget)) return inTarget
   const earlier = { target, checkpoints: checkpoints.right, inTarget: inTarget.right, resets: resets.right }
   const names = options.only && [...options.only.keys()]
-  const kept = (names?.some(HsmIdCodec.is) ?? true) ? await keptAudit(dataDirectory, options.progress) : undefined
+  const kept =
+    (names?.some(HsmIdCodec.is) ?? true)
+      ? await (options.onlyAudit?.() ?? checkedAudit(dataDirectory, options.progress))
+      : undefined
   if (kept !== undefined && E.isLeft(kept)) return kept
   const ofHsms = kept === undefined ? [] : hsmLogs(kept.right)
-  if (names?.every(HsmIdCodec.is) === true) return signEach(dataDirectory, ofHsms, earlier, signing)
+  if (options.onlyAudit !== undefined || names?.every(HsmIdCodec.is) === true)
+    return signEach(dataDirectory, ofHsms, earlier, signing)
   return withAllLogs(dataDirectory, async (all) => {
     const logs = withProgress(all, options.progress)
     return signEach(

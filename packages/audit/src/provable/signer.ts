@@ -11,12 +11,13 @@ import type { ReferencedRecord } from '../keys/reference.ts'
 import { isCopy, namingOriginals, withOriginalPaths } from '../logs/original-paths.ts'
 import type { Progress } from '../logs/progress.ts'
 import { withLogs } from '../open/with-logs.ts'
+import { type CheckedAudit, checkedAudit } from '../records/kept-audit.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { type Period, spanOf } from '../replay/when.ts'
 import { bundleHistory, type HistoryBundle } from './history-bundle.ts'
 import { type Proof, proveGrowthIn, proveRecordIn, readCheckpointFile } from './prove.ts'
 import { provableFolder, type PublishedLog } from './publish.ts'
-import { type SigningResult, signLogs } from './sign-logs.ts'
+import { type SigningResult, signLogs, type SignOptions } from './sign-logs.ts'
 
 /** A log with its new checkpoint. */
 export type CheckpointedLog = Omit<PublishedLog, 'tree' | 'entries'>
@@ -52,16 +53,15 @@ const isReadOnly = (folder: string): boolean =>
 
 const checkpointsIn = async (
   dataDirectory: string,
-  names?: ReadonlyArray<string>,
-  progress?: Progress,
-  exportTo?: string,
+  names: ReadonlyArray<string> | undefined,
+  options: Omit<SignOptions, 'only'>,
 ): AsyncResult<Checkpoints> => {
   const only = names && new Map(names.map((name) => [name, new Set<number>()]))
-  const signed = await signLogs(dataDirectory, { only, exportTo, progress })
+  const signed = await signLogs(dataDirectory, { ...options, only })
   if (E.isLeft(signed)) return signed
   const lighter = E.map(({ tree: _tree, entries: _entries, ...log }: PublishedLog) => log)
   const logs = signed.right.map((each) => ({ ...each, published: lighter(each.published) }))
-  return E.right({ folder: exportTo ?? withOriginalPaths(provableFolder(dataDirectory)), logs })
+  return E.right({ folder: options.exportTo ?? withOriginalPaths(provableFolder(dataDirectory)), logs })
 }
 
 const bundleIn = async (
@@ -84,7 +84,7 @@ const signIn = (
 ): AsyncResult<Results[Question['type']]> => {
   switch (question.type) {
     case 'checkpoints':
-      return checkpointsIn(dataDirectory, question.only, progress, provableFolder(dataDirectory))
+      return checkpointsIn(dataDirectory, question.only, { progress, exportTo: provableFolder(dataDirectory) })
     case 'record':
       return proveRecordIn(dataDirectory, question, progress)
     case 'growth':
@@ -120,17 +120,27 @@ const sign = <Asked extends Question>(
   })
 }
 
-/** Signs checkpoints of all logs, or of the logs in `only`. Logs that do not exist are omitted from the results. */
-export const checkpointLogs = (
+/** Reads the HSMs' audit logs once, and signs a checkpoint of each. */
+export const checkpointAudit = async (
   instance: InstanceAddress,
-  only?: ReadonlyArray<string>,
   progress?: Progress,
-): AsyncResult<Checkpoints> =>
-  isRemote(instance)
-    ? sign(instance, { type: 'checkpoints', ...(only !== undefined && { only }) }, progress)
-    : checkpointsIn(instance, only, progress).then(namingOriginals)
+): AsyncResult<Checkpoints & Readonly<{ audit: CheckedAudit }>> => {
+  let reading: AsyncResult<CheckedAudit> | undefined
+  const onlyAudit = (): AsyncResult<CheckedAudit> => (reading ??= checkedAudit(instance, progress))
+  const here = isRemote(instance)
+    ? undefined
+    : namingOriginals(await checkpointsIn(instance, undefined, { progress, onlyAudit }))
+  const audit = await onlyAudit()
+  if (E.isLeft(audit)) return audit
+  const signed =
+    here ?? (await sign(instance, { type: 'checkpoints', only: audit.right.verdicts.map(({ hsmId }) => hsmId) }))
+  return E.isLeft(signed) ? signed : E.right({ ...signed.right, audit: audit.right })
+}
 
-/** Like `checkpointLogs`, and exports the logs to the folder `out`, by default into the data folder. */
+/**
+ * Signs checkpoints of all logs, or of those in `only`, and exports the logs to the folder `out`, by default into the data folder. Logs that
+ * do not exist are omitted from the results.
+ */
 export const exportLogs = async (
   instance: InstanceAddress,
   { only, out }: Readonly<{ only?: ReadonlyArray<string> | undefined; out?: string | undefined }>,
@@ -138,12 +148,14 @@ export const exportLogs = async (
 ): AsyncResult<Checkpoints> => {
   const refuse = (message: string) => E.left({ code: 'InvalidArgument', message })
   if (isRemote(instance)) {
-    if (out === undefined) return checkpointLogs(instance, only, progress)
+    if (out === undefined) return sign(instance, { type: 'checkpoints', ...(only !== undefined && { only }) })
     return refuse('A remote instance exports its logs on its own host. Leave out --out, or run the command there.')
   }
   if (out === undefined && (isCopy(instance) || isReadOnly(instance)))
     return refuse(`The logs cannot be exported into ${withOriginalPaths(instance)}. Name a folder for them with --out.`)
-  return namingOriginals(await checkpointsIn(instance, only, progress, resolve(out ?? provableFolder(instance))))
+  return namingOriginals(
+    await checkpointsIn(instance, only, { progress, exportTo: resolve(out ?? provableFolder(instance)) }),
+  )
 }
 
 /** Proves that a record is in its log. The proof contains the record. */

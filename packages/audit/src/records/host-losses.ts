@@ -1,20 +1,6 @@
-import * as E from 'fp-ts/lib/Either.js'
-import { type InstanceAddress, readHostLosses } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, HostLoss } from '@hsmlab/protocol/local'
+import type { HostLoss } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
-import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { departuresIn } from '../replay/departures.ts'
-
-/** Lists the data that was lost with hosts. Queries the operator if it is running, and reads its data folder otherwise. */
-export const hostLossesOf = (instance: InstanceAddress): AsyncResult<ReadonlyArray<HostLoss>> =>
-  withRunningOrStopped(
-    instance,
-    async ({ call }) => {
-      const answer = await call('hostLosses', {})
-      return E.isLeft(answer) ? answer : E.right(answer.right.losses)
-    },
-    readHostLosses,
-  )
 
 /**
  * Whether the remaining logs have all their data. A forgotten client proxy's log is not among them. The HSMs resend all records to a new

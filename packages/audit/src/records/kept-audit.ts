@@ -3,11 +3,13 @@ import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import { HASHES } from '../hashes.ts'
 import { serviceAway } from '../logs/out-of-reach.ts'
 import type { Progress } from '../logs/progress.ts'
 import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { isAway } from '../problem.ts'
 import { type KeptAudit, storedAudit } from './stored-audit.ts'
+import { type AuditVerdict, auditVerdicts } from './verdicts.ts'
 
 /** Selects the records of one HSM or of all, from a sequence number on. */
 export type AuditSelection = Readonly<{ hsmId?: HsmId; from?: number }>
@@ -51,3 +53,16 @@ export const keptAudit = (instance: InstanceAddress, progress?: Progress): Async
     async (control) => namingSink(control, await runningAudit(control, progress)),
     (dataDirectory) => storedAudit(dataDirectory, progress),
   )
+
+/** The audit log, with the result for the records of each HSM. */
+export type CheckedAudit = KeptAudit & Readonly<{ verdicts: ReadonlyArray<AuditVerdict> }>
+
+/** Verifies all hash chains and signatures. This is costly, so a command does it once. */
+export const withVerdicts = (kept: KeptAudit): CheckedAudit => ({
+  ...kept,
+  verdicts: auditVerdicts(kept, HASHES.primitives),
+})
+
+/** Like `keptAudit`, with the verdicts. */
+export const checkedAudit = async (instance: InstanceAddress, progress?: Progress): AsyncResult<CheckedAudit> =>
+  E.map(withVerdicts)(await keptAudit(instance, progress))

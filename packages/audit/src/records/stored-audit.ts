@@ -1,23 +1,20 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
-import { headCopyPath, levelFolders, readOnlyDisk } from '@hsmlab/adapter-leveldb'
-import { instancePaths, readServiceKeys, upCommand } from '@hsmlab/adapter-node/local'
-import { decodeAuditSinkEvent, findAuditDamage } from '@hsmlab/audit-sink'
+import { headCopyPath } from '@hsmlab/adapter-leveldb'
+import { instancePaths, upCommand } from '@hsmlab/adapter-node/local'
+import { AUDIT_LOG_IDENTITY, decodeAuditSinkEvent, findAuditDamage } from '@hsmlab/audit-sink'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import { fromBase64 } from '@hsmlab/event-sourcing'
 import { describeOpenFailure, inspectLog, mayPass, payloadOf } from '@hsmlab/event-store'
 import {
   type AsyncResult,
   auditDamageText,
   type AuditRepair,
-  AuditSinkKeys,
   type Problem,
   type SignedAuditHead,
 } from '@hsmlab/protocol/local'
-import { HASHES } from '../hashes.ts'
-import { keptElsewhere, servicesElsewhere } from '../logs/out-of-reach.ts'
 import type { Progress } from '../logs/progress.ts'
+import { storedSink } from '../logs/stored-sink.ts'
 
 /** The audit records of all HSMs in the order in which they arrived, the heads that HSMs signed, and past repairs. */
 export type KeptAudit = Readonly<{
@@ -28,7 +25,6 @@ export type KeptAudit = Readonly<{
   repairs: ReadonlyArray<AuditRepair>
 }>
 
-const AUDIT_LOG_IDENTITY = 'audit-sink'
 const HINT =
   'Start hsmlab with: hsmlab up (or docker compose up). It keeps the intact records, and gets the others from the HSMs again.'
 
@@ -48,25 +44,22 @@ const withKept = (
 /** Reads the audit log of a data folder from disk, without modifying it. */
 export const storedAudit = async (dataDirectory: string, progress?: Progress): AsyncResult<KeptAudit> => {
   const paths = instancePaths(dataDirectory)
-  if ((await servicesElsewhere(dataDirectory)).includes('audit-sink')) {
-    return E.left(keptElsewhere('audit-sink', 'the audit log'))
-  }
-  if (!existsSync(paths.audit) && !existsSync(headCopyPath(paths.audit))) {
+  const sink = await storedSink(dataDirectory)
+  if (E.isLeft(sink) && sink.left.code === 'KeptElsewhere') return sink
+  if (![paths.audit, headCopyPath(paths.audit), paths.hsms].some((path) => existsSync(path))) {
     return problem(
       'NoHistory',
       `There is no history in ${dataDirectory}. Start hsmlab with: ${upCommand(dataDirectory)}`,
     )
   }
-  const keys = await readServiceKeys(paths.auditSinkKeys, AuditSinkKeys)
-  if (E.isLeft(keys)) return problem('MacKeyMissing', 'The MAC key of the audit log cannot be read.')
+  if (E.isLeft(sink)) return sink
   const records: ChainedAuditRecord[] = []
   const kept: ChainedAuditRecord[] = []
   const heads: SignedAuditHead[] = []
   const forked: HsmId[] = []
   const repairs: AuditRepair[] = []
   let unreadable: number | undefined
-  const log = { ...levelFolders.storageIn(paths.audit), disk: readOnlyDisk(paths.audit), ...HASHES }
-  const owner = { macKey: fromBase64(keys.right.logMacKey), identity: AUDIT_LOG_IDENTITY }
+  const { log, owner } = sink.right
   const inspected = await inspectLog(log, {
     ...owner,
     replay: {

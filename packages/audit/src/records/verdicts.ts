@@ -21,14 +21,22 @@ export type AuditVerdict = Readonly<{
   findings: ReadonlyArray<AuditFinding>
 }>
 
-/** Whether the HSM signed the head, with Ed25519. */
-const isSigned = ({ head, identityKey, signature }: SignedAuditHead): boolean => {
+type Verify = (publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array) => boolean
+
+/** A browser has no synchronous native engine. */
+const pureVerify: Verify = (publicKey, message, signature) => {
   try {
-    return ed25519.verify(fromBase64(signature), utf8Bytes(auditHeadStatement(head)), fromBase64(identityKey))
+    return ed25519.verify(signature, message, publicKey)
   } catch {
     return false // The key or the signature is malformed.
   }
 }
+
+/** The heads with a valid Ed25519 signature. */
+const signedAmong = (heads: ReadonlyArray<SignedAuditHead>, verify: Verify): ReadonlyArray<AuditHead> =>
+  heads.flatMap(({ head, identityKey, signature }) =>
+    verify(fromBase64(identityKey), utf8Bytes(auditHeadStatement(head)), fromBase64(signature)) ? head : [],
+  )
 
 /**
  * Checks a batch of one HSM's records, in sequence order, against each other and against the heads that cover them. Use this for logs that
@@ -41,7 +49,7 @@ export const verifyAuditBatch = (
 ): Readonly<{ forgedHeads: number; findings: ReadonlyArray<AuditFinding> }> => {
   const [first, last] = [batch[0]?.record.sequence ?? 0, batch.at(-1)?.record.sequence ?? -1]
   const own = heads.filter(({ head }) => head.hsmId === hsmId && head.length > first && head.length <= last + 1)
-  const signed = own.filter(isSigned).map(({ head }) => head)
+  const signed = signedAmong(own, pureVerify)
   // Records before this batch do not count as missing.
   const isBefore = (finding: AuditFinding): boolean =>
     finding._tag === 'RecordsRemoved' && finding.from === 0 && first > 0
@@ -52,22 +60,22 @@ export const verifyAuditBatch = (
 }
 
 /** Checks each HSM's records against its heads. An HSM whose records are all missing is still detected through its heads. */
-export const auditVerdicts = ({ records, heads, forked }: Omit<KeptAudit, 'repairs'>): ReadonlyArray<AuditVerdict> => {
+export const auditVerdicts = (
+  { records, heads, forked }: Omit<KeptAudit, 'repairs'>,
+  engine: Readonly<{ sha256: (bytes: Uint8Array) => Uint8Array; ed25519: Readonly<{ verify: Verify }> }>,
+): ReadonlyArray<AuditVerdict> => {
   const hsmIds = new Set([...records.map(({ record }) => record.hsmId), ...heads.map(({ head }) => head.hsmId)])
   return [...hsmIds].sort().map((hsmId) => {
     const own = records.filter(({ record }) => record.hsmId === hsmId)
     const ownHeads = heads.filter(({ head }) => head.hsmId === hsmId)
-    const signed: ReadonlyArray<AuditHead> = ownHeads.filter(isSigned).map(({ head }) => head)
+    const signed = signedAmong(ownHeads, engine.ed25519.verify)
     const forks = forked.includes(hsmId) ? [{ _tag: 'HistoryForked', from: own.length } as const] : []
     return {
       hsmId,
       records: own.length,
       signedUpTo: signed.reduce((length, head) => Math.max(length, head.length), 0),
       forgedHeads: ownHeads.length - signed.length,
-      findings: [...verifyAuditChain(hsmId, own, signed), ...forks],
+      findings: [...verifyAuditChain(hsmId, own, signed, engine.sha256), ...forks],
     }
   })
 }
-
-/** Whether the HSM's audit log is complete and unaltered. */
-export const isIntact = ({ findings, forgedHeads }: AuditVerdict): boolean => findings.length === 0 && forgedHeads === 0

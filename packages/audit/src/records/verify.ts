@@ -1,35 +1,51 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { isRemote, type InstanceAddress } from '@hsmlab/adapter-node/local'
-import type { AsyncResult, AuditGap, AuditRepair, HostLoss, LogRepair } from '@hsmlab/protocol/local'
+import type {
+  AsyncResult,
+  AuditGap,
+  AuditRepair,
+  BackupCheck,
+  HostLoss,
+  LogRepair,
+  Problem,
+} from '@hsmlab/protocol/local'
+import { SINK_LOG } from '../logs/log-identity.ts'
+import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { regionClock } from '../replay/when.ts'
-import { areRecovered, hostLossesOf } from './host-losses.ts'
-import { keptAudit } from './kept-audit.ts'
+import { evidenceItems } from './evidence-items.ts'
+import { areRecovered } from './host-losses.ts'
+import { type CheckedAudit, checkedAudit } from './kept-audit.ts'
 import { lossesInRegion } from './loss-text.ts'
 import { lostOfDeparted } from './lost-of-departed.ts'
-import type { KeptAudit } from './stored-audit.ts'
-import { type AuditVerdict, isIntact, auditVerdicts } from './verdicts.ts'
+import type { AuditVerdict } from './verdicts.ts'
 import { type FilesVerdict, type OnFilesProgress, verifyServedFiles, verifyStoredFiles } from './verify-files.ts'
+import { type HsmLogVerdict, verifyHsmLogs } from './verify-hsm-logs.ts'
 import { type RegionVerdicts, verifyRegion } from './verify-region.ts'
 
 /**
- * `sound` is true if nothing is missing, altered or forged on any HSM, in the region's logs or in their files, and no history was ever
+ * `sound` is true if nothing is missing, altered or forged in any log, backup or file, and no history was ever
  * lost. `repairs` lists when the audit log was damaged and rebuilt. `auditLost` lists the records that HSMs could not resend afterwards.
  */
 export type AuditReport = RegionVerdicts &
   Readonly<{
     sound: boolean
+    /** The audit sink's records of each HSM. */
     hsms: ReadonlyArray<AuditVerdict>
+    hsmLogs: ReadonlyArray<HsmLogVerdict>
+    backups: BackupCheck | Readonly<{ unread: string }>
     repairs: ReadonlyArray<AuditRepair>
     auditLost: ReadonlyArray<AuditGap>
     /** Logs that `hsmlab repair` has replaced. Omitted if there are none. */
     logRepairs?: ReadonlyArray<LogRepair>
     /** Data that was lost with hosts. Omitted if there is none. */
     hostLosses?: ReadonlyArray<HostLoss>
+    /** Set if the remaining logs lack data because of `hostLosses`. */
+    isHostDataLost?: true
     /** Logs whose services are unreachable. If there are any, `sound` is false. */
     unreached?: ReadonlyArray<BrokenLog>
     /** Unreachable services whose logs were checked in the data folder instead. */
@@ -40,63 +56,67 @@ export type AuditReport = RegionVerdicts &
     blocks?: FilesVerdict | undefined
   }>
 
-const NO_AUDIT: KeptAudit = { records: [], heads: [], forked: [], repairs: [] }
+const NO_AUDIT: CheckedAudit = { records: [], heads: [], forked: [], repairs: [], verdicts: [] }
+
+const backupsOf = async ({ verifyBackups }: Logs): Promise<AuditReport['backups']> => {
+  const checked = (await verifyBackups?.()) ?? E.left({ message: 'Only the logs are available.' })
+  return E.isLeft(checked) ? { unread: checked.left.message } : checked.right
+}
 
 /**
- * Checks the audit records of a data folder against their hash chain and against the heads that the HSMs signed, the logs of the
- * region, and the files of objects and blocks. With `'logs only'` in place of a listener for their progress, the files are not read.
+ * The one check of whether the evidence is whole: the audit sink's records, each HSM's own log, the logs of the other services, and the
+ * backups. `audit` must have been read before the cut of `logs`. Fails if the list of lost hosts is unreadable.
  */
+export const verifyEvidence = async (
+  logs: Logs,
+  audit: E.Either<Problem, CheckedAudit>,
+  files: Pick<AuditReport, 'objects' | 'blocks'> = {},
+): AsyncResult<AuditReport> => {
+  const { hostLosses = E.right([]), readFromFolder } = logs
+  if (E.isLeft(hostLosses)) return hostLosses
+  const kept = E.isRight(audit) ? audit.right : NO_AUDIT
+  const clock = regionClock(await timeMovesIn(logs))
+  const { verdicts: region, logRepairs } = await verifyRegion(logs, clock)
+  const unreached = logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : [{ log, ...absent }]))
+  if (E.isLeft(audit) && !isDamage(audit.left)) unreached.push({ log: SINK_LOG, ...audit.left })
+  const losses = lossesInRegion({ auditRepairs: kept.repairs, hostLosses: hostLosses.right }, clock)
+  const results: Omit<AuditReport, 'sound'> = {
+    hsms: kept.verdicts,
+    hsmLogs: await verifyHsmLogs(logs, kept),
+    backups: await backupsOf(logs),
+    ...region,
+    ...files,
+    repairs: losses.auditRepairs,
+    auditLost: await lostOfDeparted(logs, kept),
+    ...(E.isLeft(audit) && isDamage(audit.left) && { auditDamage: audit.left.message }),
+    ...(unreached.length > 0 && { unreached }),
+    ...(readFromFolder !== undefined && { readFromFolder }),
+    ...(hostLosses.right.length > 0 && { hostLosses: losses.hostLosses }),
+    ...(!(await areRecovered(logs, hostLosses.right)) && { isHostDataLost: true }),
+    ...(logRepairs.length > 0 && { logRepairs }),
+  }
+  return E.right({ sound: evidenceItems(results).every(({ state }) => state === 'intact'), ...results })
+}
+
+/** Implements `hsmlab audit verify`: `verifyEvidence`, and the files of objects and blocks. Fails if the audit sink is out of reach. */
 export const verifyAudit = async (
   instance: InstanceAddress,
-  onProgress: OnFilesProgress | 'logs only' = () => undefined,
+  onProgress: OnFilesProgress = () => undefined,
   progress?: Progress,
 ): AsyncResult<AuditReport> => {
-  const read = await keptAudit(instance, progress)
-  const auditDamage = E.isLeft(read) && isDamage(read.left) ? read.left.message : undefined
-  const kept = auditDamage === undefined ? read : E.right(NO_AUDIT)
-  if (E.isLeft(kept)) return kept
-  const hsms = auditVerdicts(kept.right)
+  const audit = await checkedAudit(instance, progress)
+  if (E.isLeft(audit) && !isDamage(audit.left)) return audit
   return withAllLogs(instance, async (logs, control) => {
     const filesOf = async (name: string): AsyncResult<FilesVerdict | undefined> => {
-      if (onProgress === 'logs only') return E.right(undefined)
       const source = logs.sources.find(({ log, absent }) => log === name && absent === undefined)
       if (source?.live !== undefined && control !== undefined) return verifyServedFiles(control, name, onProgress)
       return E.right(
         source === undefined || isRemote(instance) ? undefined : await verifyStoredFiles(instance, source, onProgress),
       )
     }
-    const clock = regionClock(await timeMovesIn(logs))
-    const { verdicts: region, logRepairs } = await verifyRegion(withProgress(logs, progress), clock)
     const files = E.sequenceArray([await filesOf('s3'), await filesOf('ebs')])
     if (E.isLeft(files)) return files
     const [objects, blocks] = files.right
-    const unreached = logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : [{ log, ...absent }]))
-    const auditLost = await lostOfDeparted(logs, kept.right)
-    const hostLosses = await hostLossesOf(instance)
-    if (E.isLeft(hostLosses)) return hostLosses
-    const losses = lossesInRegion({ auditRepairs: kept.right.repairs, hostLosses: hostLosses.right }, clock)
-    const sound =
-      (await areRecovered(logs, hostLosses.right)) &&
-      auditDamage === undefined &&
-      unreached.length === 0 &&
-      hsms.every(isIntact) &&
-      auditLost.length === 0 &&
-      logRepairs.length === 0 &&
-      Object.values(region).every(({ damage, unread, losses }) => (damage ?? unread ?? losses) === undefined) &&
-      [objects, blocks].every((verdict) => verdict === undefined || verdict.flaws.length === 0)
-    return E.right({
-      sound,
-      hsms,
-      ...region,
-      objects,
-      blocks,
-      repairs: losses.auditRepairs,
-      auditLost,
-      ...(auditDamage !== undefined && { auditDamage }),
-      ...(unreached.length > 0 && { unreached }),
-      ...(logs.readFromFolder !== undefined && { readFromFolder: logs.readFromFolder }),
-      ...(hostLosses.right.length > 0 && { hostLosses: losses.hostLosses }),
-      ...(logRepairs.length > 0 && { logRepairs }),
-    })
+    return verifyEvidence(withProgress(logs, progress), audit, { objects, blocks })
   })
 }

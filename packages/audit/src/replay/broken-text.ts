@@ -1,4 +1,4 @@
-import { isoTime } from '@hsmlab/event-sourcing'
+import { countText, isoTime } from '@hsmlab/event-sourcing'
 import type { BrokenLog, Departure } from './departures.ts'
 
 /** UTC, to the microsecond. */
@@ -17,6 +17,15 @@ export const brokenText = ({ log, message, departure }: BrokenLog): string =>
   departure === undefined
     ? `${log}  NOT REPLAYED: ${message}`
     : `${log}  ${departureText(departure)}, its log cannot be replayed: ${message}`
+
+/** The lines that end a view for which logs could not be replayed. */
+export const incompleteTexts = (broken: ReadonlyArray<BrokenLog>): ReadonlyArray<string> =>
+  broken.length === 0
+    ? []
+    : [
+        ...broken.map(brokenText),
+        `INCOMPLETE: This result lacks ${countText(broken.length, 'log')}. See: hsmlab audit verify`,
+      ]
 
 export const readFromFolderText = (service: string): string =>
   `The service ${service} does not answer. Its logs were read from the data folder.`

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { decodeControlFact } from '@hsmlab/domain/cluster'
 import type { Problem } from '@hsmlab/protocol/local'
+import { SINK_LOG } from '../logs/log-identity.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'
 
@@ -48,3 +49,14 @@ export const withDepartures = async (
 
 /** Whether the log is still in use, which means that it does not belong to an HSM that has left its cluster. */
 export const isCurrent = ({ departure }: BrokenLog): boolean => departure === undefined
+
+/** Adds the unreadable witnesses of the HSMs' logs, and lists each log once. Every view of those logs reports this list. */
+export const withWitnesses = (
+  { unreadWitnesses = [] }: Logs,
+  broken: ReadonlyArray<BrokenLog>,
+): ReadonlyArray<BrokenLog> =>
+  [...broken, ...unreadWitnesses].filter(({ log }, index, all) => all.findIndex((each) => each.log === log) === index)
+
+/** Whether a view fails without this log. An HSM that has left and an unreachable audit sink are only reported. */
+export const failsView = (broken: BrokenLog): boolean =>
+  isCurrent(broken) && !(broken.log === SINK_LOG && broken.code === 'ServiceAway')

@@ -7,7 +7,7 @@ import type { FoldEnd, StateFold } from '@hsmlab/event-store'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { type ListedService, serviceNamed } from '@hsmlab/region/services'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import { type BrokenLog, withDepartures } from './departures.ts'
+import { type BrokenLog, withDepartures, withWitnesses } from './departures.ts'
 import { foldLog, hsmFold } from './fold.ts'
 import { hasRegionTime, momentOf, type HistoryPoint } from './history-point.ts'
 import type { Moment } from './moment.ts'
@@ -134,7 +134,7 @@ export const replayAll = async (
         visit.hsm?.(log, state)
       })
   }
-  return { clusters, hsms, ...services, broken: await withDepartures(logs, broken) }
+  return { clusters, hsms, ...services, broken: withWitnesses(logs, await withDepartures(logs, broken)) }
 }
 
 /** The log named in `place` is replayed up to that position. The other logs are replayed up to the time of that position. */

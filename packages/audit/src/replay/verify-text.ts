@@ -19,17 +19,19 @@ const verdictText = (verdict: ReplayVerdict): string => {
 }
 
 /** The result of `replay --verify` for all logs together, in one line. */
-export const replaySummary = ({ compared, logs }: ReplayReport): string => {
+export const replaySummary = ({ compared, logs, evidence }: ReplayReport): string => {
   const count = (state: ReplayVerdict['state']): number => logs.filter((verdict) => verdict.state === state).length
   const [different, broken, gone] = [count('different'), count('broken'), count('gone')]
   const unchecked = logs.filter(({ state, log }) => state === 'unchecked' && log.startsWith('hsm-')).length
   if (broken > 0) return `${broken} of ${logs.length} logs cannot be replayed.`
+  if (different > 0) return `${different} of ${logs.length} states differ from what replay gives.`
+  if (evidence?.state === 'damaged') return 'The evidence is NOT INTACT. See: hsmlab audit verify'
+  if (evidence?.state === 'unchecked') return 'Some of the evidence was NOT CHECKED. See: hsmlab audit verify'
   const left =
     ['', ' One damaged log is that of an HSM that is gone.'][gone] ??
     ` ${gone} damaged logs are those of HSMs that are gone.`
   if (!compared)
     return `hsmlab is not running, so there is no live state to compare with; chains, MACs and heads hold.${left}`
-  if (different > 0) return `${different} of ${logs.length} states differ from what replay gives.`
   const away =
     ['', ' One HSM does not run; its log is intact.'][unchecked] ??
     ` ${unchecked} HSMs do not run; their logs are intact.`
@@ -41,5 +43,9 @@ export const replayReportText = (report: ReplayReport): string =>
   [
     ...report.logs.map(verdictText),
     ...(report.readFromFolder ?? []).map(readFromFolderText),
+    ...(report.evidence?.lines ?? []),
+    ...(report.evidence?.state === 'lost'
+      ? ['INCOMPLETE: The history has recorded losses, so hsmlab audit verify fails.']
+      : []),
     replaySummary(report),
   ].join('\n')

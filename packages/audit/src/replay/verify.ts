@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { AsyncResult, HistoryMethods, ResultOf } from '@hsmlab/protocol/local'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { hasStopped } from '../problem.ts'
 import { type BrokenLog, isCurrent, withDepartures } from './departures.ts'
@@ -23,7 +23,8 @@ export type ReplayVerdict =
 
 /** `same`: no log is broken, and no state differs. `compared`: the instance is running, so there were live states to compare with. */
 export type ReplayReport = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray<ReplayVerdict> }> &
-  Pick<Logs, 'readFromFolder'>
+  Pick<Logs, 'readFromFolder'> &
+  Readonly<{ evidence?: ResultOf<HistoryMethods['evidence']> }>
 
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex')
 

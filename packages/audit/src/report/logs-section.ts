@@ -1,9 +1,8 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import { html, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
 import type { CheckpointResult } from '../provable/signer.ts'
-import { auditReportText } from '../records/verify-text.ts'
+import { auditReportText, checkedTexts, hsmProblems, STATE_TEXTS, worstState } from '../records/evidence-items.ts'
 import { lackTexts } from './action-tables.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
 import { notes, table } from './markup.ts'
@@ -22,6 +21,7 @@ export const logsVerdict = (period: AuditPeriod): Markup => {
   if (areIntact(period))
     return html`<section class="card verdict">
       <p class="held">The logs are intact. ${lack} is missing or altered.</p>
+      <p class="faint">${checkedTexts(verified).join(' ')}</p>
     </section>`
   const unsigned = logs.flatMap(({ published }) => (E.isLeft(published) ? `NOT SIGNED: ${published.left.message}` : []))
   return html`<section class="card verdict">
@@ -31,14 +31,15 @@ export const logsVerdict = (period: AuditPeriod): Markup => {
   </section>`
 }
 
-const logRow = ({ records }: AuditPeriod, { name: hsmId, findings, published }: CheckpointResult): Markup => {
+const logRow = ({ records, verified }: AuditPeriod, { name: hsmId, published }: CheckpointResult): Markup => {
   const own = records.flatMap(({ record }) => (record.hsmId === hsmId ? record.sequence : [])).sort((a, b) => a - b)
-  const gaps = findings.map((finding) => html`<br />${describeAuditFinding(finding)}`)
-  const state = findings.length === 0 ? 'complete and unaltered' : 'NOT INTACT'
+  const problems = hsmProblems(verified, hsmId)
+  const details = problems.map(({ text }) => html`<br />${text}`)
+  const state = STATE_TEXTS[worstState(problems)]
   return html`<tr>
     <td class="short">${hsmId}</td>
     <td data-label="Records">${own.length === 0 ? 'none' : `${own.length}: ${own[0]} to ${own.at(-1)}`}</td>
-    <td class="${findings.length === 0 ? 'held' : 'broken'}">${state}${gaps}</td>
+    <td class="${problems.length === 0 ? 'held' : 'broken'}">${state}${details}</td>
     <td data-label="Checkpoint">
       ${E.isRight(published) ? `${published.right.records} records` : published.left.message}
     </td>

@@ -9,10 +9,9 @@ import { custodyIn } from '../key-history/custody-in.ts'
 import type { WholeKey } from '../keys/find-key.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../open/with-logs.ts'
-import { type Checkpoints, checkpointLogs } from '../provable/signer.ts'
+import { type Checkpoints, checkpointAudit } from '../provable/signer.ts'
 import { type AttributedRecord, attributedRecords } from '../records/attributed-records.ts'
-import { keptAudit } from '../records/kept-audit.ts'
-import { type AuditReport, verifyAudit } from '../records/verify.ts'
+import { type AuditReport, verifyEvidence } from '../records/verify.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
 import { isWithin, type Period, regionNow } from '../replay/when.ts'
 
@@ -40,24 +39,24 @@ export const auditPeriod = async (
   progress?: Progress,
 ): AsyncResult<AuditPeriod> => {
   const cutMicros = Date.now() * 1000
-  const kept = await keptAudit(instance, progress)
-  if (E.isLeft(kept)) return kept
-  const read = await withAllLogs(instance, async (logs) => {
-    const listed = await activityIn(withProgress(logs, progress), period, ({ kind }) => kind !== 'read')
+  const signed = await checkpointAudit(instance, progress)
+  if (E.isLeft(signed)) return signed
+  const { audit, ...checkpoints } = signed.right
+  // The verdict and the actions come from the same cut.
+  const read = await withAllLogs(instance, async (all) => {
+    const logs = withProgress(all, progress)
+    const listed = await activityIn(logs, period, ({ kind }) => kind !== 'read')
     if (E.isLeft(listed)) return listed
-    return E.right({ activity: listed.right, custodyOf: await custodyIn(logs, listed.right.index, listed.right.keys) })
+    const verified = await verifyEvidence(logs, E.right(audit))
+    if (E.isLeft(verified)) return verified
+    const custodyOf = await custodyIn(all, listed.right.index, listed.right.keys)
+    return E.right({ activity: listed.right, custodyOf, verified: verified.right })
   })
   if (E.isLeft(read)) return read
-  const { activity, custodyOf } = read.right
+  const { activity, custodyOf, verified } = read.right
   const { span, actions, index } = activity
-  const { records: chained, heads } = kept.right
-  const hsmIds = new Set([...chained.map(({ record }) => record.hsmId), ...heads.map(({ head }) => head.hsmId)])
-  const signed = await checkpointLogs(instance, [...hsmIds], progress)
-  if (E.isLeft(signed)) return signed
-  const verified = await verifyAudit(instance, 'logs only', progress)
-  if (E.isLeft(verified)) return verified
   const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
-  const records = attributedRecords(chained)
+  const records = attributedRecords(audit.records)
     .map((each) => ({ ...each, atMicros: inRegion(each.record.timeMicros) }))
     .filter(({ atMicros }) => isWithin(span, atMicros))
   // Records that were written while the logs were read are not in the report, so its period must not include them.
@@ -78,7 +77,7 @@ export const auditPeriod = async (
     custodyOf,
     records,
     findings: found,
-    verified: verified.right,
-    ...signed.right,
+    verified,
+    ...checkpoints,
   })
 }

@@ -7,8 +7,9 @@ import type { Progress } from '../../src/logs/progress.ts'
 import { hsmLogs } from '../../src/provable/provable-logs.ts'
 import { attributedRecords } from '../../src/records/attributed-records.ts'
 import { auditRecords } from '../../src/records/records.ts'
-import { auditVerdicts, isIntact, verifyAuditBatch } from '../../src/records/verdicts.ts'
-import { auditReportText } from '../../src/records/verify-text.ts'
+import { verifyAuditBatch } from '../../src/records/verdicts.ts'
+import { auditReportText } from '../../src/records/evidence-items.ts'
+import { withVerdicts } from '../../src/records/kept-audit.ts'
 import { verifyAudit } from '../../src/records/verify.ts'
 import { auditCsv } from '../../src/report/audit-csv.ts'
 import { auditPage } from '../../src/report/page.ts'
@@ -46,8 +47,11 @@ for (const [state, changes, intact, provable] of [
   ['that has forked', { forked: [FIRST] }, false, records.length],
 ] as const) {
   test(`an audit log ${state} is ${intact ? 'intact' : 'not intact, and is provable only up to the damage'}`, async (t) => {
-    const kept = { records, heads: [HEAD], forked: [], repairs: [], ...changes }
-    t.deepEqual(auditVerdicts(kept).map(isIntact), [intact])
+    const kept = withVerdicts({ records, heads: [HEAD], forked: [], repairs: [], ...changes })
+    t.deepEqual(
+      kept.verdicts.map(({ findings, forgedHeads }) => findings.length + forgedHeads === 0),
+      [intact],
+    )
     let entries = 0
     for (const log of hsmLogs(kept)) right(await log.read(() => (entries += 1)))
     t.is(entries, provable)
@@ -146,7 +150,7 @@ test('every reader of the audit log reports its progress', async (t) => {
   const root = await dataFolder(t, [generate(1, 'first'), generate(2, 'second')])
   const readers: ReadonlyArray<(progress: Progress) => Promise<unknown>> = [
     (progress) => auditRecords(root, {}, {}, progress),
-    (progress) => verifyAudit(root, 'logs only', progress),
+    (progress) => verifyAudit(root, undefined, progress),
     (progress) => auditPeriod(root, {}, progress),
   ]
   for (const read of readers) {

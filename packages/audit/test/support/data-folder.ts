@@ -15,7 +15,7 @@ import {
   firstAuditCursor,
 } from '@hsmlab/domain/hsm'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { writeLog } from '@hsmlab/event-store'
+import { emptyLog, encodeRecord, macUnder, writeLog } from '@hsmlab/event-store'
 import type { ResetRecord, SignedAuditHead } from '@hsmlab/protocol/local'
 import { HASHES } from '../../src/hashes.ts'
 import { serviceMacKey } from '../../src/logs/service-mac-key.ts'
@@ -68,6 +68,17 @@ export const auditChainOf = (script: Script) => {
   return { records, head }
 }
 
+/** The records of the first HSM's log, and the position of an audit sink that has taken them all. */
+export const hsmChainOf = (script: Script) => {
+  let head = emptyLog(HASHES, FIRST)
+  const records = (payloadsOf(script).get(FIRST) ?? []).map((payload) => {
+    const next = encodeRecord(HASHES, macUnder(HASHES, SECRET), head, payload)
+    head = next.head
+    return next.record
+  })
+  return { records, position: { hsmId: FIRST, length: head.revision, hash: toBase64(head.hash) } }
+}
+
 /** The data folder of a stopped instance that has run the script. Its audit sink has the records `audit`. */
 export const dataFolder = async (
   t: ExecutionContext,
@@ -84,7 +95,8 @@ export const dataFolder = async (
     channelKey: pair,
     doorKey: pair,
   }
-  const taken = { clusterId: CLUSTER, hsmId: FIRST, from: 0, to: 1, hash: key, rebootCounter: 0, audit }
+  const { length: to, hash } = hsmChainOf(script).position
+  const taken = { clusterId: CLUSTER, hsmId: FIRST, from: 0, to, hash, rebootCounter: 0, audit }
   const logs = payloadsOf([...script, step('audit-sink', 'LogTaken', taken)])
   for (const service of ['controller', 'region', 'client-proxy', 'audit-sink'])
     put(root, `keys/${service}.json`, { ...keys, racks: [], logs: [...logs.keys()] })

@@ -114,6 +114,7 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   runScenario: notHere,
   runKeyTask: notHere,
   keyStory: notHere,
+  evidence: notHere,
   actions: notHere,
   findings: notHere,
   chaosInject: async (params) => {
@@ -140,6 +141,8 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   storedLog: notHere,
   logKey: notHere,
   verifyFiles: notHere,
+  verifyBackups: async () => E.right({ checked: 0, damaged: [] }),
+  sinkPositions: async () => E.right({ positions: [] }),
   readObject: notHere,
   beginTest: notHere,
   takeMissedFaults: notHere,

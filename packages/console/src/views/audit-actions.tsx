@@ -14,6 +14,7 @@ import type { LocalError } from '@hsmlab/protocol/local'
 import { auditReport } from '../commands.ts'
 import { ACTION_KINDS, countedText, durationText, Losses, Proofs, whatText } from '../components/action-parts.tsx'
 import { ClusterCell, clusterHeads, ClusterLine, NarrowCluster } from '../components/cluster-name.tsx'
+import { Evidence } from '../components/evidence.tsx'
 import { Head } from '../components/head.tsx'
 import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
 import type { Ask } from '../history/ask.ts'
@@ -138,6 +139,7 @@ export const AuditActions = ({
           Read again
         </button>
       </div>
+      {!isReading && <Evidence call={call} />}
       {answer && <Losses {...answer.list} />}
       {answer && <p class="f">{countedText(answer.list.usesCountedSinceMicros)}</p>}
       <SearchList

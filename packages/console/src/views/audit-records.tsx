@@ -15,6 +15,7 @@ import { news, timeMoves } from '../history/past.ts'
 import { holdersIn } from '../holding-hsms.ts'
 import { Losses } from '../components/action-parts.tsx'
 import { Command } from '../components/command.tsx'
+import { Evidence } from '../components/evidence.tsx'
 import { Head } from '../components/head.tsx'
 import { Holders } from '../components/holders.tsx'
 import { KeyLink } from '../components/key-link.tsx'
@@ -133,7 +134,7 @@ const RecordPane = ({ row, call }: Readonly<{ row: AuditRow; call: Call }>): JSX
 
 const Completeness = (): JSX.Element => (
   <section class="card pane">
-    <h2>Is the log complete?</h2>
+    <h2>Are these records complete?</h2>
     <p class="f">
       Each record has the hash of the one before it, and the HSM signs the last. This page has checked both for what it
       has read.
@@ -175,6 +176,7 @@ export const AuditRecords = ({
           `${groupedCountText(unread.value, 'older record')} come when you scroll to them or search.`}
       </Head>
       <div class="bar">{choice}</div>
+      <Evidence call={call} />
       <ResetNotice call={call} />
       <PageList
         state={loadable(page.value, workerProblem.value ?? readProblem.value)}

@@ -2,6 +2,9 @@ import type { BackupId, ClusterId } from '../identifiers.ts'
 import { allClusters, type Cluster, type ClusterBackup, type ControlPlane } from './cluster.ts'
 import type * as M from './messages.ts'
 
+/** The facts by which the bytes of a backup are found and verified. */
+export type BackupDigest = Pick<M.Backup, 'backupId' | 'size' | 'digest'>
+
 export const allBackups = (plane: ControlPlane): ReadonlyArray<ClusterBackup> =>
   allClusters(plane).flatMap(({ backups }) => backups)
 
@@ -25,16 +28,25 @@ export const newestBackup = ({ backups }: Pick<Cluster, 'backups'>): ClusterBack
   backups.filter(({ state, copy }) => state === 'READY' && copy === undefined).at(-1)
 
 /** The backup for the first HSM of a cluster without HSMs: the cluster's newest backup, or else its source backup. */
-export const restorableFrom = (cluster: Cluster): Pick<M.Backup, 'backupId' | 'size' | 'digest'> | undefined =>
+export const restorableFrom = (cluster: Cluster): BackupDigest | undefined =>
   newestBackup(cluster) ?? (cluster.backupsTaken === 0 ? cluster.source : undefined)
+
+/** The backups from which clusters were created that have no backup of their own yet. */
+const neededSources = (plane: ControlPlane): ReadonlyArray<BackupDigest> =>
+  allClusters(plane).flatMap(({ phase, source, backupsTaken }) =>
+    source !== undefined && backupsTaken === 0 && phase !== 'DELETED' ? [source] : [],
+  )
 
 /** Backups whose bytes can still be needed. */
 export const neededBackups = (plane: ControlPlane): ReadonlySet<BackupId> => {
   const kept = allBackups(plane).filter(({ state }) => state !== 'DELETED')
-  const sources = allClusters(plane).flatMap(({ phase, source, backupsTaken }) =>
-    source !== undefined && backupsTaken === 0 && phase !== 'DELETED' ? [source] : [],
-  )
-  return new Set([...kept, ...sources].map(({ backupId }) => backupId))
+  return new Set([...kept, ...neededSources(plane)].map(({ backupId }) => backupId))
+}
+
+/** Backups whose bytes must exist: the needed ones, except for copies in progress. */
+export const storedBackups = (plane: ControlPlane): ReadonlyArray<BackupDigest> => {
+  const complete = allBackups(plane).filter(({ state }) => state === 'READY' || state === 'PENDING_DELETION')
+  return [...new Map([...complete, ...neededSources(plane)].map((backup) => [backup.backupId, backup])).values()]
 }
 
 /** The cluster in which this cluster's keys were originally generated. */

@@ -3,6 +3,7 @@ export { isSharedByPolicy, policyPrincipals } from './backup-policy.ts'
 export type { BackupReport, BackupRequest, ResourceId } from './backup-messages.ts'
 export {
   allBackups,
+  type BackupDigest,
   backupsOf,
   findBackup,
   foreignBackups,
@@ -10,6 +11,7 @@ export {
   neededBackups,
   newestBackup,
   restorableFrom,
+  storedBackups,
 } from './backups.ts'
 export {
   allClusters,

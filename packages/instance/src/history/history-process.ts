@@ -1,7 +1,7 @@
 import { constants, setPriority } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { allActions, answerSigning, findings, keyHistory } from '@hsmlab/audit'
+import { allActions, answerSigning, checkEvidence, findings, keyHistory } from '@hsmlab/audit'
 import { HISTORY_METHODS, type Problem } from '@hsmlab/protocol/local'
 import { boundedActions, boundedFindings, boundedHistory } from './bounded.ts'
 import type { HistoryCrash, HistoryRequest } from './messages.ts'
@@ -19,6 +19,7 @@ const lowerPriority = (): void => {
 
 const resultOf = async ({ dataDirectory, method, params }: HistoryRequest): Promise<E.Either<Problem, object>> => {
   if (method === 'sign') return answerSigning(dataDirectory, params)
+  if (method === 'evidence') return checkEvidence(dataDirectory)
   if (method === 'keyStory' && HISTORY_METHODS.keyStory.params.is(params)) {
     const period = { from: params.fromMicros, to: params.toMicros }
     return E.map(boundedHistory)(await keyHistory(dataDirectory, params.name, period))

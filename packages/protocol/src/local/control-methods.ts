@@ -24,7 +24,7 @@ import { CallLoss, LogProblem, LogRepair } from './log-status.ts'
 import { REFUSAL_METHODS } from './refusals.ts'
 import { HsmTraffic, ProgramTraffic } from './traffic.ts'
 import { SignedAuditHead } from './signed-audit-head.ts'
-import { ClientSettings, FILE_METHODS, STORED_LOG_METHODS } from './stored-methods.ts'
+import { ClientSettings, EVIDENCE_METHODS, FILE_METHODS, STORED_LOG_METHODS } from './stored-methods.ts'
 import { VOLUME_METHODS } from './volume-methods.ts'
 import { FOLLOW_METHODS } from './followed-calls.ts'
 import { AwsProgram, NamedProgram } from './named-programs.ts'
@@ -383,6 +383,7 @@ export const CONTROL_METHODS = {
    */
   sign: { params: t.strict({ question: t.UnknownRecord }), event: t.strict({ text: t.string }), result: Nothing },
   ...STORED_LOG_METHODS,
+  ...EVIDENCE_METHODS,
   ...FILE_METHODS,
   ...AWS_CALL_METHODS,
   ...ALARM_METHODS,

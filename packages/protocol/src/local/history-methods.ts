@@ -44,5 +44,13 @@ export const HISTORY_METHODS = {
     params: t.exact(t.partial({ atMicros: FINDINGS_PARAMS.atMicros.codec })),
     result: t.strict({ report: t.UnknownRecord, omitted: t.strict({ findings: t.number }) }),
   },
+  /** The result of `hsmlab audit verify`, without the files of objects and blocks. `lines` has the problems, or what was checked. */
+  evidence: {
+    params: t.strict({}),
+    result: t.strict({
+      state: t.keyof({ intact: null, lost: null, unchecked: null, damaged: null }),
+      lines: t.readonlyArray(t.string),
+    }),
+  },
 } as const
 export type HistoryMethods = typeof HISTORY_METHODS

@@ -26,7 +26,7 @@ const Nothing = t.strict({})
 const OneHsm = t.strict({ hsmId: HsmIdCodec })
 const Known = t.strict({ known: t.boolean })
 
-const { logs, streamLog, liveState, audit, auditHeads, auditRepairs } = CONTROL_METHODS
+const { logs, streamLog, liveState, audit, auditHeads, auditRepairs, sinkPositions } = CONTROL_METHODS
 /** The health check of every service. */
 export const HEALTH_METHODS = {
   /** `connected` is true if the service reaches the bus. The method responds as long as the process runs. */
@@ -179,6 +179,7 @@ export const CONTROLLER_METHODS = {
     }),
   },
   customerCa: CONTROL_METHODS.customerCa,
+  verifyBackups: CONTROL_METHODS.verifyBackups,
   /** Starts to replace an HSM, unless its replacement has already begun. */
   replaceHsm: { params: OneHsm, result: HsmReplacement },
   hsmReplacement: { params: OneHsm, result: HsmReplacement },
@@ -211,7 +212,7 @@ export const AUDIT_READER_METHODS = {
 export type AuditReaderMethods = typeof AUDIT_READER_METHODS
 
 /** The methods of the audit sink, for the operator. */
-export const AUDIT_METHODS = { ...AUDIT_READER_METHODS, auditHeads, auditRepairs } as const
+export const AUDIT_METHODS = { ...AUDIT_READER_METHODS, auditHeads, auditRepairs, sinkPositions } as const
 export type AuditMethods = typeof AUDIT_METHODS
 
 /** The methods of the region that the operator offers unchanged to its own clients. */

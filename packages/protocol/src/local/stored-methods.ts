@@ -11,6 +11,21 @@ export const STORED_LOG_METHODS = {
   logKey: { params: OneLog, result: t.strict({ macKey: Base64Codec }) },
 } as const
 
+/** The number of records that the audit sink has taken from an HSM's log, and the chain hash of the last one. */
+const SinkPosition = t.strict({ hsmId: t.string, length: t.number, hash: Base64Codec })
+export type SinkPosition = t.TypeOf<typeof SinkPosition>
+
+/** The number of backups that were compared with their recorded digests, and the ids of those that are missing or altered. */
+const BackupCheck = t.strict({ checked: t.number, damaged: t.readonlyArray(t.string) })
+export type BackupCheck = t.TypeOf<typeof BackupCheck>
+
+export const EVIDENCE_METHODS = {
+  /** A later cut of an intact log includes its position. The audit sink does not ask the HSMs first. */
+  sinkPositions: { params: t.strict({}), result: t.strict({ positions: t.readonlyArray(SinkPosition) }) },
+  /** Reads every backup that can still be restored. */
+  verifyBackups: { params: t.strict({}), result: BackupCheck },
+} as const
+
 const Holder = t.union([
   struct({ bucket: t.string, key: t.string }, { versionId: t.string, uploadId: t.string }),
   t.strict({ snapshotId: t.string, block: t.number }),

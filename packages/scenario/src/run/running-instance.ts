@@ -2,7 +2,14 @@ import { Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { isRemote, NOT_RUNNING, type InstanceAddress, readInstanceFile } from '@hsmlab/adapter-node/local'
-import { auditReportText, replayReportText, replaySummary, verifyAudit, verifyReplay } from '@hsmlab/audit'
+import {
+  auditReportText,
+  compareReplay,
+  evidenceItems,
+  replayReportText,
+  replaySummary,
+  verifyAudit,
+} from '@hsmlab/audit'
 import { runConfigure } from '@hsmlab/cloudhsm-cli'
 import { awsApiClient, finishCluster } from '@hsmlab/instance'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
@@ -23,13 +30,20 @@ const refused =
 const auditOf = async (address: InstanceAddress): Promise<CheckResult> => {
   const report = await verifyAudit(address)
   if (E.isLeft(report)) return { holds: false, found: report.left.message }
-  const { sound: isIntact, hsms } = report.right
-  const complete = `the logs of ${hsms.length} HSMs are complete and unaltered`
-  return { holds: isIntact, found: isIntact ? complete : auditReportText(report.right) }
+  // A fault may destroy an HSM's storage. The promise is that its audit records survive in the audit sink.
+  const problems = evidenceItems(report.right).filter(({ state }) => state !== 'intact')
+  if (!problems.every(({ isOfFormerHsm }) => isOfFormerHsm))
+    return { holds: false, found: auditReportText(report.right) }
+  const { length } = report.right.hsms
+  const found =
+    problems.length === 0
+      ? `the logs of ${length} HSMs are complete and unaltered`
+      : `the audit sink's records of ${length} HSMs are unaltered; ${problems.length} of them left the cluster with a damaged log`
+  return { holds: true, found }
 }
 
 const replayOf = async (address: InstanceAddress): Promise<CheckResult> => {
-  const report = await verifyReplay(address)
+  const report = await compareReplay(address)
   if (E.isLeft(report)) return { holds: false, found: report.left.message }
   const { same } = report.right
   return { holds: same, found: (same ? replaySummary : replayReportText)(report.right) }

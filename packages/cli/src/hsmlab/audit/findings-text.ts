@@ -1,5 +1,5 @@
 import {
-  brokenText,
+  incompleteTexts,
   clockNotes,
   type Evidence,
   type Finding,
@@ -98,7 +98,7 @@ export const findingsText = (
   const [groups, nameOf] = [findingGroups(report.findings), subjectNamer(report)]
   const summary = summaryText(report, at !== undefined)
   const closing = [
-    ...report.broken.map(brokenText),
+    ...incompleteTexts(report.broken),
     ...report.stale.map(({ line, pattern }) => `${accepted}:${line}: ${pattern} matches no finding. Remove the line.`),
     ...report.notes,
     ...hintsOf(report),

@@ -5,7 +5,7 @@ import {
   actionsCsv,
   bundleKeyHistory,
   clockNotes,
-  isCurrent,
+  failsView,
   keyHistory,
   type KeyHistory,
   lackTexts,
@@ -25,7 +25,7 @@ export type HistoryOptions = Period & Readonly<{ all?: true; csv?: true; json?: 
 
 /** A damaged log fails the command, unless it belongs to an HSM that has left its cluster. Such a log is only reported. */
 export const exitOfHistory = ({ broken }: Pick<KeyHistory, 'broken'>): ExitCode =>
-  broken.some(isCurrent) ? EXIT.differs : EXIT.done
+  broken.some(failsView) ? EXIT.differs : EXIT.done
 
 type ExitResult = Promise<E.Either<Problem, ExitCode>>
 

@@ -2,14 +2,14 @@ import { randomUUID } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import {
-  brokenText,
+  incompleteTexts,
   clockNotes,
   gapNotes,
   inventory,
   type Inventory,
   inventoryCycloneDx,
   type InventoryKey,
-  isCurrent,
+  failsView,
   resetNotes,
   secondText,
 } from '@hsmlab/audit'
@@ -52,7 +52,7 @@ const inventoryText = ({
   const counted = since === undefined ? 'were not counted in this history' : `are counted since ${secondText(since)}`
   return [
     ...(keys.length === 0 ? [] : [textTable([COLUMNS, ...keys.map(rowOf)]), '']),
-    ...broken.map(brokenText),
+    ...incompleteTexts(broken),
     ...gapNotes({ gaps }),
     ...clockNotes({ aheadMicros }),
     ...resetNotes({ resets }),
@@ -73,7 +73,7 @@ export const auditInventory = async (
   if (E.isLeft(found)) return found
   const listed = { ...found.right, ...(await movedClock(instance)).json }
   if (flags.cyclonedx === true || flags.cyclonedx === '-') clockNotes(listed).forEach(warn)
-  const exit = listed.broken.some(isCurrent) ? EXIT.failed : EXIT.done
+  const exit = listed.broken.some(failsView) ? EXIT.failed : EXIT.done
   return withDocument(
     lazyResult(
       () => listed,

@@ -6,8 +6,10 @@ import {
   auditCsv,
   auditPage,
   auditPeriod,
+  checkEvidence,
   clockNotes,
   countOf,
+  evidenceItems,
   keyHistory,
   keyPage,
   lackTexts,
@@ -47,11 +49,14 @@ const keyReport = async (
   const found = await keyHistory(instance, name, options, progress)
   if (E.isLeft(found)) return found
   const history = found.right
+  const evidence = await checkEvidence(instance, progress)
+  if (E.isLeft(evidence)) return evidence
+  const isWhole = evidence.right.state === 'intact'
   const page = options.out ?? `audit-key-${name.replaceAll(/[^\w-]+/g, '-').slice(-60)}.html`
   const csv = csvBeside(page)
   const written = await writeAll([
     [csv, actionsCsv(history.lines, history.dependants)],
-    [page, [keyPage(history, name, basename(csv))]],
+    [page, [keyPage(history, name, basename(csv), evidence.right)]],
   ])
   if (E.isLeft(written)) return written
   const records = history.lines.length
@@ -61,8 +66,9 @@ const keyReport = async (
     ...clockNotes(history),
     ...resetNotes(history),
     ...lackTexts(history),
+    ...(isWhole ? [] : evidence.right.lines),
   ].join('\n')
-  const exit = exitOfHistory(history)
+  const exit = isWhole ? exitOfHistory(history) : EXIT.differs
   return E.right(
     commandResult(
       { page, csv, records, refusals, sound: exit === EXIT.done, resets: history.resets, gaps: history.gaps },
@@ -96,6 +102,10 @@ export const auditReport = async (
   const refusals = countOf(actions, 'refusal')
   const counts = (['change', 'use', 'refusal'] as const).map((kind) => countText(countOf(actions, kind), kind))
   const broken = logs.filter(({ findings }) => findings.length > 0).map(({ name }) => name)
+  // A stored checkpoint can show that an HSM's log and the audit sink's were rolled back together.
+  const contradicted = logs.flatMap(({ published }) =>
+    E.isLeft(published) && published.left.code === 'CheckpointRefused' ? `NOT SIGNED: ${published.left.message}` : [],
+  )
   const text = [
     `Wrote ${page}: ${counts.join(', ')}`,
     `Wrote ${allCsv}: ${countText(actions.length, 'line')}`,
@@ -107,9 +117,11 @@ export const auditReport = async (
     ...(broken.length === 0 && !verified.sound
       ? ['NOT INTACT, or not all checked: the logs. See: hsmlab audit verify']
       : []),
+    ...evidenceItems(verified).flatMap((item) => (item.state === 'intact' ? [] : item.text)),
+    ...contradicted,
     ...lackTexts(activity),
   ].join('\n')
-  const exit = broken.length === 0 && verified.sound ? exitOfHistory(activity) : EXIT.differs
+  const exit = contradicted.length === 0 && verified.sound ? exitOfHistory(activity) : EXIT.differs
   const json = {
     page,
     csv,

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
-import { type EventFilter, type EventOutput, followEvents, hidesRoutine, isCurrent, listEvents } from '@hsmlab/audit'
+import { type EventFilter, type EventOutput, followEvents, hidesRoutine, failsView, listEvents } from '@hsmlab/audit'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
@@ -65,5 +65,5 @@ export const events = async (
   if (E.isLeft(broken)) return broken
   if (output.count() === 0 && broken.right.length === 0) output.note('No event matches.')
   if (hidesRoutine(filter)) output.note(ROUTINE_NOTE)
-  return E.right(broken.right.some(isCurrent) ? EXIT.failed : EXIT.done)
+  return E.right(broken.right.some(failsView) ? EXIT.failed : EXIT.done)
 }

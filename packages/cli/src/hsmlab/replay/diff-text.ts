@@ -1,5 +1,5 @@
 import {
-  brokenText,
+  incompleteTexts,
   type Change,
   type Diff,
   type FieldChange,
@@ -90,6 +90,6 @@ export const diffText = (
       (clusterId) =>
         `${clusterId}  NOT COMPARED: Its users and keys at one of the moments are only in logs that cannot be read. Choose another moment.`,
     ),
-    ...broken.map(brokenText),
+    ...incompleteTexts(broken),
   ].join('\n')
 }

@@ -1,5 +1,5 @@
 import { CLASS_NAMES, KEY_TYPE_NAMES } from '@hsmlab/cloudhsm-cli'
-import { brokenText, type History, type ReplayedService, type ReplayedInstance } from '@hsmlab/audit'
+import { incompleteTexts, type History, type ReplayedService, type ReplayedInstance } from '@hsmlab/audit'
 import { handleText } from '@hsmlab/domain'
 import { textTable } from '../table.ts'
 import { clusterText } from './cluster-text.ts'
@@ -125,7 +125,7 @@ export const historyText = ({ history, contents, unknown }: ReplayedInstance): s
     ...(iam ? [iamText(iam)] : []),
     ...(others['log-groups'] ? [logGroupsText(others['log-groups'])] : []),
     ...(others.cloudwatch ? [alarmsText(others.cloudwatch)] : []),
-    ...broken.map(brokenText),
+    ...incompleteTexts(broken),
   ]
   return sections.length === 0 ? 'There was nothing yet.' : sections.join('\n\n')
 }

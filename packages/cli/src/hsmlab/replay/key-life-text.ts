@@ -1,6 +1,6 @@
 import { handleText, type KeyHandle } from '@hsmlab/domain'
 import {
-  brokenText,
+  incompleteTexts,
   isoTimeText,
   type KeyEvent,
   type KeyEventText,
@@ -39,7 +39,7 @@ export const keyLifeText = (handle: KeyHandle, { steps, broken }: KeyLife): stri
     const referenceText = reference === undefined ? '' : `reference ${reference}`
     return [isoTimeText(atMicros), pointText(hsmId, position + 1), what, detail, referenceText]
   })
-  return [handleText(handle), textTable(rows, '  '), ...broken.map(brokenText)].join('\n')
+  return [handleText(handle), textTable(rows, '  '), ...incompleteTexts(broken)].join('\n')
 }
 
 /** The error for a key that no log mentions. */
@@ -47,5 +47,5 @@ export const keyUnknownText = (handle: KeyHandle, { broken }: KeyLife): string =
   const reference = handleText(handle)
   return broken.length === 0
     ? `No HSM ever held a key ${reference}.`
-    : `No readable log mentions a key ${reference}.\n${broken.map(brokenText).join('\n')}`
+    : `No readable log mentions a key ${reference}.\n${incompleteTexts(broken).join('\n')}`
 }

@@ -3,7 +3,7 @@ import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { KeyHandle } from '@hsmlab/domain'
 import {
   type BrokenLog,
-  isCurrent,
+  failsView,
   isoTimeText,
   keyLife,
   keyNamed,
@@ -29,7 +29,7 @@ import { placeOf } from './place.ts'
 
 export type ReplayOptions = Readonly<{ verify?: boolean; at?: string; key?: string; diff?: ReadonlyArray<string> }>
 
-const exitOf = (broken: ReadonlyArray<BrokenLog>): ExitCode => (broken.some(isCurrent) ? EXIT.failed : EXIT.done)
+const exitOf = (broken: ReadonlyArray<BrokenLog>): ExitCode => (broken.some(failsView) ? EXIT.failed : EXIT.done)
 
 const showState = async (instance: InstanceAddress, { json: clock }: MovedClock, at?: string): Promise<Outcome> => {
   const place = at === undefined ? E.right(undefined) : await placeOf(instance, at)
@@ -122,7 +122,10 @@ const showVerified = async (instance: InstanceAddress): Promise<Outcome> => {
   const report = await verifyReplay(instance)
   if (E.isLeft(report)) return report
   const { same, logs } = report.right
-  const failure = logs.some(({ state }) => state === 'broken') ? EXIT.failed : EXIT.differs
+  const failure =
+    logs.some(({ state }) => state === 'broken') || !logs.some(({ state }) => state === 'different')
+      ? EXIT.failed
+      : EXIT.differs
   return E.right(commandResult(report.right, replayReportText(report.right), same ? EXIT.done : failure))
 }
 

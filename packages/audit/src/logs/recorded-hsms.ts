@@ -1,0 +1,47 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type ControlEvent, decodeControlFact } from '@hsmlab/domain/cluster'
+import type { Problem } from '@hsmlab/protocol/local'
+import type { Logs } from './log-source.ts'
+
+/** The controller's facts about the log of one HSM. */
+export type RecordedHsm = Readonly<{
+  zone?: string | undefined
+  /** The key that signs its heads. It is recorded when the HSM has a log, and before the HSM serves a client. */
+  identityKey?: string
+  /** The length of its log at its last backup. */
+  backedUpLength?: number
+  /** The HSM is degraded, because it could not use its storage. */
+  hasFailed?: boolean
+}>
+
+/** `isComplete` is false if the controller's log was not read to its end. */
+export type RecordedHsms = Readonly<{
+  hsms: ReadonlyMap<string, RecordedHsm>
+  isComplete: boolean
+  problem: Problem | undefined
+}>
+
+const apply = (hsms: Map<string, RecordedHsm>, event: ControlEvent): void => {
+  const change = (hsmId: string, facts: RecordedHsm): void => void hsms.set(hsmId, { ...hsms.get(hsmId), ...facts })
+  if (event.type === 'HsmCreationStarted') change(event.hsmId, { zone: event.availabilityZone })
+  if (event.type === 'HsmReplacementStarted') change(event.replacementId, { zone: hsms.get(event.hsmId)?.zone })
+  if (event.type === 'HsmProvisioned') change(event.hsmId, { identityKey: event.identityKey })
+  if (event.type === 'BackupTaken') change(event.hsmId, { backedUpLength: event.position })
+  // The event has no code. Only the reasons from `describeHsmFailure` name the HSM; silence and zeroization do not.
+  if (event.type === 'HsmDegraded') change(event.hsmId, { hasFailed: event.reason.includes(event.hsmId) })
+  if (event.type === 'HsmRecovered') change(event.hsmId, { hasFailed: false })
+}
+
+/** Every HSM whose creation the controller has ever started. `length`: see `LogSource`. */
+export const recordedHsms = async ({ sources }: Logs, length?: number): Promise<RecordedHsms> => {
+  const hsms = new Map<string, RecordedHsm>()
+  const controller = sources.find(({ log }) => log === 'controller')
+  let isDecoded = true
+  const read = await controller?.read(length, (_position, payload) => {
+    const fact = decodeControlFact(payload)
+    if (E.isRight(fact)) apply(hsms, fact.right.event)
+    return (isDecoded = E.isRight(fact))
+  })
+  const problem = read !== undefined && E.isLeft(read) ? read.left : undefined
+  return { hsms, isComplete: read !== undefined && isDecoded && problem === undefined, problem }
+}

@@ -1,0 +1,204 @@
+import { describeAuditFinding } from '@hsmlab/domain/hsm'
+import { countText } from '@hsmlab/event-sourcing'
+import type { FileDefect, LogRepair } from '@hsmlab/protocol/local'
+import { gapNotes } from '../gap-notes.ts'
+import { isUsesLog, SINK_LOG } from '../logs/log-identity.ts'
+import { readFromFolderText } from '../replay/broken-text.ts'
+import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
+import type { AuditReport } from './verify.ts'
+import type { FilesVerdict } from './verify-files.ts'
+import type { LogVerdict } from './verify-region.ts'
+
+/** `lost`: records are missing, and hsmlab has recorded why, as at a repair. `damaged`: nothing explains the missing or altered data. */
+export type EvidenceState = 'intact' | 'lost' | 'unchecked' | 'damaged'
+
+/** The result for one log, or a note. `isOfFormerHsm`: only the own log of an HSM that has left its cluster is affected. */
+export type EvidenceItem = Readonly<{ state: EvidenceState; text: string; isOfFormerHsm?: boolean; hasGaps?: boolean }>
+
+type Results = Omit<AuditReport, 'sound'> & Partial<Pick<AuditReport, 'sound'>>
+
+export const STATE_TEXTS: Readonly<Record<EvidenceState, string>> = {
+  intact: 'complete and unaltered',
+  lost: 'NOT INTACT',
+  unchecked: 'NOT CHECKED',
+  damaged: 'NOT INTACT',
+}
+
+/** The most severe of the states. */
+export const worstState = (items: ReadonlyArray<EvidenceItem>): EvidenceState =>
+  (['damaged', 'unchecked', 'lost'] as const).find((each) => items.some(({ state }) => state === each)) ?? 'intact'
+
+const itemsOf = (state: EvidenceState, texts: ReadonlyArray<string | undefined>): ReadonlyArray<EvidenceItem> =>
+  texts.flatMap((text) => (text === undefined ? [] : { state, text }))
+
+const isSinkRead = ({ auditDamage, unreached = [] }: Results): boolean =>
+  auditDamage === undefined && unreached.every(({ log }) => log !== SINK_LOG)
+
+/** The problems of one HSM, in the audit sink's records and in its own log. */
+export const hsmProblems = ({ hsms, hsmLogs, repairs }: Results, hsmId: string): ReadonlyArray<EvidenceItem> => {
+  const { findings = [], forgedHeads = 0 } = hsms.find((each) => each.hsmId === hsmId) ?? {}
+  const own = hsmLogs.filter((each) => each.hsmId === hsmId)
+  const isExplained = repairs.length > 0 || own.some(({ isLossRecorded }) => isLossRecorded)
+  return [
+    ...itemsOf(isExplained ? 'lost' : 'damaged', findings.map(describeAuditFinding)),
+    ...itemsOf('damaged', forgedHeads > 0 ? ['a head is not signed by the HSM'] : []),
+    ...itemsOf('damaged', own.length > 1 ? ['The folders of several zones have a log of this HSM.'] : []),
+    ...itemsOf('unchecked', own.length === 0 ? ["The HSM's own log is out of reach."] : []),
+    ...own.flatMap(({ damage, unread, isLossRecorded, hasLeft: isOfFormerHsm = false }) => [
+      ...itemsOf(isLossRecorded ? 'lost' : 'damaged', [damage]).map((item) => ({ ...item, isOfFormerHsm })),
+      ...itemsOf('unchecked', [unread]),
+    ]),
+  ]
+}
+
+const hsmItems = (report: Results): ReadonlyArray<EvidenceItem> => {
+  const { hsms, hsmLogs } = report
+  return [...new Set([...hsms, ...hsmLogs].map(({ hsmId }) => hsmId))].sort().flatMap((hsmId) => {
+    const problems = hsmProblems(report, hsmId)
+    const kept = hsms.find((each) => each.hsmId === hsmId)
+    if (kept === undefined && problems.length === 0) return []
+    const state = worstState(problems)
+    const counts = kept === undefined ? '' : `${kept.records} records, ${kept.signedUpTo} of them under its signature: `
+    const text = [`${hsmId}  ${counts}${STATE_TEXTS[state]}`, ...problems.map((each) => each.text)].join('\n  ')
+    return { state, text, isOfFormerHsm: problems.length > 0 && problems.every((each) => each.isOfFormerHsm) }
+  })
+}
+
+const backupsItem = (backups: AuditReport['backups']): EvidenceItem => {
+  if ('unread' in backups) return { state: 'unchecked', text: `backups  NOT CHECKED: ${backups.unread}` }
+  const { checked, damaged } = backups
+  if (damaged.length === 0)
+    return { state: 'intact', text: `backups  ${countText(checked, 'backup')}: present and undamaged` }
+  const lines = damaged.map(
+    (backupId) => `${backupId} is missing or altered in controller/backups, and cannot be restored.`,
+  )
+  return { state: 'damaged', text: ['backups  NOT INTACT', ...lines].join('\n  ') }
+}
+
+/** The log of key uses reports its own losses as `damage`. */
+const logState = (log: string, { damage, needsRepair, unread, losses }: LogVerdict): EvidenceState => {
+  if (damage !== undefined) return isUsesLog(log) && needsRepair !== true ? 'lost' : 'damaged'
+  if (unread !== undefined) return 'unchecked'
+  return losses === undefined ? 'intact' : 'lost'
+}
+
+const logText = (
+  log: string,
+  { records, damage, unread, losses = [], gaps }: LogVerdict,
+  repairs: ReadonlyArray<LogRepair>,
+): string => {
+  const findings = [...(damage === undefined ? [] : [damage]), ...losses.map(callLossText)]
+  const details = [...findings, ...gapNotes({ gaps })].join('\n').replaceAll(/^/gm, '  ')
+  if (findings.length > 0) return `${log}  NOT INTACT\n${details}`
+  if (gaps !== undefined && unread === undefined)
+    return `${log}  ${records} records: unaltered, with ${countText(gaps.length, 'gap')}\n${details}`
+  const mayLackRecords = repairs.some(
+    (each) => each.log === log && (each.lost + each.dropped > 0 || each.isLossUnknown),
+  )
+  const state = mayLackRecords ? 'unaltered since its repair' : 'complete and unaltered'
+  return unread === undefined ? `${log}  ${records} records: ${state}` : `${log}  NOT CHECKED: ${unread}`
+}
+
+const REPAIR_HINT = 'Stop hsmlab and restore the current files, or keep the intact records with: hsmlab repair --stop'
+
+const RESTORE_HINT =
+  "The logs of HSMs and the backups cannot be repaired: restore them from a copy. For the audit sink's records: hsmlab audit show"
+
+/** The `--json` output lists all defects. */
+const DEFECTS_LISTED_MAX = 100
+
+const holderText = (defect: FileDefect): string => {
+  if ('snapshotId' in defect) return `snapshot ${defect.snapshotId}, block ${defect.block}`
+  if ('volumeId' in defect)
+    return `volume ${defect.volumeId}, ${defect.block === undefined ? 'its data key' : `block ${defect.block}`}`
+  const { bucket, key, versionId, uploadId } = defect
+  const which = uploadId === undefined ? versionId && `version ${versionId}` : `upload ${uploadId}`
+  // Object keys may contain control characters.
+  return [`bucket ${bucket}`, `key ${JSON.stringify(key)}`, ...(which === undefined ? [] : [which])].join(', ')
+}
+
+const filesText = (name: string, verdict: FilesVerdict | undefined): ReadonlyArray<string> => {
+  if (verdict === undefined || verdict.files === 0) return []
+  const { files, unchecked, flaws: defects } = verdict
+  const old =
+    unchecked === 0
+      ? ''
+      : `; ${unchecked} of them, written by hsmlab 0.2.0 under other keys than S3's, were checked by size only`
+  if (defects.length === 0) return [`${name}  ${countText(files, 'file')}: present and undamaged${old}`]
+  const listed = defects
+    .slice(0, DEFECTS_LISTED_MAX)
+    .map((defect) => `  ${holderText(defect)}: its file is ${defect.is}`)
+  const more = defects.length - listed.length
+  return [`${name}  NOT INTACT`, ...listed, ...(more === 0 ? [] : [`  … and ${more} more; --json lists them`])]
+}
+
+const filesItems = (name: string, verdict: FilesVerdict | undefined): ReadonlyArray<EvidenceItem> =>
+  itemsOf(verdict?.flaws.length ? 'damaged' : 'intact', filesText(name, verdict))
+
+/** The result for each HSM, the backups, each other log and its files, and then the past losses. The verdict follows from their states. */
+export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
+  const {
+    sound: _,
+    hsms,
+    hsmLogs,
+    backups,
+    isHostDataLost,
+    repairs,
+    auditLost,
+    auditDamage,
+    objects,
+    blocks,
+    logRepairs = [],
+    hostLosses = [],
+    unreached = [],
+    readFromFolder = [],
+    ...verdicts
+  } = report
+  const needsCopy = hsmLogs.some(({ damage }) => damage !== undefined) || backupsItem(backups).state === 'damaged'
+  return [
+    ...itemsOf('damaged', [auditDamage && `${SINK_LOG}  NOT INTACT\n  ${auditDamage}`]),
+    ...itemsOf('intact', hsms.length === 0 && isSinkRead(report) ? ['There are no audit records yet.'] : []),
+    ...hsmItems(report),
+    backupsItem(backups),
+    ...Object.entries(verdicts).map(([log, verdict]) => ({
+      state: logState(log, verdict),
+      text: logText(log, verdict, logRepairs),
+      hasGaps: verdict.gaps !== undefined,
+    })),
+    ...itemsOf('intact', Object.values(verdicts).some(({ needsRepair }) => needsRepair) ? [REPAIR_HINT] : []),
+    ...filesItems('s3/objects', objects),
+    ...filesItems('ebs/blocks', blocks),
+    ...itemsOf(
+      'unchecked',
+      unreached.map(({ log, message }) => `${log}  NOT CHECKED: ${message}`),
+    ),
+    ...itemsOf('intact', [
+      ...(needsCopy ? [RESTORE_HINT] : []),
+      ...readFromFolder.map(readFromFolderText),
+      ...repairs.map(repairText),
+    ]),
+    ...itemsOf('lost', [...auditLostTexts(auditLost), ...logRepairs.map(logRepairText)]),
+    ...itemsOf(isHostDataLost ? 'lost' : 'intact', hostLosses.map(hostLossText)),
+  ]
+}
+
+/** The evidence of a pass, and its limits. */
+export const checkedTexts = ({ hsmLogs, backups, repairs }: AuditReport): ReadonlyArray<string> => {
+  const sum = (name: 'records' | 'uncollected'): number => hsmLogs.reduce((total, each) => total + each[name], 0)
+  const ofBackups = 'checked' in backups ? `, and the digests of ${countText(backups.checked, 'backup')}` : ''
+  return [
+    `Checked: the hash chain, MACs and end of each log${ofBackups}.`,
+    `Checked: the logs of ${countText(hsmLogs.length, 'HSM')} (${countText(sum('records'), 'event')}), against the controller's history and the audit sink's signed records.`,
+    ...(sum('uncollected') === 0
+      ? []
+      : [`Not compared: ${countText(sum('uncollected'), 'audit record')} that the audit sink has not collected.`]),
+    ...(repairs.length === 0
+      ? []
+      : ['The audit log was rebuilt from the HSMs, so it cannot reveal an earlier rollback of their logs.']),
+    'If several logs were rolled back together, only a checkpoint that you have kept elsewhere can show it.',
+  ]
+}
+
+/** The output of `hsmlab audit verify`. */
+export const auditReportText = (report: AuditReport): string =>
+  [...evidenceItems(report).map(({ text }) => text), ...(report.sound ? checkedTexts(report) : [])].join('\n')

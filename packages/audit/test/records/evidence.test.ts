@@ -1,0 +1,66 @@
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
+import test from 'ava'
+import { checkEvidence } from '../../src/records/check-evidence.ts'
+import { auditReportText } from '../../src/records/evidence-items.ts'
+import { verifyAudit } from '../../src/records/verify.ts'
+import { verifyReplay } from '../../src/replay.ts'
+import { auditChainOf, dataFolder, put, signed } from '../support/data-folder.ts'
+import { FIRST } from '../support/memory-logs.ts'
+import { right } from '../support/results.ts'
+import { control, generate, step, wrap } from '../support/script.ts'
+
+const KEYS = [generate(1, 'cards'), generate(2, 'kek')]
+const { records, head } = auditChainOf([...KEYS, wrap(1, 2)])
+const SIGNED = step('audit-sink', 'AuditHeadSigned', signed(head))
+const provisioned = (identityKey: string) => control('HsmProvisioned', { hsmId: FIRST, serialNumber: '1', identityKey })
+const WHOLE = [...KEYS, wrap(1, 2), SIGNED, provisioned(signed(head).identityKey)]
+const left = (reason: string) => [
+  ...WHOLE,
+  control('HsmDegraded', { hsmId: FIRST, reason }),
+  control('HsmDeleted', { hsmId: FIRST }),
+]
+const BACKUP = { hsmId: FIRST, backupId: 'backup-aaaaaaaaaaa', size: 1, digest: 'AAAA', position: 1, deletesAt: 1 }
+const backup = (...types: string[]) => [...WHOLE, ...['BackupTaken', ...types].map((type) => control(type, BACKUP))]
+const removeHsm = (root: string) => rmSync(join(root, 'hsm/us-east-1a', FIRST), { recursive: true })
+const moveZone = (root: string) => put(root, 'keys/elsewhere', 'hsm-node-us-east-1a')
+
+for (const [title, script, state, text, change] of [
+  ['all logs', WHOLE, 'intact', /Checked: the logs of 2 HSMs/],
+  ['an audit sink that lags', [...WHOLE, wrap(2, 1)], 'intact', /Not compared: \d+ audit records/],
+  ['a deleted backup', backup('BackupDeleted'), 'intact', /0 backups/],
+  ['a missing backup', backup(), 'damaged', /backup-a+ is missing or altered/],
+  ['a missing backup that is pending deletion', backup('BackupDeletionStarted'), 'damaged', /backup-a+ is missing/],
+  [
+    "a rewritten HSM's log and a matching position",
+    [...KEYS, wrap(2, 2), SIGNED],
+    'damaged',
+    /that this HSM has signed/,
+  ],
+  ['a head under another key', [...WHOLE, provisioned('AAAA')], 'damaged', /signed with another key/],
+  [
+    'an HSM that the controller does not know',
+    [...WHOLE, step('hsm-ccccccccccc', 'HsmZeroized')],
+    'damaged',
+    /no record of hsm-c/,
+  ],
+  ['the removed log of a former HSM', left('The HSM was zeroized.'), 'damaged', /hsm-a+ is missing/, removeHsm],
+  [
+    'an HSM that left after it lost its log',
+    left(`The log of ${FIRST} is gone.`),
+    'lost',
+    /hsm-a+ is missing/,
+    removeHsm,
+  ],
+  ['a zone on another host', [...WHOLE], 'unchecked', /hsm-a+ .*NOT CHECKED/, moveZone],
+] as const) {
+  test(`the evidence with ${title} is ${state}`, async (t) => {
+    const root = await dataFolder(t, script, records)
+    change?.(root)
+    const [summary, report] = [right(await checkEvidence(root)), right(await verifyAudit(root))]
+    t.is(summary.state, state, summary.lines.join('\n'))
+    t.is(report.sound, state === 'intact')
+    t.is(right(await verifyReplay(root)).same, state === 'intact' || state === 'lost')
+    for (const output of [summary.lines.join('\n'), auditReportText(report)]) t.regex(output, text)
+  })
+}
