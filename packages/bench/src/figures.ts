@@ -122,6 +122,9 @@ export type S3Rate = Readonly<{
 /** pgbench transactions in RDS over eight connections. `ratio` compares with an unencrypted database. */
 export type DatabaseRate = Readonly<{ mode: 'write' | 'read'; perSecond: number; ratio: number }>
 
+/** Whole commands on a stopped instance with three HSMs. */
+export type ReportSpeed = Readonly<Record<'keys' | 'reportMillis' | 'replayMillis', number>>
+
 /** The figures of a cluster with many keys. */
 export type ManyKeys = Readonly<{
   keys: number
@@ -268,6 +271,7 @@ export type Measurements = Readonly<{
   largeCluster: LargeCluster
   replay: ReplaySpeed
   listing: ListingSpeed
+  report: ReportSpeed
   story: KeyHistorySpeed
   counting: CountingCost
   /** Live objects and buffers, after a garbage collection. */

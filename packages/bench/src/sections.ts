@@ -23,6 +23,7 @@ import { measureNetwork } from './measure-network.ts'
 import { measureOwnProgram } from './measure-own-program.ts'
 import { measurePublish } from './measure-publish.ts'
 import { ALL_ROWS, measureRates, QUICK_ROWS } from './measure-rates.ts'
+import { measureReport } from './measure-report.ts'
 import { measureS3 } from './measure-s3.ts'
 import { keysInModule, missingForTls } from './nginx.ts'
 import { replaySpeed, type SampleEvents, sampleEvents } from './replay-speed.ts'
@@ -57,6 +58,7 @@ const SAMPLED_LOGINS_MILLIS = 1000
 const RESET_KEYS = 1000
 const IDLE_SECONDS = { quick: 5, full: 60 }
 const MEMORY_KEYS = { quick: 1000, full: 4000 }
+const REPORT_KEYS = { quick: 500, full: 5000 }
 const ZONE_LOSSES = 6
 const FEW_KEYS: ClusterSize = { keys: 1600, records: 0 }
 /** The last size is CloudHSM's quota of keys, with a long history. */
@@ -228,6 +230,11 @@ const audit: Measure = async ({ folder, quick }) => ({
   story: await measureKeyHistory(join(folder, 'history'), quick ? HISTORY_EVENTS / 10 : HISTORY_EVENTS),
 })
 
+const report: Measure = async (context) => {
+  const count = context.quick ? REPORT_KEYS.quick : REPORT_KEYS.full
+  return { report: await measureReport(await context.generator(), context.folder, count, times(context, ROUNDS)) }
+}
+
 const keys: Measure = async ({ generator, folder, quick }) => ({
   manyKeys: await measureManyKeys(await generator(), join(folder, 'data'), quick ? [FEW_KEYS] : MANY_KEYS),
 })
@@ -265,6 +272,7 @@ export const SECTIONS = {
   replay,
   events,
   audit,
+  report,
   keys,
   memory,
   hsms,

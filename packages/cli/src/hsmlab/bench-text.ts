@@ -324,6 +324,10 @@ const measureRows = (figures: Figures): ReadonlyArray<Row> => [
   ...lossRows(figures),
   ...ifMeasured(figures.replay, replayRow),
   ...ifMeasured(figures.listing, listingRow),
+  ...ifMeasured(figures.report, ({ keys, reportMillis, replayMillis }) => [
+    `Audit report on ${whole(keys)} keys`,
+    `${whole(reportMillis)} ms, replay ${whole(replayMillis)} ms, ratio ${(reportMillis / replayMillis).toFixed(2)}`,
+  ]),
   ...ifMeasured(figures.idle, idleRow),
   ...ifMeasured(figures.memoryPerThousandKeysBytes, (bytes) => [
     'Live memory',

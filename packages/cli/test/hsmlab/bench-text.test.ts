@@ -50,6 +50,7 @@ const figures: Figures = {
     largeEvents: 1,
     largePeakBytes: 1,
   },
+  report: { keys: 1, reportMillis: 1, replayMillis: 1 },
   story: { events: 1, uses: 1, millis: 1, peakBytes: 1 },
   replay: { events: 1, sessions: 1, mixed: 1, keys: 1 },
   memoryPerThousandKeysBytes: 0,

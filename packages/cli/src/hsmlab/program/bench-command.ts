@@ -39,6 +39,7 @@ const SECTIONS: Readonly<Record<Section, string>> = {
   replay: 'the replay of logs',
   events: 'hsmlab events on a long log',
   audit: "a key's history, and the counting of its uses",
+  report: 'audit report beside replay',
   keys: 'clusters with many keys',
   memory: 'the memory of 1,000 keys',
   hsms: 'a cluster of 28 HSMs',
