@@ -44,10 +44,10 @@ export const addHistoryCommands = (program: Command, shared: Context): void => {
   addEventsCommand(program, context)
   commandUnder(program, 'replay', 'Show the state at an earlier time, or what has changed')
     .addOption(
-      new Option('--verify', 'replay all logs, and compare the result with the live state byte for byte').conflicts([
-        'at',
-        'key',
-      ]),
+      new Option(
+        '--verify',
+        'verify all logs and backups, and compare their replay with the live state byte for byte',
+      ).conflicts(['at', 'key']),
     )
     .addOption(
       new Option(
@@ -98,7 +98,7 @@ export const addHistoryCommands = (program: Command, shared: Context): void => {
         options,
       )
     })
-  commandUnder(audit, 'verify', 'Find changed, removed or lost records, and damaged objects and blocks').action(
+  commandUnder(audit, 'verify', 'Find changed, removed or lost records, backups, objects and blocks').action(
     async (options: Common) => {
       const { auditVerify } = await import('../audit/audit.ts')
       printOutcome(await auditVerify(instance(options), io.errors), options)
