@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { WatchHsms } from '../keys/hsm-keys.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Period, type Span, spanOf } from '../replay/when.ts'
 import type { Action } from './action.ts'
@@ -16,8 +17,9 @@ export const activityIn = async (
   logs: Logs,
   period: Period,
   isWanted: NonNullable<Selection['isWanted']>,
+  watch?: WatchHsms,
 ): AsyncResult<Activity> => {
-  const { actions: ofHsms, ...keys } = await hsmActivityIn(logs)
+  const { actions: ofHsms, ...keys } = await hsmActivityIn(logs, watch)
   const span = spanOf(period, keys.index.moves)
   if (E.isLeft(span)) return span
   const list = await listActions(logs, keys.index, { span: span.right, ofHsms, isWanted })

@@ -1,6 +1,7 @@
 import { handleText } from '@hsmlab/domain'
 import { type WholeKey, uniqueName, wholeKeys } from '../keys/find-key.ts'
 import { labelOf } from '../keys/hsm-key.ts'
+import type { WatchHsms } from '../keys/hsm-keys.ts'
 import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { withWitnesses } from '../replay/departures.ts'
@@ -38,12 +39,13 @@ const namesOfKey = (whole: WholeKey): KeyNames => {
 }
 
 /** Reads the logs of the HSMs, the controller and KMS. This also runs in a browser. */
-export const hsmActivityIn = async (logs: Logs): Promise<HsmActivity> => {
+export const hsmActivityIn = async (logs: Logs, watch?: WatchHsms): Promise<HsmActivity> => {
   const users = hsmUserActions()
   const devices = deviceActions()
   const index = await keyIndexIn(logs, undefined, (...seen) => {
     users.watch(...seen)
     devices.watch(...seen)
+    watch?.(...seen)
   })
   const ofDevices = await devices.actionsIn(logs)
   const keys = wholeKeys(index).map((whole) => ({ ...whole, ...namesOfKey(whole) }))

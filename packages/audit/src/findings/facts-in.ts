@@ -5,7 +5,7 @@ import { type Cluster, hsmsOf } from '@hsmlab/domain/cluster'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { trailGaps } from '../actions/trail-gaps.ts'
 import { backupsIn } from '../keys/backups.ts'
-import { keyIndexIn } from '../keys/key-index.ts'
+import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { resetsOf } from '../open/resets.ts'
@@ -21,6 +21,9 @@ import { kmsFactsIn } from './kms-facts.ts'
 
 /** `at` is the point in history to evaluate. The default is now. */
 export type FactsOptions = Readonly<{ at?: HistoryPoint | undefined; progress?: Progress | undefined }>
+
+/** The keys and users of the whole logs, from a caller that has already read them. `cutMicros` is the machine's time of their cut. */
+export type IndexedLogs = Readonly<{ index: KeyIndex; users: ReturnType<typeof hsmUsers>; cutMicros: number }>
 
 const alarmsIn = async (
   { sources }: Logs,
@@ -42,14 +45,17 @@ const alarmsIn = async (
  * Collects the input of the rules and the inventory, in time linear in the size of the logs. Fails if the controller's log is unreadable or
  * `at` is outside the history. Other damaged logs are read up to the damage and listed in `broken`.
  */
-export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {}): AsyncResult<Facts> => {
-  const cutMicros = Date.now() * 1000
+export const factsIn = async (
+  source: Logs,
+  { at, progress }: FactsOptions = {},
+  indexed?: IndexedLogs,
+): AsyncResult<Facts> => {
+  const { users = hsmUsers(), cutMicros = Date.now() * 1000 } = indexed ?? {}
   const logs = withProgress(source, progress)
   const moment = at === undefined ? E.right(undefined) : await momentOf(logs, at)
   if (E.isLeft(moment)) return moment
   const end = moment.right
-  const users = hsmUsers()
-  const index = await keyIndexIn(logs, end, users.watch)
+  const index = indexed?.index ?? (await keyIndexIn(logs, end, users.watch))
   const backups = await backupsIn(logs, index, end)
   if (E.isLeft(backups)) return backups
   const { clusters } = backups.right

@@ -13,7 +13,7 @@ import { withAllLogs } from '../open/with-logs.ts'
 import { clientSettingsIn } from './client-settings.ts'
 import { lacksUses } from './discarded-uses.ts'
 import { evaluateFacts, type EvaluationOptions } from './evaluate-facts.ts'
-import { factsIn, type FactsOptions } from './facts-in.ts'
+import { factsIn, type FactsOptions, type IndexedLogs } from './facts-in.ts'
 import type { Facts } from './facts.ts'
 import type { Finding, FindingsReport } from './finding.ts'
 
@@ -90,35 +90,50 @@ const evaluationOf = (
 /** The lengths of the logs at the checkpoints of an instance, and the bookmarks that earlier evaluations have left there. */
 export type ReadHistory = Readonly<{ bookmarks: Bookmarks; checkpoints: ReadonlyArray<LogLengths> }>
 
+/** The open logs of an instance. `indexed` must not be combined with the option `at`. */
+type OpenLogs = Readonly<{ logs: Logs; control: ControlClient | undefined; indexed?: IndexedLogs }>
+
+const evaluateIn = async (
+  instance: InstanceAddress,
+  { logs, control, indexed }: OpenLogs,
+  options: FindingsOptions & EvaluationOptions,
+): AsyncResult<Evaluation> => {
+  const facts = await factsIn(logs, options, indexed)
+  if (E.isLeft(facts)) return facts
+  if (options.at !== undefined) {
+    const { report, ...input } = evaluationOf(facts.right, logs.resetRecord, options)
+    const note = "The key availability check is not evaluated: the clients' settings have no history."
+    const stale = report.stale.filter(({ pattern }) => !pattern.startsWith('availability-check-off'))
+    return E.right({ ...input, report: { ...report, stale, notes: [...report.notes, note] } })
+  }
+  const unknown = unknownManager(facts.right, options.keyManagers ?? [])
+  if (unknown !== undefined) return E.left(unknown)
+  const settings = await settingsOf(instance, logs, control)
+  if (E.isLeft(settings)) return settings
+  const { proxies, isWhole } = settings.right
+  const unread = [...proxies.flatMap((each) => each.unread), ...(isWhole ? [] : ['a client proxy is out of reach.'])]
+  const waivedChecks = proxies.flatMap(({ waived }) => waived)
+  return E.right(evaluationOf(facts.right, logs.resetRecord, { ...options, waivedChecks, unreadSettings: unread }))
+}
+
 const evaluateAtCut = (
   instance: InstanceAddress,
   options: FindingsOptions & EvaluationOptions,
   known?: ReadHistory,
 ): AsyncResult<Evaluation> =>
-  withAllLogs(instance, async (logs, control) => {
-    const facts = await factsIn(
-      known === undefined ? logs : withBookmarks(logs, known.bookmarks, known.checkpoints),
-      options,
-    )
-    if (E.isLeft(facts)) return facts
-    if (options.at !== undefined) {
-      const { report, ...input } = evaluationOf(facts.right, logs.resetRecord, options)
-      const note = "The key availability check is not evaluated: the clients' settings have no history."
-      const stale = report.stale.filter(({ pattern }) => !pattern.startsWith('availability-check-off'))
-      return E.right({ ...input, report: { ...report, stale, notes: [...report.notes, note] } })
-    }
-    const unknown = unknownManager(facts.right, options.keyManagers ?? [])
-    if (unknown !== undefined) return E.left(unknown)
-    const settings = await settingsOf(instance, logs, control)
-    if (E.isLeft(settings)) return settings
-    const { proxies, isWhole } = settings.right
-    const unread = [...proxies.flatMap((each) => each.unread), ...(isWhole ? [] : ['a client proxy is out of reach.'])]
-    const waivedChecks = proxies.flatMap(({ waived }) => waived)
-    return E.right(evaluationOf(facts.right, logs.resetRecord, { ...options, waivedChecks, unreadSettings: unread }))
+  withAllLogs(instance, (all, control) => {
+    const logs = known === undefined ? all : withBookmarks(all, known.bookmarks, known.checkpoints)
+    return evaluateIn(instance, { logs, control }, options)
   })
 
-const findingsAtCut = async (instance: InstanceAddress, options: FindingsOptions): AsyncResult<FindingsReport> =>
-  E.map(({ report }: Evaluation) => report)(await evaluateAtCut(instance, options))
+const findingsAtCut = async (
+  instance: InstanceAddress,
+  options: FindingsOptions,
+  open?: OpenLogs,
+): AsyncResult<FindingsReport> =>
+  E.map(({ report }: Evaluation) => report)(
+    await (open === undefined ? evaluateAtCut(instance, options) : evaluateIn(instance, open, options)),
+  )
 
 /** The findings of the present logs, for the record of resets. Unlike `findings`, it never waits for a command in progress. */
 export const evaluateNow = (
@@ -143,8 +158,9 @@ const mayBeInFlight = ({ rule, evidence }: Finding, atMicros: number): boolean =
 export const findings = async (
   instance: InstanceAddress,
   options: FindingsOptions = {},
+  open?: OpenLogs,
 ): AsyncResult<FindingsReport> => {
-  const first = await findingsAtCut(instance, options)
+  const first = await findingsAtCut(instance, options, open)
   if (E.isLeft(first) || options.at !== undefined) return first
   const doubtful = first.right.findings.filter((each) => mayBeInFlight(each, first.right.atMicros))
   if (doubtful.length === 0) return first

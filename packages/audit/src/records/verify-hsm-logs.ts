@@ -1,15 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
-import { auditOf, chainAuditRecord, decodeHsmFact, emptyAuditHead, firstAuditCursor } from '@hsmlab/domain/hsm'
+import { decodeHsmFact } from '@hsmlab/domain/hsm'
 import type { Problem } from '@hsmlab/protocol/local'
-import { HASHES } from '../hashes.ts'
 import { serviceOf } from '../logs/log-names.ts'
-import type { Logs, LogSource } from '../logs/log-source.ts'
+import type { Logs } from '../logs/log-source.ts'
 import { type RecordedHsms, recordedHsms } from '../logs/recorded-hsms.ts'
 import { readDecoded } from '../logs/scan-log.ts'
 import { isDamage } from '../problem.ts'
-import { departuresIn } from '../replay/departures.ts'
+import { type BrokenLog, departuresIn } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
+import { type DerivedAudit, derivedAudit } from './derived-audit.ts'
 import type { CheckedAudit } from './kept-audit.ts'
 
 /** The result for an HSM's own log, from which replay and the histories are read. */
@@ -29,32 +29,22 @@ export type HsmLogVerdict = Readonly<{
 
 const damaged = (message: string): Problem => ({ code: 'LogDamaged', message })
 
-/** Derives the audit records from the log again, as the audit sink did, and compares them with the heads that the HSM has signed. */
-const compareWithSink = async (
-  hsmId: HsmId,
-  source: LogSource,
-  audit: CheckedAudit,
-): Promise<Pick<HsmLogVerdict, 'records' | 'uncollected'> & Readonly<{ problem: Problem | undefined }>> => {
-  const { records: collected = 0, signedUpTo = 0 } = audit.verdicts.find((each) => each.hsmId === hsmId) ?? {}
-  const signed = audit.heads.find(({ head }) => head.hsmId === hsmId && head.length === signedUpTo)?.head
-  let [records, cursor, head] = [0, firstAuditCursor, emptyAuditHead(hsmId)]
-  let problem: Problem | undefined
-  const read = await readDecoded(source, decodeHsmFact, (position, fact) => {
-    if (E.isLeft(fact)) {
-      problem = unreadableRecord(hsmId, position)
-      return false
-    }
-    const audited = auditOf(cursor, fact.right)
-    for (const record of audited.records)
-      if (head.length < signedUpTo) head = chainAuditRecord(head, record, HASHES.primitives.sha256).head
-    cursor = audited.cursor
-    records += 1
-    return true
-  })
-  if (E.isLeft(read)) problem = read.left
-  if (signed !== undefined && signed.hash !== head.hash)
-    problem ??= damaged(`The log of ${hsmId} does not have the ${signedUpTo} audit records that this HSM has signed.`)
-  return { records, uncollected: Math.max(0, cursor.sequence - collected), problem }
+/** The result of one pass over the logs of all HSMs. */
+export type HsmPass = Readonly<{ derived: DerivedAudit; broken: ReadonlyArray<BrokenLog> }>
+
+const readHsmLogs = async ({ sources }: Logs, audit: CheckedAudit): Promise<HsmPass> => {
+  const derived = derivedAudit(audit)
+  const broken: BrokenLog[] = []
+  for (const source of sources.filter(({ log }) => HsmIdCodec.is(log))) {
+    const { log } = source
+    const read = await readDecoded(source, decodeHsmFact, (position, fact) => {
+      if (E.isLeft(fact)) broken.push({ log, ...unreadableRecord(log, position) })
+      else derived.watch(log, fact.right)
+      return E.isRight(fact)
+    })
+    if (E.isLeft(read)) broken.push({ log, ...read.left })
+  }
+  return { derived, broken }
 }
 
 /** A head carries the key that verifies it, so that key must be the one in the controller's log. */
@@ -74,17 +64,21 @@ const identityProblem = (
 }
 
 /** Verifies the log of each HSM that is within reach. `audit` must have been read before the cut of `logs`. */
-export const verifyHsmLogs = async (logs: Logs, audit: CheckedAudit): Promise<ReadonlyArray<HsmLogVerdict>> => {
+export const verifyHsmLogs = async (
+  logs: Logs,
+  audit: CheckedAudit,
+  pass?: HsmPass,
+): Promise<ReadonlyArray<HsmLogVerdict>> => {
+  const { derived, broken } = pass ?? (await readHsmLogs(logs, audit))
   // The HSMs' logs are cut after the controller's, so they may include a newer HSM.
   const [recorded, departures] = [await recordedHsms(logs, Infinity), await departuresIn(logs, Infinity)]
   const { hostLosses = E.right([]) } = logs
   const hasLostData = (service: string): boolean =>
     E.isRight(hostLosses) && hostLosses.right.some((loss) => loss.service === service)
   const verdicts: HsmLogVerdict[] = []
-  for (const source of logs.sources) {
-    const hsmId = source.log
-    if (!HsmIdCodec.is(hsmId)) continue
-    const { problem = identityProblem(hsmId, recorded, audit), ...counts } = await compareWithSink(hsmId, source, audit)
+  for (const hsmId of logs.sources.map(({ log }) => log).filter(HsmIdCodec.is)) {
+    const { problem: mismatch, ...counts } = derived.resultOf(hsmId)
+    const problem = broken.findLast(({ log }) => log === hsmId) ?? mismatch ?? identityProblem(hsmId, recorded, audit)
     const { zone, hasFailed = false } = recorded.hsms.get(hsmId) ?? {}
     const hasLeft = departures.has(hsmId)
     const isLossRecorded = (hasLeft && hasFailed) || hasLostData(zone === undefined ? 'controller' : serviceOf(zone))

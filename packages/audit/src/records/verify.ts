@@ -24,7 +24,7 @@ import { lossesInRegion } from './loss-text.ts'
 import { lostOfDeparted } from './lost-of-departed.ts'
 import type { AuditVerdict } from './verdicts.ts'
 import { type FilesVerdict, type OnFilesProgress, verifyServedFiles, verifyStoredFiles } from './verify-files.ts'
-import { type HsmLogVerdict, verifyHsmLogs } from './verify-hsm-logs.ts'
+import { type HsmLogVerdict, type HsmPass, verifyHsmLogs } from './verify-hsm-logs.ts'
 import { type RegionVerdicts, verifyRegion } from './verify-region.ts'
 
 /**
@@ -65,12 +65,13 @@ const backupsOf = async ({ verifyBackups }: Logs): Promise<AuditReport['backups'
 
 /**
  * The one check of whether the evidence is whole: the audit sink's records, each HSM's own log, the logs of the other services, and the
- * backups. `audit` must have been read before the cut of `logs`. Fails if the list of lost hosts is unreadable.
+ * backups. `audit` must have been read before the cut of `logs`. A caller that has already read the HSMs' logs gives that `pass`.
+ * Fails if the list of lost hosts is unreadable.
  */
 export const verifyEvidence = async (
   logs: Logs,
   audit: E.Either<Problem, CheckedAudit>,
-  files: Pick<AuditReport, 'objects' | 'blocks'> = {},
+  { pass, ...files }: Pick<AuditReport, 'objects' | 'blocks'> & Readonly<{ pass?: HsmPass }> = {},
 ): AsyncResult<AuditReport> => {
   const { hostLosses = E.right([]), readFromFolder } = logs
   if (E.isLeft(hostLosses)) return hostLosses
@@ -82,7 +83,7 @@ export const verifyEvidence = async (
   const losses = lossesInRegion({ auditRepairs: kept.repairs, hostLosses: hostLosses.right }, clock)
   const results: Omit<AuditReport, 'sound'> = {
     hsms: kept.verdicts,
-    hsmLogs: await verifyHsmLogs(logs, kept),
+    hsmLogs: await verifyHsmLogs(logs, kept, pass),
     backups: await backupsOf(logs),
     ...region,
     ...files,

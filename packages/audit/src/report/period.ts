@@ -1,16 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { InstanceAddress } from '@hsmlab/adapter-node/local'
+import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { type Activity, activityIn } from '../actions/activity.ts'
 import type { FindingsReport } from '../findings/finding.ts'
 import { findings } from '../findings/findings.ts'
+import { hsmUsers } from '../findings/hsm-users.ts'
 import type { Custody } from '../key-history/custody.ts'
 import { custodyIn } from '../key-history/custody-in.ts'
 import type { WholeKey } from '../keys/find-key.ts'
+import type { WatchHsms } from '../keys/hsm-keys.ts'
+import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { type Checkpoints, checkpointAudit } from '../provable/signer.ts'
 import { type AttributedRecord, attributedRecords } from '../records/attributed-records.ts'
+import { derivedAudit } from '../records/derived-audit.ts'
+import type { CheckedAudit } from '../records/kept-audit.ts'
 import { type AuditReport, verifyEvidence } from '../records/verify.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
 import { isWithin, type Period, regionNow } from '../replay/when.ts'
@@ -32,6 +37,32 @@ export type AuditPeriod = Checkpoints &
     findings: E.Either<Problem, FindingsReport>
   }>
 
+/** The actions, the verdict and the findings come from one cut, and share one pass over the HSMs' logs. */
+const readPeriod = async (
+  instance: InstanceAddress,
+  logs: Logs,
+  control: ControlClient | undefined,
+  audit: CheckedAudit,
+  period: Period,
+): AsyncResult<Pick<AuditPeriod, 'activity' | 'custodyOf' | 'verified' | 'findings'>> => {
+  const [derived, users, cutMicros] = [derivedAudit(audit), hsmUsers(), Date.now() * 1000]
+  const watch: WatchHsms = (hsmId, fact, reference) => {
+    derived.watch(hsmId, fact)
+    users.watch(hsmId, fact, reference)
+  }
+  const activity = await activityIn(logs, period, ({ kind }) => kind !== 'read', watch)
+  if (E.isLeft(activity)) return activity
+  const { index, keys, span } = activity.right
+  const verified = await verifyEvidence(logs, E.right(audit), { pass: { derived, broken: index.broken } })
+  if (E.isLeft(verified)) return verified
+  const { toMicros = Infinity } = span
+  const found = await (toMicros < regionNow(index.moves)
+    ? findings(instance, { at: { _tag: 'time', atMicros: toMicros - 1 } }, { logs, control })
+    : findings(instance, {}, { logs, control, indexed: { index, users, cutMicros } }))
+  const custodyOf = await custodyIn(logs, index, keys)
+  return E.right({ activity: activity.right, custodyOf, verified: verified.right, findings: found })
+}
+
 /** Reads a period, by default from the first record until now. Also signs a checkpoint of each HSM's log. */
 export const auditPeriod = async (
   instance: InstanceAddress,
@@ -42,18 +73,11 @@ export const auditPeriod = async (
   const signed = await checkpointAudit(instance, progress)
   if (E.isLeft(signed)) return signed
   const { audit, ...checkpoints } = signed.right
-  // The verdict and the actions come from the same cut.
-  const read = await withAllLogs(instance, async (all) => {
-    const logs = withProgress(all, progress)
-    const listed = await activityIn(logs, period, ({ kind }) => kind !== 'read')
-    if (E.isLeft(listed)) return listed
-    const verified = await verifyEvidence(logs, E.right(audit))
-    if (E.isLeft(verified)) return verified
-    const custodyOf = await custodyIn(all, listed.right.index, listed.right.keys)
-    return E.right({ activity: listed.right, custodyOf, verified: verified.right })
-  })
+  const read = await withAllLogs(instance, (logs, control) =>
+    readPeriod(instance, withProgress(logs, progress), control, audit, period),
+  )
   if (E.isLeft(read)) return read
-  const { activity, custodyOf, verified } = read.right
+  const { activity } = read.right
   const { span, actions, index } = activity
   const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
   const records = attributedRecords(audit.records)
@@ -66,18 +90,5 @@ export const auditPeriod = async (
   )
   const { toMicros = Math.max(inRegion(cutMicros), lastMicros + 1) } = span
   const { fromMicros = Math.min(records[0]?.atMicros ?? toMicros, actions[0]?.atMicros ?? toMicros) } = span
-  const isPast = (span.toMicros ?? Infinity) < regionNow(index.moves)
-  const found = await findings(instance, { progress, ...(isPast && { at: { _tag: 'time', atMicros: toMicros - 1 } }) })
-  const madeAtMicros = regionNow(index.moves)
-  return E.right({
-    fromMicros,
-    toMicros,
-    madeAtMicros,
-    activity,
-    custodyOf,
-    records,
-    findings: found,
-    verified,
-    ...checkpoints,
-  })
+  return E.right({ fromMicros, toMicros, madeAtMicros: regionNow(index.moves), records, ...read.right, ...checkpoints })
 }

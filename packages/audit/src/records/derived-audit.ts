@@ -1,0 +1,57 @@
+import type { HsmId } from '@hsmlab/domain'
+import {
+  type AuditCursor,
+  type AuditHead,
+  auditOf,
+  chainAuditRecord,
+  emptyAuditHead,
+  firstAuditCursor,
+  type HsmFact,
+} from '@hsmlab/domain/hsm'
+import type { Problem } from '@hsmlab/protocol/local'
+import { HASHES } from '../hashes.ts'
+import type { CheckedAudit } from './kept-audit.ts'
+
+type Chain = {
+  records: number
+  cursor: AuditCursor
+  head: AuditHead
+  readonly collected: number
+  readonly signedUpTo: number
+}
+
+export interface DerivedAudit {
+  /** Receives the facts of each HSM's log in order. */
+  readonly watch: (hsmId: string, fact: HsmFact) => void
+  /** `records` counts the facts, and `uncollected` their audit records that the sink lacks. */
+  readonly resultOf: (hsmId: string) => Readonly<{ records: number; uncollected: number; problem: Problem | undefined }>
+}
+
+/** Derives the audit records from the HSMs' own logs, as the audit sink did, and compares them with the heads that the HSMs have signed. */
+export const derivedAudit = ({ verdicts, heads }: CheckedAudit): DerivedAudit => {
+  const chains = new Map<string, Chain>()
+  const startChain = (hsmId: string): Chain => {
+    const { records: collected = 0, signedUpTo = 0 } = verdicts.find((each) => each.hsmId === hsmId) ?? {}
+    const chain = { records: 0, cursor: firstAuditCursor, head: emptyAuditHead(hsmId as HsmId), collected, signedUpTo }
+    chains.set(hsmId, chain)
+    return chain
+  }
+  return {
+    watch: (hsmId, fact) => {
+      const chain = chains.get(hsmId) ?? startChain(hsmId)
+      const { cursor, records } = auditOf(chain.cursor, fact)
+      for (const record of records)
+        if (chain.head.length < chain.signedUpTo)
+          chain.head = chainAuditRecord(chain.head, record, HASHES.primitives.sha256).head
+      chain.cursor = cursor
+      chain.records += 1
+    },
+    resultOf: (hsmId) => {
+      const { records, cursor, head, collected, signedUpTo } = chains.get(hsmId) ?? startChain(hsmId)
+      const signed = heads.find((each) => each.head.hsmId === hsmId && each.head.length === signedUpTo)?.head ?? head
+      const message = `The log of ${hsmId} does not have the ${signedUpTo} audit records that this HSM has signed.`
+      const problem = signed.hash === head.hash ? undefined : { code: 'LogDamaged', message }
+      return { records, uncollected: Math.max(0, cursor.sequence - collected), problem }
+    },
+  }
+}
