@@ -12,6 +12,7 @@ import { type Cluster, hasContent, hsmsOf, lineageOf, restorableFrom } from '@hs
 import { type KeyRecord, sharedWith } from '@hsmlab/domain/hsm'
 import { countText } from '@hsmlab/event-sourcing'
 import { readDocument, ResourcePolicyCodec } from '@hsmlab/policy'
+import type { BackupCheck, Problem } from '@hsmlab/protocol/local'
 import { callerOf } from '../actions/caller.ts'
 import { groupBy } from '../group-by.ts'
 import { accessTo, type Backups, backupsIn, endOf } from '../keys/backups.ts'
@@ -88,6 +89,19 @@ const storedIn = ({ plane, clusters, contentOf }: Backups, nowMicros: number): (
       return keysIn(content ?? new Map(), material).map((key) => ({ ...key, ...place }))
     })
     return { clusters: [...held, ...waiting], backups, unknown }
+  }
+}
+
+/** A backup that is missing here is still listed, because somebody may have a copy. */
+const withDamage = (stored: Stored, check: E.Either<Problem, BackupCheck> | undefined): Stored => {
+  if (check === undefined || stored.backups.length === 0) return stored
+  if (E.isLeft(check))
+    return { ...stored, unknown: [...stored.unknown, `The backups were not checked. ${check.left.message}`] }
+  const { damaged } = check.right
+  return {
+    ...stored,
+    clusters: stored.clusters.filter(({ fromBackup = '' }) => !damaged.includes(fromBackup)),
+    backups: stored.backups.map((each) => (damaged.includes(each.backupId) ? { ...each, isDamaged: true } : each)),
   }
 }
 
@@ -179,6 +193,11 @@ export const custodyIn = async (
           backups: [],
           unknown: ["Backups and accounts: the controller's log cannot be read."],
         })
+  // Reading all backups is slow, and matters only if a key would have to return from one.
+  const needsBackup = keys.some(({ hsm }) =>
+    hsm.some(({ record, holders }) => record !== undefined && holders.length === 0),
+  )
+  const check = needsBackup ? await logs.verifyBackups?.() : undefined
   const replicas = groupBy(index.kmsKeys, ({ key }) => key.keyId)
   const unreadKms = index.broken
     .filter(({ log }) => log === 'kms')
@@ -187,7 +206,7 @@ export const custodyIn = async (
     const material = materialOf(index, key)
     const [kms] = key.kms === undefined ? material.flatMap((each) => index.kmsKeyOf(each) ?? []) : [key.kms]
     const inKms = replicas.get(kms?.key.keyId ?? '') ?? []
-    const [stored, { exports, unknown }] = [storedOf(material), exportsOf(material)]
+    const [stored, { exports, unknown }] = [withDamage(storedOf(material), check), exportsOf(material)]
     const isInHsms = material.length > 0 || kms?.key.backing !== undefined
     const ofHsms = isInHsms
       ? [...unreadOf(logs, index, material), ...stored.unknown, ...unknown, ...unrecordedOf(logs, material)]

@@ -60,6 +60,8 @@ export type BackupHolder = BackupEnd &
     takenAtMicros: number
     /** The other accounts that may restore it. `*` is every account. */
     sharedWithAccounts: ReadonlyArray<string>
+    /** Its bytes are missing or altered. This is checked only for a key that no HSM has. */
+    isDamaged?: true
     /** `null` if the content of the backup is unknown, so that it may contain the key. */
     keys: ReadonlyArray<HeldKey> | null
   }>

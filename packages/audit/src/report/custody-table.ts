@@ -80,7 +80,8 @@ const backupRow = (backup: BackupHolder, verb: string): Row => {
   const content = keys === null ? 'may contain the key' : `${verb} for ${backupUsers(backup)}`
   const end = keptAs === undefined ? `until ${timeText(untilMicros)}` : `without an end: ${KEPT_AS[keptAs]}`
   const accounts = [accountText(account), ...sharedWithAccounts.map((each) => `${accountText(each)} (share)`)]
-  return [backupId, accounts.join(', '), `${region}${state === 'READY' ? '' : `, ${state}`}: ${content} ${end}`]
+  const detail = backup.isDamaged ? 'missing or altered, so it cannot be restored' : `${content} ${end}`
+  return [backupId, accounts.join(', '), `${region}${state === 'READY' ? '' : `, ${state}`}: ${detail}`]
 }
 
 const shortened = <Item>(
@@ -140,7 +141,15 @@ export const custodyTable = ({ custody, keys }: Pick<KeyHistory, 'custody' | 'ke
       rowsOf(
         backups.toSorted((a, b) => (a.untilMicros ?? Number.MAX_VALUE) - (b.untilMicros ?? Number.MAX_VALUE)),
         (each) => backupRow(each, verb),
-        (each) => [each.account, each.region, each.sharedWithAccounts, each.state, each.keptAs, backupUsers(each)],
+        (each) => [
+          each.account,
+          each.region,
+          each.sharedWithAccounts,
+          each.state,
+          each.keptAs,
+          each.isDamaged,
+          backupUsers(each),
+        ],
       ),
     ),
     ...unknown.map((text): Row => ['unknown', '?', text]),

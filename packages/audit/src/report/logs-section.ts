@@ -2,17 +2,40 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { html, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
 import type { CheckpointResult } from '../provable/signer.ts'
-import { auditReportText, checkedTexts, hsmProblems, STATE_TEXTS, worstState } from '../records/evidence-items.ts'
+import {
+  auditReportText,
+  checkedTexts,
+  evidenceItems,
+  hsmProblems,
+  STATE_TEXTS,
+  worstState,
+} from '../records/evidence-items.ts'
 import { lackTexts } from './action-tables.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
 import { notes, table } from './markup.ts'
 import type { AuditPeriod } from './period.ts'
+
+/** The logs that contradict a stored checkpoint. This can reveal that an HSM's log and the audit sink's were rolled back together. */
+export const contradictions = (logs: AuditPeriod['logs']): ReadonlyArray<string> =>
+  logs.flatMap(({ published }) =>
+    E.isLeft(published) && published.left.code === 'CheckpointRefused' ? `NOT SIGNED: ${published.left.message}` : [],
+  )
 
 /** Whether no log lacks a record or has an altered one, as far as every check can tell. */
 const areIntact = ({ logs, activity, verified }: AuditPeriod): boolean =>
   verified.sound &&
   lackTexts(activity).length === 0 &&
   logs.every(({ findings, published }) => findings.length === 0 && E.isRight(published))
+
+/** Evidence that is out of reach, or that has a recorded gap, is not accused of damage. */
+const defectText = ({ logs, verified }: AuditPeriod): string => {
+  const states = evidenceItems(verified).map(({ state }) => state)
+  if (states.includes('damaged') || states.includes('lost') || contradictions(logs).length > 0)
+    return 'The logs are NOT INTACT.'
+  return states.includes('unchecked')
+    ? 'Some logs were NOT CHECKED.'
+    : 'The logs are unaltered, but the evidence is INCOMPLETE.'
+}
 
 /** Whether the logs are intact, in one sentence, and then the details if they are not. */
 export const logsVerdict = (period: AuditPeriod): Markup => {
@@ -25,7 +48,7 @@ export const logsVerdict = (period: AuditPeriod): Markup => {
     </section>`
   const unsigned = logs.flatMap(({ published }) => (E.isLeft(published) ? `NOT SIGNED: ${published.left.message}` : []))
   return html`<section class="card verdict">
-    <p class="broken">The logs are NOT INTACT, or could not all be checked. This report may lack actions.</p>
+    <p class="broken">${defectText(period)} This report may lack actions.</p>
     ${notes([...lackTexts(activity), ...unsigned])}
     <pre>${multiline(auditReportText(verified))}</pre>
   </section>`

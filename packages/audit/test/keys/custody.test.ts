@@ -1,4 +1,5 @@
 import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
 import { evaluateFacts } from '../../src/findings/evaluate-facts.ts'
 import { factsIn } from '../../src/findings/facts-in.ts'
 import { keyHistoryIn } from '../../src/key-history/key-history.ts'
@@ -68,6 +69,17 @@ test('a deleted key can return with the shares that it had at the backup', async
   const pending = control('BackupDeletionStarted', { backupId: BACKUP, deletesAt: 86_400e6 })
   t.regex(await sectionOf([...script, pending]), /PENDING_DELETION: the key can return for user1, bob until 1970-01-02/)
   t.notRegex(await sectionOf([...script, control('BackupDeleted', { backupId: BACKUP })]), /user1/)
+})
+
+test('a deleted key cannot return from a missing backup', async (t) => {
+  for (const [check, text] of [
+    [E.right({ checked: 1, damaged: [] }), /can return/],
+    [E.right({ checked: 1, damaged: [BACKUP] }), /cannot be restored/],
+    [E.left({ code: 'StoreLocked', message: '' }), /backups were not checked/],
+  ] as const) {
+    const logs = { ...logsOf([...PAY, ...backUp(), ...DELETION]), verifyBackups: async () => check }
+    t.regex(custodyTable(right(await keyHistoryIn(logs, 'pay', {}))).rows.join(), text)
+  }
 })
 
 test('a cluster without HSMs holds the keys of its last backup, which does not expire', async (t) => {

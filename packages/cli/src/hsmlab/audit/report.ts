@@ -8,6 +8,7 @@ import {
   auditPeriod,
   checkEvidence,
   clockNotes,
+  contradictions,
   countOf,
   evidenceItems,
   keyHistory,
@@ -102,10 +103,7 @@ export const auditReport = async (
   const refusals = countOf(actions, 'refusal')
   const counts = (['change', 'use', 'refusal'] as const).map((kind) => countText(countOf(actions, kind), kind))
   const broken = logs.filter(({ findings }) => findings.length > 0).map(({ name }) => name)
-  // A stored checkpoint can show that an HSM's log and the audit sink's were rolled back together.
-  const contradicted = logs.flatMap(({ published }) =>
-    E.isLeft(published) && published.left.code === 'CheckpointRefused' ? `NOT SIGNED: ${published.left.message}` : [],
-  )
+  const contradicted = contradictions(logs)
   const text = [
     `Wrote ${page}: ${counts.join(', ')}`,
     `Wrote ${allCsv}: ${countText(actions.length, 'line')}`,
@@ -114,10 +112,8 @@ export const auditReport = async (
     ...clockNotes(activity),
     ...resetNotes(activity),
     ...broken.map((hsmId) => `NOT INTACT: ${hsmId}. See: hsmlab audit verify`),
-    ...(broken.length === 0 && !verified.sound
-      ? ['NOT INTACT, or not all checked: the logs. See: hsmlab audit verify']
-      : []),
     ...evidenceItems(verified).flatMap((item) => (item.state === 'intact' ? [] : item.text)),
+    ...(verified.sound || broken.length > 0 ? [] : ['See: hsmlab audit verify']),
     ...contradicted,
     ...lackTexts(activity),
   ].join('\n')
