@@ -2,10 +2,12 @@ import type { Either } from 'fp-ts/lib/Either.js'
 import type {
   CertificateChanges,
   CertificateTemplate,
+  Consensus,
   KeyChange,
   KeyQuorum,
   KeyRecord,
   KeyTemplate,
+  MergedUser,
   MtlsPolicy,
 } from '@hsmlab/domain/hsm'
 import type { HsmId, KeyHandle, Username } from '@hsmlab/domain'
@@ -30,22 +32,9 @@ import type { NeedsWatch } from './program-watch.ts'
 
 export type ClientResult<A> = Promise<Either<Rejection, A>>
 
-/** The value if all reachable HSMs agree on it, otherwise `inconsistent`. */
-export type Consensus<A> = A | 'inconsistent'
+export type { Consensus }
 
-/** A user on all HSMs ("user list", CloudHSM CLI). HSMs do not synchronise users, so they may differ. */
-export type ClusterUser = Readonly<{
-  username: string
-  role: Consensus<UserRole>
-  locked: Consensus<'true' | 'false'>
-  /** Each login needs a signature too. */
-  mfa: Consensus<boolean>
-  /** The user has registered a key to approve other users' requests. */
-  quorum: Consensus<boolean>
-  coverage: 'full' | 'inconsistent'
-  /** Set if any program is logged in as this user. */
-  isLoggedIn?: true
-}>
+export type ClusterUser = MergedUser<UserRole>
 
 /** A key, and the number of reachable HSMs that hold it. */
 export type ClusterKey = Readonly<{ key: KeyView; coverage: 'full' | 'session' | 'inconsistent'; holders: number }>

@@ -18,6 +18,9 @@ export type KeyHandle = number & { readonly KeyHandle: unique symbol }
 /** A hybrid logical clock reading: 13 hex digits of wall microseconds, 4 of counter, `-`, the HSM that stamped. */
 export type Stamp = string & { readonly Stamp: unique symbol }
 
+/** The number of key handles in the lane of one HSM. */
+export const LANE_SIZE = 2 ** 24
+
 const branded = <A extends string>(
   name: string,
   pattern: RegExp,

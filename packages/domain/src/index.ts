@@ -12,6 +12,7 @@ export {
   HsmIdCodec,
   type KeyHandle,
   KeyHandleCodec,
+  LANE_SIZE,
   type Stamp,
   StampCodec,
   type Username,

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Username } from '@hsmlab/domain'
+import { isOverruled } from '@hsmlab/domain/hsm'
 import { ABSENT_MILLIS } from '../limits.ts'
 import { ask } from '../link/ask.ts'
 import type { ApplicationState, Cluster, HsmSession } from '../state.ts'
@@ -24,10 +25,7 @@ const timesOn = (
     }),
   )
 
-/**
- * True if an HSM that refuses the login has a later account change than every HSM that accepts it. HSMs do not synchronise users, so an HSM
- * that was offline may accept an old password or a deleted user.
- */
+/** True if an HSM that refuses the login has a later account change than every HSM that accepts it. */
 export const isOutdated = async (
   application: ApplicationState,
   username: Username,
@@ -38,5 +36,5 @@ export const isOutdated = async (
     timesOn(application, username, accepted),
     timesOn(application, username, refused),
   ])
-  return Math.max(...after) > Math.max(...before)
+  return isOverruled(before, after)
 }

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   type AdminService,
   approvalRecords,
+  consensusOf,
   keyOfRecord,
   type QuorumPolicy,
   type QuorumService,
@@ -17,7 +18,6 @@ import type { Quorum } from '../quorum-api.ts'
 import type { ApplicationState, HsmSession } from '../state.ts'
 import { challenges } from './challenges.ts'
 import { askOnSession, changeAll } from './change-all.ts'
-import { consensusOf } from './merge-users.ts'
 import { mergeTokens } from './merge-tokens.ts'
 import { persist } from './persist.ts'
 import { sessionsWhere } from './ready-sessions.ts'

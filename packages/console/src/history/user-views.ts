@@ -1,15 +1,24 @@
-import { consensusOf, type ClusterUser, mergeUsers } from '@hsmlab/client/merge'
-import { type AdminService, quorumPolicyOf, type TokenTimeouts } from '@hsmlab/domain/hsm'
+import {
+  type AdminService,
+  consensusOf,
+  hasAccount,
+  type MergedUser,
+  mergeUsers,
+  quorumPolicyOf,
+  type TokenTimeouts,
+} from '@hsmlab/domain/hsm'
 import type { KeptMoment } from '@hsmlab/audit/replay'
-import { userView } from '@hsmlab/protocol'
+import { type UserRole, userView } from '@hsmlab/protocol'
 
 type HsmAt = KeptMoment['hsms'][number]
 type Consensus = number | 'inconsistent'
 
 /** A user of a cluster as `cloudhsm-cli user list` shows it, and the HSMs that have this user. */
-export type UserView = Omit<ClusterUser, 'isLoggedIn'> &
+export type UserView = Omit<MergedUser<UserRole>, 'isLoggedIn'> &
   Readonly<{
     hsmIds: ReadonlyArray<string>
+    /** The user cannot log in, because `hsmIds` have only missed the deletion. */
+    isDeleted: boolean
     /** The highest number of failed logins on any HSM since the last successful login. */
     failures: number
   }>
@@ -32,6 +41,10 @@ const usersOf = (hsms: ReadonlyArray<HsmAt>): ReadonlyArray<UserView> =>
     return {
       ...user,
       hsmIds: records.map(({ hsmId }) => hsmId),
+      isDeleted: !hasAccount(
+        hsms.map(({ state }) => state),
+        user.username,
+      ),
       failures: Math.max(...records.map(({ failures }) => failures)),
     }
   })

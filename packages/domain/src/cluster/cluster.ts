@@ -150,6 +150,14 @@ export const successorOf = (cluster: Cluster, hsmId: HsmId): Hsm | undefined =>
 
 export const isMember = (cluster: Cluster, hsmId: HsmId): boolean => cluster.membership.members.includes(hsmId)
 
+/** True from the end of a successful creation until the deletion starts. */
+export const isInService = ({ state, creationFailed }: Hsm): boolean =>
+  state === 'ACTIVE' || (state === 'DEGRADED' && creationFailed !== true)
+
+/** The HSMs that clients use. An HSM joins the membership before it is ACTIVE, and leaves it after it has handed over its keys. */
+export const servingHsmIds = (cluster: Cluster): ReadonlyArray<HsmId> =>
+  hsmsOf(cluster).flatMap((hsm) => (isInService(hsm) || isMember(cluster, hsm.hsmId) ? hsm.hsmId : []))
+
 export const allClusters = (plane: ControlPlane): ReadonlyArray<Cluster> =>
   Object.values(plane.clusters).sort(byCreation(({ clusterId }) => clusterId))
 

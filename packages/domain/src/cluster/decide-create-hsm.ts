@@ -8,6 +8,7 @@ import {
   hasContent,
   type Hsm,
   hsmsOf,
+  isInService,
   successorOf,
 } from './cluster.ts'
 import { type Decision, facts, findCluster, forbids, type Limits, nothingNew } from './decision.ts'
@@ -152,8 +153,7 @@ export const decideRetireHsm = (command: RetireHsm, plane: ControlPlane): Decisi
   }
   if (successorOf(cluster, hsmId) !== undefined) return nothingNew
   if (cluster.phase !== 'ACTIVE' || targetType(cluster) !== undefined) return forbids(cluster, 'RetireHsm')
-  const hasServed = hsm.state === 'ACTIVE' || (hsm.state === 'DEGRADED' && hsm.creationFailed !== true)
-  if (!hasServed) return E.left({ _tag: 'HsmStateForbids', hsmId, state: hsm.state })
+  if (!isInService(hsm)) return E.left({ _tag: 'HsmStateForbids', hsmId, state: hsm.state })
   if (isIdTaken(plane, replacementId)) return E.left({ _tag: 'IdTaken', id: replacementId })
   if (isLaneTaken(plane, cluster, lane)) return E.left({ _tag: 'LaneTaken', lane })
   const place = placeBeside(plane, cluster, hsm, eniId)

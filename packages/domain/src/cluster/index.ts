@@ -25,7 +25,9 @@ export {
   hasContent,
   type Hsm,
   hsmsOf,
+  isInService,
   isMember,
+  servingHsmIds,
   stateOf,
   successorOf,
 } from './cluster.ts'

@@ -98,7 +98,7 @@ export { placeOf } from '../sync/key-index.ts'
 export { keyTable, type KeyTable, type MutableKeyTable } from '../sync/key-table.ts'
 export { type Lineage, lineage, peerHmac } from '../sync/lineage.ts'
 export { readSuperseded, supersededText } from '../sync/merge-record.ts'
-export { mergeEntry, type MergeRefusal } from '../sync/merge.ts'
+export { convergedKey, mergeEntry, type MergeRefusal } from '../sync/merge.ts'
 export { nextStamp, STAMP_SKEW_MICROS_MAX, writeStamp } from '../sync/stamp.ts'
 export { APPROVAL_NONCE_SIZE, approvalRecord, approvalRecords, keyOfRecord } from '../quorum/approval-record.ts'
 export {
@@ -148,7 +148,9 @@ export {
 export { adoptionRefusal, compareReplicas, decideReplicateUser, replicableUser } from './decide-replicate.ts'
 export { entriesIn } from './entries-in.ts'
 export { HSM_RETURN } from './hsm-return.ts'
+export { accountChangedAt, hasAccount, isOverruled } from './latest-account.ts'
 export { inLimitedWrite } from './limited-write.ts'
+export { type Consensus, consensusOf, type MergedUser, mergeUsers } from './merge-users.ts'
 export type {
   Approval,
   Caller,

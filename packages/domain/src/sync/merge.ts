@@ -1,6 +1,6 @@
 import { canonicalJson, invariant, type Tagged } from '@hsmlab/event-sourcing'
 import type { CertificateRecord } from '../certificate/certificate-record.ts'
-import type { KeyRecord, Tombstone } from '../key/key-record.ts'
+import type { KeyRecord } from '../key/key-record.ts'
 import { entryMac, isCertificate, isKey, isTombstone, type KeyEntry, macHolds } from './entry.ts'
 import type { Lineage } from './lineage.ts'
 import { joinRecords, type SupersededChange } from './merge-record.ts'
@@ -24,6 +24,12 @@ export type Merge =
 
 const UNCHANGED: Merge = { kind: 'unchanged' }
 
+/** Whether `entry` replaces `other` as a whole. */
+const outranks = (entry: KeyEntry, other: KeyEntry): boolean => {
+  if (entry.generation !== other.generation) return entry.generation > other.generation
+  return isTombstone(entry) && (!isTombstone(other) || entry.stamp < other.stamp)
+}
+
 /**
  * Merges an entry from another HSM with the local one. The newer generation wins. Within a generation, a tombstone wins over a record, the
  * earlier of two tombstones wins, and two records are joined attribute by attribute. The merge is commutative, associative and idempotent,
@@ -40,16 +46,26 @@ export const mergeEntry = (mine: KeyEntry | undefined, theirs: KeyEntry, { maski
   if (isKey(theirs) && !theirs.fixed.CKA_TOKEN) {
     return { kind: 'refused', why: { _tag: 'NotATokenKey', handle: theirs.handle } }
   }
-  if (mine === undefined || theirs.generation > mine.generation) return taken(theirs)
-  if (theirs.generation < mine.generation) return UNCHANGED
-  if (isTombstone(theirs)) return isTombstone(mine) ? mergeTombstones(mine, theirs) : taken(theirs)
-  return isTombstone(mine) ? UNCHANGED : mergeStanding(mine, theirs, hmac)
+  if (mine === undefined || outranks(theirs, mine)) return taken(theirs)
+  if (outranks(mine, theirs) || isTombstone(mine) || isTombstone(theirs)) return UNCHANGED
+  return mergeStanding(mine, theirs, hmac)
+}
+
+/**
+ * The key on which HSMs with these entries of one handle converge, or `undefined` if it is deleted or there are none. This is `mergeEntry`
+ * for readers of the logs, who lack the masking key: nothing is validated, and the MAC of a joined record is not valid.
+ */
+export const convergedKey = (entries: Iterable<KeyEntry>): KeyRecord | undefined => {
+  let merged: KeyEntry | undefined
+  for (const entry of new Set(entries)) {
+    if (merged === undefined || outranks(entry, merged)) merged = entry
+    else if (!outranks(merged, entry) && isKey(merged) && isKey(entry))
+      merged = { ...merged, ...joinRecords(merged, entry).record }
+  }
+  return merged !== undefined && isKey(merged) ? merged : undefined
 }
 
 const taken = (entry: KeyEntry): Merge => ({ kind: 'changed', entry, superseded: [] })
-
-const mergeTombstones = (mine: Tombstone, theirs: Tombstone): Merge =>
-  theirs.stamp < mine.stamp ? taken(theirs) : UNCHANGED
 
 const mergeStanding = (
   mine: KeyRecord | CertificateRecord,

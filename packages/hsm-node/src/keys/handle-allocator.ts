@@ -1,13 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmState } from '@hsmlab/domain/hsm'
-import type { KeyHandle } from '@hsmlab/domain'
+import { type KeyHandle, LANE_SIZE } from '@hsmlab/domain'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { HsmLog } from '../log/hsm-log.ts'
 import { busy } from '../operations/reply.ts'
 
 /** The log reserves handles in blocks of this size, so no handle is ever used twice. */
 const BLOCK = 256
-const LANE_SIZE = 0x1_00_0000
 
 export interface HandleAllocator {
   /**

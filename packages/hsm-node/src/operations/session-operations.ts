@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
+  accountChangedAt,
   decideChangePassword,
   decideCreateUser,
   decideDeleteUser,
@@ -167,7 +168,6 @@ export const listUsers: Handler<'listUsers'> = (core) =>
 /** Clients call this when HSMs disagree about a login. The HSM with the latest change is authoritative. */
 export const userChange: Handler<'userChange'> = (core, _session, { username }) =>
   whenSettled(core, () => {
-    const { users, deletedUsers } = core.log.state
-    const changedAt = users.get(username)?.changedAt ?? deletedUsers.get(username)
+    const changedAt = accountChangedAt(core.log.state, username)
     return E.right(changedAt === undefined ? {} : { changedAt })
   })

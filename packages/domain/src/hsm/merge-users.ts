@@ -1,5 +1,30 @@
-import type { UserView } from '@hsmlab/protocol'
-import type { Consensus, ClusterUser } from '../api.ts'
+/** The value if all reachable HSMs agree on it, otherwise `inconsistent`. */
+export type Consensus<A> = A | 'inconsistent'
+
+/** A user on all HSMs ("user list", CloudHSM CLI). HSMs do not synchronise users, so they may differ. */
+export type MergedUser<Role> = Readonly<{
+  username: string
+  role: Consensus<Role>
+  locked: Consensus<'true' | 'false'>
+  /** Each login needs a signature too. */
+  mfa: Consensus<boolean>
+  /** The user has registered a key to approve other users' requests. */
+  quorum: Consensus<boolean>
+  coverage: 'full' | 'inconsistent'
+  /** Set if any program is logged in as this user. */
+  isLoggedIn?: true
+}>
+
+/** A user as one HSM lists it. */
+type UserView<Role = string> = Readonly<{
+  username: string
+  role: Role
+  locked: boolean
+  mfa: boolean
+  quorum: boolean
+  isLoggedIn?: boolean
+  changedAt?: number
+}>
 
 export const consensusOf = <A>(values: ReadonlyArray<A>): Consensus<A> => {
   const [first] = values
@@ -23,11 +48,11 @@ const hasMissedChange = (views: ReadonlyArray<UserView>, awaySince: number): boo
  * Merges the users of all HSMs into one list, in order of appearance ("user list", CloudHSM CLI). A user is inconsistent if the HSMs
  * disagree, or if the user changed after `awaySince`, while an HSM was unreachable.
  */
-export const mergeUsers = (
-  lists: ReadonlyArray<ReadonlyArray<UserView>>,
+export const mergeUsers = <Role extends string>(
+  lists: ReadonlyArray<ReadonlyArray<UserView<Role>>>,
   awaySince = Infinity,
-): ReadonlyArray<ClusterUser> => {
-  const byName = new Map<string, UserView[]>()
+): ReadonlyArray<MergedUser<Role>> => {
+  const byName = new Map<string, UserView<Role>[]>()
   for (const user of lists.flat()) {
     const views = byName.get(user.username)
     if (views === undefined) byName.set(user.username, [user])
