@@ -20,7 +20,7 @@ const sharing = (shared: boolean): HsmEvent =>
     what: 'share',
     session: 1,
     commandId: 'share',
-    record: { ...RECORD, shares: { bob: { shared, stamp: STAMP } } },
+    record: { ...RECORD, shares: { bob: { shared, stamp: STAMP } }, mac: shared ? 'BBBB' : 'CCCC' },
     superseded: [],
   }) as unknown as HsmEvent
 
@@ -34,7 +34,7 @@ const deleted = {
     generation: RECORD.generation,
     stamp: STAMP,
     maskingKeyId: RECORD.maskingKeyId,
-    mac: RECORD.mac,
+    mac: 'DDDD',
   },
 } as unknown as HsmEvent
 

@@ -1,60 +1,33 @@
 import test from 'ava'
-import type { HsmId } from '@hsmlab/domain'
 import { HSM_RETURN } from '@hsmlab/domain/hsm'
 import { diffIn } from '../src/diff/diff.ts'
 import { evaluateFacts } from '../src/findings/evaluate-facts.ts'
 import { factsIn } from '../src/findings/facts-in.ts'
 import { keyHistoryIn } from '../src/key-history/key-history.ts'
 import type { Logs } from '../src/logs/log-source.ts'
-import { CLUSTER, FIRST, logs, memoryLog, provisioned, SECOND } from './support/memory-logs.ts'
+import { CLUSTER, FIRST, logs, memoryLog, SECOND } from './support/memory-logs.ts'
 import { DAMAGE, right } from './support/results.ts'
 import {
   control,
   generate,
   hsm,
   logsOf,
+  NEW,
   onBoth,
   pointAt,
   replicate,
+  restore,
   type Script,
   timeOf,
   user,
 } from './support/script.ts'
 
-const NEW = 'hsm-ccccccccccc' as HsmId
 const admin = (changedAt: number) => ({ ...user('admin', 'admin'), changedAt })
 const password = (changedAt: number): Script => onBoth('PasswordChanged', admin(changedAt))
 
 /** A new HSM gets these accounts from a backup, and both old HSMs leave. */
 const replacement = (account: object): Script => [
-  control('HsmCreationStarted', {
-    hsmId: NEW,
-    lane: 3,
-    origin: 'first',
-    availabilityZone: 'us-east-1a',
-    subnetId: 'subnet-00000000000000000',
-    eniId: 'eni-00000000000000003',
-    eniIp: '10.0.0.11',
-  }),
-  hsm('HsmProvisioned', provisioned(NEW, 3), NEW),
-  hsm(
-    'BackupRestoreStarted',
-    {
-      backupId: 'backup',
-      maskingKeyId: '0'.repeat(16),
-      sealedMaskingKey: 'AAAA',
-      sealedClusterKey: 'AAAA',
-      clusterCertificate: 'PEM',
-      trustAnchor: 'PEM',
-      staticSignature: 'AAAA',
-    },
-    NEW,
-  ),
-  ...[account, user('user1'), user('app_user', 'appliance-user')].map((each) =>
-    hsm('UserRestored', { failures: 0, ...each, verifier: 'BBBB' }, NEW),
-  ),
-  hsm('BackupRestoreFinished', { backupId: 'backup' }, NEW),
-  control('HsmCreated', { hsmId: NEW }),
+  ...restore([account]),
   ...[FIRST, SECOND].map((hsmId) => control('HsmDeleted', { hsmId })),
 ]
 const REPLACED = [...password(1), ...replacement(admin(1))]

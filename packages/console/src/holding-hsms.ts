@@ -8,9 +8,9 @@ import { isInSelectedCluster } from './selected-cluster.ts'
 /** The HSMs that belong to a cluster at the selected time, sorted by zone. */
 export const holders = computed<ReadonlyArray<Holder>>(() => {
   const read = new Set(historyView.value?.hsms.map(({ hsmId }) => hsmId))
-  return (historyView.value?.clusters ?? []).flatMap(({ clusterId, hsms }) =>
+  return (historyView.value?.clusters ?? []).flatMap(({ clusterId, hsms, servingHsmIds }) =>
     hsms
-      .filter(({ hsmId, state }) => read.has(hsmId) || state === 'ACTIVE' || state === 'DEGRADED')
+      .filter(({ hsmId }) => read.has(hsmId) || servingHsmIds.includes(hsmId))
       .map(({ hsmId, availabilityZone }) => ({ hsmId, clusterId, availabilityZone, isUnread: !read.has(hsmId) }))
       .sort((a, b) => a.availabilityZone.localeCompare(b.availabilityZone)),
   )

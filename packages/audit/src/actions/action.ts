@@ -27,6 +27,8 @@ export type Action = Readonly<{
   credentials?: string
   /** For a change of an HSM user: that user's name. */
   targetUser?: string
+  /** The users who got or lost a share of the key. */
+  targetUsers?: ReadonlyArray<string>
   /** For a quorum approval: the users who signed it. Missing if they were not recorded. */
   approvers?: ReadonlyArray<string>
   /** An HSM, a program, or an AWS service. For a call that a service made to KMS for the caller, it is that service. */

@@ -9,6 +9,8 @@ import { type Action, ALL_SESSION_KEYS } from './action.ts'
 import { deviceActions } from './device-actions.ts'
 import { hsmKeyActions } from './hsm-key-actions.ts'
 import { hsmUserActions } from './hsm-user-actions.ts'
+import { withInheritedShares } from './inherited-shares.ts'
+import { restoredUsers } from './restored-users.ts'
 
 /** The names of a key. `id` is unique, and `hsmlab audit key` accepts it. `name` is an alias or label, and is user input. */
 export type KeyNames = Readonly<{ id: string; name: string }>
@@ -41,9 +43,11 @@ const namesOfKey = (whole: WholeKey): KeyNames => {
 /** Reads the logs of the HSMs, the controller and KMS. This also runs in a browser. */
 export const hsmActivityIn = async (logs: Logs, watch?: WatchHsms): Promise<HsmActivity> => {
   const users = hsmUserActions()
+  const restored = restoredUsers()
   const devices = deviceActions()
   const index = await keyIndexIn(logs, undefined, (...seen) => {
     users.watch(...seen)
+    restored.watch(...seen)
     devices.watch(...seen)
     watch?.(...seen)
   })
@@ -58,7 +62,7 @@ export const hsmActivityIn = async (logs: Logs, watch?: WatchHsms): Promise<HsmA
   return {
     index: { ...index, broken: withWitnesses(logs, [...index.broken, ...ofDevices.broken]) },
     keys,
-    actions: onKeys.concat(users.actions(), ofDevices.actions),
+    actions: onKeys.concat(users.actions(withInheritedShares(index)), restored.actions(), ofDevices.actions),
     namesOf: ({ key, clusterId = '' }) =>
       key === '' ? undefined : (names.get(`${clusterId} ${key}`) ?? { id: key, name: key }),
   }

@@ -1,7 +1,9 @@
 import { handleText } from '@hsmlab/domain'
-import { latestStamp } from '@hsmlab/domain/hsm'
+import { latestStamp, sharedWith } from '@hsmlab/domain/hsm'
 import {
+  type Arrival,
   type AttributeChange,
+  changesOf,
   hexOf,
   type HsmKey,
   type HsmKeyEvent,
@@ -15,7 +17,7 @@ import type { Reference } from '../keys/reference.ts'
 import { joinedAcrossHsms, type HsmActionRecord } from './across-hsms.ts'
 import type { Action } from './action.ts'
 
-type Description = Pick<Action, 'what' | 'detail'> & Partial<Pick<Action, 'kind' | 'isSecondLine'>>
+type Description = Pick<Action, 'what' | 'detail'> & Partial<Pick<Action, 'kind' | 'isSecondLine' | 'targetUsers'>>
 
 const MADE = {
   generate: 'generated',
@@ -45,6 +47,21 @@ const valueText = (name: AttributeChange['name'], value: AttributeChange['to']):
 const changeText = ({ name, from, to }: AttributeChange): string =>
   `${name} from ${valueText(name, from)} to ${valueText(name, to)}`
 
+/** A key arrives with its shares, and undoes the changes that its source lacks. */
+const describeArrival = (source: string, { record, before = record }: Partial<Arrival>): Omit<Description, 'what'> => {
+  if (record === undefined || before === undefined) return { detail: `from ${source}` }
+  const shared = sharedWith(record)
+  const unshared = sharedWith(before).filter((username) => !shared.includes(username))
+  const detail = [
+    `from ${source}`,
+    ...changesOf(before, record).map(changeText),
+    ...(shared.length === 0 ? [] : [`shared with ${shared.join(', ')}`]),
+    ...(unshared.length === 0 ? [] : [`no longer shared with ${unshared.join(', ')}`]),
+  ].join(', ')
+  const targetUsers = [...shared, ...unshared]
+  return { detail, ...(targetUsers.length > 0 && { targetUsers }) }
+}
+
 const describe = (event: HsmKeyEvent, other: (handle: number) => string): Description => {
   switch (event._tag) {
     case 'Made': {
@@ -57,16 +74,16 @@ const describe = (event: HsmKeyEvent, other: (handle: number) => string): Descri
     case 'Kept':
       return { what: 'changed', detail: 'from a session key to a token key' }
     case 'Replicated':
-      return { what: 'replicated', detail: 'from another cluster' }
+      return { what: 'replicated', ...describeArrival('another cluster', event) }
     case 'Restored':
-      return { what: 'restored', detail: `from ${event.backupId}` }
+      return { what: 'restored', ...describeArrival(event.backupId, event) }
     case 'Changed':
       return { what: 'changed', detail: event.changes.map(changeText).join(', ') || 'to the values that it had' }
     case 'Shared': {
-      const users = event.shares.map(({ username }) => username).join(', ')
+      const targetUsers = event.shares.map(({ username }) => username)
       return event.shares.every(({ isShared }) => isShared)
-        ? { what: 'shared', detail: `with ${users}` }
-        : { what: 'unshared', detail: `from ${users}` }
+        ? { what: 'shared', detail: `with ${targetUsers.join(', ')}`, targetUsers }
+        : { what: 'unshared', detail: `from ${targetUsers.join(', ')}`, targetUsers }
     }
     case 'Wrapped':
       return { kind: 'export', what: 'exported', detail: `wrapped under ${other(event.under)}` }
@@ -82,10 +99,8 @@ const describe = (event: HsmKeyEvent, other: (handle: number) => string): Descri
 }
 
 /** The users who get a key with its creation. */
-const initialShares = (event: HsmKeyEvent): string =>
-  Object.entries(((event._tag === 'Made' || event._tag === 'Kept') && event.record?.shares) || {})
-    .flatMap(([username, { shared }]) => (shared ? username : []))
-    .join(', ')
+const initialShares = (event: HsmKeyEvent): ReadonlyArray<string> =>
+  (event._tag === 'Made' || event._tag === 'Kept') && event.record !== undefined ? sharedWith(event.record) : []
 
 const isArrival = ({ _tag }: HsmKeyEvent): boolean => ['Made', 'Kept', 'Replicated', 'Restored'].includes(_tag)
 
@@ -103,7 +118,7 @@ const actionsOn = (index: KeyIndex, { clusterId, handle, steps, made }: HsmKey):
   let isPresent = false
   for (const step of steps) {
     const { atMicros, reference, hsmId: through, by = '', credentials, event } = step
-    if (isPresent && (event._tag === 'Replicated' || event._tag === 'Restored')) {
+    if (isPresent && (event._tag === 'Replicated' || event._tag === 'Restored') && event.record === undefined) {
       ownCopies.push(reference)
       continue
     }
@@ -127,10 +142,10 @@ const actionsOn = (index: KeyIndex, { clusterId, handle, steps, made }: HsmKey):
     } as const
     const arrivals = event._tag === 'Deleted' ? copies.size : ''
     records.push({ action, identity: `${by} ${identityOf(step)} ${arrivals}`, isStamped: true })
-    const users = initialShares(event)
-    if (users !== '')
+    const targetUsers = initialShares(event)
+    if (targetUsers.length > 0)
       records.push({
-        action: { ...action, what: 'shared', detail: `with ${users}` },
+        action: { ...action, what: 'shared', detail: `with ${targetUsers.join(', ')}`, targetUsers },
         identity: `shared ${reference}`,
         isStamped: true,
       })

@@ -61,16 +61,22 @@ const describe = (event: HsmEvent): Description | undefined => {
   }
 }
 
+const addsCryptoUser = (event: HsmEvent): boolean =>
+  (event.type === 'UserCreated' && event.role === 'crypto-user') ||
+  (event.type === 'UserReplicated' && event.user.role === 'crypto-user')
+
 /** Collects the logins and the changes to users, policies and certificates, while the key index reads the HSM logs. */
 export interface HsmUserActions {
   readonly watch: WatchHsms
-  readonly actions: () => ReadonlyArray<Action>
+  /** `complete` may add to each action that gives the cluster a crypto user. */
+  readonly actions: (complete?: (creation: Action) => Action) => ReadonlyArray<Action>
 }
 
 export const hsmUserActions = (): HsmUserActions => {
   const clusters = new Map<string, string>()
   const followers = new Map<string, ChangeFollower>()
   const records: HsmActionRecord[] = []
+  const creations = new Set<string>()
   return {
     watch: (hsmId, { event }, { atMicros, reference: audited, by: loggedIn = '', credentials: own }) => {
       if (event.type === 'HsmProvisioned') clusters.set(hsmId, event.clusterId)
@@ -85,6 +91,7 @@ export const hsmUserActions = (): HsmUserActions => {
       const by = own === undefined ? (named ?? loggedIn) : ''
       const credentials = own === undefined ? '' : (named ?? own)
       const clusterId = clusters.get(hsmId) ?? ''
+      if (addsCryptoUser(event)) creations.add(reference)
       records.push({
         action: {
           atMicros,
@@ -104,6 +111,7 @@ export const hsmUserActions = (): HsmUserActions => {
         isStamped: change?.stamp !== undefined,
       })
     },
-    actions: () => joinedAcrossHsms(records),
+    actions: (complete = (action) => action) =>
+      joinedAcrossHsms(records).map((action) => (creations.has(action.reference) ? complete(action) : action)),
   }
 }

@@ -1,8 +1,7 @@
 import type { Miss } from '@hsmlab/client-proxy/key-uses'
 import { handleText } from '@hsmlab/domain'
-import type { KeyRecord } from '@hsmlab/domain/hsm'
-import type { HsmKey } from '../keys/hsm-key.ts'
-import { keyAt, recordOf } from '../keys/key-at.ts'
+import { type KeyRecord, visibility } from '@hsmlab/domain/hsm'
+import { type HsmKey, keyAt } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Reference } from '../keys/reference.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
@@ -16,16 +15,16 @@ const matches = ({ handle, label, id, keyClass }: Miss, record: KeyRecord): bool
 
 /** Whether the key existed at that time, had the sought names, and was neither owned by the user nor shared with them. */
 const wasHidden = (key: HsmKey, miss: Miss, atMicros: number): boolean => {
-  const { record, isShared } = keyAt(key, miss.user, atMicros) ?? {}
-  if (record === undefined || record.fixed.CKA_CLASS === 'CKO_PUBLIC_KEY') return false
-  return matches(miss, record) && record.owner !== miss.user && !isShared
+  const record = keyAt(key, atMicros)
+  const user = { username: miss.user, role: 'crypto-user' }
+  return record !== undefined && matches(miss, record) && visibility(record, user) === 'none'
 }
 
 /** Indexes the keys by every label and id that they ever had. */
 const keysByName = ({ hsmKeys }: KeyIndex): ReadonlyMap<string, ReadonlySet<HsmKey>> => {
   const keys = new Map<string, Set<HsmKey>>()
   for (const key of hsmKeys) {
-    for (const record of [key.record, ...key.steps.map(recordOf)]) {
+    for (const { record } of key.versions) {
       for (const name of record === undefined ? [] : [record.mutable.CKA_LABEL, record.mutable.CKA_ID]) {
         const entry = `${key.clusterId} ${name}`
         keys.set(entry, (keys.get(entry) ?? new Set<HsmKey>()).add(key))

@@ -14,7 +14,7 @@ import { type KeyNames, type NamedAction, namedAction } from './hsm-activity.ts'
 import { isHsmUser, namesOfPerson, personText } from './person.ts'
 import { totalsOf } from './totals.ts'
 
-/** What one person did, and what other people did to that person's HSM account. */
+/** What one person did, and what happened to that person's HSM account and shares. */
 export type UserHistory = Span &
   Coverage &
   Readonly<{
@@ -50,10 +50,10 @@ export const userHistoryIn = async (logs: Logs, name: string, period: Period): A
       )
     return matches.get(by) === true
   }
-  const found = await activityIn(logs, period, ({ by, credentials, targetUser = '' }) => {
+  const found = await activityIn(logs, period, ({ by, credentials, what, targetUser = '', targetUsers = [] }) => {
     // A person whose credentials only hsmlab has used is known, and has done nothing.
     if (credentials !== undefined) isMatch(credentials)
-    const isTarget = by !== '' && isMatch(targetUser)
+    const isTarget = ((by !== '' || what.startsWith('restored')) && isMatch(targetUser)) || targetUsers.some(isMatch)
     return isMatch(by) || isTarget
   })
   if (E.isLeft(found)) return found

@@ -1,5 +1,5 @@
-import type { HsmState, KeyRecord } from '@hsmlab/domain/hsm'
-import { agreed, keyItem, mergedKeys, settingFields, userItems } from './cluster-items.ts'
+import { consensusOf, hasAccount, type HsmState, type KeyRecord } from '@hsmlab/domain/hsm'
+import { accountsOf, keyItem, mergedKeys, settingFields, userItems } from './cluster-items.ts'
 import type { Item } from './item.ts'
 
 type Fields = Item['fields']
@@ -7,7 +7,7 @@ type Fields = Item['fields']
 /** A user or a key. `name` is the label of a key. */
 type Member = Pick<Item, 'id' | 'name' | 'fields'>
 
-/** `fields` has the HSM's own values of the fields that differ. `undeleted`: the HSM has missed the deletion of a key. */
+/** `fields` has the HSM's own values of the fields that differ. `undeleted`: the HSM has missed the deletion. */
 export type HsmDifference = Member &
   Readonly<{ hsmId: string; kind: 'settings' | 'user' | 'key'; difference: 'missing' | 'undeleted' | 'different' }>
 
@@ -33,10 +33,9 @@ const keyOf = (record: KeyRecord): Member => {
 
 /** The users of `hsms`. A password is `older` if another HSM of `all` got one later. */
 const usersOf = (hsms: ReadonlyArray<HsmState>, all: ReadonlyArray<HsmState>): ReadonlyArray<Member> =>
-  userItems('', hsms).map(({ id, fields: { 'cluster-coverage': _coverage, ...fields }, passwordTimes = [] }) => {
-    const copies = (states: ReadonlyArray<HsmState>) => states.flatMap(({ users }) => users.get(id as never) ?? [])
-    const isOlder = copies(all).some(({ changedAt = 0 }) => changedAt > Math.max(...passwordTimes))
-    const failures = agreed(copies(hsms), (user) => user.failures)
+  userItems('', hsms).map(({ id, fields, passwordTimes = [] }) => {
+    const isOlder = accountsOf(all, id).some(({ changedAt = 0 }) => changedAt > Math.max(...passwordTimes))
+    const failures = consensusOf(accountsOf(hsms, id).map((user) => user.failures))
     return { id, fields: { ...fields, 'failed-logins': failures, ...(isOlder && { password: 'older' }) } }
   })
 
@@ -45,6 +44,7 @@ type Comparison = Omit<HsmDifference, 'hsmId'>
 const compare = (kind: Comparison['kind'], merged: Member, own: Member | undefined): ReadonlyArray<Comparison> => {
   if (own === undefined) return [{ kind, ...merged, difference: 'missing', fields: {} }]
   const fields = Object.keys({ ...merged.fields, ...own.fields })
+    .filter((name) => name !== 'cluster-coverage')
     .filter((name) => JSON.stringify(own.fields[name]) !== JSON.stringify(merged.fields[name]))
     .map((name) => [name, own.fields[name] ?? 'none'] as const)
   return fields.length === 0 ? [] : [{ kind, ...merged, difference: 'different', fields: Object.fromEntries(fields) }]
@@ -68,6 +68,14 @@ export const clusterContents = (clusterId: string, hsms: ReadonlyArray<HsmState>
     return [
       ...compare('settings', { id: clusterId, fields: settings }, { id: clusterId, fields: settingFields([hsm]) }),
       ...users.flatMap((user) => compare('user', user, ownUsers.get(user.id))),
+      ...[...ownUsers.values()]
+        .filter(({ id }) => !hasAccount(hsms, id))
+        .map(({ id, fields: { role } }): Comparison => ({
+          kind: 'user',
+          id,
+          fields: { role },
+          difference: 'undeleted',
+        })),
       ...keyDifferences(hsm, records).toSorted(byId),
     ].map((difference) => ({ hsmId: idOf(hsm), ...difference }))
   })

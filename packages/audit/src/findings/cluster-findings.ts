@@ -1,3 +1,4 @@
+import { hasAccount } from '@hsmlab/domain/hsm'
 import { countText } from '@hsmlab/event-sourcing'
 import type { ClusterFacts, HsmFacts, UserFacts, WaivedCheck } from './facts.ts'
 import { type Evidence, type Finding, finding, type Remediation, type Subject } from './finding.ts'
@@ -144,10 +145,8 @@ const DIFFERENCES: ReadonlyArray<readonly [string, (user: UserFacts) => unknown]
 const consistencyFix = (cluster: ClusterFacts, username: string, accounts: ReadonlyArray<UserFacts>): Remediation => {
   const roles = [...new Set(accounts.toSorted((a, b) => b.changedAt - a.changedAt).map(({ role }) => role))]
   const [role = 'crypto-user'] = roles
-  const deletedAt = Math.max(...cluster.hsms.map(({ deletedUsers }) => deletedUsers.get(username) ?? 0))
   const deletions = roles.map((each) => userLine('delete', username, each))
-  if (accounts.every(({ changedAt }) => changedAt < deletedAt))
-    return usersFix(cluster, 'Repeat the deletion.', deletions)
+  if (!hasAccount(cluster.hsms, username)) return usersFix(cluster, 'Repeat the deletion.', deletions)
   const creation = userLine('create', username, role)
   if (roles.length > 1) return usersFix(cluster, 'Delete the user, and create it again.', [...deletions, creation])
   if (accounts.length < cluster.hsms.length) return usersFix(cluster, 'Repeat the creation.', [creation])
@@ -165,6 +164,8 @@ const inconsistency = (cluster: ClusterFacts, username: string): ReadonlyArray<F
   if (lacking.length === 0 && differing.length === 0) return []
   const how =
     lacking.length > 0 ? `is missing on ${listText(lacking)}` : `differs between the HSMs in: ${listText(differing)}`
+  const holders = cluster.hsms.filter(({ users }) => users.has(username)).map(({ hsmId }) => hsmId)
+  const problem = hasAccount(cluster.hsms, username) ? how : `is deleted, but still on ${listText(holders)}`
   const stateOn = ({ users, deletedUsers }: HsmFacts): string => {
     const user = users.get(username)
     if (user === undefined) return deletedUsers.has(username) ? 'deleted' : 'never created'
@@ -172,7 +173,7 @@ const inconsistency = (cluster: ClusterFacts, username: string): ReadonlyArray<F
   }
   return [
     finding('users-out-of-step', userSubject(cluster, username), {
-      message: `The user ${username} ${how}. HSMs never synchronize users.`,
+      message: `The user ${username} ${problem}. HSMs never synchronize users.`,
       who: `anybody with an old password of ${username}; logins of ${username} can fail`,
       evidence: cluster.hsms.map((hsm) => userEvidence(hsm, username, `on ${hsm.hsmId}: ${stateOn(hsm)}`)),
       mend: consistencyFix(cluster, username, accounts),

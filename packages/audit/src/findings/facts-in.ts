@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { CLOUDWATCH, alarmDefectsOf } from '@hsmlab/aws-cloudwatch'
-import { type Cluster, hsmsOf } from '@hsmlab/domain/cluster'
+import { type Cluster, hsmsOf, isInService } from '@hsmlab/domain/cluster'
+import { hasAccount } from '@hsmlab/domain/hsm'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { trailGaps } from '../actions/trail-gaps.ts'
 import { backupsIn } from '../keys/backups.ts'
@@ -72,9 +73,7 @@ export const factsIn = async (
 
   const clusterFacts = (cluster: Cluster): ClusterFacts => {
     const { clusterId, account, region, hsmType, subnets } = cluster
-    const members = hsmsOf(cluster).filter(
-      ({ state, creationFailed }) => (state === 'ACTIVE' || state === 'DEGRADED') && creationFailed !== true,
-    )
+    const members = hsmsOf(cluster).filter(isInService)
     const hsms = members
       .filter(({ hsmId }) => !index.broken.some(({ log }) => log === hsmId))
       .flatMap(({ hsmId, place }) => users.factsOf(hsmId, place.availabilityZone) ?? [])
@@ -89,7 +88,7 @@ export const factsIn = async (
       servedZones: [...new Set(members.map(({ place }) => place.availabilityZone))],
       isOnlyOne: active.length === 1,
       hsms,
-      admins: [...new Set(admins)],
+      admins: [...new Set(admins)].filter((name) => hasAccount(hsms, name, 'admin')),
       keys: new Map(keys.map((key) => [key.handle, key])),
       applications: uses.applications.get(clusterId) ?? new Map(),
     }

@@ -1,16 +1,15 @@
 /** Explains searches that found no key. An HSM does not tell a client about hidden or deleted keys, so the cause comes from the logs. */
 
 import { handleText } from '@hsmlab/domain'
-import { type KeyRecord, keyName } from '@hsmlab/domain/hsm'
+import { keyName, type KeyRecord, visibility } from '@hsmlab/domain/hsm'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { EmptySearch } from '@hsmlab/protocol/local'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { isCurrent } from '../replay/departures.ts'
 import { momentAtMachineTime, timeMovesIn } from '../replay/moment.ts'
-import { hexOf, type HsmKey, labelText } from './hsm-key.ts'
+import { hexOf, type HsmKey, keyAt, labelText } from './hsm-key.ts'
 import { hsmKeysIn } from './hsm-keys.ts'
-import { isSharedIn, keyAt, recordOf } from './key-at.ts'
 
 /** If several keys have the name, the first reason of this list is reported. */
 const REASONS = [
@@ -95,7 +94,10 @@ const whyHidden = (record: KeyRecord, user: string | undefined): Explanation => 
     )
   const share = `cloudhsm-cli key share --filter key-reference=${handleText(handle)} --username ${user} --role crypto-user`
   const approval = record.fixed.quorum === undefined ? '' : ", with the approval of the key's quorum"
-  const fix = isSharedIn(record, user) ? `The key is shared now. ${AGAIN}` : `Run as ${owner}${approval}: ${share}`
+  const fix =
+    visibility(record, { username: user, role: 'crypto-user' }) === 'all'
+      ? `The key is shared now. ${AGAIN}`
+      : `Run as ${owner}${approval}: ${share}`
   return because('not-shared', `${owned}, and was not shared with ${user}.`, fix)
 }
 
@@ -118,12 +120,15 @@ const explainKey = (
   template: Template,
   hasAllLogs: boolean,
 ): Explanation | undefined => {
-  const { handle, user, role, atMicros } = search
+  const { handle, user, role = 'crypto-user', atMicros } = search
   const naming = namingAttribute(template)
   const hasName = (each: KeyRecord | undefined): boolean =>
     handle === undefined ? each?.mutable[naming] === template[naming] : key.handle === handle
   const current = key.record
-  if (current === undefined || !(hasName(current) || key.steps.some((step) => hasName(recordOf(step)))))
+  if (
+    current === undefined ||
+    !(hasName(current) || key.versions.some(({ record }) => record !== undefined && hasName(record)))
+  )
     return undefined
   const title = titleOf(current)
   const isOtherClass = (template['CKA_CLASS'] ?? current.fixed.CKA_CLASS) !== current.fixed.CKA_CLASS
@@ -132,8 +137,8 @@ const explainKey = (
     whyAbsent(key, title, search) ??
     (isLost ? because('lost', `${title} is on no HSM of the cluster any more.`, replacementFix(key)) : undefined)
   if (absent !== undefined) return isOtherClass ? undefined : absent
-  const then = keyAt(key, user ?? '', atMicros)
-  const { record, isShared } = then ?? { record: current, isShared: isSharedIn(current, user ?? '') }
+  const then = keyAt(key, atMicros)
+  const record = then ?? current
   if (!hasName(record) || (then === undefined && key.steps.length > 0 && hasAllLogs)) {
     if (isOtherClass) return undefined
     return hasName(current)
@@ -155,7 +160,7 @@ const explainKey = (
       'Correct the search, or create a key with these attributes.',
     )
   }
-  const isVisible = record.fixed.CKA_CLASS === 'CKO_PUBLIC_KEY' || role === 'admin' || record.owner === user || isShared
+  const isVisible = visibility(record, user === undefined ? undefined : { username: user, role }) !== 'none'
   return isVisible ? whyUnanswered(key, title, template) : whyHidden(current, user)
 }
 

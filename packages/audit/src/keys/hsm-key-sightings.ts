@@ -7,7 +7,7 @@ import {
   type KeyOrigin,
   type KeyRecord,
 } from '@hsmlab/domain/hsm'
-import type { AttributeChange, HsmKeyEvent, KeyCreation, ShareChange } from './hsm-key.ts'
+import { changesOf, type HsmKeyEvent, type KeyCreation, type ShareChange } from './hsm-key.ts'
 import { type Reference, referenceTo } from './reference.ts'
 
 /** The effect of one HSM fact on one key. `record` is the key's new state. `event` is missing if there is no audit record. */
@@ -38,11 +38,6 @@ export interface HsmFollower {
   /** An independent follower that continues from the same fact. */
   readonly copy: () => HsmFollower
 }
-
-const changesOf = ({ mutable: before }: KeyRecord, { mutable: after }: KeyRecord): ReadonlyArray<AttributeChange> =>
-  (Object.keys({ ...before, ...after }) as ReadonlyArray<AttributeChange['name']>)
-    .filter((name) => before[name] !== after[name])
-    .map((name) => ({ name, from: before[name], to: after[name] }))
 
 const sharesOf = (before: KeyRecord, after: KeyRecord): ReadonlyArray<ShareChange> => {
   const stamps = new Map(Object.entries(before.shares).map(([username, { stamp }]) => [username, stamp]))

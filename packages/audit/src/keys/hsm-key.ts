@@ -15,13 +15,19 @@ export type AttributeChange = Readonly<{
 }>
 export type ShareChange = Readonly<{ username: string; isShared: boolean }>
 
+/** The state that a restore or a replication gave the cluster, and the last state that the key had there before. */
+export type Arrival = Readonly<{ record: KeyRecord; before: KeyRecord | undefined }>
+
+/** The state of a key in its cluster from this time on. `record` is `undefined` while the key is deleted or lost. */
+export type KeyVersion = Readonly<{ atMicros: number; record: KeyRecord | undefined }>
+
 /** A user's operation on a key. `record` is the key's state afterwards. */
 export type HsmKeyEvent =
   | KeyCreation
   /** A session key became a token key. */
   | Tagged<'Kept', { record: KeyRecord }>
-  | Tagged<'Replicated'>
-  | Tagged<'Restored', { backupId: string }>
+  | Tagged<'Replicated', Partial<Arrival>>
+  | Tagged<'Restored', { backupId: string } & Partial<Arrival>>
   | Tagged<'Changed', { changes: ReadonlyArray<AttributeChange>; record: KeyRecord }>
   | Tagged<'Shared', { shares: ReadonlyArray<ShareChange>; record: KeyRecord }>
   /** The key was exported, wrapped under another key. */
@@ -54,6 +60,8 @@ export type HsmKey = Readonly<{
   made: HsmKeyStep<KeyCreation> | undefined
   /** The current or last state. `undefined` for a session key. */
   record: KeyRecord | undefined
+  /** Oldest first. */
+  versions: ReadonlyArray<KeyVersion>
   /** The HSMs of the cluster that hold the key. */
   holders: ReadonlyArray<string>
   deletedAtMicros: number | undefined
@@ -65,6 +73,14 @@ export type HsmKey = Readonly<{
 export const identityOfRecord = ({ maskingKeyId, handle, fixed }: KeyRecord): string =>
   `${maskingKeyId} ${handle} ${(fixed.CKA_MODULUS ?? fixed.CKA_EC_POINT ?? fixed.CKA_CHECK_VALUE ?? '').slice(0, 64)}`
 
+export const changesOf = (
+  { mutable: before }: KeyRecord,
+  { mutable: after }: KeyRecord,
+): ReadonlyArray<AttributeChange> =>
+  (Object.keys({ ...before, ...after }) as ReadonlyArray<AttributeChange['name']>)
+    .filter((name) => before[name] !== after[name])
+    .map((name) => ({ name, from: before[name], to: after[name] }))
+
 export const hexOf = (bytes: Base64): string => bytesToHex(fromBase64(bytes))
 
 /** A label as text, or in hexadecimal where it is not UTF-8. */
@@ -73,3 +89,7 @@ export const labelText = (label: Base64): string => utf8Text(fromBase64(label)) 
 /** Empty for a session key. */
 export const labelOf = ({ record }: Pick<HsmKey, 'record'>): string =>
   record === undefined ? '' : labelText(record.mutable.CKA_LABEL)
+
+/** The state of a token key at that time. `undefined` if the cluster did not have it. */
+export const keyAt = ({ versions }: HsmKey, atMicros: number): KeyRecord | undefined =>
+  versions.findLast((version) => version.atMicros <= atMicros)?.record

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { AvailabilityZoneCodec, HsmIdCodec } from '@hsmlab/domain'
-import { decodeHsmFact, type HsmFact, type KeyRecord, latestStamp } from '@hsmlab/domain/hsm'
+import { decodeHsmFact, type HsmFact, type KeyEntry } from '@hsmlab/domain/hsm'
 import { groupBy } from '../group-by.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { scanLog } from '../logs/scan-log.ts'
@@ -8,7 +8,8 @@ import { type BrokenLog, departuresIn, isCurrent } from '../replay/departures.ts
 import { unreadableRecord } from '../replay/fold.ts'
 import { type Moment, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 import { type HsmKey, type HsmKeyStep, identityOfRecord, type KeyCreation } from './hsm-key.ts'
-import { hsmFollower, type KeysByHandle, type Sighting, type Sightings } from './hsm-key-sightings.ts'
+import { hsmFollower, type KeysByHandle, type Sightings } from './hsm-key-sightings.ts'
+import { type KeyVersions, keyVersions, type ReplicaChange } from './key-versions.ts'
 
 /** A period in which one HSM held a key. */
 type Stay = { readonly hsmId: string; readonly fromMicros: number; toMicros: number }
@@ -19,27 +20,18 @@ type KeyDraft = {
   readonly steps: HsmKeyStep[]
   readonly holders: string[]
   readonly stays: Stay[]
+  readonly changes: ReplicaChange[]
+  /** By MAC, which covers all other members. Equal replicas become one object, which saves memory and merges. */
+  readonly entries: Map<string, KeyEntry>
   otherHalf?: number
-  record?: KeyRecord
-  /** The first deletion of each generation. An HSM that was offline records the same deletion later. */
-  deleted?: Readonly<{ atMicros: number; generation: number }>
-  /** An HSM that is still in the cluster has the deletion, and will pass it on. Otherwise an older backup can undo it. */
-  hasTombstone?: true
 }
 
-const isNewer = (record: KeyRecord, than: KeyRecord | undefined): boolean =>
-  than === undefined ||
-  record.generation > than.generation ||
-  (record.generation === than.generation && (latestStamp(record) ?? '') >= (latestStamp(than) ?? ''))
-
-const note = (key: KeyDraft, { record, otherHalf, isDeleted }: Sighting, atMicros: number, generation: number) => {
-  if (otherHalf !== undefined) key.otherHalf = otherHalf
-  if (record !== undefined && isNewer(record, key.record)) key.record = record
-  if (isDeleted !== true) return
-  const { deleted = { atMicros: Infinity, generation } } = key
-  if (generation > deleted.generation || (generation === deleted.generation && atMicros < deleted.atMicros)) {
-    key.deleted = { atMicros, generation }
-  }
+const noteChange = ({ changes, entries }: KeyDraft, { atMicros, hsmId, entry, step }: ReplicaChange): void => {
+  if (entry !== undefined && !entries.has(entry.mac)) entries.set(entry.mac, entry)
+  // The changes of one HSM keep their order, even if a clock went back.
+  const previous = changes.findLast((each) => each.hsmId !== hsmId || each.entry !== undefined)
+  const micros = previous?.hsmId === hsmId ? Math.max(atMicros, previous.atMicros) : atMicros
+  changes.push({ atMicros: micros, hsmId, entry: entry && entries.get(entry.mac), step })
 }
 
 const noteStay = ({ stays }: KeyDraft, hsmId: string, isHeld: boolean, atMicros: number): void => {
@@ -55,7 +47,7 @@ const isHeldElsewhere = (stays: ReadonlyArray<Stay>, { atMicros, hsmId }: HsmKey
       stay.fromMicros <= atMicros && (stay.toMicros > atMicros || (stay.toMicros === atMicros && stay.hsmId > hsmId)),
   )
 
-const identityOf = ({ clusterId, handle, record }: KeyDraft): string =>
+const identityOf = ({ clusterId, handle, record }: KeyDraft & KeyVersions): string =>
   record === undefined ? `${clusterId} ${handle}` : identityOfRecord(record)
 
 const isMade = (step: HsmKeyStep): step is HsmKeyStep<KeyCreation> => step.event._tag === 'Made'
@@ -64,30 +56,37 @@ const isMade = (step: HsmKeyStep): step is HsmKeyStep<KeyCreation> => step.event
  * A key from a backup or a clone inherits the creation step of the original key. A zeroization is a step only if it removed the key from
  * the last HSM of all clusters, which is unknown while the log of an HSM in service is unreadable.
  */
-const finished = (gathered: ReadonlyArray<KeyDraft>, hasAllHsms: boolean): ReadonlyArray<HsmKey> => {
+const finished = (drafts: ReadonlyArray<KeyDraft>, hasAllHsms: boolean): ReadonlyArray<HsmKey> => {
+  const gathered = drafts
+    .map((key) => ({ ...key, ...keyVersions(key.changes, hasAllHsms) }))
+    // A backup also contains tombstones of keys that this cluster never held.
+    .filter(({ record, steps }) => record !== undefined || steps.length > 0)
   const originals = new Map(gathered.filter(({ steps }) => steps.some(isMade)).map((key) => [identityOf(key), key]))
   const relatives = groupBy(gathered, identityOf)
   return gathered.map((key) => {
-    const { clusterId, handle, record, holders, deleted, steps } = key
+    const { clusterId, handle, record, versions, holders, arrivals, steps } = key
     const identity = identityOf(key)
     const original = originals.get(identity)
-    const hasReturned = hasAllHsms && holders.length > 0 && key.hasTombstone !== true
-    const isDeleted = !hasReturned && deleted !== undefined && deleted.generation >= (record?.generation ?? 0)
+    // A session key leaves no tombstone.
+    const deletedAtMicros =
+      record === undefined ? steps.find(({ event }) => event._tag === 'Deleted')?.atMicros : key.deletedAtMicros
     const isErasure = (step: HsmKeyStep): boolean =>
       hasAllHsms &&
-      !(isDeleted && deleted.atMicros <= step.atMicros) &&
+      step.atMicros < (deletedAtMicros ?? Infinity) &&
       !(relatives.get(identity) ?? []).some(({ stays }) => isHeldElsewhere(stays, step))
     return {
       clusterId,
       handle,
       identity,
       record,
+      versions,
       otherHalf: original?.otherHalf,
       made: original?.steps.find(isMade),
       holders: holders.sort(),
-      deletedAtMicros: isDeleted ? deleted.atMicros : undefined,
+      deletedAtMicros,
       steps: steps
         .filter((step) => step.event._tag !== 'Zeroized' || isErasure(step))
+        .map((step) => (arrivals.has(step) ? { ...step, event: { ...step.event, ...arrivals.get(step) } } : step))
         .sort((a, b) => a.atMicros - b.atMicros),
     }
   })
@@ -149,10 +148,14 @@ export const hsmKeysIn = async (
   const keyAt = (clusterId: string, handle: number): KeyDraft => {
     const known = byCluster.get(clusterId)?.get(handle)
     if (known !== undefined) return known
-    const key: KeyDraft = { clusterId, handle, steps: [], holders: [], stays: [] }
+    const key: KeyDraft = { clusterId, handle, steps: [], holders: [], stays: [], changes: [], entries: new Map() }
     byCluster.set(clusterId, (byCluster.get(clusterId) ?? new Map<number, KeyDraft>()).set(handle, key))
     keys.push(key)
     return key
+  }
+  const dropEntries = (clusterId: string, hsmId: string, atMicros: number): void => {
+    for (const key of byCluster.get(clusterId)?.values() ?? [])
+      if (key.changes.at(-1)?.hsmId === hsmId) noteChange(key, { atMicros, hsmId })
   }
   const departures = await departuresIn(logs)
   const broken: BrokenLog[] = []
@@ -169,28 +172,31 @@ export const hsmKeysIn = async (
       const { at, event: happened } = fact
       const atMicros = momentAtMachineTime(moves, at).regionMicros
       watch?.(hsmId, fact, { atMicros, reference, by, credentials })
-      const generation = happened.type === 'KeyDeleted' ? happened.tombstone.generation : 0
-      for (const sighting of sightings) {
-        const key = keyAt(clusterId, sighting.handle)
-        note(key, sighting, atMicros, generation)
-        const { event, record, isDeleted = false } = sighting
-        if (isDeleted && !hasLeft) key.hasTombstone = true
+      const tombstone = happened.type === 'KeyDeleted' ? happened.tombstone : undefined
+      if (happened.type === 'HsmZeroized') dropEntries(clusterId, hsmId, atMicros)
+      for (const { handle, event, record, otherHalf, isDeleted = false } of sightings) {
+        const key = keyAt(clusterId, handle)
+        if (otherHalf !== undefined) key.otherHalf = otherHalf
         if (record !== undefined || isDeleted || event?._tag === 'Zeroized')
           noteStay(key, hsmId, record !== undefined, atMicros)
-        if (event !== undefined && reference !== undefined)
-          key.steps.push({ atMicros, hsmId, reference, by, ...(credentials !== undefined && { credentials }), event })
+        const step =
+          event === undefined || reference === undefined
+            ? undefined
+            : { atMicros, hsmId, reference, by, ...(credentials !== undefined && { credentials }), event }
+        if (step !== undefined) key.steps.push(step)
+        const entry = record ?? tombstone
+        if (entry !== undefined) noteChange(key, { atMicros, hsmId, entry, step })
       }
     })
     clusterOf.set(hsmId, hsm.clusterId())
     if (problem !== false) broken.push({ log: hsmId, ...problem, ...(departure && { departure }) })
+    if (hasLeft) dropEntries(hsm.clusterId(), hsmId, departure.atMicros)
     for (const handle of hsm.held()) {
       const key = keyAt(hsm.clusterId(), handle)
       if (hasLeft) noteStay(key, hsmId, false, departure.atMicros)
       else key.holders.push(hsmId)
     }
   }
-  // A backup also contains tombstones of keys that this cluster never held.
-  const known = keys.filter(({ record, steps }) => record !== undefined || steps.length > 0)
   const hasAllHsms = !broken.some(isCurrent) && logs.sources.every(({ log }) => !AvailabilityZoneCodec.is(log))
-  return { keys: finished(known, hasAllHsms), clusterOf, backedUp, broken }
+  return { keys: finished(keys, hasAllHsms), clusterOf, backedUp, broken }
 }

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { controllerFold } from '@hsmlab/controller'
-import { allClusters, cidrOf, type ControlPlane, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
+import { LANE_SIZE } from '@hsmlab/domain'
+import { allClusters, cidrOf, type ControlPlane, hsmsOf, servingHsmIds, stateOf } from '@hsmlab/domain/cluster'
 import { type HsmState, isLocked } from '@hsmlab/domain/hsm'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import type { FoldEnd, StateFold } from '@hsmlab/event-store'
@@ -11,9 +12,6 @@ import { type BrokenLog, withDepartures, withWitnesses } from './departures.ts'
 import { foldLog, hsmFold } from './fold.ts'
 import { hasRegionTime, momentOf, type HistoryPoint } from './history-point.ts'
 import type { Moment } from './moment.ts'
-
-/** The bits of a key handle above this unit identify the HSM that created the key (its `lane`). */
-const LANE_UNIT = 2 ** 24
 
 const byText = (a: string, b: string): number => (a < b ? -1 : 1)
 
@@ -36,7 +34,7 @@ const keysOf = ({ identity, keys }: HsmState) =>
       /** The key may leave the HSMs, wrapped in another one. */
       isExtractable: mutable.CKA_EXTRACTABLE,
       /** Whether this HSM created the key. The other HSMs hold replicas. */
-      isMadeHere: Math.floor(handle / LANE_UNIT) === identity?.lane,
+      isMadeHere: Math.floor(handle / LANE_SIZE) === identity?.lane,
     }))
 
 /** An HSM after `records` records of its log, without its sealed bytes. */
@@ -55,7 +53,7 @@ export type ReplayedHsm = ReturnType<typeof replayedHsm>
 const replayedClusters = (plane: ControlPlane) =>
   allClusters(plane).map((cluster) => ({
     clusterId: cluster.clusterId,
-    state: stateOf(cluster, false),
+    state: stateOf(cluster),
     hsmType: cluster.hsmType,
     mode: cluster.mode,
     subnets: cluster.subnets.map((subnet) => ({
@@ -69,6 +67,7 @@ const replayedClusters = (plane: ControlPlane) =>
       availabilityZone: place.availabilityZone,
       eniIp: place.eniIp,
     })),
+    servingHsmIds: servingHsmIds(cluster),
     backups: cluster.backups.map(({ backupId, state, takenAt, hsmType }) => ({
       backupId,
       state,

@@ -85,8 +85,8 @@ check(['hsm-key'], [], {
     'low once-extractable-key',
   ],
   'a change that one HSM missed': [
-    [KEY, replicate(1, 'key'), change(1, 'key', OPEN, 2), use(1)],
-    'high extractable-key',
+    [generate(1, 'key', OPEN), replicate(1, 'key', OPEN), change(1, 'key', {}, 2), use(1)],
+    'low once-extractable-key',
   ],
   'a key that is not sensitive': [[READABLE, use(1)], 'high readable-key'],
   'a read in the clear': [[READABLE, request(1, 'read in the clear')], 'high readable-key', 'high exported-key'],

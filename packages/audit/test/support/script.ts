@@ -1,7 +1,8 @@
 /** A script lists the events of all logs in their stored form. They happen one second apart, after the creation of a cluster. */
+import { createHash } from 'node:crypto'
 import { gzipSync } from 'node:zlib'
 import { eventFold } from '@hsmlab/aws-cloudtrail'
-import type { KeyHandle } from '@hsmlab/domain'
+import type { HsmId, KeyHandle } from '@hsmlab/domain'
 import { plainRecord } from '@hsmlab/domain/arbitrary'
 import { encodeHsmFact, type MutableAttributes } from '@hsmlab/domain/hsm'
 import { isoTime, utf8Bytes } from '@hsmlab/event-sourcing'
@@ -20,12 +21,15 @@ export const step = (log: string, type: string, data: object = {}, timesAt = (_a
 export const PLACE = { account: '000000000000', region: 'us-east-1' }
 export const control = (type: string, data: object = {}): Step =>
   step('controller', type, { clusterId: CLUSTER, ...data })
+/** Readers take records with the same MAC for equal. */
+const withMac = ({ record }: Readonly<{ record?: object }>) =>
+  record && { record: { ...record, mac: createHash('sha256').update(JSON.stringify(record)).digest('base64') } }
 export const hsm = (type: string, data: object, hsmId = FIRST): Step =>
-  step(hsmId, type, { session: 1, commandId: 'command', superseded: [], source: 'client', ...data })
+  step(hsmId, type, { session: 1, commandId: 'command', superseded: [], source: 'client', ...data, ...withMac(data) })
 export const onBoth = (type: string, data: object): Script => [hsm(type, data), hsm(type, data, SECOND)]
 export const user = (username: string, role = 'crypto-user') => ({ username, role, verifier: 'AAAA' })
 
-const stampOf = (version: number): string => `${String(version).padStart(17, '0')}-${FIRST}`
+export const stampOf = (version: number): string => `${String(version).padStart(17, '0')}-${FIRST}`
 
 /** An AES key that was never extractable, unless `mutable` says so. A greater `version` is a later change. */
 export const record = (handle: number, label: string, mutable: Partial<MutableAttributes> = {}, version = 1) => {
@@ -34,6 +38,7 @@ export const record = (handle: number, label: string, mutable: Partial<MutableAt
     ...plain,
     fixed: { ...plain.fixed, CKA_NEVER_EXTRACTABLE: mutable.CKA_EXTRACTABLE !== true },
     mutable: { ...plain.mutable, CKA_EXTRACTABLE: false, ...mutable },
+    stamps: Object.fromEntries(version === 1 ? [] : Object.keys(plain.mutable).map((name) => [name, stampOf(version)])),
     seen: { [FIRST]: stampOf(version) },
   }
 }
@@ -45,15 +50,50 @@ export const share = (handle: number, label: string, shared: boolean, version: n
     what: 'share',
     record: { ...record(handle, label), shares: { bob: { shared, stamp: stampOf(version) } } },
   })
-export const replicate = (handle: number, label: string): Step =>
-  hsm('KeyInserted', { record: record(handle, label) }, SECOND)
+export const replicate = (...key: Parameters<typeof record>): Step =>
+  hsm('KeyInserted', { record: record(...key) }, SECOND)
 export const destroy = (handle: number, hsmId = FIRST): Step =>
   hsm(
     'KeyDeleted',
-    { tombstone: { handle, generation: 1, mac: 'AAAA', maskingKeyId: '0'.repeat(16), stamp: stampOf(9) } },
+    { tombstone: { handle, generation: 1, mac: 'DEAD', maskingKeyId: '0'.repeat(16), stamp: stampOf(9) } },
     hsmId,
   )
 export const wrap = (handle: number, through: number): Step => hsm('KeyWrapped', { handle, through, aesWrap: true })
+
+export const NEW = 'hsm-ccccccccccc' as HsmId
+
+/** A new HSM gets user1, these accounts and these keys from a backup. */
+export const restore = (accounts: ReadonlyArray<object>, keys: ReadonlyArray<object> = []): Script => [
+  control('HsmCreationStarted', {
+    hsmId: NEW,
+    lane: 3,
+    origin: 'first',
+    availabilityZone: 'us-east-1a',
+    subnetId: 'subnet-00000000000000000',
+    eniId: 'eni-00000000000000003',
+    eniIp: '10.0.0.11',
+  }),
+  hsm('HsmProvisioned', provisioned(NEW, 3), NEW),
+  hsm(
+    'BackupRestoreStarted',
+    {
+      backupId: 'backup',
+      maskingKeyId: '0'.repeat(16),
+      sealedMaskingKey: 'AAAA',
+      sealedClusterKey: 'AAAA',
+      clusterCertificate: 'PEM',
+      trustAnchor: 'PEM',
+      staticSignature: 'AAAA',
+    },
+    NEW,
+  ),
+  ...[...accounts, user('user1'), user('app_user', 'appliance-user')].map((each) =>
+    hsm('UserRestored', { failures: 0, ...each, verifier: 'BBBB' }, NEW),
+  ),
+  ...keys.map((key) => hsm('KeyInserted', { source: 'backup', record: key }, NEW)),
+  hsm('BackupRestoreFinished', { backupId: 'backup' }, NEW),
+  control('HsmCreated', { hsmId: NEW }),
+]
 
 const counted = (type: string, data: object): Step =>
   step('key-uses', type, { clusterId: CLUSTER, user: 'user1', program: 'app', count: 1, ...data }, (at) => ({

@@ -1,4 +1,4 @@
-import type { KeptMoment } from '@hsmlab/audit/replay'
+import { hasContents, type KeptMoment } from '@hsmlab/audit/replay'
 import { type ClusterView, clusterViews } from './user-views.ts'
 
 /** An HSM at a moment, with the number of its log records, keys and users. */
@@ -25,11 +25,23 @@ const hsmOf = ({ hsmId, records, state }: KeptMoment['hsms'][number]): HsmView =
 })
 
 /** Removes the HSMs that had already left their cluster. Their logs stay readable for a while. */
-export const withMembers = (moment: KeptMoment): KeptMoment => {
+const withMembers = (moment: KeptMoment): KeptMoment => {
   const members = new Set(moment.region.clusters.flatMap(({ hsms }) => hsms.map(({ hsmId }) => hsmId)))
   return { ...moment, hsms: moment.hsms.filter(({ hsmId }) => members.has(hsmId)) }
 }
 
+/** Keeps the HSMs from which clients get users and keys. */
+export const withServingHsms = (moment: KeptMoment): KeptMoment => {
+  const serving = new Set(moment.region.clusters.flatMap(({ servingHsmIds }) => servingHsmIds))
+  return { ...moment, hsms: moment.hsms.filter(({ hsmId, state }) => serving.has(hsmId) && hasContents(state)) }
+}
+
 /** Returns `undefined` if the records of that time are not loaded yet. */
-export const historyViewOf = ({ region, hsms, isRead }: KeptMoment): HistoryView | undefined =>
-  isRead ? { ...region, hsms: hsms.map(hsmOf), inClusters: clusterViews(hsms) } : undefined
+export const historyViewOf = (moment: KeptMoment): HistoryView | undefined =>
+  moment.isRead
+    ? {
+        ...moment.region,
+        hsms: withMembers(moment).hsms.map(hsmOf),
+        inClusters: clusterViews(withServingHsms(moment).hsms),
+      }
+    : undefined

@@ -1,11 +1,11 @@
-import { handleText } from '@hsmlab/domain'
+import { handleText, LANE_SIZE } from '@hsmlab/domain'
 import type { HsmFact, KeyRecord } from '@hsmlab/domain/hsm'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
-import { hsmAlgorithm, type KeptMoment } from '@hsmlab/audit/replay'
+import { hsmAlgorithm, type KeptMoment, mergedKeys } from '@hsmlab/audit/replay'
 import { CLASSES } from '../key-classes.ts'
 import { type ListQuery, listPages, type Page } from './page.ts'
 
-/** A key as the HSMs hold it at the selected time. No HSM holds a deleted key. */
+/** A key as the HSMs hold it at the selected time. The `hsmIds` of a deleted key have missed the deletion. */
 export type KeyRow = Readonly<{
   /** The reference of the key, as the command line writes it. With several clusters it is `CLUSTER/REFERENCE`. */
   id: string
@@ -37,12 +37,11 @@ type Entry = Readonly<{
   named: KeyDescription
   hsmIds: ReadonlyArray<string>
   madeMicros: number
+  isDeleted: boolean
   isPartly: boolean
 }>
 
 const UNKNOWN: KeyDescription = { label: '', owner: '', type: '', class: '', text: '' }
-/** The bits of a handle above this unit identify the HSM that created the key (its `lane`). The lower bits count that HSM's keys. */
-const LANE_UNIT = 2 ** 24
 
 const nameKey = ({ handle, owner, fixed, mutable }: KeyRecord): KeyDescription => {
   const label = utf8Text(fromBase64(mutable.CKA_LABEL)) ?? ''
@@ -72,18 +71,18 @@ const recordsIn = ({ event }: HsmFact): ReadonlyArray<KeyRecord> => {
 const rowOf = ({ named: { text: _text, ...names }, madeMicros: _made, ...entry }: Entry): KeyRow => ({
   ...entry,
   ...names,
-  isDeleted: entry.hsmIds.length === 0,
 })
 
 type KeyHolders = { record?: KeyRecord; readonly hsmIds: string[] }
 
 /** The current and deleted keys of the HSMs of one cluster, by handle. */
 const keysOn = (hsms: KeptMoment['hsms']): ReadonlyMap<number, KeyHolders> => {
-  const found = new Map<number, KeyHolders>()
+  const found = new Map<number, KeyHolders>(
+    mergedKeys(hsms.map(({ state }) => state)).map((record) => [record.handle, { record, hsmIds: [] }]),
+  )
   for (const { hsmId, state } of hsms) {
-    for (const [handle, record] of state.keys) {
+    for (const handle of state.keys.keys()) {
       const key = found.get(handle) ?? { hsmIds: [] }
-      key.record ??= record
       key.hsmIds.push(hsmId)
       found.set(handle, key)
     }
@@ -110,7 +109,7 @@ export const keyList = (): KeyList => {
     textOf: ({ named: { text }, handle, alias }) =>
       alias === undefined ? text || handleText(handle) : `${text} ${alias.toLowerCase()}`,
     idOf: ({ id }) => id,
-    isOf: { all: () => true, partly: ({ isPartly }) => isPartly, deleted: ({ hsmIds }) => hsmIds.length === 0 },
+    isOf: { all: () => true, partly: ({ isPartly }) => isPartly, deleted: ({ isDeleted }) => isDeleted },
     rowOf,
   })
 
@@ -139,11 +138,12 @@ export const keyList = (): KeyList => {
             named: names,
             hsmIds,
             madeMicros: birth?.atMicros ?? 0,
+            isDeleted: record === undefined,
             isPartly: hsmIds.length > 0 && hsmIds.length < members.length,
           }
         })
       })
-    return entries.sort((a, b) => b.madeMicros - a.madeMicros || (b.handle % LANE_UNIT) - (a.handle % LANE_UNIT))
+    return entries.sort((a, b) => b.madeMicros - a.madeMicros || (b.handle % LANE_SIZE) - (a.handle % LANE_SIZE))
   }
 
   return {

@@ -13,7 +13,7 @@ import { hsmClustersIn } from './hsm-clusters.ts'
 import { keyList } from './key-list.ts'
 import { marksBetween } from './marks.ts'
 import type { Answers, WorkerRequest, Begin, Question } from './questions.ts'
-import { historyViewOf, withMembers } from './history-view.ts'
+import { historyViewOf, withServingHsms } from './history-view.ts'
 import { allActionsOf, keyHistoryOf } from './without-server.ts'
 
 /** This worker caches and replays the logs, so that the page stays responsive. */
@@ -133,10 +133,10 @@ const answererFor = (call: Call): Answerer => {
       case 'update':
         return update()
       case 'history':
-        return kept.at(question.atMicros, (moment) => historyViewOf(withMembers(moment)))
+        return kept.at(question.atMicros, historyViewOf)
       case 'keys':
         return kept.at(question.atMicros, (moment) =>
-          moment.isRead ? keys.page(withMembers(moment), `${version} ${question.atMicros}`, question) : undefined,
+          moment.isRead ? keys.page(withServingHsms(moment), `${version} ${question.atMicros}`, question) : undefined,
         )
       case 'keyLife':
         return kept.keyLife(question.handle as KeyHandle)

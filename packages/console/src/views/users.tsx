@@ -88,6 +88,7 @@ const Pane = ({ row, ask }: Readonly<{ row: Row; ask: Ask }>): JSX.Element => {
         <ClusterLine clusterId={row.clusterId} />
       </div>
       <p>Role: {role}</p>
+      {row.isDeleted && <p class="bad">This user is deleted, but some HSMs have missed the deletion.</p>}
       {isInconsistent(row) && (
         <p class="bad">
           {`inconsistent: the HSMs differ in ${differences(row).join(', ')}. Users are not synchronized: repeat the command that changed this one.`}
@@ -130,7 +131,7 @@ export const Users = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.El
         <>
           <td class="wide">
             <button type="button" class="plain cut" onClick={choose}>
-              {row.username}
+              {row.isDeleted ? <s>{row.username}</s> : row.username}
             </button>
             <NarrowCluster clusterId={row.clusterId} />
           </td>

@@ -31,7 +31,10 @@ const differenceLines = (each: HsmDifference): ReadonlyArray<string> => {
     case 'missing':
       return [`  ${hsmId} lacks ${subject}`]
     case 'undeleted':
-      return [`  ${hsmId} still has the deleted ${subject}`, ...indented('      ', keyDetails(each))]
+      return [
+        `  ${hsmId} still has the deleted ${subject}`,
+        ...indented('      ', kind === 'key' ? keyDetails(each) : []),
+      ]
     case 'different': {
       const values = Object.entries(fields).map(([name, value]) => `${name}: ${valueText(value)}`)
       return [`  ${hsmId} differs in ${subject}`, ...indented('      ', [values.join(', ')])]
@@ -49,11 +52,11 @@ const agreementText = ({ clusterId, hsmIds, differences }: ClusterContents): str
 
 const contentsSections = (contents: ClusterContents): ReadonlyArray<string> => {
   const { clusterId, users, keys } = contents
-  const userRows = users.map(({ id, fields: { role, ...fields } }) => [
+  const userRows = users.map(({ id, fields: { role, 'cluster-coverage': coverage, ...fields } }) => [
     'user',
     id,
     valueText(role),
-    fieldLines(fields).join(', '),
+    fieldLines(coverage === 'full' ? fields : { 'cluster-coverage': coverage, ...fields }).join(', '),
   ])
   const keyLines = keys.flatMap((key) => [`  ${titleOf(key)}`, ...indented('      ', keyDetails(key))])
   return [
