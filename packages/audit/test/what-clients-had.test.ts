@@ -168,3 +168,8 @@ test("a user's history has a restore only if it undid a change of the account", 
   )
   t.is(await lastLine([], []), 'restored a backup: backup, which lacks the user bob')
 })
+
+test('a deletion that is repeated after a recovery is another action', async (t) => {
+  const script = [...CREATION, ...DELETION, ...restore([ADMIN, bob(1)]), hsm('LoginSucceeded', user('user1'), NEW)]
+  t.is((await linesOfBob([...script, hsm('UserDeleted', bob(3), NEW)])).at(-1), 'deleted a user: bob, crypto-user')
+})

@@ -91,6 +91,8 @@ export const hsmUserActions = (): HsmUserActions => {
       const by = own === undefined ? (named ?? loggedIn) : ''
       const credentials = own === undefined ? '' : (named ?? own)
       const clusterId = clusters.get(hsmId) ?? ''
+      // Two equal commands can reach different HSMs, as before and after a recovery.
+      const changedAt = 'changedAt' in event ? event.changedAt : 0
       if (addsCryptoUser(event)) creations.add(reference)
       records.push({
         action: {
@@ -107,7 +109,7 @@ export const hsmUserActions = (): HsmUserActions => {
           ...people,
           count: 1,
         },
-        identity: JSON.stringify([clusterId, change?.stamp ?? [by, credentials, key, what, detail]]),
+        identity: JSON.stringify([clusterId, change?.stamp ?? [by, credentials, key, what, detail, changedAt]]),
         isStamped: change?.stamp !== undefined,
       })
     },

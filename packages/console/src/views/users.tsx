@@ -55,7 +55,7 @@ const flag = (value: boolean | 'inconsistent'): string => (value === true ? 'yes
 
 const EVENTS_MAX = 100
 
-const Life = ({ row: { username, clusterId }, ask }: Readonly<{ row: Row; ask: Ask }>): JSX.Element => {
+const Life = ({ row: { username, clusterId, isDeleted }, ask }: Readonly<{ row: Row; ask: Ask }>): JSX.Element => {
   const atMicros = moment.value ?? Infinity
   const { answer } = useAnswer(
     `${clusterId} ${username} ${atMicros}`,
@@ -73,6 +73,9 @@ const Life = ({ row: { username, clusterId }, ask }: Readonly<{ row: Row; ask: A
               <small class="f m">{regionDateAndClock(atMicros)}</small>
             </li>
           ))}
+          {!isDeleted && events.find(({ what }) => what._tag !== 'LoginRefused')?.what._tag === 'UserDeleted' && (
+            <li>The user has since returned, for example from a backup. See: hsmlab audit user {username}</li>
+          )}
         </ol>
       )}
     </Loaded>

@@ -1,7 +1,7 @@
 import { fc, testProp } from '@fast-check/ava'
 import { canonicalJson } from '@hsmlab/event-sourcing'
 import { certificatesOfOneHandle } from '../arbitrary/entries.ts'
-import { isKey, isTombstone, type KeyEntry, macHolds, mergeEntry } from '../../src/hsm/index.ts'
+import { convergedKey, isKey, isTombstone, type KeyEntry, macHolds, mergeEntry } from '../../src/hsm/index.ts'
 import { entriesOfOneHandle, sampleLineage } from '../arbitrary/index.ts'
 
 /** Replicas of one key or of one certificate. */
@@ -45,6 +45,11 @@ testProp(
     t.is(canonicalJson(joinAll(entries) ?? null), canonicalJson(joinAll(shuffled) ?? null))
   },
 )
+
+testProp('a reader without the masking key gets the same key as the HSMs', [entriesOfOneHandle(4)], (t, entries) => {
+  const joined = joinAll(entries)
+  t.deepEqual({ ...convergedKey(entries), mac: '' }, { ...(joined && isKey(joined) && joined), mac: '' })
+})
 
 testProp('a merged entry has a valid MAC', [copiesOfOne(3)], (t, entries) => {
   const joined = joinAll(entries)
