@@ -6,6 +6,7 @@ import { hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
 import { startInstance, up } from '../support/instance.ts'
 import { followText } from '../support/page.ts'
 import { read } from '../support/repository.ts'
+import { compareWithClients } from './client-ledger.ts'
 import { compareWithLedger, eventsOf, startFollower } from './event-ledger.ts'
 
 test.serial('events, --follow and replay --at agree with a ledger through faults, and print no secret', async (t) => {
@@ -14,6 +15,10 @@ test.serial('events, --follow and replay --at agree with a ledger through faults
     'clock-skew ZONE --millis -3600000',
     'restart-hsm HSM',
   ])
+})
+
+test.serial('replay and the audit agree with real clients through an outage, a partition and a recovery', async (t) => {
+  await compareWithClients(t, await startInstance(t, { args: ['--no-key-availability-check'] }), 1)
 })
 
 test.serial('a follower continues through resets and a kill of the instance, and ends at Ctrl-C', async (t) => {

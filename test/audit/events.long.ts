@@ -1,6 +1,7 @@
 import test from 'ava'
 import { startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
+import { compareWithClients } from './client-ledger.ts'
 import { compareWithLedger } from './event-ledger.ts'
 
 const FAULTS = [
@@ -34,4 +35,16 @@ test.serial('events agree with a ledger over NATS, and a follower names the unre
   if (notes === undefined) return
   for (const log of ['controller', 'kms', 'us-east-1']) t.regex(notes, new RegExp(`Unreachable logs.*: ${log}`))
   t.notRegex(notes, /was reset|no longer exist/)
+})
+
+test.serial('replay and the audit agree with real clients through repeated incidents, in one process', async (t) => {
+  await compareWithClients(t, await startInstance(t, { permanent: true, args: ['--no-key-availability-check'] }), 3)
+})
+
+test.serial('replay and the audit agree with real clients over NATS', async (t) => {
+  const binary = requireTool(t, 'nats-server')
+  if (binary === undefined) return
+  process.env['HSMLAB_NATS_SERVER'] = binary
+  const args = ['--no-key-availability-check', '--nats', 'local']
+  await compareWithClients(t, await startInstance(t, { permanent: true, args }), 1)
 })
