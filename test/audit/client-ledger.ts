@@ -273,7 +273,8 @@ export const compareWithClients = async (t: ExecutionContext, instance: Instance
       USER1,
       `key generate-symmetric aes --label ${label} --key-length-bytes 32 --share-crypto-users ${name}`,
     )
-    const { keys } = await settle(run, `before the ${incident.name}`)
+    await agreement(instance, 3)
+    const { keys } = await observe(run, `with the new ${label}`)
     await incident(run, { id: keys.find((key) => key.label === label)?.id ?? '', name, other, absent })
   }
   for (const [i, observation] of run.ledger.entries()) {

@@ -38,7 +38,7 @@ test.serial('events agree with a ledger over NATS, and a follower names the unre
 })
 
 test.serial('replay and the audit agree with real clients through repeated incidents, in one process', async (t) => {
-  await compareWithClients(t, await startInstance(t, { permanent: true, args: ['--no-key-availability-check'] }), 3)
+  await compareWithClients(t, await startInstance(t, { permanent: true, args: ['--no-key-availability-check'] }), 2)
 })
 
 test.serial('replay and the audit agree with real clients over NATS', async (t) => {

@@ -19,7 +19,7 @@ const GUEST = 'arn:aws:iam::444455556666:root'
 const DAY_MILLIS = 86_400_000
 
 /** `from` and `to` enclose the action, in milliseconds on the moved clock. */
-type Done = Readonly<{ by: string; key: string; what: string; from: number; to: number }>
+type Done = Readonly<{ by: string; key: string; what: string; from: number; to: number; target?: string }>
 type Key = { label: string; owner: string; isSigner: boolean; shared: Set<string> }
 
 const as = (name: string): CliLogin => ({ role: 'crypto-user', pin: `${name}:password1` })
@@ -73,6 +73,7 @@ const doRandomThings = async (t: ExecutionContext, instance: Instance): Promise<
       `${verb}d`,
       `key ${verb} --filter attr.label=${key.label} --username ${other} --role crypto-user`,
     )
+    done.push(...done.splice(-1).map((each) => ({ ...each, target: other })))
     key.shared[verb === 'share' ? 'add' : 'delete'](other)
     // Attempts by one user within two seconds would be one count.
     const isFirst = !done.some((each) => each.what === 'refused find' && each.by === other && each.key === key.label)
@@ -203,7 +204,7 @@ test('every audit view agrees with what was done: who, what, order and time', as
       t,
       `audit user ${by}`,
       named(lines),
-      done.filter((each) => each.by === by),
+      done.filter((each) => each.by === by || each.target === by),
     )
   }
 

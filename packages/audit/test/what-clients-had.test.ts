@@ -160,6 +160,7 @@ test("a user's history has a restore only if it undid a change of the account", 
   const lastLine = async (changes: Script, accounts = [bob(1)]) =>
     (await linesOfBob([...CREATION, ...changes, ...TAMPERING, ...restore([ADMIN, ...accounts])])).at(-1)
   t.is(await lastLine([]), 'created a user: bob, crypto-user')
+  t.is(await lastLine([], [bob(2)]), 'created a user: bob, crypto-user')
   t.is(await lastLine(DELETION), 'restored a user: bob, from backup')
   t.is(await lastLine(DELETION, []), 'deleted a user: bob, crypto-user')
   t.is(

@@ -26,7 +26,9 @@ const undoneBy = (
 ): ReadonlyArray<Action> =>
   [...known].flatMap(([username, before]) => {
     const restored = accounts.get(username) ?? 'deleted'
-    if (restored === before) return []
+    // A newer account in the backup means that the record of its change cannot be read.
+    const isNewer = restored !== 'deleted' && before !== 'deleted' && restored > before
+    if (restored === before || isNewer) return []
     const password = before === 'deleted' ? '' : ', with the password in that backup'
     const description =
       restored === 'deleted'

@@ -74,7 +74,7 @@ const Life = ({ row: { username, clusterId, isDeleted }, ask }: Readonly<{ row: 
             </li>
           ))}
           {!isDeleted && events.find(({ what }) => what._tag !== 'LoginRefused')?.what._tag === 'UserDeleted' && (
-            <li>The user has since returned, for example from a backup. See: hsmlab audit user {username}</li>
+            <li>The user has since returned, for example from a backup. The audit has the details.</li>
           )}
         </ol>
       )}
