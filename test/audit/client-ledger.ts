@@ -198,7 +198,7 @@ const keyChanges = ({ id, name, other }: Cast): ReadonlyArray<string> =>
     `set-attribute --name label --value renamed-${id}`,
   ])
 
-const outage = async (run: Run, cast: Cast) => {
+export const outage = async (run: Run, cast: Cast) => {
   await chaos(run, `kill-az ${shuffled(await hsmsOf(run.instance))[0]?.availabilityZone}`)
   await untilState(run, 'DEGRADED')
   for (const line of keyChanges(cast).slice(0, 2)) await changeKey(run, cast.id, line)
@@ -210,7 +210,7 @@ const outage = async (run: Run, cast: Cast) => {
 }
 
 /** The client changes the key on two HSMs, and then on the third one, which has missed those changes. */
-const partition = async (run: Run, cast: Cast) => {
+export const partition = async (run: Run, cast: Cast) => {
   const [one, ...others] = shuffled(await hsmsOf(run.instance))
   const [minority, majority] = [one?.availabilityZone, others.map((hsm) => hsm.availabilityZone).join()]
   const lines = keyChanges(cast)
@@ -230,7 +230,7 @@ const partition = async (run: Run, cast: Cast) => {
   await comparePast(run, { ...healed, time, title: 'on both sides of a partition' })
 }
 
-const recovery = async (run: Run, cast: Cast) => {
+export const recovery = async (run: Run, cast: Cast) => {
   const { t, instance, aws } = run
   const backups = async () => (await aws.describeBackups({ Filters: { states: ['READY'] } })).Backups?.length ?? 0
   const [before, backedUp] = [await backups(), run.ledger.at(-1)]
@@ -257,13 +257,17 @@ const recovery = async (run: Run, cast: Cast) => {
   t.deepEqual([keys, logins], [backedUp?.keys, backedUp?.logins])
 }
 
-/** Runs each incident `rounds` times, in a random order. The instance needs `--no-key-availability-check`. */
-export const compareWithClients = async (t: ExecutionContext, instance: Instance, rounds: number) => {
+/** Runs the incidents in a random order. The instance needs `--no-key-availability-check`. */
+export const compareWithClients = async (
+  t: ExecutionContext,
+  instance: Instance,
+  incidents: ReadonlyArray<typeof outage>,
+) => {
   const run: Run = { t, instance, aws: new CloudHSMV2(sdkOptions(instance)), ledger: [], ids: new Set() }
   t.teardown(() => run.aws.destroy())
   for (const name of USERS) await createUser(run, name)
   await observe(run, 'at the start')
-  for (const incident of shuffled(Array.from({ length: rounds }, () => [outage, partition, recovery]).flat())) {
+  for (const incident of shuffled(incidents)) {
     const [name = '', other = '', absent = ''] = shuffled(USERS)
     const [label, logins] = [`key-${run.ledger.length}`, run.ledger.at(-1)?.logins ?? {}]
     for (const each of [name, other]) if (!(each in logins)) await createUser(run, each)

@@ -6,7 +6,7 @@ import { hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
 import { startInstance, up } from '../support/instance.ts'
 import { followText } from '../support/page.ts'
 import { read } from '../support/repository.ts'
-import { compareWithClients } from './client-ledger.ts'
+import { compareWithClients, outage, recovery } from './client-ledger.ts'
 import { compareWithLedger, eventsOf, startFollower } from './event-ledger.ts'
 
 test.serial('events, --follow and replay --at agree with a ledger through faults, and print no secret', async (t) => {
@@ -17,8 +17,8 @@ test.serial('events, --follow and replay --at agree with a ledger through faults
   ])
 })
 
-test.serial('replay and the audit agree with real clients through an outage, a partition and a recovery', async (t) => {
-  await compareWithClients(t, await startInstance(t, { args: ['--no-key-availability-check'] }), 1)
+test.serial('replay and the audit agree with real clients through an outage and a recovery', async (t) => {
+  await compareWithClients(t, await startInstance(t, { args: ['--no-key-availability-check'] }), [outage, recovery])
 })
 
 test.serial('a follower continues through resets and a kill of the instance, and ends at Ctrl-C', async (t) => {

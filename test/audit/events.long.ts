@@ -1,8 +1,10 @@
 import test from 'ava'
 import { startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
-import { compareWithClients } from './client-ledger.ts'
+import { compareWithClients, outage, partition, recovery } from './client-ledger.ts'
 import { compareWithLedger } from './event-ledger.ts'
+
+const INCIDENTS = [outage, partition, recovery]
 
 const FAULTS = [
   'kill-az ZONE',
@@ -38,7 +40,10 @@ test.serial('events agree with a ledger over NATS, and a follower names the unre
 })
 
 test.serial('replay and the audit agree with real clients through repeated incidents, in one process', async (t) => {
-  await compareWithClients(t, await startInstance(t, { permanent: true, args: ['--no-key-availability-check'] }), 2)
+  await compareWithClients(t, await startInstance(t, { permanent: true, args: ['--no-key-availability-check'] }), [
+    ...INCIDENTS,
+    ...INCIDENTS,
+  ])
 })
 
 test.serial('replay and the audit agree with real clients over NATS', async (t) => {
@@ -46,5 +51,5 @@ test.serial('replay and the audit agree with real clients over NATS', async (t) 
   if (binary === undefined) return
   process.env['HSMLAB_NATS_SERVER'] = binary
   const args = ['--no-key-availability-check', '--nats', 'local']
-  await compareWithClients(t, await startInstance(t, { permanent: true, args }), 1)
+  await compareWithClients(t, await startInstance(t, { permanent: true, args }), INCIDENTS)
 })
