@@ -30,7 +30,7 @@ export const drawFrom = (seed: string): Draw => {
 
 type Database = ClassicLevel<Buffer, Buffer>
 
-const withDatabase = async <A>(location: string, use: (database: Database) => Promise<A>): Promise<A> => {
+export const withDatabase = async <A>(location: string, use: (database: Database) => Promise<A>): Promise<A> => {
   const database: Database = new ClassicLevel(location, { keyEncoding: 'buffer', valueEncoding: 'buffer' })
   await database.open({ createIfMissing: false, compression: false })
   try {
@@ -40,7 +40,7 @@ const withDatabase = async <A>(location: string, use: (database: Database) => Pr
   }
 }
 
-const rangeOf = (prefix: string) => ({ gte: Buffer.from(prefix), lt: Buffer.of(prefix.charCodeAt(0) + 1) })
+export const rangeOf = (prefix: string) => ({ gte: Buffer.from(prefix), lt: Buffer.of(prefix.charCodeAt(0) + 1) })
 
 /** The records (`e`) or snapshots (`s`) of the undamaged log in `folder`. LevelDB reads them from a copy. */
 export const valuesOf = async (folder: string, prefix: 'e' | 's' = 'e'): Promise<ReadonlyArray<Buffer>> => {
