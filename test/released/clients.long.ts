@@ -119,7 +119,7 @@ const useInstalledClientOf = async (t: ExecutionContext, commit: string): Promis
   await works(remote, 1)
 }
 
-for (const [release, commit] of Object.entries({ '0.6.0': '807b934', '0.7.0': '4c16f10' })) {
+for (const [release, commit] of Object.entries({ '0.6.0': '807b934', '0.7.0': '4c16f10', '0.8.0': '53ccf22' })) {
   test(`the installed client of release ${release} signs and lists keys over the socket and over the network`, (t) =>
     useInstalledClientOf(t, commit))
 }

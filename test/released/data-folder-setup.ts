@@ -3,6 +3,8 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { CloudHSMV2Client, DescribeBackupsCommand } from '@aws-sdk/client-cloudhsm-v2'
 import type { ExecutionContext } from 'ava'
+import { connect } from '@hsmlab/testing/client'
+import { accusesNothing, WHOLE_READERS } from '../audit/evidence/readers.ts'
 import { actsIn, historyOf } from '../support/audit/key-history.ts'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
@@ -35,6 +37,7 @@ const LABELS = {
   '0.5.0': ['released-5-ec', 'released-5-ec', 'released-5-kek', 'released-5-read'],
   '0.6.0': ['released-6-ec', 'released-6-ec', 'released-6-read', 'released-6-shared'],
   '0.7.0': ['released-7-ec', 'released-7-ec'],
+  '0.8.0': ['released-8-aes', 'released-8-ec', 'released-8-ec'],
 }
 export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.1.0': ['admin', 'app_user', 'auditor2', 'user1'],
@@ -44,6 +47,7 @@ export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.5.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'user1'],
   '0.6.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'user1'],
   '0.7.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'released7', 'user1'],
+  '0.8.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'released7', 'user1'],
 }
 
 type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
@@ -113,6 +117,17 @@ export const pairsSign = async (
   }
 }
 
+/** Asserts that `hsmlab/client` decrypts the ciphertext in `<release>.json`, which the client of that release wrote. */
+const clientDecrypts = async (t: ExecutionContext, { ready }: Instance, release: string): Promise<void> => {
+  type Stored = Readonly<{ sealed: Readonly<Record<'key' | 'ciphertext' | 'plaintext', string>> }>
+  const { sealed } = JSON.parse(read(`test/released/${release}.json`)) as Stored
+  const hsm = await connect({ username: 'user1', password: 'password1', socket: ready.pkcs11Socket })
+  const [key] = await hsm.findKeys(sealed.key)
+  const plaintext = await hsm.decrypt(key!, 'AES-GCM', Buffer.from(sealed.ciphertext, 'base64'))
+  await hsm.close()
+  t.is(Buffer.from(plaintext).toString(), sealed.plaintext)
+}
+
 /** The releases stored another check value. */
 const pairsShowCheckValue = async (t: ExecutionContext, instance: Instance): Promise<void> => {
   const sha1 = createHash('sha1').update(Buffer.from(EC_PUBLIC_KEY, 'base64')).digest('hex')
@@ -164,6 +179,7 @@ const hasAllData = async (t: ExecutionContext, instance: Instance, release: stri
   if (programs !== undefined && release >= '0.4.0') await pairsSign(t, instance, programs, release)
   // 0.7.0 stored a cheaper hash for the published password.
   if (release >= '0.7.0') await programs?.succeeds('--login', '--pin', 'released7:password1', '--list-objects')
+  if (release >= '0.8.0') await clientDecrypts(t, instance, release)
   // 0.6.0 was killed once.
   const verdict = release < '0.6.0' ? 'complete and unaltered' : 'unaltered, with 1 gap'
   t.is(/^key-uses {2}\d+ records: (.*)$/m.exec((await instance.hsmlab('audit', 'verify')).text)?.[1], verdict)
@@ -187,6 +203,15 @@ export const opensWhole = async (t: ExecutionContext, release: string, args: Arg
   // 0.5.0 replaced three HSMs, whose logs remain.
   await replayGivesTheLiveState(t, home, release < '0.5.0' ? 3 : 6)
   await auditIsComplete(t, home)
+}
+
+/** Reads a folder or a saved state as the release left it, while an instance runs on it, and afterwards. */
+export const isNeverAccused = async (t: ExecutionContext, home: Home, state?: string): Promise<void> => {
+  await accusesNothing(t, home, WHOLE_READERS, '--data', state ?? home.data)
+  const instance = await upOnWarmHost(t, home, ...(state === undefined ? [] : ['--from', state]))
+  await accusesNothing(t, home, WHOLE_READERS)
+  await instance.stop()
+  await accusesNothing(t, home, WHOLE_READERS)
 }
 
 export const SAVED_STATES = Object.keys(USERS).filter((release) => release >= '0.3.0')

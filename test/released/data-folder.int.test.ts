@@ -8,6 +8,7 @@ import { systemPrograms } from '../support/pkcs11.ts'
 import { read, root } from '../support/repository.ts'
 import { hasTools } from '../support/tools.ts'
 import {
+  isNeverAccused,
   opensWhole,
   pairsSign,
   SAVED_STATES,
@@ -45,6 +46,11 @@ test.serial('a data folder of 0.6.0 in eu-west-1 starts there without --region, 
   if (programs !== undefined) await pairsSign(t, instance, programs, name)
   await succeeds(t, instance, 'replay', '--verify')
   await succeeds(t, instance, 'audit', 'verify')
+})
+
+// evidence.long.ts does this with every folder and saved state.
+test.serial('no reader reports damage in the newest data folder', async (t) => {
+  if (hasTools(t, 'tar')) await isNeverAccused(t, await unpacked(t, Object.keys(USERS).at(-1) ?? ''))
 })
 
 // data-folder.long.ts does this with every saved state.
