@@ -63,9 +63,10 @@ const isLocked = async (path: string): Promise<boolean> => {
 
 /**
  * Reads the files of `levelDisk(directory)`, and never changes, creates or locks one. The cells are those from the moment of `open`, so an
- * owner that starts later does not make the log look rolled back.
+ * owner that starts later does not make the log look rolled back. With `mayBeOpen`, it also reads a log whose owner is between two
+ * writes; a compaction can then look like damage.
  */
-export const readOnlyDisk = (directory: string, pace?: Pace): Disk => {
+export const readOnlyDisk = (directory: string, pace?: Pace, mayBeOpen = false): Disk => {
   const location = resolve(directory, 'log')
   const head = headFile(resolve(directory, 'head'))
   const look = async () => ({
@@ -81,7 +82,10 @@ export const readOnlyDisk = (directory: string, pace?: Pace): Disk => {
     if (!names.some((name) => name === 'CURRENT' || isTable(name) || isWriteAheadLog(name)))
       return E.left({ _tag: 'StoreMissing' })
     const reader = await TE.tryCatch(() => levelReader(location, names), readFailure)()
-    if (JSON.stringify(opened) !== JSON.stringify(await look()) || (await isLocked(join(location, 'LOCK'))))
+    if (
+      JSON.stringify(opened) !== JSON.stringify(await look()) ||
+      (!mayBeOpen && (await isLocked(join(location, 'LOCK'))))
+    )
       return E.left({ _tag: 'StoreLocked' })
     return E.isLeft(reader) ? reader : E.right(storeOf(reader.right, pace))
   }

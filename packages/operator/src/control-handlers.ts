@@ -80,7 +80,7 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
   return {
     ...pickApi(FORWARDED_REGION_METHODS, region),
     audit: audit.audit,
-    auditHeads: audit.auditHeads,
+    auditHeads: (params) => withTimeouts(deps).audit.auditHeads(params),
     auditRepairs: audit.auditRepairs,
     sinkPositions: () => withTimeouts(deps).audit.sinkPositions(),
     verifyBackups: controller.verifyBackups,

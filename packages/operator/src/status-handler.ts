@@ -49,6 +49,8 @@ export type StatusDeps = ServiceApis &
 
 /** Even a caller that waits gives the region only this many quarters of a second, because its container may be paused. */
 const REGION_STEPS = 4
+/** A working audit sink waits up to 5 seconds after a repair, and 5 more for silent HSMs. */
+const REFRESH_STEPS = 60
 
 /** `wait`: no diagnosis, and a service that restarts is awaited. `follow`: the caller polls, and accepts the latest diagnosis. */
 type StatusMode = 'wait' | 'diagnose' | 'follow'
@@ -58,13 +60,18 @@ const LATE = E.left({ code: LOCAL_ERROR.serviceAway, message: 'The service did n
 /** Adds a timeout to the calls that must not wait for a paused service. */
 export const withTimeouts = ({ clock, controller, audit, hsmNodes, proxies, region }: StatusDeps): ServiceApis => {
   const limited =
-    <Args extends ReadonlyArray<unknown>, A>(call: (...args: Args) => CallResult<A>) =>
+    <Args extends ReadonlyArray<unknown>, A>(call: (...args: Args) => CallResult<A>, steps = ANSWER_STEPS) =>
     async (...args: Args): CallResult<A> =>
-      (await inSteps(clock, ANSWER_STEPS, call(...args))) ?? LATE
+      (await inSteps(clock, steps, call(...args))) ?? LATE
   return {
     region,
     controller: { ...controller, clusters: limited(controller.clusters) },
-    audit: { ...audit, auditRepairs: limited(audit.auditRepairs), sinkPositions: limited(audit.sinkPositions) },
+    audit: {
+      ...audit,
+      auditRepairs: limited(audit.auditRepairs),
+      sinkPositions: limited(audit.sinkPositions),
+      auditHeads: limited(audit.auditHeads, REFRESH_STEPS),
+    },
     hsmNodes: hsmNodes.map((node) => ({
       ...node,
       describe: limited(node.describe),

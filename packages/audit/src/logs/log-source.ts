@@ -34,6 +34,12 @@ export type LogSource = Readonly<{
   live: (() => AsyncResult<LiveState>) | undefined
 }>
 
+/** The files of the stores that services have open. `unread` names those that are in memory, on another host, or being written. */
+export type OpenFiles = Readonly<{
+  damaged: ReadonlyArray<Problem & Readonly<{ log: string }>>
+  unread: ReadonlyArray<string>
+}>
+
 /** All logs of an instance, at one consistent cut. `readFromFolder` lists unreachable services whose logs are read from the data folder. */
 export type Logs = Readonly<{
   isRunning: boolean
@@ -43,6 +49,8 @@ export type Logs = Readonly<{
   unreadWitnesses?: ReadonlyArray<Problem & Readonly<{ log: LogName }>>
   /** Reads all backups. Missing if the caller has supplied the logs. */
   verifyBackups?: () => AsyncResult<BackupCheck>
+  /** Only for a running instance. */
+  inspectOpenFiles?: () => Promise<OpenFiles>
   hostLosses?: Either<Problem, ReadonlyArray<HostLoss>>
   /** Missing if no reset has discarded history. */
   resetRecord?: ResetRecord | undefined

@@ -10,8 +10,8 @@ export type RecordedHsm = Readonly<{
   identityKey?: string
   /** The length of its log at its last backup. */
   backedUpLength?: number
-  /** The HSM is degraded, because it could not use its storage. */
-  hasFailed?: boolean
+  /** Why the HSM is degraded. */
+  degradation?: string | undefined
 }>
 
 /** `isComplete` is false if the controller's log was not read to its end. */
@@ -27,9 +27,8 @@ const apply = (hsms: Map<string, RecordedHsm>, event: ControlEvent): void => {
   if (event.type === 'HsmReplacementStarted') change(event.replacementId, { zone: hsms.get(event.hsmId)?.zone })
   if (event.type === 'HsmProvisioned') change(event.hsmId, { identityKey: event.identityKey })
   if (event.type === 'BackupTaken') change(event.hsmId, { backedUpLength: event.position })
-  // The event has no code. Only the reasons from `describeHsmFailure` name the HSM; silence and zeroization do not.
-  if (event.type === 'HsmDegraded') change(event.hsmId, { hasFailed: event.reason.includes(event.hsmId) })
-  if (event.type === 'HsmRecovered') change(event.hsmId, { hasFailed: false })
+  if (event.type === 'HsmDegraded') change(event.hsmId, { degradation: event.reason })
+  if (event.type === 'HsmRecovered') change(event.hsmId, { degradation: undefined })
 }
 
 /** Every HSM whose creation the controller has ever started. `length`: see `LogSource`. */

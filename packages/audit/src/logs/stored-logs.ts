@@ -15,8 +15,11 @@ import type { Logs, LogSource } from './log-source.ts'
 import { absentLog, keptElsewhere, servicesElsewhere } from './out-of-reach.ts'
 import { serviceMacKey } from './service-mac-key.ts'
 
+/** `mayBeOpen`: see `readOnlyDisk`. */
+type ReaderEnv = HasSha256 & Readonly<{ mayBeOpen?: boolean }>
+
 const storedLog = (
-  env: HasSha256,
+  env: ReaderEnv,
   log: LogName,
   folder: string,
   macKey: () => Promise<Uint8Array | undefined>,
@@ -30,7 +33,7 @@ const storedLog = (
     }
     let wanted = true
     let goesOn = true
-    const disk = readOnlyDisk(folder, pace && (async () => (goesOn &&= await pace())))
+    const disk = readOnlyDisk(folder, pace && (async () => (goesOn &&= await pace())), env.mayBeOpen)
     const inspected = await inspectLog(
       { disk, ...env },
       {
@@ -61,7 +64,7 @@ const namesIn = (folder: string): Promise<ReadonlyArray<string>> =>
     throw cause
   })
 
-const hsmLogs = async (folder: string, env: HasSha256): Promise<ReadonlyArray<LogSource>> => {
+const hsmLogs = async (folder: string, env: ReaderEnv): Promise<ReadonlyArray<LogSource>> => {
   const storage = levelStorage(folder)
   return (await namesIn(folder)).filter(HsmIdCodec.is).map((hsmId) => {
     const { deviceKey } = storage.home(hsmId)
@@ -82,7 +85,7 @@ const listedLogs = async (dataDirectory: string, service: string): Promise<Reado
 /** The logs in a data folder, by service title. Logs left behind by a service that moved to another host are ignored. */
 export const logsInFolder = async (
   dataDirectory: string,
-  env: HasSha256,
+  env: ReaderEnv,
 ): Promise<ReadonlyMap<string, ReadonlyArray<LogSource>>> => {
   const paths = instancePaths(dataDirectory)
   const source = async (log: LogName, folder: string): Promise<LogSource> => ({

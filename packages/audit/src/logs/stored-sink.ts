@@ -11,6 +11,7 @@ import { keptElsewhere, servicesElsewhere } from './out-of-reach.ts'
 /** Read-only access to the audit sink's log in a data folder. Fails if the log is on another host, or if its key is unreadable. */
 export const storedSink = async (
   dataDirectory: string,
+  mayBeOpen = false,
 ): AsyncResult<Readonly<{ log: SalvageEnv; owner: LogOwner }>> => {
   const paths = instancePaths(dataDirectory)
   if ((await servicesElsewhere(dataDirectory)).includes('audit-sink'))
@@ -18,14 +19,17 @@ export const storedSink = async (
   const keys = await readServiceKeys(paths.auditSinkKeys, AuditSinkKeys)
   if (E.isLeft(keys)) return E.left({ code: 'MacKeyMissing', message: 'The MAC key of the audit log cannot be read.' })
   return E.right({
-    log: { ...levelFolders.storageIn(paths.audit), disk: readOnlyDisk(paths.audit), ...HASHES },
+    log: { ...levelFolders.storageIn(paths.audit), disk: readOnlyDisk(paths.audit, undefined, mayBeOpen), ...HASHES },
     owner: { macKey: fromBase64(keys.right.logMacKey), identity: AUDIT_LOG_IDENTITY },
   })
 }
 
 /** Reads the sink's log from its newest snapshot on. Fails like `storedSink`, and if that part is damaged. */
-export const storedPositions = async (dataDirectory: string): AsyncResult<ReadonlyArray<SinkPosition>> => {
-  const sink = await storedSink(dataDirectory)
+export const storedPositions = async (
+  dataDirectory: string,
+  mayBeOpen = false,
+): AsyncResult<ReadonlyArray<SinkPosition>> => {
+  const sink = await storedSink(dataDirectory, mayBeOpen)
   if (E.isLeft(sink)) return sink
   const { replay, result } = auditSinkFold()
   const read = await inspectLog(sink.right.log, { ...sink.right.owner, replay })()

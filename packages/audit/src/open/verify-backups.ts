@@ -18,7 +18,7 @@ const NO_DIGESTS = E.left({
 /** Compares the backups with the digests in the controller's log. Fails if either is out of reach. */
 export const verifyBackups = async (
   instance: InstanceAddress,
-  { sources }: Logs,
+  { sources, isRunning }: Logs,
   control?: Control,
 ): AsyncResult<BackupCheck> => {
   const controller = sources.find(({ log }) => log === 'controller')
@@ -28,7 +28,7 @@ export const verifyBackups = async (
   if (E.isLeft(folded)) return NO_DIGESTS
   const backups = storedBackups(folded.right.state)
   const checked = backups.length
-  const store = await readOnlyDisk(instancePaths(instance).vault).open(false)()
+  const store = await readOnlyDisk(instancePaths(instance).vault, undefined, isRunning).open(false)()
   if (E.isLeft(store) && !mayPass(store.left))
     return E.right({ checked, damaged: backups.map(({ backupId }) => backupId) })
   const damaged = E.isLeft(store) ? store : await damagedBackups(store.right, HASHES.primitives, backups)

@@ -21,6 +21,7 @@ import { unlessStalled } from '../logs/unless-stalled.ts'
 import { witnessedLogs } from '../logs/witnessed-logs.ts'
 import { isAway, isDamage } from '../problem.ts'
 import { askResetRecord } from './instance-resets.ts'
+import { inspectOpenFiles } from './open-files.ts'
 import { verifyBackups } from './verify-backups.ts'
 
 /** Reads the logs of an unreachable service from the data folder, if the folder has them. */
@@ -73,6 +74,7 @@ const useRunning = async <A>(
   const all = {
     ...(await witnessedLogs(HASHES, { ...found, sources }, positions)),
     verifyBackups: () => verifyBackups(instance, found, control),
+    inspectOpenFiles: () => inspectOpenFiles(instance, found),
   }
   const record = await askResetRecord({ call })
   if (E.isLeft(record)) return record

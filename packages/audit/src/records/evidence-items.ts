@@ -34,8 +34,24 @@ const itemsOf = (state: EvidenceState, texts: ReadonlyArray<string | undefined>)
 const isSinkRead = ({ auditDamage, unreached = [] }: Results): boolean =>
   auditDamage === undefined && unreached.every(({ log }) => log !== SINK_LOG)
 
+const fileDamageOf = ({ openFiles }: Results, log: string): string | undefined => {
+  const found = openFiles?.damaged.find((each) => each.log === log)
+  return found && `${found.message} The running service still has this data, and may lose it when it stops.`
+}
+
+/** `items`, unless the files of the store are damaged. */
+const withFiles = (
+  report: Results,
+  log: string,
+  ...items: ReadonlyArray<EvidenceItem>
+): ReadonlyArray<EvidenceItem> => {
+  const damage = fileDamageOf(report, log)
+  return damage === undefined ? items : [{ state: 'damaged', text: `${log}  NOT INTACT\n  ${damage}` }]
+}
+
 /** The problems of one HSM, in the audit sink's records and in its own log. */
-export const hsmProblems = ({ hsms, hsmLogs, repairs }: Results, hsmId: string): ReadonlyArray<EvidenceItem> => {
+export const hsmProblems = (report: Results, hsmId: string): ReadonlyArray<EvidenceItem> => {
+  const { hsms, hsmLogs, repairs } = report
   const { findings = [], forgedHeads = 0 } = hsms.find((each) => each.hsmId === hsmId) ?? {}
   const own = hsmLogs.filter((each) => each.hsmId === hsmId)
   const isExplained = repairs.length > 0 || own.some(({ isLossRecorded }) => isLossRecorded)
@@ -43,6 +59,7 @@ export const hsmProblems = ({ hsms, hsmLogs, repairs }: Results, hsmId: string):
     ...itemsOf(isExplained ? 'lost' : 'damaged', findings.map(describeAuditFinding)),
     ...itemsOf('damaged', forgedHeads > 0 ? ['a head is not signed by the HSM'] : []),
     ...itemsOf('damaged', own.length > 1 ? ['The folders of several zones have a log of this HSM.'] : []),
+    ...itemsOf('damaged', [fileDamageOf(report, hsmId)]),
     ...itemsOf('unchecked', own.length === 0 ? ["The HSM's own log is out of reach."] : []),
     ...own.flatMap(({ damage, unread, isLossRecorded, hasLeft: isOfFormerHsm = false }) => [
       ...itemsOf(isLossRecorded ? 'lost' : 'damaged', [damage]).map((item) => ({ ...item, isOfFormerHsm })),
@@ -143,6 +160,7 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
     hsmLogs,
     backups,
     isHostDataLost,
+    openFiles: _files,
     repairs,
     auditLost,
     auditDamage,
@@ -159,12 +177,16 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
     ...itemsOf('damaged', [auditDamage && `${SINK_LOG}  NOT INTACT\n  ${auditDamage}`]),
     ...itemsOf('intact', hsms.length === 0 && isSinkRead(report) ? ['There are no audit records yet.'] : []),
     ...hsmItems(report),
-    backupsItem(backups),
-    ...Object.entries(verdicts).map(([log, verdict]) => ({
-      state: logState(log, verdict),
-      text: logText(log, verdict, logRepairs),
-      hasGaps: verdict.gaps !== undefined,
-    })),
+    ...withFiles(report, SINK_LOG),
+    ...withFiles(report, 'backups', backupsItem(backups)),
+    ...(verdicts.controller === undefined ? withFiles(report, 'controller') : []),
+    ...Object.entries(verdicts).flatMap(([log, verdict]) =>
+      withFiles(report, log, {
+        state: logState(log, verdict),
+        text: logText(log, verdict, logRepairs),
+        hasGaps: verdict.gaps !== undefined,
+      }),
+    ),
     ...itemsOf('intact', Object.values(verdicts).some(({ needsRepair }) => needsRepair) ? [REPAIR_HINT] : []),
     ...filesItems('s3/objects', objects),
     ...filesItems('ebs/blocks', blocks),
@@ -183,7 +205,7 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
 }
 
 /** The evidence of a pass, and its limits. */
-export const checkedTexts = ({ hsmLogs, backups, repairs }: AuditReport): ReadonlyArray<string> => {
+export const checkedTexts = ({ hsmLogs, backups, repairs, openFiles }: AuditReport): ReadonlyArray<string> => {
   const sum = (name: 'records' | 'uncollected'): number => hsmLogs.reduce((total, each) => total + each[name], 0)
   const ofBackups = 'checked' in backups ? `, and the digests of ${countText(backups.checked, 'backup')}` : ''
   return [
@@ -195,6 +217,9 @@ export const checkedTexts = ({ hsmLogs, backups, repairs }: AuditReport): Readon
     ...(repairs.length === 0
       ? []
       : ['The audit log was rebuilt from the HSMs, so it cannot reveal an earlier rollback of their logs.']),
+    ...(openFiles?.unread.length
+      ? [`Read only through the running services, and not from files: ${openFiles.unread.join(', ')}.`]
+      : []),
     'If several logs were rolled back together, only a checkpoint that you have kept elsewhere can show it.',
   ]
 }

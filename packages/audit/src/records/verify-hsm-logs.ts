@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { SILENT } from '@hsmlab/controller'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { decodeHsmFact } from '@hsmlab/domain/hsm'
 import type { Problem } from '@hsmlab/protocol/local'
@@ -47,6 +48,13 @@ const readHsmLogs = async ({ sources }: Logs, audit: CheckedAudit): Promise<HsmP
   return { derived, broken }
 }
 
+/**
+ * Whether an HSM was degraded because it had lost its storage. The reason has no code, but only failures of the storage name the HSM. The
+ * HSM of a lost host is silent, and `hsmlab forget` gives it an empty folder.
+ */
+const explainsLoss = (hsmId: HsmId, degradation: string | undefined, { code }: Problem): boolean =>
+  degradation?.includes(hsmId) === true || (degradation === SILENT && code === 'MacKeyMissing')
+
 /** A head carries the key that verifies it, so that key must be the one in the controller's log. */
 const identityProblem = (
   hsmId: HsmId,
@@ -79,12 +87,13 @@ export const verifyHsmLogs = async (
   for (const hsmId of logs.sources.map(({ log }) => log).filter(HsmIdCodec.is)) {
     const { problem: mismatch, ...counts } = derived.resultOf(hsmId)
     const problem = broken.findLast(({ log }) => log === hsmId) ?? mismatch ?? identityProblem(hsmId, recorded, audit)
-    const { zone, hasFailed = false } = recorded.hsms.get(hsmId) ?? {}
+    const { zone, degradation } = recorded.hsms.get(hsmId) ?? {}
     const hasLeft = departures.has(hsmId)
-    const isLossRecorded = (hasLeft && hasFailed) || hasLostData(zone === undefined ? 'controller' : serviceOf(zone))
+    const isReplacedForIt = hasLeft && problem !== undefined && explainsLoss(hsmId, degradation, problem)
+    const isLossRecorded = isReplacedForIt || hasLostData(zone === undefined ? 'controller' : serviceOf(zone))
     const result =
       problem &&
-      (isDamage(problem)
+      (isDamage(problem) || (isLossRecorded && problem.code === 'MacKeyMissing')
         ? { damage: problem.message, ...(isLossRecorded && { isLossRecorded }) }
         : { unread: problem.message })
     verdicts.push({ hsmId, ...counts, ...result, ...(hasLeft && { hasLeft }) })

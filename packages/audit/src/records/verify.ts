@@ -10,14 +10,14 @@ import type {
   Problem,
 } from '@hsmlab/protocol/local'
 import { SINK_LOG } from '../logs/log-identity.ts'
-import type { Logs } from '../logs/log-source.ts'
+import type { Logs, OpenFiles } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { regionClock } from '../replay/when.ts'
-import { evidenceItems } from './evidence-items.ts'
+import { evidenceItems, worstState } from './evidence-items.ts'
 import { areRecovered } from './host-losses.ts'
 import { type CheckedAudit, checkedAudit } from './kept-audit.ts'
 import { lossesInRegion } from './loss-text.ts'
@@ -52,6 +52,8 @@ export type AuditReport = RegionVerdicts &
     readFromFolder?: ReadonlyArray<string>
     /** Why the audit log of a stopped instance cannot be read. `hsms` is then empty. */
     auditDamage?: string
+    /** For a running instance whose services have sent no damaged record. */
+    openFiles?: OpenFiles
     objects?: FilesVerdict | undefined
     blocks?: FilesVerdict | undefined
   }>
@@ -96,17 +98,19 @@ export const verifyEvidence = async (
     ...(!(await areRecovered(logs, hostLosses.right)) && { isHostDataLost: true }),
     ...(logRepairs.length > 0 && { logRepairs }),
   }
-  return E.right({ sound: evidenceItems(results).every(({ state }) => state === 'intact'), ...results })
+  const isDamaged = worstState(evidenceItems(results)) === 'damaged'
+  const openFiles = isDamaged ? undefined : await logs.inspectOpenFiles?.()
+  const all = { ...results, ...(openFiles && { openFiles }) }
+  return E.right({ sound: worstState(evidenceItems(all)) === 'intact', ...all })
 }
 
-/** Implements `hsmlab audit verify`: `verifyEvidence`, and the files of objects and blocks. Fails if the audit sink is out of reach. */
+/** Implements `hsmlab audit verify`: `verifyEvidence`, and the files of objects and blocks. Fails if there is no instance to read. */
 export const verifyAudit = async (
   instance: InstanceAddress,
   onProgress: OnFilesProgress = () => undefined,
   progress?: Progress,
 ): AsyncResult<AuditReport> => {
   const audit = await checkedAudit(instance, progress)
-  if (E.isLeft(audit) && !isDamage(audit.left)) return audit
   return withAllLogs(instance, async (logs, control) => {
     const filesOf = async (name: string): AsyncResult<FilesVerdict | undefined> => {
       const source = logs.sources.find(({ log, absent }) => log === name && absent === undefined)

@@ -12,9 +12,11 @@ import type { WatchHsms } from '../keys/hsm-keys.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../open/with-logs.ts'
+import { isAway, isDamage } from '../problem.ts'
 import { type Checkpoints, checkpointAudit } from '../provable/signer.ts'
 import { type AttributedRecord, attributedRecords } from '../records/attributed-records.ts'
 import { derivedAudit } from '../records/derived-audit.ts'
+import { evidenceItems } from '../records/evidence-items.ts'
 import type { CheckedAudit } from '../records/kept-audit.ts'
 import { type AuditReport, verifyEvidence } from '../records/verify.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
@@ -63,6 +65,15 @@ const readPeriod = async (
   return E.right({ activity: activity.right, custodyOf, verified: verified.right, findings: found })
 }
 
+/** A report needs the audit sink's records. Without them, the error names all evidence that is damaged or out of reach. */
+const withEvidence = async (instance: InstanceAddress, problem: Problem): Promise<Problem> => {
+  if (!isDamage(problem) && !isAway(problem) && problem.code !== 'KeptElsewhere') return problem
+  const verified = await withAllLogs(instance, (logs) => verifyEvidence(logs, E.left(problem)))
+  if (E.isLeft(verified)) return problem
+  const texts = evidenceItems(verified.right).flatMap(({ state, text }) => (state === 'intact' ? [] : text))
+  return { ...problem, message: ['No report was written.', ...texts].join('\n') }
+}
+
 /** Reads a period, by default from the first record until now. Also signs a checkpoint of each HSM's log. */
 export const auditPeriod = async (
   instance: InstanceAddress,
@@ -71,7 +82,7 @@ export const auditPeriod = async (
 ): AsyncResult<AuditPeriod> => {
   const cutMicros = Date.now() * 1000
   const signed = await checkpointAudit(instance, progress)
-  if (E.isLeft(signed)) return signed
+  if (E.isLeft(signed)) return E.left(await withEvidence(instance, signed.left))
   const { audit, ...checkpoints } = signed.right
   const read = await withAllLogs(instance, (logs, control) =>
     readPeriod(instance, withProgress(logs, progress), control, audit, period),
