@@ -26,7 +26,7 @@ export type Evidence = Readonly<{
   stores: ReadonlyArray<string>
   replaced: string
   current: string
-  /** For each store, the newest copy of the data folder in which it is shorter. */
+  /** For each store, a copy of the data folder in which it is shorter. */
   olderCopies: ReadonlyMap<string, string>
   undamaged: ReadonlyArray<Reading>
 }>
@@ -59,7 +59,8 @@ const buildEvidence = async (t: ExecutionContext, owner: Owner): Promise<Evidenc
   const olderCopies = new Map<string, string>()
   for (const store of stores) {
     const entries = (await countEntries(home.data, store)) ?? 0
-    for (const copy of ['first', 'second'].map(home.file))
+    // The second copy of the replaced HSM already has its export.
+    for (const copy of (store.endsWith(replaced) ? ['first'] : ['first', 'second']).map(home.file))
       if (((await countEntries(copy, store)) ?? entries) < entries) olderCopies.set(store, copy)
     t.true(olderCopies.has(store), `${store} does not grow. Write to it in useEveryService, or list it in NO_EVIDENCE.`)
   }
@@ -100,8 +101,8 @@ const needs = (reader: string, store: string): boolean => {
   return reader.startsWith('audit') && store === 'key-uses'
 }
 
-const names = (text: string, store: string): boolean =>
-  new RegExp(store === BACKUPS ? 'backup' : `(?<!hsmlab |[\\w-])${basename(store)}(?![\\w-])`).test(text)
+export const names = (text: string, store: string): boolean =>
+  new RegExp(store === BACKUPS ? 'backup' : `(?<!hsmlab |[\\w-])${basename(store)}(?:-sink)?(?![\\w-])`).test(text)
 
 /** An alarm may mention a sound log as its witness, so only the subject of the alarm counts as accused. */
 const accuses = (text: string, store: string): boolean =>
@@ -158,6 +159,15 @@ export const mistakesIn = (
     return mistakes.length === 0 ? [] : `${damaged.join(' and ')}: ${mistakes.join(', ')}: ${summaryOf(reading)}`
   })
 
+/** This leaves a valid log of an earlier moment, which in general only an outside checkpoint reveals (docs/reference/audit.md). */
+const UNWITNESSED = 'roll back the database and both heads'
+
+/** The verifiers that pass without stating that limit. */
+export const unqualifiedPasses = async (home: Home): Promise<ReadonlyArray<string>> =>
+  (await readAll(home, VERIFIERS))
+    .filter(({ status, text }) => status === 0 && !/rolled back[^.]* checkpoint/.test(text))
+    .map(summaryOf)
+
 /** Damages each of the stores in turn, and runs every reader on the stopped folder. */
 export const isNoticed = async (
   t: ExecutionContext,
@@ -169,7 +179,8 @@ export const isNoticed = async (
   for (const store of stores.filter(damage.appliesTo)) {
     restore(evidence)
     const damaged = await inflict(evidence, store, damage)
-    mistakes.push(...mistakesIn(evidence, damaged, await readAll(evidence.home), true))
+    if (damage.title === UNWITNESSED) mistakes.push(...(await unqualifiedPasses(evidence.home)))
+    else mistakes.push(...mistakesIn(evidence, damaged, await readAll(evidence.home), true))
   }
   t.is(mistakes.length, 0, [damage.title, ...mistakes].join('\n'))
 }

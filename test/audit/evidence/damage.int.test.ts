@@ -1,38 +1,40 @@
 import test from 'ava'
-import { SEED } from '@hsmlab/ports/seed'
-import { drawFrom } from '../../event-log/damage-oracle.ts'
 import { sharedOwner } from '../../support/shared-instance.ts'
-import { isNoticed, shareEvidence } from './damage-matrix.ts'
-import { BACKUPS, damageNamed, DAMAGES } from './stores.ts'
+import { inflict, isNoticed, names, shareEvidence } from './damage-matrix.ts'
+import { alarmsIn, readAll, VERIFIERS } from './readers.ts'
+import { BACKUPS, damageNamed } from './stores.ts'
 
 /** A sample of the matrix in damage.long.ts. */
 
 const evidenceFor = shareEvidence(sharedOwner(test))
 
-for (const title of [
-  'remove the folder',
-  'alter an entry',
-  'cut the last entry',
-  'roll back the folder',
-  'swap the folder',
-]) {
-  test.serial(`${title}: every reader notices this in the HSMs that recorded an export`, async (t) => {
+for (const [hsm, title] of [
+  ['replaced', 'remove the folder'],
+  ['replaced', 'cut the last entry'],
+  ['current', 'alter an entry'],
+  ['current', 'roll back the folder'],
+  ['current', 'swap the folder'],
+] as const) {
+  test.serial(`${title}: every reader notices this in the ${hsm} HSM that recorded an export`, async (t) => {
     const evidence = await evidenceFor(t)
-    await isNoticed(t, evidence, damageNamed(title), [evidence.replaced, evidence.current])
+    await isNoticed(t, evidence, damageNamed(title), [evidence[hsm]])
   })
 }
 
-test.serial('the verifiers notice missing and altered backups', async (t) => {
-  for (const title of ['remove the database', 'remove an entry', 'alter an entry'])
-    await isNoticed(t, await evidenceFor(t), damageNamed(title), [BACKUPS])
-})
+test.serial('the readers notice a missing entry in the backups, and in the logs that list the HSMs', async (t) =>
+  isNoticed(t, await evidenceFor(t), damageNamed('remove an entry'), [BACKUPS, 'controller', 'audit']),
+)
 
-test.serial(`the readers notice a random damage in each store (seed ${SEED})`, async (t) => {
+test.serial('the verifiers name every other store if all of them are altered', async (t) => {
   const evidence = await evidenceFor(t)
-  const draw = drawFrom(`${SEED}`)
-  for (const store of evidence.stores) {
-    const damages = DAMAGES.filter(({ appliesTo }) => appliesTo(store))
-    const damage = damages[draw(damages.length)]!
-    await isNoticed(t, evidence, damage, [store])
+  const stores = evidence.stores.filter((store) => store !== 'controller' && store !== 'audit')
+  for (const store of stores) await inflict(evidence, store, damageNamed('alter an entry'))
+  for (const { status, text } of await readAll(evidence.home, VERIFIERS)) {
+    t.not(status, 0)
+    t.deepEqual(
+      stores.filter((store) => !names(alarmsIn(text).join('\n'), store)),
+      [],
+      text,
+    )
   }
 })

@@ -6,7 +6,7 @@ import { DAMAGES } from './stores.ts'
 const evidenceFor = shareEvidence(sharedOwner(test))
 
 for (const damage of DAMAGES) {
-  test.serial(`${damage.title}: the readers notice this in every store`, async (t) => {
+  test.serial(`${damage.title}: no reader vouches for a store with this damage`, async (t) => {
     const evidence = await evidenceFor(t)
     await isNoticed(t, evidence, damage, evidence.stores)
   })

@@ -17,7 +17,7 @@ export const READERS = [
 export const INTACT = 'The logs are intact'
 /** The gap after a kill is no alarm: hsmlab has recorded it, and it accuses no file. */
 const ALARM =
-  /INCOMPLETE(?!: \S+ has (?:a gap|\d+ gaps))|NOT INTACT|NOT CHECKED|NOT SIGNED|DIFFERS|UNKNOWN|cannot be replayed|NOT REPLAYED|\bdamaged/
+  /INCOMPLETE(?!: \S+ has a gap| \(unused-key\/missing:uses)|NOT INTACT|NOT CHECKED|NOT SIGNED|DIFFERS|UNKNOWN|cannot be replayed|NOT REPLAYED|\bdamaged/
 
 /** For the report, `text` ends with the verdict of its page. */
 export type Reading = Readonly<{ reader: string; status: number | null; text: string }>
@@ -51,7 +51,9 @@ export const summaryOf = ({ reader, status, text }: Reading): string =>
   )
 
 export const isClean = ({ reader, status, text }: Reading): boolean =>
-  status === 0 && !ALARM.test(text) && (reader !== 'audit report' || text.includes(INTACT))
+  status === 0 &&
+  !ALARM.test(text) &&
+  (reader !== 'audit report' || text.includes(INTACT) || text.includes('has a gap'))
 
 export const accusesNothing = async (
   t: ExecutionContext,
