@@ -17,7 +17,7 @@ export const READERS = [
 export const INTACT = 'The logs are intact'
 /** The gap after a kill is no alarm: hsmlab has recorded it, and it accuses no file. */
 const ALARM =
-  /INCOMPLETE(?!: \S+ has a gap| \(unused-key\/missing:uses)|NOT INTACT|NOT CHECKED|NOT SIGNED|DIFFERS|UNKNOWN|cannot be replayed|NOT REPLAYED|\bdamaged/
+  /(?<!unaltered, but the evidence is )INCOMPLETE(?!: \S+ has a gap| \(unused-key\/missing:uses)|NOT INTACT|NOT CHECKED|NOT SIGNED|DIFFERS|UNKNOWN|cannot be replayed|NOT REPLAYED|\bdamaged/
 
 /** For the report, `text` ends with the verdict of its page. */
 export type Reading = Readonly<{ reader: string; status: number | null; text: string }>
