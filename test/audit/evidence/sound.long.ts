@@ -68,11 +68,19 @@ for (const mode of ['in one process', 'over NATS']) {
     })
   }
 
-  soundAfter('a kill while the audit sink lags', async (t, instance, args) => {
-    await succeeds(t, instance, 'chaos', mode === 'over NATS' ? 'kill-service' : 'pause-service', 'audit')
-    await exportKey(t, instance)
-    await (await clusterApi(t, instance)).createHsm()
+  const delaySink = async (t: ExecutionContext, home: Home): Promise<void> => {
+    await succeeds(t, home, 'chaos', mode === 'over NATS' ? 'kill-service' : 'pause-service', 'audit')
+    await exportKey(t, home)
+    await (await clusterApi(t, home)).createHsm()
+  }
+
+  soundAfter('the audit sink has stopped answering', async (t, instance) => {
+    await delaySink(t, instance)
     t.deepEqual((await readAll(instance)).filter(isAccusation).map(summaryOf), [])
+  })
+
+  soundAfter('a kill while the audit sink lags', async (t, instance, args) => {
+    await delaySink(t, instance)
     await survivesKill(t, instance, args, 4)
   })
 
