@@ -70,7 +70,7 @@ const buildEvidence = async (t: ExecutionContext, owner: Owner): Promise<Evidenc
   return { home, stores, replaced: storeOf(replaced), current: storeOf(current), olderCopies, undamaged }
 }
 
-export const restore = ({ home }: Evidence): void => copyOver(home.file('final'), home.data)
+const restore = ({ home }: Evidence): void => copyOver(home.file('final'), home.data)
 
 /** Builds the folder once for all serial tests of `owner`. Each test gets it undamaged. */
 export const shareEvidence = (owner: Owner): ((t: ExecutionContext) => Promise<Evidence>) => {
