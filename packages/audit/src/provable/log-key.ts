@@ -45,7 +45,7 @@ const derivedKey = async (dataDirectory: string): Promise<string | undefined> =>
 
 /** If two commands create the key concurrently, both use the key that was written first. */
 const storeKey = async (path: string, pem: string): Promise<void> => {
-  const draft = `${path}.${process.pid}`
+  const draft = `${path}.${randomBytes(8).toString('hex')}`
   await writeSecretFile(draft, pem)
   try {
     await link(draft, path)
