@@ -34,8 +34,12 @@ export const followedLog = ({ logs }: Pick<AuditSinkState, 'logs'>, hsmId: HsmId
   }
 
 /** The position of each HSM from which the sink has taken records. */
-export const sinkPositions = ({ logs }: AuditSinkState): ReadonlyArray<SinkPosition> =>
-  [...logs.values()].flatMap(({ hsmId, length, hash }) => (hash === undefined ? [] : { hsmId, length, hash }))
+export const sinkPositions = ({ logs, repairs }: AuditSinkState): ReadonlyArray<SinkPosition> => {
+  const repair = repairs.at(-1)
+  return [...logs.values()].flatMap(({ hsmId, length, hash }) =>
+    hash === undefined ? [] : { hsmId, length, hash, ...(repair && { rebuiltAtMicros: repair.atMicros }) },
+  )
+}
 
 export const evolveAuditSink = (state: AuditSinkState, event: AuditSinkEvent): AuditSinkState => {
   switch (event.type) {

@@ -163,7 +163,7 @@ export const mistakesIn = (
 const UNWITNESSED = 'roll back the database and both heads'
 
 /** The verifiers that pass without stating that limit. */
-export const unqualifiedPasses = async (home: Home): Promise<ReadonlyArray<string>> =>
+const unqualifiedPasses = async (home: Home): Promise<ReadonlyArray<string>> =>
   (await readAll(home, VERIFIERS))
     .filter(({ status, text }) => status === 0 && !/rolled back[^.]* checkpoint/.test(text))
     .map(summaryOf)

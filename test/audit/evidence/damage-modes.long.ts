@@ -5,7 +5,7 @@ import { bin, type Home, up } from '../../support/instance.ts'
 import { overNats, startNats } from '../../support/nats.ts'
 import { run } from '../../support/run.ts'
 import { sharedOwner } from '../../support/shared-instance.ts'
-import { inflict, mistakesIn, shareEvidence, unqualifiedPasses } from './damage-matrix.ts'
+import { inflict, mistakesIn, shareEvidence } from './damage-matrix.ts'
 import { accusesNothing, isClean, readAll, READERS, summaryOf, VERIFIERS } from './readers.ts'
 import { BACKUPS, damageNamed } from './stores.ts'
 
@@ -79,7 +79,7 @@ for (const title of ['remove the folder', 'roll back the folder']) {
   })
 
   for (const target of ['replaced', 'current'] as const) {
-    test.serial(`${target}, ${title}: the same damage to the audit sink's log gets no plain pass`, async (t) => {
+    test.serial(`${target}, ${title}: the same damage to the audit sink's log does not hide an export`, async (t) => {
       const evidence = await evidenceFor(t)
       const olderCopies = new Map([['audit', evidence.olderCopies.get(evidence[target])!]])
       await inflict(evidence, evidence[target], damageNamed(title))
@@ -88,10 +88,7 @@ for (const title of ['remove the folder', 'roll back the folder']) {
         'audit',
         damageNamed(title.replace('folder', 'database and both heads')),
       )
-      // The controller knows the length of a replaced HSM's log from its last backup. A current HSM has no witness left.
-      if (target === 'current' && title.startsWith('roll back')) t.deepEqual(await unqualifiedPasses(evidence.home), [])
-      else
-        t.deepEqual((await readAll(evidence.home, VERIFIERS)).filter(({ status }) => status === 0).map(summaryOf), [])
+      t.deepEqual((await readAll(evidence.home, VERIFIERS)).filter(({ status }) => status === 0).map(summaryOf), [])
     })
   }
 }

@@ -84,6 +84,8 @@ for (const mode of ['in one process', 'over NATS']) {
     await survivesKill(t, instance, args, 4)
   })
 
+  // Checkpoints need all services in one process.
+  if (mode === 'over NATS') continue
   soundAfter(
     'a reset',
     async (t, instance) => {

@@ -22,6 +22,7 @@ import { handleText } from '@hsmlab/domain'
 import type { WholeKey } from '../keys/find-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import { firstMicrosOf } from '../keys/material.ts'
+import { sinkGaps } from '../keys/sink-gaps.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { resetsOf } from '../open/resets.ts'
 import { clockOf } from '../replay/moment.ts'
@@ -83,6 +84,7 @@ export const listActions = async (logs: Logs, index: KeyIndex, selection: Select
     blindSpots: [...(concernsHsms ? (counted.blindSpots ?? []) : []), ...(concernsKms ? [OBJECT_CALLS] : [])],
     gaps: coverages
       .flatMap(({ gaps }) => gaps)
+      .concat(concernsHsms ? sinkGaps(logs, index.moves) : [])
       .filter(({ toMicros, isMisdated }) => isMisdated === true || toMicros >= bornMicros)
       .filter(({ fromMicros, toMicros }) => isWithin(span, fromMicros, toMicros - fromMicros + 1)),
     broken: [

@@ -1,6 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { gapNotes } from '../gap-notes.ts'
+import { sinkGaps } from '../keys/sink-gaps.ts'
 import { SINK_LOG } from '../logs/log-identity.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { resetNotes, resetsOf, withResetNote } from '../open/resets.ts'
@@ -21,6 +23,7 @@ export const lossNotes = (logs: Logs, { moves, isSelected }: EventReader): Reado
   const { hostLosses = E.right([]) } = logs
   return [
     ...resetNotes(resetsOf(logs, moves())),
+    ...gapNotes({ gaps: sinkGaps(logs, moves()) }),
     ...logs.sources
       .filter(({ log, openSinceMicros }) => openSinceMicros !== undefined && isSelected(log))
       .map(

@@ -7,6 +7,7 @@ import type { AsyncResult } from '@hsmlab/protocol/local'
 import { trailGaps } from '../actions/trail-gaps.ts'
 import { backupsIn } from '../keys/backups.ts'
 import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
+import { sinkGaps } from '../keys/sink-gaps.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { resetsOf } from '../open/resets.ts'
@@ -67,7 +68,7 @@ export const factsIn = async (
   const kms = await kmsFactsIn(logs, index, end)
   const trail = kms.kmsKeys.length === 0 ? { gaps: [], broken: [] } : await trailGaps(logs)
   const callGaps = trail.gaps.filter(({ fromMicros }) => fromMicros <= (end?.regionMicros ?? Infinity))
-  const gaps = [...uses.gaps, ...callGaps]
+  const gaps = [...uses.gaps, ...callGaps, ...sinkGaps(logs, index.moves)]
   const areCallsRead = trail.broken.length === 0 && !kms.broken.some(({ log }) => log === EVENTS_LOG)
   const keyFactsOf = hsmKeyFactsIn(index, uses)
 

@@ -22,6 +22,7 @@ import type { KeysByHandle } from '../keys/hsm-key-sightings.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { KmsKeyHistory } from '../keys/kms-keys.ts'
 import { firstMicrosOf, type Material } from '../keys/material.ts'
+import { sinkGaps } from '../keys/sink-gaps.ts'
 import { isOfHsms, logsOf } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
@@ -45,11 +46,18 @@ const keysIn = (content: KeysByHandle, material: Material): ReadonlyArray<HeldKe
 }
 
 const onHsms = (clusters: ReadonlyArray<Cluster>, material: Material): ReadonlyArray<ClusterHolder> =>
-  material.flatMap(({ clusterId, record, holders: hsms, deletedAtMicros }) => {
+  material.flatMap(({ clusterId, record, holders: hsms, deletedAtMicros, staleShares }) => {
     if (record === undefined || hsms.length === 0) return []
     const cluster = clusters.find((each) => each.clusterId === clusterId)
     const place = cluster && { account: cluster.account, region: cluster.region }
-    return { ...heldKey(record), clusterId, ...place, hsms, ...(deletedAtMicros !== undefined && { isDeleted: true }) }
+    return {
+      ...heldKey(record),
+      clusterId,
+      ...place,
+      hsms,
+      ...(staleShares.length > 0 && { staleShares }),
+      ...(deletedAtMicros !== undefined && { isDeleted: true }),
+    }
   })
 
 type Stored = Pick<Custody, 'clusters' | 'backups' | 'unknown'>
@@ -148,15 +156,17 @@ const materialOf = (index: KeyIndex, { hsm }: WholeKey): Material => {
 }
 
 /** Logs that ended before the value existed do not matter. */
-const unreadOf = (
-  { hostLosses = E.right([]) }: Logs,
-  { broken, moves }: KeyIndex,
-  material: Material,
-): ReadonlyArray<string> => {
+const unreadOf = (logs: Logs, { broken, moves }: KeyIndex, material: Material): ReadonlyArray<string> => {
   const firstMicros = firstMicrosOf(material)
+  const { hostLosses = E.right([]), unreadWitnesses = [] } = logs
   const unread = broken
     .filter(({ log, departure }) => isOfHsms(log) && (departure?.atMicros ?? Infinity) >= firstMicros)
-    .map(({ log }) => `Copies, shares and wraps in ${log}: its log cannot be read.`)
+    .map(
+      ({ log }) =>
+        `Copies, shares and wraps in ${log}: its log cannot be read in full. The audit sink may have them: hsmlab audit show`,
+    )
+    .concat(sinkGaps(logs, moves).flatMap(({ toMicros, why }) => (toMicros >= firstMicros ? why : [])))
+    .concat(unreadWitnesses.map(({ message }) => message))
   if (E.isLeft(hostLosses)) return [...unread, hostLosses.left.message]
   const lost = hostLosses.right
     .filter(({ service }) => service === 'controller' || logsOf(service).some(isOfHsms))

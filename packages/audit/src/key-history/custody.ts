@@ -16,6 +16,8 @@ export type ClusterHolder = HeldKey &
     account?: string
     region?: string
     hsms: ReadonlyArray<string>
+    /** The users whose share has ended, but is still valid on an HSM that has missed this. */
+    staleShares?: ReadonlyArray<string>
     /** Set if the cluster has no HSM. Its next HSM gets the key from this backup. */
     fromBackup?: string
     /** Set if the key was deleted, but `hsms` have not received the deletion. */

@@ -62,6 +62,8 @@ export type HsmKey = Readonly<{
   record: KeyRecord | undefined
   /** Oldest first. */
   versions: ReadonlyArray<KeyVersion>
+  /** The users who have no share in `record`, but have one on an HSM of the cluster. */
+  staleShares: ReadonlyArray<string>
   /** The HSMs of the cluster that hold the key. */
   holders: ReadonlyArray<string>
   deletedAtMicros: number | undefined

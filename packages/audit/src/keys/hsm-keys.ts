@@ -80,6 +80,7 @@ const finished = (drafts: ReadonlyArray<KeyDraft>, hasAllHsms: boolean): Readonl
       identity,
       record,
       versions,
+      staleShares: key.staleShares,
       otherHalf: original?.otherHalf,
       made: original?.steps.find(isMade),
       holders: holders.sort(),

@@ -5,7 +5,7 @@
  */
 
 import { convergedKey, type KeyEntry, type KeyRecord, sharedWith } from '@hsmlab/domain/hsm'
-import { type Arrival, changesOf, type HsmKeyStep, type KeyVersion } from './hsm-key.ts'
+import { type Arrival, changesOf, type HsmKey, type HsmKeyStep, type KeyVersion } from './hsm-key.ts'
 
 /** From this time on, the HSM has `entry`. It has none after it was zeroized or has left the cluster. */
 export type ReplicaChange = Readonly<{
@@ -20,6 +20,7 @@ export type KeyVersions = Readonly<{
   /** The current or last state. */
   record: KeyRecord | undefined
   deletedAtMicros: number | undefined
+  staleShares: HsmKey['staleShares']
   /** The restores and replications that gave the cluster a state, unlike those that only filled another HSM. */
   arrivals: ReadonlyMap<HsmKeyStep, Arrival>
 }>
@@ -67,5 +68,12 @@ export const keyVersions = (changes: ReadonlyArray<ReplicaChange>, hasAllHsms: b
     // The logs that can be read may have the deletion before any record.
     last = record ?? last ?? (entry && convergedKey([entry]))
   }
-  return { versions, record: last, deletedAtMicros, arrivals }
+  const replicas = [...entries].flatMap(([hsmId, entry]) =>
+    holders.has(hsmId) && entry !== last ? (convergedKey([entry]) ?? []) : [],
+  )
+  const current = last === undefined ? [] : sharedWith(last)
+  const staleShares = [...new Set(replicas.flatMap((each) => sharedWith(each)))].filter(
+    (user) => !current.includes(user),
+  )
+  return { versions, record: last, deletedAtMicros, staleShares, arrivals }
 }

@@ -47,6 +47,8 @@ export type Logs = Readonly<{
   readFromFolder?: ReadonlyArray<string>
   /** The logs of the controller and the audit sink, if they are unreadable. A missing or outdated HSM log may then go unnoticed. */
   unreadWitnesses?: ReadonlyArray<Problem & Readonly<{ log: LogName }>>
+  /** The machine's time of the last repair of the audit sink's log. */
+  sinkRebuiltAtMicros?: number | undefined
   /** Reads all backups. Missing if the caller has supplied the logs. */
   verifyBackups?: () => AsyncResult<BackupCheck>
   /** Only for a running instance. */

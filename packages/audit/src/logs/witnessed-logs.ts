@@ -101,5 +101,10 @@ export const witnessedLogs = async (
       message: `An older copy of an HSM's log would go unnoticed. ${message}`,
     })
   }
-  return { ...logs, sources: [...logs.sources.map(witnessed), ...missing], unreadWitnesses }
+  return {
+    ...logs,
+    sources: [...logs.sources.map(witnessed), ...missing],
+    unreadWitnesses,
+    sinkRebuiltAtMicros: [...taken.values()][0]?.rebuiltAtMicros,
+  }
 }

@@ -35,7 +35,10 @@ const HeldKey = { ...KeyName, owner: t.string, sharedWith: Texts }
 const Event = { ...texts('reference', 'by'), atMicros: Time }
 const Custody = t.type({
   kmsKeys: listOf({ ...texts('arn', 'account'), principals: Texts, grantees: Texts }),
-  clusters: listOf({ ...HeldKey, clusterId: t.string, hsms: Texts }, texts('account', 'region', 'fromBackup')),
+  clusters: listOf(
+    { ...HeldKey, clusterId: t.string, hsms: Texts },
+    { ...texts('account', 'region', 'fromBackup'), staleShares: Texts },
+  ),
   sources: listOf({ ...Event, how: t.string }, { through: t.type(KeyName) }),
   exports: listOf({ ...Event, ...KeyName, clusterId: t.string, count: t.number }, { wrappingKey: t.type(KeyName) }),
   backups: listOf(

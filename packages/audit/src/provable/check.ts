@@ -28,6 +28,9 @@ import { type TrustedKeys, trustedKeys } from './trusted-keys.ts'
 
 const { sha256 } = HASHES.primitives
 
+const NOT_COMPARED =
+  'It was NOT COMPARED with the bundle. To rule out a rollback, ask for: hsmlab audit prove --since FILE'
+
 /** `keysFrom` is set if the keys came from a file next to the checked files. That file could be forged together with them. */
 export type CheckReport = Readonly<{ sound: boolean; checked: ReadonlyArray<CheckResult>; keysFrom?: string }>
 
@@ -157,7 +160,12 @@ export const checkProofs = async (paths: ReadonlyArray<string>, key: string | un
     one.kind === 'checkpoint' && unsigned(keys.right, one.head) === undefined ? [one.head] : [],
   )
   const checked: CheckResult[] = []
-  for (const one of read) checked.push(await check(one, keys.right, heads))
+  const hasBundle = read.some(({ kind }) => kind === 'story')
+  for (const one of read) {
+    const result = await check(one, keys.right, heads)
+    const isUncompared = hasBundle && one.kind === 'checkpoint' && result.sound
+    checked.push(isUncompared ? { ...result, message: `${result.message}. ${NOT_COMPARED}` } : result)
+  }
   const { foundIn } = keys.right
   return E.right({ sound: checked.every(({ sound }) => sound), checked, ...(foundIn && { keysFrom: foundIn }) })
 }

@@ -23,6 +23,7 @@ import {
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
 import { isProvableLog } from '../keys/reference.ts'
+import { newestCheckpointSize } from '../records/checkpoint-sizes.ts'
 import { type LogKey, verifyEd25519 } from './log-key.ts'
 import type { ProvableLog } from './provable-logs.ts'
 import { resetLines, resetsBefore } from './reset-line.ts'
@@ -93,8 +94,7 @@ const unwritten = (message: string): Problem => ({ code: 'CheckpointUnwritten', 
 const unwritable = (folder: string): string => `The log in ${folder} cannot be written`
 
 const checkpointsIn = async (folder: string): Promise<Earlier> => {
-  const sizes = (await readdir(folder)).flatMap((name) => /^checkpoint\.(\d{1,11})$/.exec(name)?.[1] ?? [])
-  const newest = sizes.reduce((most, size) => Math.max(most, Number(size)), 0)
+  const newest = await newestCheckpointSize(folder)
   const read = (name: string): Promise<string | undefined> => readFileIfAny(join(folder, name))
   return { exported: await read('checkpoint'), signed: await read(`checkpoint.${newest}`) }
 }

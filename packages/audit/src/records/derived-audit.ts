@@ -13,6 +13,7 @@ import { HASHES } from '../hashes.ts'
 import type { CheckedAudit } from './kept-audit.ts'
 
 type Chain = {
+  wraps: number
   records: number
   cursor: AuditCursor
   head: AuditHead
@@ -24,15 +25,24 @@ export interface DerivedAudit {
   /** Receives the facts of each HSM's log in order. */
   readonly watch: (hsmId: string, fact: HsmFact) => void
   /** `records` counts the facts, and `uncollected` their audit records that the sink lacks. */
-  readonly resultOf: (hsmId: string) => Readonly<{ records: number; uncollected: number; problem: Problem | undefined }>
+  readonly resultOf: (
+    hsmId: string,
+  ) => Readonly<{ records: number; wraps: number; uncollected: number; problem: Problem | undefined }>
 }
 
 /** Derives the audit records from the HSMs' own logs, as the audit sink did, and compares them with the heads that the HSMs have signed. */
-export const derivedAudit = ({ verdicts, heads }: CheckedAudit): DerivedAudit => {
+export const derivedAudit = ({ verdicts, heads, checkpoints }: CheckedAudit): DerivedAudit => {
   const chains = new Map<string, Chain>()
   const startChain = (hsmId: string): Chain => {
     const { records: collected = 0, signedUpTo = 0 } = verdicts.find((each) => each.hsmId === hsmId) ?? {}
-    const chain = { records: 0, cursor: firstAuditCursor, head: emptyAuditHead(hsmId as HsmId), collected, signedUpTo }
+    const chain = {
+      wraps: 0,
+      records: 0,
+      cursor: firstAuditCursor,
+      head: emptyAuditHead(hsmId as HsmId),
+      collected,
+      signedUpTo,
+    }
     chains.set(hsmId, chain)
     return chain
   }
@@ -45,13 +55,17 @@ export const derivedAudit = ({ verdicts, heads }: CheckedAudit): DerivedAudit =>
           chain.head = chainAuditRecord(chain.head, record, HASHES.primitives.sha256).head
       chain.cursor = cursor
       chain.records += 1
+      if (fact.event.type === 'KeyWrapped') chain.wraps += 1
     },
     resultOf: (hsmId) => {
-      const { records, cursor, head, collected, signedUpTo } = chains.get(hsmId) ?? startChain(hsmId)
+      const { records, wraps, cursor, head, collected, signedUpTo } = chains.get(hsmId) ?? startChain(hsmId)
       const signed = heads.find((each) => each.head.hsmId === hsmId && each.head.length === signedUpTo)?.head ?? head
-      const message = `The log of ${hsmId} does not have the ${signedUpTo} audit records that this HSM has signed.`
-      const problem = signed.hash === head.hash ? undefined : { code: 'LogDamaged', message }
-      return { records, uncollected: Math.max(0, cursor.sequence - collected), problem }
+      const needed = Math.max(signedUpTo, checkpoints?.get(hsmId) ?? 0)
+      const witness = needed > signedUpTo ? 'of its checkpoint in audit-log' : 'that this HSM has signed'
+      const message = `The log of ${hsmId} does not have the ${needed} audit records ${witness}.`
+      const problem =
+        signed.hash === head.hash && cursor.sequence >= needed ? undefined : { code: 'LogDamaged', message }
+      return { records, wraps, uncollected: Math.max(0, cursor.sequence - collected), problem }
     },
   }
 }

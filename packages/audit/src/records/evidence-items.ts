@@ -81,6 +81,19 @@ const hsmItems = (report: Results): ReadonlyArray<EvidenceItem> => {
   })
 }
 
+/** An HSM stores a wrap before a client proxy can count it. The counts therefore reveal a hidden export without the audit sink. */
+const wrapItems = (
+  { hsmLogs, unreached, hostLosses }: Results,
+  others: ReadonlyArray<LogVerdict>,
+): ReadonlyArray<EvidenceItem> => {
+  const sum = (logs: ReadonlyArray<Pick<LogVerdict, 'wraps'>>): number =>
+    logs.reduce((total, { wraps = 0 }) => total + wraps, 0)
+  const hasAllLogs = unreached === undefined && hsmLogs.every(({ damage, unread }) => (damage ?? unread) === undefined)
+  if (!hasAllLogs || sum(others) <= sum(hsmLogs)) return []
+  const text = `exports  NOT INTACT\n  Clients have received ${countText(sum(others), 'wrapped key')}, but the HSMs' logs have only ${sum(hsmLogs)}. One of these logs was rolled back.`
+  return [{ state: hostLosses === undefined ? 'damaged' : 'lost', text }]
+}
+
 const backupsItem = (backups: AuditReport['backups']): EvidenceItem => {
   if ('unread' in backups) return { state: 'unchecked', text: `backups  NOT CHECKED: ${backups.unread}` }
   const { checked, damaged } = backups
@@ -177,6 +190,7 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
     ...itemsOf('damaged', [auditDamage && `${SINK_LOG}  NOT INTACT\n  ${auditDamage}`]),
     ...itemsOf('intact', hsms.length === 0 && isSinkRead(report) ? ['There are no audit records yet.'] : []),
     ...hsmItems(report),
+    ...wrapItems(report, Object.values(verdicts)),
     ...withFiles(report, SINK_LOG),
     ...withFiles(report, 'backups', backupsItem(backups)),
     ...(verdicts.controller === undefined ? withFiles(report, 'controller') : []),
@@ -220,7 +234,7 @@ export const checkedTexts = ({ hsmLogs, backups, repairs, openFiles }: AuditRepo
     ...(openFiles?.unread.length
       ? [`Read only through the running services, and not from files: ${openFiles.unread.join(', ')}.`]
       : []),
-    'If several logs were rolled back together, only a checkpoint that you have kept elsewhere can show it.',
+    'If several logs were rolled back together, or one without its current file in heads, only a checkpoint that you have kept elsewhere can show it.',
   ]
 }
 

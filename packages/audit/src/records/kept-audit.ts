@@ -8,6 +8,7 @@ import { serviceAway } from '../logs/out-of-reach.ts'
 import type { Progress } from '../logs/progress.ts'
 import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { isAway } from '../problem.ts'
+import { checkpointSizes } from './checkpoint-sizes.ts'
 import { type KeptAudit, storedAudit } from './stored-audit.ts'
 import { type AuditVerdict, auditVerdicts } from './verdicts.ts'
 
@@ -55,7 +56,8 @@ export const keptAudit = (instance: InstanceAddress, progress?: Progress): Async
   )
 
 /** The audit log, with the result for the records of each HSM. */
-export type CheckedAudit = KeptAudit & Readonly<{ verdicts: ReadonlyArray<AuditVerdict> }>
+export type CheckedAudit = KeptAudit &
+  Readonly<{ verdicts: ReadonlyArray<AuditVerdict>; checkpoints?: ReadonlyMap<string, number> }>
 
 /** Verifies all hash chains and signatures. This is costly, so a command does it once. */
 export const withVerdicts = (kept: KeptAudit): CheckedAudit => ({
@@ -63,6 +65,9 @@ export const withVerdicts = (kept: KeptAudit): CheckedAudit => ({
   verdicts: auditVerdicts(kept, HASHES.primitives),
 })
 
-/** Like `keptAudit`, with the verdicts. */
-export const checkedAudit = async (instance: InstanceAddress, progress?: Progress): AsyncResult<CheckedAudit> =>
-  E.map(withVerdicts)(await keptAudit(instance, progress))
+/** Like `keptAudit`, with the verdicts, and the sizes of the checkpoints that were stored before. */
+export const checkedAudit = async (instance: InstanceAddress, progress?: Progress): AsyncResult<CheckedAudit> => {
+  const checkpoints = await checkpointSizes(instance)
+  const kept = await keptAudit(instance, progress)
+  return E.isLeft(kept) ? kept : E.right({ ...withVerdicts(kept.right), checkpoints })
+}

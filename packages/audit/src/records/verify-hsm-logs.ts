@@ -17,6 +17,8 @@ import type { CheckedAudit } from './kept-audit.ts'
 export type HsmLogVerdict = Readonly<{
   hsmId: HsmId
   records: number
+  /** The number of times that this HSM has exported a wrapped key. */
+  wraps: number
   /** The number of audit records in this log that the audit sink has not collected. */
   uncollected: number
   damage?: string

@@ -12,7 +12,7 @@ import type { CallLoss, LogRepair, Problem } from '@hsmlab/protocol/local'
 import { type ListedService, REGION_LOGS } from '@hsmlab/region/services'
 import type { LogGap } from '../actions/action.ts'
 import { trailGaps } from '../actions/trail-gaps.ts'
-import { gapsOf, readUsesOf } from '../keys/uses.ts'
+import { gapsOf, type KeyUse, readUsesOf } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { isDamage } from '../problem.ts'
@@ -27,6 +27,8 @@ export type LogVerdict = Readonly<{
   records: number
   damage?: string
   needsRepair?: true
+  /** For a log of key uses: the number of successful wraps, if there are any. */
+  wraps?: number
   unread?: string
   losses?: ReadonlyArray<CallLoss>
   /** The periods whose records an unclean stop may have lost before they were written. The log is still intact. */
@@ -58,7 +60,12 @@ const verifyLog = async ({ read }: LogSource, see?: (payload: Uint8Array) => voi
 const verifyUses = async (source: LogSource, { fromMachine }: RegionClock): Promise<LogVerdict> => {
   let records = 0
   const count = (): void => void (records += 1)
-  const read = await readUsesOf(source, count, { miss: count, request: count })
+  let wraps = 0
+  const countUse = (use: KeyUse): void => {
+    count()
+    if (use.operation === 'wrap' && use.refusal === undefined) wraps += use.count
+  }
+  const read = await readUsesOf(source, countUse, { miss: count, request: count })
   if (E.isLeft(read)) return failed(records, read.left)
   const stops = read.right.losses.filter(({ isUncleanStop }) => isUncleanStop)
   const losses = read.right.losses
@@ -71,6 +78,7 @@ const verifyUses = async (source: LogSource, { fromMachine }: RegionClock): Prom
     }))
   return {
     records,
+    ...(wraps > 0 && { wraps }),
     ...(losses.length > 0 && { damage: losses.map(usesLossText).join('\n') }),
     ...(stops.length > 0 && { gaps: gapsOf(stops, fromMachine) }),
   }

@@ -52,7 +52,7 @@ const clusterRow = (holder: ClusterHolder): Row => {
   const state = fromBackup === undefined ? held : `comes from ${fromBackup} with the next HSM`
   return [
     clusterId,
-    usersText(holder),
+    [usersText(holder), ...(holder.staleShares ?? []).map((user) => `${user} (share on an outdated HSM)`)].join(', '),
     `${account === undefined ? '' : `${region}, account ${account}: `}${nameText(holder)} ${state}`,
   ]
 }
@@ -115,7 +115,7 @@ export const custodyTable = ({ custody, keys }: Pick<KeyHistory, 'custody' | 'ke
   const isInHsms = own.length > 0
   const orNone = (where: string, rows: ReadonlyArray<Row>, isRelevant = isInHsms): ReadonlyArray<Row> => {
     if (rows.length > 0 || !isRelevant) return rows
-    return [unknown.length === 0 ? [where, 'nobody', ''] : [where, '?', 'none in the available records']]
+    return [unknown.length === 0 ? [where, 'nobody', ''] : [where, '?', 'none in the logs that were read']]
   }
   const rows = [
     ...orNone(

@@ -92,7 +92,8 @@ export const dependantTable = (history: KeyHistory, dependants: ReadonlyArray<Hi
   rows: dependants.map(({ kind, name, reference = '' }) => [
     kind,
     name,
-    settingFailureOf({ kind }) ?? (isGone(history) ? 'is lost' : 'would be lost'),
+    settingFailureOf({ kind }) ??
+      `${kind === 'wrapped key' ? 'its wrapped copy ' : ''}${isGone(history) ? 'is lost' : 'would be lost'}`,
     reference,
   ]),
 })

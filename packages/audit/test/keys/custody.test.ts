@@ -73,12 +73,28 @@ test('a deleted key can return with the shares that it had at the backup', async
 
 test('a deleted key cannot return from a missing backup', async (t) => {
   for (const [check, text] of [
-    [E.right({ checked: 1, damaged: [] }), /can return/],
+    [E.right({ checked: 1, damaged: [] }), /for user1 until/],
     [E.right({ checked: 1, damaged: [BACKUP] }), /cannot be restored/],
     [E.left({ code: 'StoreLocked', message: '' }), /backups were not checked/],
   ] as const) {
     const logs = { ...logsOf([...PAY, ...backUp(), ...DELETION]), verifyBackups: async () => check }
     t.regex(custodyTable(right(await keyHistoryIn(logs, 'pay', {}))).rows.join(), text)
+  }
+})
+
+test('a revoked share is listed while an HSM still has it', async (t) => {
+  const script = [...PAY, ...share(1, 'pay', true, 2), ...share(1, 'pay', false, 3)]
+  t.regex(await sectionOf(script.slice(0, -1)), /bob \(share on an outdated HSM\)/)
+  t.notRegex(await sectionOf(script), /bob/)
+})
+
+test('the history of a key is incomplete if the audit log was rebuilt after its creation', async (t) => {
+  for (const [sinkRebuiltAtMicros, count] of [
+    [timeOf(-1), 0],
+    [timeOf(5), 1],
+  ]) {
+    const { gaps, custody } = right(await keyHistoryIn({ ...logsOf(PAY), sinkRebuiltAtMicros }, 'pay', {}))
+    t.deepEqual([gaps.length, custody?.unknown.length], [count, count])
   }
 })
 

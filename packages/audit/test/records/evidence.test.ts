@@ -8,7 +8,7 @@ import { verifyReplay } from '../../src/replay.ts'
 import { auditChainOf, dataFolder, put, signed } from '../support/data-folder.ts'
 import { FIRST } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
-import { control, generate, step, wrap } from '../support/script.ts'
+import { control, generate, step, use, wrap } from '../support/script.ts'
 
 const KEYS = [generate(1, 'cards'), generate(2, 'kek')]
 const { records, head } = auditChainOf([...KEYS, wrap(1, 2)])
@@ -28,6 +28,15 @@ const moveZone = (root: string) => put(root, 'keys/elsewhere', 'hsm-node-us-east
 for (const [title, script, state, text, change] of [
   ['all logs', WHOLE, 'intact', /Checked: the logs of 2 HSMs/],
   ['an audit sink that lags', [...WHOLE, wrap(2, 1)], 'intact', /Not compared: \d+ audit records/],
+  ['a counted wrap', [...WHOLE, use(2, { operation: 'wrap' })], 'intact', /Checked/],
+  ['a counted wrap that no HSM has', [...WHOLE, use(2, { operation: 'wrap', count: 2 })], 'damaged', /2 wrapped keys/],
+  [
+    'a longer stored checkpoint',
+    WHOLE,
+    'damaged',
+    /99 audit records/,
+    (root: string) => put(root, `audit-log/${FIRST}/checkpoint.99`, ''),
+  ],
   ['a deleted backup', backup('BackupDeleted'), 'intact', /0 backups/],
   ['a missing backup', backup(), 'damaged', /backup-a+ is missing or altered/],
   ['a missing backup that is pending deletion', backup('BackupDeletionStarted'), 'damaged', /backup-a+ is missing/],

@@ -12,7 +12,13 @@ export const STORED_LOG_METHODS = {
 } as const
 
 /** The number of records that the audit sink has taken from an HSM's log, and the chain hash of the last one. */
-const SinkPosition = t.strict({ hsmId: t.string, length: t.number, hash: Base64Codec })
+const SinkPosition = struct(
+  { hsmId: t.string, length: t.number, hash: Base64Codec },
+  {
+    /** When the sink last lost records, and took them from the HSMs again. */
+    rebuiltAtMicros: t.number,
+  },
+)
 export type SinkPosition = t.TypeOf<typeof SinkPosition>
 
 /** The number of backups that were compared with their recorded digests, and the ids of those that are missing or altered. */
