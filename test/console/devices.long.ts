@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises'
+import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { pathToFileURL } from 'node:url'
 import test from 'ava'
 import { callJson } from '../cloudtrail/calls.ts'
@@ -52,4 +52,27 @@ test('the report and the console tell a tampered HSM from a deleted one, and nam
   t.regex(await page.locator('body').innerText(), new RegExp(`Devices[^]*HSM tampered with\\s+${tampered}`))
   await page.setViewportSize({ width: 375, height: 800 })
   t.deepEqual([errors, await isTooWide(page)], [[], false])
+})
+
+test("the console reports a changed byte in the file of a running HSM's log", async (t) => {
+  const chromium = requireTool(t, 'chromium')
+  if (chromium === undefined) return
+  const { hsmlab, ready, data } = await startInstance(t, { permanent: true })
+  const { page, errors } = await openPage(await openBrowser(t, chromium), ready.console)
+  await openView(page, 'Audit')
+  await page.getByText('No log or backup is missing or altered.').click()
+
+  const zone = `${data}/hsm/us-east-1a`
+  const name = (await readdir(zone, { recursive: true })).find((each) => each.endsWith('.log'))!
+  const bytes = await readFile(`${zone}/${name}`)
+  bytes.write('user2', bytes.indexOf('user1'))
+  await writeFile(`${zone}/${name}`, bytes, { flag: 'r+' })
+  await page.getByRole('button', { name: 'Check again' }).click()
+  await page.getByText('The evidence is NOT INTACT.').waitFor()
+  t.regex(
+    await page.getByRole('group', { name: 'Evidence' }).innerText(),
+    new RegExp(`${name.split('/')[0]} .*NOT INTACT`),
+  )
+  t.is((await hsmlab('audit', 'verify')).status, 4)
+  t.deepEqual([errors, await barriers(page)], [[], []])
 })

@@ -45,7 +45,7 @@ export const replayReportText = (report: ReplayReport): string =>
     ...(report.readFromFolder ?? []).map(readFromFolderText),
     ...(report.evidence?.lines ?? []),
     ...(report.evidence?.state === 'lost'
-      ? ['INCOMPLETE: The history has recorded losses, so hsmlab audit verify fails.']
+      ? ['INCOMPLETE: The history has recorded losses. See: hsmlab audit verify']
       : []),
     replaySummary(report),
   ].join('\n')

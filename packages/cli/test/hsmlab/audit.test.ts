@@ -76,19 +76,20 @@ test('audit verify checks the records against the hash chain and the signature',
   const { log, head } = chainOf(first, 4, 1)
   shown.records.push(...log)
   shown.heads.push(signedBy(head, privateKey, publicKey))
-  const sound = await hsmlab(data, 'audit verify')
-  t.is(sound.code, 0)
-  t.is(sound.output, `${first}  4 records, 4 of them under its signature: complete and unaltered\n`)
+  // This instance has only the audit sink's records, which are not enough for a pass.
+  const signed = await hsmlab(data, 'audit verify')
+  t.is(signed.code, 4)
+  t.regex(signed.output, /^hsm-a+ {2}4 records, 4 of them under its signature: NOT CHECKED\n {2}The HSM's own log/)
 
   shown.records.splice(1, 1)
   const removed = await hsmlab(data, 'audit verify')
   t.is(removed.code, 4)
-  t.regex(removed.output, /NOT INTACT\n {2}record 0x1 removed\n$/)
+  t.regex(removed.output, /NOT INTACT\n {2}record 0x1 removed\n/)
 
   shown.records.length = 0
   const cut = await hsmlab(data, 'audit verify --json')
   t.is(cut.code, 4)
-  t.deepEqual(cut.json, {
+  t.like(cut.json, {
     sound: false,
     hsms: [
       {
