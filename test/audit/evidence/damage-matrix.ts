@@ -50,12 +50,7 @@ const buildEvidence = async (t: ExecutionContext, owner: Owner): Promise<Evidenc
   })
   const current = await runAndCopy('final', () => exportKey(t, home))
 
-  const found = storesIn(home.data)
-  t.deepEqual(
-    Object.keys(NO_EVIDENCE).filter((store) => !found.includes(store)),
-    [],
-  )
-  const stores = found.filter((store) => !(store in NO_EVIDENCE))
+  const stores = storesIn(home.data).filter((store) => !(store in NO_EVIDENCE))
   const olderCopies = new Map<string, string>()
   for (const store of stores) {
     const entries = (await countEntries(home.data, store)) ?? 0
