@@ -42,6 +42,7 @@ const READS: ReadonlySet<string> = new Set<keyof ControlMethods>([
   'refusalCauses',
   'refusals',
   'resetRecord',
+  'sinkPositions',
   'status',
   'streamLog',
 ])
