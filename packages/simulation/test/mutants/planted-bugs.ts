@@ -46,8 +46,8 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     mutant: {
       name: 'insert-over-tombstone',
       module: 'domain/src/sync/merge.ts',
-      search: 'return isTombstone(mine) ? UNCHANGED :',
-      replacement: 'return isTombstone(mine) ? taken(theirs) :',
+      search: 'return isTombstone(entry) && (',
+      replacement: 'return isTombstone(entry) !== isTombstone(other) || isTombstone(entry) && (',
     },
   },
   {
