@@ -5,10 +5,10 @@ import type { Action } from './action.ts'
 /** By username: the client's time of the account's last change, or `deleted`. */
 type Accounts = Map<string, number | 'deleted'>
 
-type Place = Readonly<{ clusterId: string; maskingKeyId: string }>
+type HsmLineage = Readonly<{ clusterId: string; maskingKeyId: string }>
 
 /** A command that changed one account, or the restore of all accounts in `backupId`. */
-type AccountChange = Place &
+type AccountChange = HsmLineage &
   Pick<Action, 'atMicros' | 'reference' | 'through'> &
   Readonly<{ accounts: Accounts; backupId?: string }>
 
