@@ -58,7 +58,7 @@ export const byChaos =
   (control: ControlClient): ZoneBreaker => ({
     take: async (zone) =>
       void got('chaos', await control.call('chaosInject', { fault: faultOf(loss, zone), by: 'bench' })),
-    giveBack: async () => void got('chaos', await control.call('chaosHeal', {})),
+    giveBack: async () => void got('chaos', await control.call('chaosHeal', { source: 'bench' })),
   })
 
 /** Signs until `done` resolves, and for one more loop, because a returning zone is slower at first. */

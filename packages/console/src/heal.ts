@@ -8,7 +8,7 @@ export const healProblem = signal<string | undefined>(undefined)
 export const heal = async (call: Call, faults: ReadonlyArray<Readonly<{ id: string }>>): Promise<void> => {
   healProblem.value = undefined
   for (const { id } of faults) {
-    const done = await call('chaosHeal', { id })
+    const done = await call('chaosHeal', { id, source: 'console' })
     // A fault may expire just before the click.
     if (E.isLeft(done) && done.left.code !== 'NothingToHeal') healProblem.value = done.left.message
   }

@@ -13,6 +13,7 @@ import { clockHandlers } from './clock/clock-handlers.ts'
 import { clusterLogins } from './cluster-logins.ts'
 import { type EveryLogDeps, everyLogHandlers } from './every-log.ts'
 import { untilReconnected } from './faults/until-reconnected.ts'
+import { historyHandlers } from './journal/history-handlers.ts'
 import { quorumTokens } from './quorum-tokens.ts'
 import { joinedProfile } from './profile.ts'
 import { followCalls } from './follow-calls.ts'
@@ -120,11 +121,13 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     requestCount: notEmbedded,
     followSuite: notEmbedded,
     continueSuite: notEmbedded,
-    chaosInject: async ({ fault, forMillis, whileConnected, by }, { onGone }) => {
-      const injected = await chaos.inject(fault, forMillis, by)
-      if (whileConnected === true && E.isRight(injected)) onGone(() => void chaos.heal({ id: injected.right.id }))
+    chaosInject: async ({ fault, forMillis, whileConnected, by, source }, { onGone }) => {
+      const injected = await chaos.inject(fault, forMillis, by, source)
+      if (whileConnected === true && E.isRight(injected))
+        onGone(() => void chaos.heal({ id: injected.right.id }, 'abandoned'))
       return injected
     },
+    ...historyHandlers(clock, chaos.journal),
     chaosList: async () => E.right({ active: chaos.active(), ended: chaos.ended() }),
     chaosHeal: async (which) => {
       const result = await chaos.heal(which)

@@ -1,10 +1,20 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { toBase64 } from '@hsmlab/event-sourcing'
-import type { ControlMethods, LocalHandlers, LogMethods, LogName, LogOffer, ServiceApi } from '@hsmlab/protocol/local'
+import {
+  type ControlMethods,
+  type LocalHandlers,
+  type LogMethods,
+  type LogName,
+  type LogOffer,
+  OPERATOR_LOG,
+  type ServiceApi,
+} from '@hsmlab/protocol/local'
 import type { CallResult, HsmNodeHandle, ServiceApis } from './services.ts'
 
 export type EveryLogDeps = Omit<ServiceApis, 'audit'> &
   Readonly<{
+    /** The operator's log. Missing in the playground. */
+    ownLog?: Readonly<{ api: ServiceApi<LogMethods> }> | undefined
     /** Reads the MAC key of a log that does not belong to an HSM. */
     macKeyOf: (log: LogName) => Promise<Uint8Array | undefined>
   }>
@@ -15,7 +25,14 @@ type Owner = Readonly<{ api: LogApi; logNames: ReadonlyArray<LogName> }>
 type Handlers = Pick<LocalHandlers<ControlMethods>, 'logs' | 'streamLog' | 'liveState' | 'storedLog' | 'logKey'>
 
 /** Routes each call about a log to the service that owns the log. */
-export const everyLogHandlers = ({ hsmNodes, controller, region, proxies, macKeyOf }: EveryLogDeps): Handlers => {
+export const everyLogHandlers = ({
+  hsmNodes,
+  controller,
+  region,
+  proxies,
+  ownLog,
+  macKeyOf,
+}: EveryLogDeps): Handlers => {
   /** Cached, so that an unreachable service delays only the calls about its own logs. */
   const known = new Map<LogName, LogApi>()
 
@@ -23,6 +40,7 @@ export const everyLogHandlers = ({ hsmNodes, controller, region, proxies, macKey
   const otherOwners = (): ReadonlyArray<Owner> => [
     { api: controller, logNames: ['controller'] },
     ...[region, ...proxies].map((api) => ({ api, logNames: api.logNames })),
+    ...(ownLog === undefined ? [] : [{ api: ownLog.api, logNames: [OPERATOR_LOG] }]),
   ]
 
   const offersOf = async (owners: ReadonlyArray<Owner>, cut: boolean): Promise<ReadonlyArray<LogOffer>> => {

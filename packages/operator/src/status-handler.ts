@@ -4,6 +4,7 @@ import {
   type ControlMethods,
   type InstanceStatus,
   LOCAL_ERROR,
+  type LogProblem,
   type LogStatus,
   type ResultOf,
   type UncheckedPart,
@@ -42,6 +43,8 @@ export type StatusDeps = ServiceApis &
     chaos: Chaos
     /** Missing in the playground. */
     monitor?: Monitor | undefined
+    /** The operator's log. Missing in the playground. */
+    ownLog?: Readonly<{ problems: () => ReadonlyArray<LogProblem> }> | undefined
     /** Missing if all services are in this process. */
     hosts?: Hosts | undefined
     hostLosses: () => CallResult<ResultOf<ControlMethods['hostLosses']>>
@@ -118,6 +121,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       unchecked.push({ service: target.title, subject: 'the log of key uses' })
     const logProblems = [
       ...controllerProblems,
+      ...(deps.ownLog?.problems() ?? []),
       ...region.problems,
       ...ofProxies.results.flatMap(({ problems }) => problems),
     ]
@@ -143,6 +147,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       ...(E.isRight(hostLosses) && hostLosses.right.losses.length > 0 && { hostLosses: hostLosses.right.losses }),
       ...(outdatedVolumes.length > 0 && { outdatedVolumes }),
       ...(ended !== undefined && { lastEndedFault: ended.id }),
+      ...(mode === 'follow' && { operatorEvents: chaos.journal.count() }),
       ...(E.isRight(audit) && audit.right.lost.length > 0 && { auditLost: audit.right.lost }),
       ...(E.isRight(audit) && audit.right.repairs.length > 0 && { auditRepairs: audit.right.repairs }),
       ...(region.losses.length > 0 && { callsLost: region.losses }),

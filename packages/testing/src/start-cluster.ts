@@ -152,16 +152,17 @@ const launchCluster = async ({
       return client
     },
     inject: async (fault, { forMillis } = {}) => {
-      const result = await operator<ChaosResult>(
-        'chaosInject',
-        forMillis === undefined ? { fault } : { fault, forMillis },
-      )
+      const result = await operator<ChaosResult>('chaosInject', {
+        fault,
+        source: 'kit',
+        ...(forMillis !== undefined && { forMillis }),
+      })
       setUp.add(fault.fault)
       hasInjected = true
       if (result.warning !== undefined) warn(`hsmlab: ${result.warning}`)
       return result
     },
-    heal: () => operator('chaosHeal', {}).then(setUp.onHeal),
+    heal: () => operator('chaosHeal', { source: 'kit' }).then(setUp.onHeal),
     forwardClock: async (millis, { keepSessions = false } = {}) => {
       const work = await operator<ReadonlyArray<WorkDone>>('clockForward', { millis, keepSessions })
       setUp.add(CLOCK_JUMP)

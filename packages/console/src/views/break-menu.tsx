@@ -45,7 +45,7 @@ const isAtOnce = (fault: Fault): boolean => FAULTS[fault.fault].atOnce
 
 const inject = async (call: Call, fault: Fault): Promise<void> => {
   const forMillis = seconds.value === 0 || isAtOnce(fault) ? {} : { forMillis: seconds.value * 1000 }
-  const done = await call('chaosInject', { fault, ...forMillis })
+  const done = await call('chaosInject', { fault, ...forMillis, source: 'console' })
   if (E.isRight(done)) document.getElementById(MENU)?.hidePopover()
   else refused.value = done.left.message
 }

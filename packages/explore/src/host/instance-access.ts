@@ -128,7 +128,8 @@ export const instanceAccess = (dataDirectory: string, contents: ContentCache, si
         return E.isLeft(started) ? started : E.right(undefined)
       }),
     heal: async () => void (await control('heal its faults', heal)),
-    healOthers: async () => void (await control("heal the suite's faults", ({ call }) => call('chaosHeal', {}))),
+    healOthers: async () =>
+      void (await control("heal the suite's faults", ({ call }) => call('chaosHeal', { source: 'search' }))),
     recording: async () => {
       const { calls, dropped } = await control('read the recorded calls', ({ call }) =>
         wholeRecording((page) => call('recordedCalls', page)),

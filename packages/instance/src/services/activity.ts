@@ -35,6 +35,7 @@ const READS: ReadonlySet<string> = new Set<keyof ControlMethods>([
   'clientSettings',
   'clock',
   'env',
+  'faultHistory',
   'followCalls',
   'hostLosses',
   'logKey',

@@ -56,15 +56,15 @@ export const apiOperations = (
   injectFault: async ({ forMillis, ...values }) => {
     const fault = readFault(values)
     if (E.isLeft(fault)) return invalid(fault.left)
-    if (forMillis === undefined) return handlers.chaosInject({ fault: fault.right }, collecting())
+    if (forMillis === undefined) return handlers.chaosInject({ fault: fault.right, source: 'api' }, collecting())
     const name = fault.right.fault
     if (faultKind(name).atOnce) return invalid(`${name} happens at once, so it takes no forMillis.`)
     const { codec } = FOR_MILLIS_PARAM
     if (!codec.is(forMillis)) return invalid(`forMillis must be ${codec.name}.`)
-    return handlers.chaosInject({ fault: fault.right, forMillis }, collecting())
+    return handlers.chaosInject({ fault: fault.right, forMillis, source: 'api' }, collecting())
   },
-  healAll: () => handlers.chaosHeal({}, collecting()),
-  heal: ({ what }) => handlers.chaosHeal({ what: String(what) }, collecting()),
+  healAll: () => handlers.chaosHeal({ source: 'api' }, collecting()),
+  heal: ({ what }) => handlers.chaosHeal({ what: String(what), source: 'api' }, collecting()),
   listRefusals: async () => {
     const [latest, causes] = await Promise.all([
       handlers.refusals({}, collecting()),

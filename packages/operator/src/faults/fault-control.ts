@@ -6,6 +6,8 @@ import {
   type ActiveFault,
   type EndedFault,
   type Fault,
+  type FaultEnd,
+  type FaultSource,
   faultKind,
   isCliCall,
   type FaultState,
@@ -18,6 +20,8 @@ import {
 } from '@hsmlab/protocol/local'
 import type { CallResult, ServiceApis, ServiceHandle } from '../services.ts'
 import type { KilledTargets } from '../clusters-status.ts'
+import { endedFaultsIn, recordRestored } from '../journal/fault-records.ts'
+import { type Journal, memoryJournal } from '../journal/journal.ts'
 import { type InjectionResult, injection } from './injection.ts'
 import { faultState, placesOf, refusal } from './places.ts'
 import { powerOf } from './power.ts'
@@ -27,6 +31,8 @@ export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies' 
   Readonly<{
     clock: Clock
     runMode: RunMode
+    /** The default keeps the history in memory. */
+    journal?: Journal
     services: ReadonlyArray<ServiceHandle>
     /** All actions of the AWS endpoint: `cloudhsm:CreateHsm`. */
     awsActions: () => Promise<ReadonlyArray<string>>
@@ -52,13 +58,16 @@ export interface Chaos {
     fault: Fault,
     forMillis?: number,
     by?: ActiveFault['by'],
+    source?: FaultSource,
   ) => CallResult<InjectionResult & Readonly<{ id: string; warning?: string }>>
   readonly active: () => ReadonlyArray<ActiveFault>
-  /** The last faults that have ended, the newest last. */
+  readonly journal: Journal
+  /** The last faults that have ended since the start or the last reset, the newest last. */
   readonly ended: () => ReadonlyArray<EndedFault>
   /** Heals the fault with this `id`, or all faults of a place or kind (`what`). Without either, heals all faults. Only the search heals its own. */
   readonly heal: (
-    which: Readonly<{ id?: string; what?: string; by?: ActiveFault['by'] }>,
+    which: Readonly<{ id?: string; what?: string; by?: ActiveFault['by']; source?: FaultSource }>,
+    end?: FaultEnd,
   ) => CallResult<Readonly<{ healed: ReadonlyArray<ActiveFault>; hsmIds: ReadonlyArray<HsmId> }>>
   readonly killed: () => KilledTargets
   /** The active faults of the injector `by`, by default those of users, up to the id with the number `idMax`. */
@@ -73,8 +82,6 @@ export interface Chaos {
 
 /** The interval of the broadcast while a fault is active. Services may restart, and HSMs may be added or removed. */
 const BROADCAST_MILLIS = 500
-/** The maximum length of the history of ended faults. */
-const ENDED_MAX = 1000
 /** A service that does not respond within this time gets the faults again in the next broadcast. */
 const BROADCAST_TIMEOUT_MILLIS = 1000
 
@@ -83,6 +90,7 @@ type TrackedFault = ActiveFault & Readonly<{ cancel: () => void }>
 export const startChaos = ({
   clock,
   runMode,
+  journal = memoryJournal(clock),
   hsmNodes,
   controller,
   proxies,
@@ -100,7 +108,7 @@ export const startChaos = ({
     isBroadcast,
   } = injection({ places, power: powerOf(places), controller, proxies, region, services, runMode })
   const active = new Map<string, TrackedFault>()
-  const ended: EndedFault[] = []
+  const startMicros = clock.wallMicros()
   let lastId = 0
   let isBroadcasting = false
   let isClosed = false
@@ -133,16 +141,14 @@ export const startChaos = ({
     })
   }
 
-  const keepEnded = (fault: ActiveFault): void => {
-    ended.push({ ...fault, endedMicros: clock.wallMicros() })
-    ended.splice(0, ended.length - ENDED_MAX)
-  }
-
-  const healNow = async (chosen: ReadonlyArray<TrackedFault>): CallResult<ReadonlyArray<HsmId>> => {
+  const healNow = async (
+    chosen: ReadonlyArray<TrackedFault>,
+    ending: Readonly<{ end: FaultEnd; source?: FaultSource }>,
+  ): CallResult<ReadonlyArray<HsmId>> => {
     for (const each of chosen) {
       each.cancel()
       active.delete(each.id)
-      keepEnded(viewOf(each))
+      journal.record({ type: 'FaultEnded', id: each.id, fault: each.fault, ...ending, toMicros: clock.wallMicros() })
     }
     // Faults are removed before power is restored, and a zone is powered on before its HSMs.
     if (chosen.some(({ fault }) => isBroadcast(fault))) await broadcast()
@@ -175,7 +181,13 @@ export const startChaos = ({
         ? () => undefined
         : clock.after(
             forMillis,
-            () => void inTurn(async () => healNow([...active.values()].filter((each) => each.id === id))),
+            () =>
+              void inTurn(async () =>
+                healNow(
+                  [...active.values()].filter((each) => each.id === id),
+                  { end: 'expired' },
+                ),
+              ),
           )
     const untilMicros = forMillis === undefined ? {} : { untilMicros: clock.wallMicros() + forMillis * 1000 }
     active.set(id, { ...view, ...untilMicros, cancel })
@@ -184,7 +196,7 @@ export const startChaos = ({
     keepBroadcasting()
   }
 
-  const injectNow: Chaos['inject'] = async (fault, forMillis, by) => {
+  const injectNow: Chaos['inject'] = async (fault, forMillis, by, source = by ?? 'command') => {
     const { where, atOnce } = faultKind(fault.fault)
     if (!where.includes(runMode)) return refusal('NotPossibleHere', `${fault.fault} is not possible in ${runMode}.`)
     if (fault.fault === 'call' && fault.lose !== undefined && isCliCall(fault.function))
@@ -203,14 +215,13 @@ export const startChaos = ({
     const { isVoid, ...result } = done.right
     if (by === undefined) onUserFault?.(fault, isVoid)
     if (before === undefined) lastId += 1
-    if (atOnce) {
-      keepEnded({ id, fault, sinceMicros: askedMicros, text, ...injector })
-      return E.right({ id, ...result })
-    }
+    const end = atOnce ? { toMicros: clock.wallMicros() } : forMillis !== undefined && { forMillis }
+    journal.record({ type: 'FaultInjected', id, fault, source, fromMicros: askedMicros, ...end }, askedMicros)
+    if (atOnce) return E.right({ id, ...result })
     before?.cancel()
     // Services keep a fault's call count as long as the fault is broadcast. One broadcast without it resets the count.
     if (('nth' in fault || 'times' in fault) && active.delete(id)) await broadcast()
-    await activate({ id, fault, sinceMicros: before?.sinceMicros ?? clock.wallMicros(), text, ...injector }, forMillis)
+    await activate({ id, fault, sinceMicros: before?.sinceMicros ?? askedMicros, text, ...injector }, forMillis)
     return E.right({
       id,
       ...result,
@@ -257,10 +268,14 @@ export const startChaos = ({
           forMillis: untilMicros && Math.max(1, Math.round((untilMicros - clock.wallMicros()) / 1000)),
         })),
     }),
-    restore: (saved) => inTurn(() => restoreNow(saved)),
+    restore: async (saved) => {
+      await inTurn(() => restoreNow(saved))
+      void journal.loaded().then(() => recordRestored(clock, journal, [...active.values()]))
+    },
+    journal,
     state: () => state,
     active: () => [...active.values()].map(viewOf),
-    ended: () => ended,
+    ended: () => endedFaultsIn(journal.history(), startMicros),
     killed: () => {
       const zones = new Set<AvailabilityZone>()
       const hsms = new Set<HsmId>()
@@ -270,14 +285,14 @@ export const startChaos = ({
       }
       return { zones, hsms }
     },
-    inject: async (fault, forMillis, by) => {
-      const injected = await inTurn(() => injectNow(fault, forMillis, by))
+    inject: async (fault, forMillis, by, source) => {
+      const injected = await inTurn(() => injectNow(fault, forMillis, by, source))
       if (E.isLeft(injected) || fault.fault !== 'replace-hsm') return injected
       // The wait does not block other requests, because one of them may heal a fault that delays the replacement.
       const replaced = await untilReplaced(clock, controller, fault.hsm, () => isClosed)
       return E.isLeft(replaced) ? replaced : E.right({ ...injected.right, ...replaced.right })
     },
-    heal: ({ id, what, by }) =>
+    heal: ({ id, what, by, source = by ?? 'command' }, end = 'healed') =>
       inTurn(async () => {
         const wanted = id ?? what
         const chosen = [...active.values()]
@@ -286,7 +301,7 @@ export const startChaos = ({
         if (wanted !== undefined && chosen.length === 0) {
           return refusal('NothingToHeal', `No fault affects ${wanted}. hsmlab chaos list shows all faults.`)
         }
-        const hsmIds = await healNow(chosen)
+        const hsmIds = await healNow(chosen, { end, ...(end === 'healed' && { source }) })
         return E.isLeft(hsmIds) ? hsmIds : E.right({ healed: chosen.map(viewOf), hsmIds: hsmIds.right })
       }),
   }

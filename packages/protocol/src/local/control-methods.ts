@@ -5,6 +5,7 @@ import { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { TokenView } from '../session/quorum-bodies.ts'
 import { ALARM_METHODS } from './alarm-methods.ts'
 import { CHART_METHODS } from './chart-methods.ts'
+import { FaultHistory, FaultSource } from './fault-history.ts'
 import { AWS_CALL_METHODS } from './aws-call-methods.ts'
 import { CALL_METHODS } from './call-methods.ts'
 import { AuditGap, AuditRepair } from './audit-repair.ts'
@@ -156,10 +157,10 @@ export const ApiStatus = t.intersection([
 const UncheckedPart = t.strict({ service: t.string, subject: t.string })
 export type UncheckedPart = t.TypeOf<typeof UncheckedPart>
 
-/** The status for `hsmlab status` and the console. `region` is the home Region. */
+/** The status for `hsmlab status` and the console. `region` is the home Region. `operatorEvents` changes with `faultHistory`. */
 export const InstanceStatus = t.intersection([
   ApiStatus,
-  optional({ region: t.string, unchecked: t.readonlyArray(UncheckedPart) }),
+  optional({ region: t.string, unchecked: t.readonlyArray(UncheckedPart), operatorEvents: t.number }),
 ])
 export type InstanceStatus = t.TypeOf<typeof InstanceStatus>
 
@@ -273,6 +274,7 @@ export const CONTROL_METHODS = {
         forMillis: numberParam('MILLIS', '', 1, FAULT_MILLIS_MAX).codec,
         whileConnected: t.boolean,
         by: Injector,
+        source: FaultSource,
       }),
     ]),
     result: t.intersection([
@@ -280,7 +282,15 @@ export const CONTROL_METHODS = {
       optional({ warning: t.string }),
     ]),
   },
-  /** `ended`: the last faults that have ended, the newest last. */
+  /**
+   * Records a fault that the caller has injected through Docker, `agoMillis` before this call. A lasting fault ends with
+   * `dockerFaultHealed`, or with this connection.
+   */
+  dockerFaultInjected: { params: t.strict({ fault: Fault, agoMillis: t.number }), result: t.strict({ id: t.string }) },
+  dockerFaultHealed: { params: t.strict({ id: t.string }), result: Nothing },
+  /** The newest entries of the operator's log, from all its runs. */
+  faultHistory: { params: Nothing, result: FaultHistory },
+  /** `ended`: the last faults that have ended since the start or the last reset, the newest last. */
   chaosList: {
     params: Nothing,
     result: t.strict({ active: t.readonlyArray(ActiveFault), ended: t.readonlyArray(EndedFault) }),
@@ -292,7 +302,7 @@ export const CONTROL_METHODS = {
    * suite cannot escape them.
    */
   chaosHeal: {
-    params: optional({ id: t.string, what: t.string, by: Injector }),
+    params: optional({ id: t.string, what: t.string, by: Injector, source: FaultSource }),
     result: t.strict({ healed: t.readonlyArray(ActiveFault), hsmIds: t.readonlyArray(HsmIdCodec) }),
   },
 

@@ -11,8 +11,8 @@ export const SLOT_PARAM = numberParam('SLOT', 'the number of a further checkpoin
 export const checkpointIn = (slot: number | undefined): Readonly<{ name?: string }> =>
   slot === undefined ? {} : { name: `slot ${slot}` }
 
-/** These logs record calls, and are written some time after the call. */
-const isCallLog = (log: string): boolean => /^(?:cloudtrail-events|key-uses)/.test(log)
+/** These logs record calls and outages, and are written some time afterwards. */
+const isLateLog = (log: string): boolean => /^(?:cloudtrail-events|key-uses|operator)/.test(log)
 
 /** A text that changes with the stored state, the faults and the clock. Background work, such as a backup, changes it too. */
 export const revisionOf = (
@@ -20,7 +20,7 @@ export const revisionOf = (
   { active, ended }: ResultOf<ControlMethods['chaosList']>,
 ): string =>
   [
-    ...logs.filter(({ log }) => !isCallLog(log)).map(({ log, length }) => `${log}:${length}`),
+    ...logs.filter(({ log }) => !isLateLog(log)).map(({ log, length }) => `${log}:${length}`),
     ...active.map(({ id }) => id),
     `ended:${ended.at(-1)?.id ?? ''}`,
   ].join(' ')

@@ -41,6 +41,20 @@ export {
   WorkDone,
 } from './control-methods.ts'
 export {
+  affectedText,
+  FaultEnd,
+  FaultHistory,
+  FaultSource,
+  historyAt,
+  OPERATOR_LOG,
+  OUTAGE_MEMBERS,
+  type RecordedFault,
+  type RecordedOutage,
+  SOURCE_LABELS,
+  StoredFault,
+  type UnobservedPeriod,
+} from './fault-history.ts'
+export {
   type FaultParam,
   type FaultParams,
   millisOf,

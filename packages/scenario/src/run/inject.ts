@@ -16,5 +16,5 @@ export const faultCalls = (control: ControlClient): Pick<RunningInstance, 'injec
     const id = faultKind(fault.fault).atOnce ? undefined : injected.right.id
     return E.right({ id, text: faultArguments(fault) })
   },
-  heal: (id) => control.call('chaosHeal', { id }),
+  heal: (id) => control.call('chaosHeal', { id, source: 'scenario' }),
 })

@@ -1,0 +1,58 @@
+import { isoTime } from '@hsmlab/event-sourcing'
+import { affectedText, faultArguments, type FaultEnd, type FaultSource, SOURCE_LABELS } from '@hsmlab/protocol/local'
+import type { OperatorEvent } from './events.ts'
+
+const seconds = (micros: number): string => `${Number((micros / 1e6).toFixed(1))} s`
+
+const endText = (end: FaultEnd, source: FaultSource | undefined): string => {
+  switch (end) {
+    case 'healed':
+      return source === undefined ? 'healed' : `healed by ${SOURCE_LABELS[source]}`
+    case 'expired':
+      return 'expired'
+    case 'abandoned':
+      return source === 'docker' ? 'its scenario has ended without a heal' : 'healed when its source disconnected'
+    case 'reset':
+      return 'ended by a reset'
+    case 'stopped':
+      return 'ended when hsmlab stopped'
+    case 'restarted':
+      return 'ended by this start of the operator, or earlier'
+  }
+}
+
+/** One plain line for an event. `timeText` gets microseconds on the machine's clock. */
+export const operatorEventText = (event: OperatorEvent, timeText: (micros: number) => string = isoTime): string => {
+  switch (event.type) {
+    case 'ObservationBegan':
+      return 'recording of faults and outages began; earlier ones have no record'
+    case 'OperatorStarted':
+      return event.isStartUnknown
+        ? `operator started after an unrecorded stop; not observed since some time after ${timeText(event.fromMicros)}`
+        : `operator started; not observed for ${seconds(event.toMicros - event.fromMicros)}, since ${timeText(event.fromMicros)}`
+    case 'OperatorStopped':
+      return 'operator stopped; not observed from here on'
+    case 'OperatorStalled':
+      return `operator was paused or stalled; not observed for ${seconds(event.toMicros - event.fromMicros)}, until ${timeText(event.toMicros)}`
+    case 'FaultInjected': {
+      const duration = event.forMillis === undefined ? '' : ` for ${seconds(event.forMillis * 1000)}`
+      return `fault ${event.id}: ${faultArguments(event.fault)}, injected by ${SOURCE_LABELS[event.source]}${duration}`
+    }
+    case 'FaultEnded':
+      return `fault ${event.id}: ${faultArguments(event.fault)}, ${endText(event.end, event.source)}`
+    case 'OutageBegan':
+    case 'OutageChanged': {
+      const what = event.isIntermittent ? 'is intermittent' : event.type === 'OutageBegan' ? 'began' : 'changed'
+      return `outage ${what}: ${event.summary}. ${affectedText(event.affected)}`
+    }
+    case 'OutageEnded':
+      return `outage ended after ${seconds(event.toMicros - event.fromMicros)}: ${event.summary}`
+    case 'RecordLost':
+      return 'damaged record removed by a repair'
+    case 'RecordsLost': {
+      const from = event.fromMicros === 0 ? 'before' : `between ${timeText(event.fromMicros)} and`
+      const kept = event.keptIn === '' ? '' : ` The damaged files are in ${event.keptIn}.`
+      return `Faults and outages ${from} ${timeText(event.toMicros)} may be missing. ${event.why}${kept}`
+    }
+  }
+}

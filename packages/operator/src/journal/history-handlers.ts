@@ -1,0 +1,39 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Clock } from '@hsmlab/ports'
+import { type ControlMethods, type Fault, type FaultEnd, isLasting, type LocalHandlers } from '@hsmlab/protocol/local'
+import type { Journal } from './journal.ts'
+
+type Handlers = Pick<LocalHandlers<ControlMethods>, 'faultHistory' | 'dockerFaultInjected' | 'dockerFaultHealed'>
+
+/** Reads the operator's log, and records the faults that the operator does not inject itself. */
+export const historyHandlers = (clock: Clock, journal: Journal): Handlers => {
+  const active = new Map<string, Fault>()
+  let lastId = 0
+  const recordEnd = (id: string, end: FaultEnd): void => {
+    const fault = active.get(id)
+    active.delete(id)
+    if (fault !== undefined)
+      journal.record({ type: 'FaultEnded', id, fault, end, source: 'docker', toMicros: clock.wallMicros() })
+  }
+  return {
+    faultHistory: async () => {
+      await journal.loaded()
+      return E.right(journal.history())
+    },
+    dockerFaultInjected: async ({ fault, agoMillis }, { onGone }) => {
+      const [id, now] = [`d${(lastId += 1)}`, clock.wallMicros()]
+      const fromMicros = now - Math.round(Math.max(0, agoMillis) * 1000)
+      const end = !isLasting(fault) && { toMicros: now }
+      journal.record({ type: 'FaultInjected', id, fault, source: 'docker', fromMicros, ...end }, fromMicros)
+      if (isLasting(fault)) {
+        active.set(id, fault)
+        onGone(() => recordEnd(id, 'abandoned'))
+      }
+      return E.right({ id })
+    },
+    dockerFaultHealed: async ({ id }) => {
+      recordEnd(id, 'healed')
+      return E.right({})
+    },
+  }
+}

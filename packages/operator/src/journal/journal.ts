@@ -1,0 +1,31 @@
+import type { Clock } from '@hsmlab/ports'
+import type { FaultHistory } from '@hsmlab/protocol/local'
+import type { OperatorEvent } from './events.ts'
+import { emptyState, ENTRIES_MAX, journalFold } from './state.ts'
+
+/** The operator's access to its own log. The log is a record and no input, so no method waits for a disk or fails. */
+export interface Journal {
+  /** `atMicros` is the time of the event on the machine's clock, and defaults to now. */
+  readonly record: (event: OperatorEvent, atMicros?: number) => void
+  /** The newest entries, including those that are not written yet. */
+  readonly history: () => FaultHistory
+  /** Resolves when `history` has the stored entries, or when reading them has failed or takes too long. */
+  readonly loaded: () => Promise<unknown>
+  /** The number of calls of `record`. */
+  readonly count: () => number
+}
+
+/** A journal without storage, for the playground. */
+export const memoryJournal = (clock: Clock): Journal => {
+  const [state, { evolve }] = [emptyState(), journalFold(ENTRIES_MAX)]
+  let count = 0
+  return {
+    record: (event, at = clock.wallMicros()) => {
+      count += 1
+      evolve(state, { at, event })
+    },
+    count: () => count,
+    history: () => state,
+    loaded: async () => undefined,
+  }
+}

@@ -1,0 +1,112 @@
+import * as t from 'io-ts'
+import { isObject, oneOf, struct } from '@hsmlab/event-sourcing'
+import { Capability } from './diagnosis.ts'
+import type { Fault } from './faults.ts'
+
+/** The operator's event log, which records faults and outages. */
+export const OPERATOR_LOG = 'operator'
+
+/** The origin of an injection or a heal. `docker`: a scenario that uses Docker's commands. */
+export const FaultSource = oneOf('command', 'console', 'api', 'kit', 'scenario', 'docker', 'search', 'bench')
+export type FaultSource = t.TypeOf<typeof FaultSource>
+
+/**
+ * - `abandoned`: the connection of its source was closed. A fault that was injected through Docker may then still have an effect.
+ * - `stopped`: the instance stopped.
+ * - `restarted`: the operator started again. The fault ended at this time or earlier.
+ */
+export const FaultEnd = oneOf('healed', 'expired', 'abandoned', 'reset', 'stopped', 'restarted')
+export type FaultEnd = t.TypeOf<typeof FaultEnd>
+
+const isStoredFault = (value: unknown): value is Fault => isObject(value) && typeof value['fault'] === 'string'
+
+/** The parameters are not validated, so that a record stays readable if their limits change. */
+export const StoredFault = new t.Type<Fault>(
+  'StoredFault',
+  isStoredFault,
+  (value, context) => (isStoredFault(value) ? t.success(value) : t.failure(value, context)),
+  t.identity,
+)
+
+/** A fault in the operator's log. Ids start again with each run of the operator. `untilMicros`: its planned expiry. */
+const RecordedFault = struct(
+  { id: t.string, fault: StoredFault, text: t.string, source: FaultSource, sinceMicros: t.number },
+  { untilMicros: t.number, endedMicros: t.number, end: FaultEnd },
+)
+export type RecordedFault = Readonly<t.TypeOf<typeof RecordedFault>>
+
+/** The cause of an outage. `affected`: the calls that all outages of that time together have limited. */
+export const OUTAGE_MEMBERS = {
+  components: t.readonlyArray(t.string),
+  summary: t.string,
+  text: t.string,
+  affected: t.readonlyArray(Capability),
+}
+
+/**
+ * A period of an outage with one cause. The outage was first seen at `sinceMicros`, and this period at `fromMicros`. It began after
+ * `earliestMicros`. `isIntermittent`: the outage came and went, or kept changing, and the single changes are not recorded.
+ */
+const RecordedOutage = struct(
+  { ...OUTAGE_MEMBERS, sinceMicros: t.number, fromMicros: t.number, earliestMicros: t.number },
+  { isIntermittent: t.literal(true), toMicros: t.number, end: oneOf('recovered', 'changed', 'unobserved') },
+)
+export type RecordedOutage = Readonly<t.TypeOf<typeof RecordedOutage>>
+
+/** A time without the operator. `isStartUnknown`: the operator stopped without a record, at `fromMicros` or later. */
+const UnobservedPeriod = struct({ fromMicros: t.number, toMicros: t.number }, { isStartUnknown: t.literal(true) })
+export type UnobservedPeriod = Readonly<t.TypeOf<typeof UnobservedPeriod>>
+
+/** The contents of the operator's log, in the order of their beginnings. Times are microseconds on the machine's clock. */
+export const FaultHistory = t.strict({
+  faults: t.readonlyArray(RecordedFault),
+  outages: t.readonlyArray(RecordedOutage),
+  unobserved: t.readonlyArray(UnobservedPeriod),
+})
+export type FaultHistory = t.TypeOf<typeof FaultHistory>
+
+/** The faults, outages and unobserved periods that include a moment. */
+export const historyAt = ({ faults, outages, unobserved }: FaultHistory, atMicros: number): FaultHistory => {
+  const includes = (from: number, to = Infinity): boolean => from <= atMicros && (atMicros < to || to === Infinity)
+  return {
+    // An instantaneous fault may begin and end in the same microsecond.
+    faults: faults.filter(
+      ({ sinceMicros, endedMicros }) => includes(sinceMicros, endedMicros) || sinceMicros === atMicros,
+    ),
+    outages: outages.filter(({ fromMicros, toMicros }) => includes(fromMicros, toMicros)),
+    unobserved: unobserved.filter(({ fromMicros, toMicros }) => includes(fromMicros, toMicros)),
+  }
+}
+
+export const SOURCE_LABELS: Readonly<Record<FaultSource, string>> = {
+  command: 'a command',
+  console: 'the console',
+  api: 'the HTTP API',
+  kit: 'a test kit',
+  scenario: 'a scenario',
+  docker: 'a scenario through Docker',
+  search: 'the search',
+  bench: 'the benchmark',
+}
+
+const CALL_NAMES: Readonly<Record<Capability['name'], string>> = {
+  useHsmKeys: 'use HSM keys',
+  createHsmKeys: 'create HSM keys',
+  useStoreKeys: 'use key store keys',
+  createStoreKeys: 'create key store keys',
+  useStandardKeys: 'use standard KMS keys',
+  manageClusters: 'manage clusters',
+}
+
+const EFFECTS = [
+  ['no', 'Calls that fail'],
+  ['partly', 'Limited calls'],
+  ['unknown', 'Calls with unknown effect'],
+] as const
+
+/** Describes the `affected` calls of an outage in whole sentences. */
+export const affectedText = (affected: ReadonlyArray<Capability>): string =>
+  EFFECTS.flatMap(([effect, title]) => {
+    const names = affected.filter(({ verdict }) => verdict === effect).map(({ name }) => CALL_NAMES[name])
+    return names.length === 0 ? [] : `${title}: ${names.join(', ')}.`
+  }).join(' ') || 'No calls are affected.'
