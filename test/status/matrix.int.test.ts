@@ -34,8 +34,8 @@ const pairsOf = (all: ReadonlyArray<Break>) =>
 /** In virtual time. A call of a program gives up after ten seconds. */
 const [CALL_MILLIS, STATUS_MILLIS_MAX, RECOVERY_MILLIS_MAX] = [12_000, 2500, 60_000]
 
-const startLab = async (t: ExecutionContext, strict = false) => {
-  const lab = await startMemoryServices(t, strict)
+const startLab = async (t: ExecutionContext, args: ReadonlyArray<string> = []) => {
+  const lab = await startMemoryServices(t, args)
   const { clock, during, status, setBreaks } = lab
   const inNewProgram = (work: (program: Program, session: number) => Promise<unknown>) => async () => {
     const program = await connectProgram(lab.pkcs11Socket)
@@ -88,10 +88,10 @@ const startLab = async (t: ExecutionContext, strict = false) => {
 }
 
 const matrix =
-  (cases: ReadonlyArray<ReadonlyArray<Break>>, strict = false) =>
+  (cases: ReadonlyArray<ReadonlyArray<Break>>, ...args: ReadonlyArray<string>) =>
   async (t: ExecutionContext) => {
     t.timeout(600_000)
-    const check = await startLab(t, strict)
+    const check = await startLab(t, args)
     const wrong: string[] = []
     for (const breaks of [[], ...cases, []]) wrong.push(...(await check(breaks)).wrong)
     t.deepEqual(wrong, [])
@@ -102,7 +102,7 @@ test.serial(
   'the status agrees with each fault in strict mode too',
   matrix(
     SINGLES.map((each) => [each]),
-    true,
+    '--strict',
   ),
 )
 test.serial('the status agrees with each pair of faults', matrix(pairsOf(SINGLES)))
@@ -110,6 +110,13 @@ test.serial(
   'the status finds the cuts of hsmlab chaos without the list of faults',
   matrix([...INJECTED.map((each) => [each]), ...pairsOf(INJECTED)]),
 )
+
+const DEAD_NODES = [NODE_A, NODE_B, 'hsm-node-us-east-1c'].map((target): Break => ({ harm: 'kill', target }))
+for (const args of [['--hsms', '4'], ['--no-key-availability-check']])
+  test.serial(
+    `the status agrees with real calls when zones die under ${args.join(' ')}`,
+    matrix([...pairsOf(DEAD_NODES), DEAD_NODES], ...args),
+  )
 
 const ROWS: Readonly<Record<string, ReadonlyArray<string>>> = {
   'one HSM node': [NODE_A],

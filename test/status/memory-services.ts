@@ -77,10 +77,10 @@ const virtualTime = () => {
   return { clock, counted, during }
 }
 
-/** The real services and their operator, wired as separate processes are, but in this process and in virtual time. */
-export const startMemoryServices = async (t: Owner, strict: boolean) => {
+/** The real services and their operator, wired as separate processes are, but in this process and in virtual time. `args` are those of `hsmlab up`. */
+export const startMemoryServices = async (t: Owner, args: ReadonlyArray<string>) => {
   const home = await makeHome(t)
-  await (await upOnWarmHost(t, home)).stop()
+  await (await upOnWarmHost(t, home, ...args)).stop()
   const { clock, counted, during } = virtualTime()
   const engine = counted(opensslEngine({ workers: 0 }))
   const { services, paths, keys, roots } = right(await openInstance(home.data, engine, systemRandom))
@@ -113,7 +113,7 @@ export const startMemoryServices = async (t: Owner, strict: boolean) => {
         keys: { path: paths.keyFile(service.keyFile), content: keys.get(service) },
         hardware: roots,
         isLogToMake: () => false,
-        options: { port: Number(new URL(endpoint).port), strict },
+        options: { port: Number(new URL(endpoint).port), strict: args.includes('--strict') },
         faults: { faults: [], hsms: [] },
         socketAt: (variable) => join(home.data, service.sockets?.[variable] ?? ''),
         loseFeed: async () => bus.loseFeed(),

@@ -49,6 +49,6 @@ export {
   type AuditedRequest,
 } from './use-counter.ts'
 export { AVAILABILITY_HINT, connectionLostFailure, isRefusal } from './failure.ts'
-export { holdersNeeded } from './application/replicate.ts'
+export { areEnoughHsms, holdersNeeded } from './application/replicate.ts'
 export type { FailedCall, NeedsWatch, ProgramWatch } from './program-watch.ts'
 export { type ClusterFollower, followClusters } from './follow-clusters.ts'

@@ -37,3 +37,4 @@ export {
   type KnownAddress,
 } from './choose-cluster.ts'
 export { eniAddress, isHsmAddress } from './hsm-address.ts'
+export { KEY_STORE_NEEDS } from './key-store-needs.ts'

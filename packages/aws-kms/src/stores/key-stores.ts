@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import type { Application } from '@hsmlab/client'
+import { KEY_STORE_NEEDS } from '@hsmlab/domain'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { inTime } from '@hsmlab/ports'
 import { change, decided, type Kms } from '../kms.ts'
@@ -141,7 +142,7 @@ export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
       if (E.isRight(bytes)) return bytes
       return '_tag' in bytes.left ? cannotReach : E.left(bytes.left)
     },
-    makeBackingKey: async ({ account, region }, storeId, arn, { value, hsmZones = 2 } = {}) => {
+    makeBackingKey: async ({ account, region }, storeId, arn, { value, hsmZones = KEY_STORE_NEEDS.zones } = {}) => {
       const store = storeNow(storeId)
       if (store?.account !== account || store.region !== region) {
         return noSuchStore(storeId)

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application, ClusterClient } from '@hsmlab/client'
-import type { Username } from '@hsmlab/domain'
+import { KEY_STORE_NEEDS, type Username } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { Random } from '@hsmlab/ports'
@@ -75,4 +75,4 @@ export const rotatePassword = async (
 
 /** Disables the key availability check: a key store works with one HSM, and the creation of a key asks for two zones itself. */
 export const openKmsApplication = (client: ClusterClient): Application =>
-  client.openApplication('AWS KMS', { keyAvailabilityCheck: false })
+  client.openApplication('AWS KMS', { keyAvailabilityCheck: KEY_STORE_NEEDS.keyAvailabilityCheck })

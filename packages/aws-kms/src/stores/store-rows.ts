@@ -4,6 +4,7 @@ import type { Cluster } from '@hsmlab/aws-cloudhsm/model'
 import type { Outcome, Table } from '@hsmlab/aws-front'
 import { present, smallListing } from '@hsmlab/aws-kit'
 import type { CustomKeyStoresListEntry, Operations } from '@hsmlab/aws-kit/kms-model'
+import { KEY_STORE_NEEDS } from '@hsmlab/domain'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { askAboutStores, askForServiceRole } from '../access/account-asks.ts'
 import { change, type KmsDecision, decided, type Kms, settled } from '../kms.ts'
@@ -122,7 +123,7 @@ export const createStore = async (
   env: StoreRowsEnv,
   accountRegion: AccountRegion,
   input: CreateStoreRequest,
-  hsmZones = 2,
+  hsmZones: number = KEY_STORE_NEEDS.zones,
 ): Promise<Outcome<Output<'CreateCustomKeyStore'>>> => {
   const whole = wholeStore(input)
   if (E.isLeft(whole)) return whole
@@ -212,7 +213,7 @@ const updateStore = async (
     password === undefined && clusterId === undefined ? ['CONNECTED', 'DISCONNECTED'] : ['DISCONNECTED']
   if (!states.includes(store.connection)) return wrongState(store, states.join(' or '))
   if (clusterId !== undefined && clusterId !== store.clusterId) {
-    const cluster = await usableCluster(env, accountRegion, clusterId, 2)
+    const cluster = await usableCluster(env, accountRegion, clusterId, KEY_STORE_NEEDS.zones)
     if (E.isLeft(cluster)) return cluster
     if (!env.isIssuedBy(certificateOf(cluster.right), store.trustAnchor)) {
       return refuse(

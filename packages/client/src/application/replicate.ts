@@ -35,9 +35,19 @@ export const holdersNeeded = ({ keyAvailabilityCheck }: Pick<ApplicationState, '
   keyAvailabilityCheck ? AVAILABILITY_HOLDERS : 1
 
 /** Whether a change on these HSMs can be acknowledged. `zones`: see `GenerateOptions`. */
-export const areEnough = (application: ApplicationState, holders: ReadonlyArray<Link>, zones = 1): boolean =>
-  holders.length >= holdersNeeded(application) &&
-  new Set(holders.map(({ member }) => member.availabilityZone)).size >= zones
+export const areEnoughHsms = (
+  settings: Pick<ApplicationState, 'keyAvailabilityCheck'>,
+  hsms: ReadonlyArray<Readonly<{ availabilityZone: string }>>,
+  zones = 1,
+): boolean =>
+  hsms.length >= holdersNeeded(settings) && new Set(hsms.map(({ availabilityZone }) => availabilityZone)).size >= zones
+
+export const areEnough = (application: ApplicationState, holders: ReadonlyArray<Link>, zones?: number): boolean =>
+  areEnoughHsms(
+    application,
+    holders.map(({ member }) => member),
+    zones,
+  )
 
 /** Records the highest stamp that this client has seen, so that its next change gets a higher stamp. */
 export const noteStamp = (cluster: Cluster, stamp: Stamp): void => {

@@ -22,6 +22,7 @@ import { operatorServer, type ServiceHost, readOwnKeys, type OpenService } from 
 import { openRunMarker } from './run-marker.ts'
 import type { Service } from './service.ts'
 import { openTlsListener } from './tls-listener.ts'
+import { uncheckedClients } from './unchecked-clients.ts'
 
 const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
   const keys = readOwnKeys(host, ClientProxyKeys)
@@ -129,7 +130,11 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
 
   return E.right({
     apis: { proxies: [api] },
-    vantage: { ...faulty, isReachable: placed.isReachable },
+    vantage: {
+      ...faulty,
+      isReachable: placed.isReachable,
+      facts: () => ({ uncheckedClients: uncheckedClients(paths.root) }),
+    },
     setFaults,
     metrics,
     forOperator: operatorServer(PROXY_METHODS, api),

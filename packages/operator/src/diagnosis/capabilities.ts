@@ -1,3 +1,6 @@
+import { areEnoughHsms } from '@hsmlab/client'
+import { KEY_STORE_NEEDS } from '@hsmlab/domain'
+import { CLIENT_TOOLS } from '@hsmlab/ports'
 import type { Capability, ComponentState, Observation } from '@hsmlab/protocol/local'
 import { andList, descriptionOf, type Evidence, isActivated, type KnownHsm, type ServiceEvidence } from './evidence.ts'
 
@@ -11,16 +14,32 @@ const NO_CONTROLLER: Verdict = {
 }
 const partly = (limit: string): Verdict => ({ verdict: 'partly', limit })
 
-/** The calls that need a cluster, with the service that makes them, and their fate if it reaches only one HSM. */
+/** The fate of a call whose service reaches these HSMs of a cluster, at least one. */
+type Rule = (hsms: ReadonlyArray<KnownHsm>, observation: Observation) => Verdict
+
+const ofPrograms =
+  (affected: string): Rule =>
+  (hsms, { uncheckedClients = [] }) => {
+    const own = uncheckedClients.filter(({ clusterId }) => clusterId === undefined || clusterId === hsms[0]?.clusterId)
+    const working = CLIENT_TOOLS.filter((tool) =>
+      areEnoughHsms({ keyAvailabilityCheck: !own.some((each) => each.tool === tool) }, hsms),
+    )
+    if (working.length === CLIENT_TOOLS.length) return YES
+    const exceptions = working.length === 0 ? '' : ` It is off only for ${andList(working)}.`
+    return partly(`Only one HSM answers, so the key availability check fails for ${affected}.${exceptions}`)
+  }
+
+const ofKeyStores =
+  (zones?: number): Rule =>
+  (hsms) =>
+    areEnoughHsms(KEY_STORE_NEEDS, hsms, zones) ? YES : NO
+
+/** The calls that need a cluster, with the service that makes them. */
 const OF_CLUSTERS = [
-  ['useHsmKeys', 'client-proxy', partly('Only one HSM answers, so the key availability check fails for new programs.')],
-  [
-    'createHsmKeys',
-    'client-proxy',
-    partly('Only one HSM answers, so the key availability check fails for token keys.'),
-  ],
-  ['useStoreKeys', 'region', YES],
-  ['createStoreKeys', 'region', NO],
+  ['useHsmKeys', 'client-proxy', ofPrograms('new programs')],
+  ['createHsmKeys', 'client-proxy', ofPrograms('token keys')],
+  ['useStoreKeys', 'region', ofKeyStores()],
+  ['createStoreKeys', 'region', ofKeyStores(KEY_STORE_NEEDS.zones)],
 ] as const
 
 /** One verdict for several clusters, or for several client proxies. */
@@ -33,17 +52,17 @@ const combined = (cases: ReadonlyArray<Case>): Verdict => {
   return partly(limits.join(' '))
 }
 
-const throughClusters = ({ services, hsms }: Evidence, { probes }: Observation, withOneHsm: Verdict): Verdict => {
+const throughClusters = ({ services, hsms }: Evidence, observation: Observation, rule: Rule): Verdict => {
+  const { probes } = observation
   const resultOf = ({ hsmId }: KnownHsm): string | undefined => probes.find(({ target }) => target === hsmId)?.result
   const isServing = (hsm: KnownHsm): boolean => (descriptionOf(services, hsm)?.condition ?? 'serving') === 'serving'
   // A cluster in another VPC is not meant for this client.
   const allowed = hsms.filter((hsm) => isActivated(hsm) && resultOf(hsm) !== 'blocked')
   const cases = [...new Set(allowed.map(({ clusterId }) => clusterId))].map((clusterId): Case => {
-    const results = allowed.filter((hsm) => hsm.clusterId === clusterId && isServing(hsm)).map(resultOf)
-    const answers = results.filter((result) => result === 'answered').length
-    if (answers > 1) return [clusterId, YES]
-    if (results.includes(undefined)) return [clusterId, UNKNOWN]
-    return [clusterId, answers === 1 ? withOneHsm : NO]
+    const serving = allowed.filter((hsm) => hsm.clusterId === clusterId && isServing(hsm))
+    const answering = serving.filter((hsm) => resultOf(hsm) === 'answered')
+    const verdict = answering.length === 0 ? NO : rule(answering, observation)
+    return [clusterId, verdict !== YES && serving.map(resultOf).includes(undefined) ? UNKNOWN : verdict]
   })
   return cases.length === 0 ? NO : combined(cases)
 }
@@ -87,10 +106,10 @@ export const capabilitiesOf = (
   const unlessKmsFails = ({ failingLogs = [] }: Observation, verdict: Verdict): Verdict =>
     verdict !== NO && failingLogs.includes('kms') ? UNKNOWN : verdict
   const hasCluster = evidence.hsms.some(isActivated)
-  const ofClusters = OF_CLUSTERS.map(([name, kind, withOneHsm]) => ({
+  const ofClusters = OF_CLUSTERS.map(([name, kind, rule]) => ({
     name,
     ...through(kind, (seen) => {
-      const verdict = hasCluster ? throughClusters(evidence, seen, withOneHsm) : UNKNOWN
+      const verdict = hasCluster ? throughClusters(evidence, seen, rule) : UNKNOWN
       return mayBeSlow && verdict !== YES ? UNKNOWN : unlessKmsFails(seen, verdict)
     }),
   }))

@@ -42,6 +42,8 @@ export const Observation = struct(
     isOff: t.boolean,
     /** From the controller. */
     expectedHsms: t.readonlyArray(ExpectedHsm),
+    /** From a client proxy: the entries of its settings that turn the key availability check off. */
+    uncheckedClients: t.readonlyArray(struct({ tool: t.string }, { clusterId: t.string })),
     /** From the audit sink: the number of records that it has read from each HSM's log. */
     auditPositions: t.record(t.string, t.number),
     /** From a region in its own process: probes on the path by which it forwards AWS calls to other services. */
