@@ -63,13 +63,14 @@ x-service-environment: &environment
   HSMLAB_ALLOW_RULE: ${HSMLAB_ALLOW_RULE:-}
   HSMLAB_HEALTH_SOCKET: /tmp/health.sock
 
+# A service does not wait until the servers are healthy: that needs JetStream and two servers, and keys need neither.
 x-after-nats: &after-nats
   nats-us-east-1a:
-    condition: service_healthy
+    condition: service_started
   nats-us-east-1b:
-    condition: service_healthy
+    condition: service_started
   nats-us-east-1c:
-    condition: service_healthy
+    condition: service_started
 
 services:
   # Makes the keys, certificates and configuration that are missing, puts each into the volume of its service, and ends.

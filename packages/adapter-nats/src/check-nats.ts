@@ -66,7 +66,7 @@ const checkOne = async (access: NatsAccess, server: string, rights: ReadonlyArra
   })
   if (E.isLeft(opened)) return opened
   try {
-    const checked = checkServer(opened.right, false)
+    const checked = checkServer(opened.right)
     if (E.isLeft(checked)) return checked
     const denied = await deniedSubjects(opened.right.nats, rights)
     const isAllowed = denied.publish.length + denied.subscribe.length === 0

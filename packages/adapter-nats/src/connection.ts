@@ -1,6 +1,14 @@
 import type { Unsubscribe } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ConnectionOptions, ErrorCode, Events, type NatsConnection, NatsError, type Status } from 'nats'
+import {
+  type ConnectionOptions,
+  ErrorCode,
+  Events,
+  type NatsConnection,
+  NatsError,
+  type ServerInfo,
+  type Status,
+} from 'nats'
 import { connect } from './connect.ts'
 import { CONNECT_WITHIN_MILLIS, inboxOf, type NatsBusOptions } from './options.ts'
 import { member } from './member.ts'
@@ -58,6 +66,18 @@ const clientOptions = (options: NatsBusOptions): ConnectionOptions => ({
 })
 
 export const delay = (millis: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, millis))
+
+/** Reads a server's current greeting over a new connection. Returns `undefined` if the connection fails. */
+export const readGreeting = async (options: NatsBusOptions, server: string): Promise<ServerInfo | undefined> => {
+  try {
+    const nats = await connect({ ...clientOptions({ ...options, servers: [server] }), reconnect: false })
+    const { info } = nats
+    await nats.close()
+    return info
+  } catch {
+    return undefined
+  }
+}
 
 /** Returns `undefined` if no server refuses the connection, so that a later attempt may succeed. */
 const refusedBy = async (options: NatsBusOptions, cause: unknown): Promise<NatsStartFailure | undefined> => {

@@ -3,7 +3,7 @@ import type { NatsConnection } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { type Connection, openConnection } from './connection.ts'
-import { noFeed, openFeed } from './feed/nats-feed.ts'
+import { type NatsFeed, noFeed, openFeed } from './feed/nats-feed.ts'
 import { natsDatagrams } from './nats-datagrams.ts'
 import { natsRequests } from './nats-requests.ts'
 import { NAMESPACE, type NatsBusOptions } from './options.ts'
@@ -13,6 +13,7 @@ import { isRecentEnough } from './server-version.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
 export type NatsBus = Bus &
+  NatsFeed &
   Readonly<{
     /** Whether the connection is up. While it is down, requests find no responder and datagrams are lost. */
     isConnected: () => boolean
@@ -20,8 +21,6 @@ export type NatsBus = Bus &
     probeServers: () => Promise<ReadonlyArray<NatsConnection>>
     /** Resolves after a round trip to the server, when all earlier messages in both directions have arrived. */
     flush: () => Promise<void>
-    /** Deletes all entries of the feed. Rejects if the servers deny that. */
-    loseFeed: () => Promise<void>
     /** Sends the buffered messages, and disconnects. */
     close: () => Promise<void>
   }>
@@ -30,18 +29,17 @@ export type NatsBus = Bus &
 const HEADERS_BYTES_MAX = 4096
 
 /** Checks that the server meets the minimum requirements. */
-export const checkServer = ({ nats }: Connection, wantsFeed: boolean): E.Either<NatsStartFailure, void> => {
-  const { version = '', max_payload: bytes = 0, jetstream = false } = nats.info ?? {}
+export const checkServer = ({ nats }: Connection): E.Either<NatsStartFailure, void> => {
+  const { version = '', max_payload: bytes = 0 } = nats.info ?? {}
   const server = nats.getServer()
   if (!isRecentEnough(version)) return E.left({ _tag: 'NatsTooOld', server, version })
   if (bytes < MESSAGE_BYTES_MAX + HEADERS_BYTES_MAX) return E.left({ _tag: 'NatsMessagesTooSmall', server, bytes })
-  if (wantsFeed && !jetstream) return E.left({ _tag: 'JetStreamMissing', server })
   return E.right(undefined)
 }
 
 /**
- * The bus over NATS. It requires servers of version 2.10.23 or newer whose monitoring pages show that JetStream syncs every write. Once
- * started, it reconnects forever.
+ * The bus over NATS. It requires servers of version 2.10.23 or newer whose monitoring pages show that JetStream syncs every write. It
+ * also starts while JetStream is unavailable. Once started, it reconnects forever.
  */
 export const natsBus =
   (options: NatsBusOptions): TaskEither<NatsStartFailure, NatsBus> =>
@@ -52,7 +50,7 @@ export const natsBus =
       if (E.isLeft(opened)) return opened
 
       const connection = opened.right
-      const checked = checkServer(connection, wantsFeed)
+      const checked = checkServer(connection)
       const feed =
         E.isRight(checked) && wantsFeed ? await openFeed(connection, options, namespace) : E.map(() => noFeed)(checked)
       if (E.isLeft(feed)) {

@@ -12,6 +12,8 @@ export type NatsBusOptions = NatsAccess &
      * neither JetStream nor proof of durability.
      */
     feed?: boolean
+    /** Wait for the feed at the start, and fail if it stays unavailable. By default, the bus starts without it. */
+    needsFeed?: boolean
     /** The first token of each subject, and the prefix of the stream's name. Default: `hsmlab`. Namespaces are isolated from each other. */
     namespace?: string
     /** The size at which the feed refuses new messages. Default: all the server's storage. A limit that does not fit is halved. */

@@ -14,11 +14,12 @@ import { isRecentEnough } from './server-version.ts'
 const MONITOR_WITHIN_MILLIS = 10_000
 
 /** The properties that a server reports at `/varz`. */
-type ServerFacts = Readonly<{ id: string; version: string; syncAlways: boolean }>
+type ServerFacts = Readonly<{ id: string; version: string; hasJetStream: boolean; syncAlways: boolean }>
 
 const factsOf = (varz: unknown): ServerFacts => ({
   id: String(member(varz, 'server_id')),
   version: String(member(varz, 'version')),
+  hasJetStream: member(varz, 'jetstream', 'config') !== undefined,
   syncAlways: member(varz, 'jetstream', 'config', 'sync_always') === true,
 })
 
@@ -56,34 +57,39 @@ export const defaultMonitors = (servers: ReadonlyArray<string>): ReadonlyArray<s
   })
 
 /** The identity that a connected server has reported. */
-export type Server = Readonly<{ id: string; address: string }>
+export type Server = Readonly<{ id: string; address: string; hasJetStream: boolean }>
 
 /**
  * Verifies that `server` syncs each message to disk before acknowledging it. By default JetStream syncs every two minutes, which loses
  * acknowledged messages on power loss. Clients cannot query the setting, but the monitoring page shows it. Every reachable page must show
  * it, because those servers may hold replicas of the stream. With `assumeSynced`, no proof is needed, but an explicitly configured page
  * that shows otherwise still fails the check.
+ *
+ * A server without JetStream stores nothing, and passes messages on to the others. The page of any of those is the proof then.
  */
 export const proveDurability = async (
   server: Server,
   access: NatsAccess,
 ): Promise<E.Either<NatsStartFailure, void>> => {
   const { assumeSynced = false, monitors = assumeSynced ? [] : defaultMonitors(access.servers) } = access
-  let proven = assumeSynced
+  const pages = await Promise.all(monitors.map(async (address) => [address, await readFacts(address, access)] as const))
+  const storing = new Set<string>()
+  let { hasJetStream } = server
   let cause: unknown = 'none of them shows this server'
-  for (const address of monitors) {
-    const monitor = withoutLogin(address)
-    const facts = await readFacts(address, access)
+  for (const [address, facts] of pages) {
     if (E.isLeft(facts)) {
       cause = facts.left
       continue
     }
-    const { id, version, syncAlways } = facts.right
+    const [monitor, { id, version, syncAlways }] = [withoutLogin(address), facts.right]
     if (!isRecentEnough(version)) return E.left({ _tag: 'NatsTooOld', server: monitor, version })
-    if (!syncAlways) return E.left({ _tag: 'JetStreamNotSynced', server: server.address, monitor })
-    proven ||= id === server.id
+    if (id === server.id) hasJetStream = facts.right.hasJetStream
+    if (!facts.right.hasJetStream) continue
+    if (!syncAlways) return E.left({ _tag: 'JetStreamNotSynced', serverId: id, monitor })
+    storing.add(id)
   }
-  return proven
-    ? E.right(undefined)
-    : E.left({ _tag: 'JetStreamUnproven', server: server.address, monitors: monitors.map(withoutLogin), cause })
+  if (assumeSynced || (hasJetStream ? storing.has(server.id) : storing.size > 0)) return E.right(undefined)
+  return hasJetStream
+    ? E.left({ _tag: 'JetStreamUnproven', server: server.address, monitors: monitors.map(withoutLogin), cause })
+    : E.left({ _tag: 'JetStreamMissing', server: server.address })
 }

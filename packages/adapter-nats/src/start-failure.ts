@@ -10,16 +10,21 @@ export type NatsStartFailure =
   | Tagged<'NatsTooOld', { server: string; version: string }>
   | Tagged<'NatsMessagesTooSmall', { server: string; bytes: number }>
   | Tagged<'JetStreamMissing', { server: string }>
-  | Tagged<'JetStreamNotSynced', { server: string; monitor: string }>
+  | Tagged<'JetStreamNotSynced', { serverId: string; monitor: string }>
   | Tagged<'JetStreamUnproven', { server: string; monitors: ReadonlyArray<string>; cause: unknown }>
   | Tagged<'FeedMisconfigured', { stream: string; setting: string; found: string; wanted: string }>
   | Tagged<'FeedNotMade', { stream: string; cause: unknown }>
+  | Tagged<'FeedNotReady', { stream: string; cause: unknown }>
   | Tagged<'FeedHasNoRoom', { stream: string; cause: unknown }>
   | Tagged<'NatsClusterIncomplete', { stream: string; cause: unknown }>
 
 /** Whether a slow server or a busy machine can cause the failure. */
 export const isTransient = ({ _tag }: NatsStartFailure): boolean =>
-  ['NatsUnreachable', 'JetStreamUnproven', 'FeedNotMade', 'NatsClusterIncomplete'].includes(_tag)
+  ['NatsUnreachable', 'JetStreamUnproven', 'FeedNotReady', 'NatsClusterIncomplete'].includes(_tag)
+
+/** Whether JetStream is unavailable, as opposed to configured in a way that hsmlab refuses. */
+export const isFeedOutage = ({ _tag }: NatsStartFailure): boolean =>
+  ['JetStreamMissing', 'FeedNotReady', 'NatsClusterIncomplete'].includes(_tag)
 
 const because = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause))
 
@@ -46,7 +51,7 @@ export const describeStartFailure = (failure: NatsStartFailure): string => {
     case 'NatsMessagesTooSmall':
       return `The NATS server at ${failure.server} takes messages of ${failure.bytes} bytes at most. Set max_payload to 1MB (its default).`
     case 'JetStreamMissing':
-      return `The NATS server at ${failure.server} runs without JetStream. Add to its configuration: jetstream { store_dir: "…", sync_interval: always }`
+      return `The NATS server at ${failure.server} runs without JetStream. If its disk is full, free some space and restart it. Otherwise add to its configuration: jetstream { store_dir: "…", sync_interval: always }`
     case 'JetStreamNotSynced':
       return `The NATS server at ${failure.monitor} acknowledges messages before they are on its disk. Set in its configuration: jetstream { sync_interval: always }`
     case 'JetStreamUnproven':
@@ -55,6 +60,8 @@ export const describeStartFailure = (failure: NatsStartFailure): string => {
       return `The JetStream stream ${failure.stream} has a setting that hsmlab cannot use: ${failure.setting} is ${failure.found}, not ${failure.wanted}. Change it with the nats tool, or remove the stream (it holds copies only).`
     case 'FeedNotMade':
       return `The JetStream stream ${failure.stream} cannot be created (${because(failure.cause)}).`
+    case 'FeedNotReady':
+      return `The JetStream stream ${failure.stream} is unavailable (${because(failure.cause)}). Check that most of the NATS servers run, reach each other and have free disk space.`
     case 'FeedHasNoRoom':
       return `NATS has no room for the JetStream stream ${failure.stream} (${because(failure.cause)}). Give the account and the server at least 4 MiB of free file storage for each replica.`
     case 'NatsClusterIncomplete':

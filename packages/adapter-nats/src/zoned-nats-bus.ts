@@ -57,9 +57,7 @@ export const zonedNatsBus =
       for (const watch of watchers) watch()
     }
     const traffic = trafficMeter()
-    const opening = servers.map((server) =>
-      connectToServer(options, server, (each) => checkServer(each, false), changed, traffic.isBusy),
-    )
+    const opening = servers.map((server) => connectToServer(options, server, checkServer, changed, traffic.isBusy))
     connections.push(...opening.map(({ lane }) => lane))
     const closeConnections = async (): Promise<void> =>
       void (await Promise.all(connections.map((lane) => lane.close())))
@@ -69,6 +67,8 @@ export const zonedNatsBus =
       await closeConnections()
       return feed
     }
+
+    if (feed.right !== undefined) watchers.add(feed.right.recheckServers)
 
     const cache = new Map<Connection, Messaging>()
     const messagingOf = (lane: ServerConnection): Messaging | undefined => {
@@ -144,9 +144,10 @@ export const zonedNatsBus =
       isConnected: () => connections.some((lane) => lane.isOpen()),
       probeServers: () =>
         Promise.all(
-          connections.map(async ({ server, connection }) => ({
+          connections.map(async ({ server, connection }, at) => ({
             server: serverNameOf(server),
             isConnected: await answersPing(connection),
+            ...(zones[at] !== undefined && { zone: zones[at] }),
           })),
         ),
       flush: async () => {

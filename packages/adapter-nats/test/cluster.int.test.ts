@@ -2,10 +2,11 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Logger, subject } from '@hsmlab/ports'
+import { subject } from '@hsmlab/ports'
 import { connect } from 'nats'
+import { delay } from '../src/connection.ts'
 import { freePort, type NatsServer, startNatsCluster } from '../src/testing/index.ts'
-import { busFor, followUntil, openBus, serverFor, tagOf, withNats } from './support/real-server.ts'
+import { busFor, followUntil, openBus, serverFor, tagOf, untilProblems, withNats } from './support/real-server.ts'
 
 const log = subject('log', 'cluster-a', 'hsm-a')
 /** Three servers elect a leader for the cluster and another for the stream, which takes seconds on a busy machine. */
@@ -71,7 +72,7 @@ test(
 )
 
 test(
-  'a bus logs why it waits while one of three servers is missing, and starts when that server joins',
+  'a bus starts while one of three servers is missing, and publishes only when that server has joined and syncs',
   withNats(async (t) => {
     const ports = [await freePort(), await freePort(), await freePort()]
     const routes = ports.map((port) => `"nats://127.0.0.1:${port}"`).join(', ')
@@ -79,21 +80,23 @@ test(
       const cluster = `name: "hsmlab", listen: "127.0.0.1:${port}", routes: [${routes}]`
       return serverFor(t, { configuration: `server_name: "nats-${port}"\ncluster { ${cluster} }` })
     }
-    const [first, second] = await Promise.all([member(ports[0]), member(ports[1])])
-    const [urls, monitors] = [
-      [first.url, second.url, 'nats://127.0.0.1:1'],
-      [first.monitor, second.monitor],
-    ]
-    let third: Promise<NatsServer> | undefined
-    const logger: Logger = {
-      log: (_level, message) => {
-        if (message === 'waiting until the NATS servers can keep the feed') third ??= member(ports[2])
-      },
-      with: () => logger,
-    }
-    const bus = await busFor(t, first, { servers: urls, monitors, connectWithinMillis, logger })
-    t.is(tagOf(await bus.publish(log, entry(0))()), 'right')
-    t.regex((await third)?.url ?? 'it did not wait', /^nats:/)
+    const third = await member(ports[2])
+    await third.kill()
+    const all = [await member(ports[0]), await member(ports[1]), third] as const
+    const bus = await busFor(t, all[0], {
+      servers: all.map(({ url }) => url),
+      monitors: all.map(({ monitor }) => monitor),
+    })
+    t.deepEqual(bus.feedProblems(), [])
+
+    await third.restart({ syncInterval: '2m' })
+    await untilProblems(bus, [{ kind: 'not-synced', servers: [new URL(third.url).host] }])
+    t.is(tagOf(await bus.publish(log, entry(0))()), 'FeedUnavailable')
+
+    await third.restart()
+    await untilProblems(bus, [])
+    while (E.isLeft(await bus.publish(log, entry(0))())) await delay(100)
+    t.deepEqual(await followUntil(bus, log, 0, 0), [0])
   }),
 )
 

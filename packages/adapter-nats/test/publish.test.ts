@@ -28,6 +28,7 @@ const publishTo = async (...refusals: ReadonlyArray<NatsError>) => {
     stream: 'feed',
     ready: async () => E.right(undefined),
     invalidate: () => undefined,
+    onAttempt: () => undefined,
   } as unknown as PublisherContext
   const kept = await runPublisher(publishing, 'feed.log')({ from: 1, to: 1, message: Uint8Array.of(1) })
   return { kept: E.isRight(kept), ids }

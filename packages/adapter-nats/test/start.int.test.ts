@@ -1,12 +1,14 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import test, { type ExecutionContext } from 'ava'
+import { subject } from '@hsmlab/ports'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import * as E from 'fp-ts/lib/Either.js'
 import { connect, StorageType } from 'nats'
+import { delay } from '../src/connection.ts'
 import { checkNats, describeStartFailure, natsBus, zonedNatsBus } from '../src/index.ts'
 import { CONNECT_WITHIN_MILLIS, type NatsBusOptions } from '../src/options.ts'
-import { busFor, optionsFor, serverFor, withNats } from './support/real-server.ts'
+import { busFor, optionsFor, serverFor, tagOf, untilProblems, withNats } from './support/real-server.ts'
 
 /** Returns the failure and the message that a user sees when a bus with `options` does not start. */
 const refusal = async (t: ExecutionContext, options: NatsBusOptions): Promise<readonly [string, string]> => {
@@ -66,12 +68,12 @@ test('a server older than 2.10.23 is refused because of its version', async (t) 
   t.regex(message, /version 2\.9\.10: 2\.10\.23 or newer is needed/)
 })
 
-test('a server without JetStream is refused, unless no feed is wanted', async (t) => {
-  const server = await fakeServer(t, { version: '2.10.27' })
-  const [tag, message] = await refusal(t, fakeOptions(server))
+test('a server without JetStream is refused only if the feed is needed at the start', async (t) => {
+  const options = { ...fakeOptions(await fakeServer(t, { version: '2.10.27' })), monitors: [] }
+  const [tag, message] = await refusal(t, { ...options, needsFeed: true })
   t.is(tag, 'JetStreamMissing')
   t.regex(message, /jetstream \{ store_dir: "…", sync_interval: always \}/)
-  const bus = await natsBus({ ...fakeOptions(server), feed: false })()
+  const bus = await natsBus(options)()
   t.true(E.isRight(bus))
   if (E.isRight(bus)) await bus.right.close()
 })
@@ -108,6 +110,39 @@ test(
     const [tag, message] = await refusal(t, optionsFor(server))
     t.is(tag, 'JetStreamNotSynced')
     t.regex(message, /acknowledges messages before they are on its disk.*sync_interval: always/)
+  }),
+)
+
+const LOG = subject('log', 'cluster-a', 'hsm-a')
+const ENTRY = { from: 0, to: 0, message: Uint8Array.of(1) }
+
+/** Starts a bus on a server without JetStream, and waits until it has reported that. */
+const startWithoutJetStream = async (t: ExecutionContext) => {
+  const server = await serverFor(t, { hasJetStream: false })
+  const [bus, servers] = [await busFor(t, server), [new URL(server.url).host]]
+  await untilProblems(bus, [{ kind: 'no-jetstream', servers }])
+  return { server, bus, servers }
+}
+
+test(
+  'a bus that has started without JetStream publishes once the server has it',
+  withNats(async (t) => {
+    const { server, bus } = await startWithoutJetStream(t)
+    t.is(tagOf(await bus.publish(LOG, ENTRY)()), 'FeedUnavailable')
+    await server.restart({ hasJetStream: true })
+    while (!bus.isConnected()) await delay(50)
+    await untilProblems(bus, [])
+    t.is(tagOf(await bus.publish(LOG, ENTRY)()), 'right')
+  }),
+)
+
+test(
+  'a server that gets JetStream after the start, and does not sync, is reported and receives no publication',
+  withNats(async (t) => {
+    const { server, bus, servers } = await startWithoutJetStream(t)
+    await server.restart({ hasJetStream: true, syncInterval: '2m' })
+    await untilProblems(bus, [{ kind: 'not-synced', servers }])
+    t.is(tagOf(await bus.publish(LOG, ENTRY)()), 'FeedUnavailable')
   }),
 )
 

@@ -14,7 +14,13 @@ export const quiet: Logger = { log: () => undefined, with: () => quiet }
 
 /** Measures the events per second that a NATS server with `sync_interval: always` accepts, by events per message. */
 export const measurePublish = async (access: NatsAccess, millis: number): Promise<PublishRate> => {
-  const bus = await natsBus({ ...access, name: 'hsmlab bench', logger: quiet, namespace: `bench-${Date.now()}` })()
+  const bus = await natsBus({
+    ...access,
+    name: 'hsmlab bench',
+    logger: quiet,
+    needsFeed: true,
+    namespace: `bench-${Date.now()}`,
+  })()
   if (E.isLeft(bus)) throw new BenchFailure(describeStartFailure(bus.left))
   let from = 0
   const rateOf = async (events: number): Promise<number> => {

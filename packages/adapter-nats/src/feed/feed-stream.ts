@@ -9,7 +9,6 @@ import {
   type StreamConfig,
   type StreamInfo,
 } from 'nats'
-import { delay } from '../connection.ts'
 import type { NatsStartFailure } from '../start-failure.ts'
 
 /** The JetStream error codes (`err_code`) that need special handling. */
@@ -20,6 +19,7 @@ export const NO_SUITABLE_PEERS = 10_005
 const NOT_FOR_ACCOUNT = 10_039
 const MAX_BYTES_REQUIRED = 10_113
 const STORE_FAILED = 10_077
+const STREAM_OFFLINE = 10_118
 const NO_ROOM: ReadonlySet<number> = new Set([10_002, 10_023, 10_028, 10_047, 10_122])
 /**
  * Transient errors: the cluster has no leader (10008, 10009), a duplicate of the message is still being stored (10158, from servers newer
@@ -133,47 +133,26 @@ const addOrFind = async (manager: JetStreamManager, config: FeedConfig): Promise
   }
 }
 
-/** Whether a retry may succeed: no response, no leader yet, or too few servers in the cluster so far. */
+/** Whether a retry may succeed: no response, no leader yet, too few servers in the cluster so far, or a full disk. */
 const mayPass = (cause: unknown): boolean => {
   if (cause instanceof NatsError && cause.isPermissionError()) return false
   const error = cause instanceof NatsError ? cause.api_error : undefined
-  return error === undefined || error.code === 503 || error.code === 408 || error.err_code === NO_SUITABLE_PEERS
+  if (error === undefined || error.code === 503 || error.code === 408) return true
+  return error.err_code === STREAM_OFFLINE || /no space left/i.test(error.description)
 }
 
-const tooLate = ({ stream }: FeedConfig, cause: unknown): NatsStartFailure =>
-  errorCodeOf(cause) === NO_SUITABLE_PEERS
-    ? { _tag: 'NatsClusterIncomplete', stream, cause }
-    : { _tag: 'FeedNotMade', stream, cause }
-
-const RETRY_MILLIS = 250
-const REPORT_MILLIS = 5000
-
-/**
- * Creates the stream, or validates the existing stream. Transient failures are retried for `withinMillis`, and `isWaiting` receives the
- * reason every five seconds.
- */
+/** Creates the stream, or validates the existing stream. */
 export const ensureStream = async (
   manager: JetStreamManager,
   config: FeedConfig,
-  withinMillis: number,
-  isWaiting: (why: string) => void,
 ): Promise<E.Either<NatsStartFailure, void>> => {
-  const deadline = performance.now() + withinMillis
-  let reportAt = performance.now() + REPORT_MILLIS
-  for (;;) {
-    try {
-      return checkConfig(config, await addOrFind(manager, config))
-    } catch (cause) {
-      const now = performance.now()
-      if (errorCodeOf(cause) === NOT_FOR_ACCOUNT) return E.left({ _tag: 'JetStreamNotForAccount' })
-      if (isNoRoom(cause) && !mayPass(cause)) return E.left({ _tag: 'FeedHasNoRoom', stream: config.stream, cause })
-      if (!mayPass(cause)) return E.left({ _tag: 'FeedNotMade', stream: config.stream, cause })
-      if (now + RETRY_MILLIS > deadline) return E.left(tooLate(config, cause))
-      if (now > reportAt) {
-        isWaiting(cause instanceof Error ? cause.message : String(cause))
-        reportAt = now + REPORT_MILLIS
-      }
-      await delay(RETRY_MILLIS)
-    }
+  const { stream } = config
+  try {
+    return checkConfig(config, await addOrFind(manager, config))
+  } catch (cause) {
+    if (errorCodeOf(cause) === NOT_FOR_ACCOUNT) return E.left({ _tag: 'JetStreamNotForAccount' })
+    if (errorCodeOf(cause) === NO_SUITABLE_PEERS) return E.left({ _tag: 'NatsClusterIncomplete', stream, cause })
+    if (mayPass(cause)) return E.left({ _tag: 'FeedNotReady', stream, cause })
+    return E.left({ _tag: isNoRoom(cause) ? 'FeedHasNoRoom' : 'FeedNotMade', stream, cause })
   }
 }

@@ -1,24 +1,18 @@
 import type { Feed, FeedFailure, Subject } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Connection } from '../connection.ts'
-import { proveDurability, type Server } from '../prove-durability.ts'
+import { type Connection, delay } from '../connection.ts'
 import { feedOf, type NatsBusOptions, replicasFor } from '../options.ts'
-import type { NatsStartFailure } from '../start-failure.ts'
-import { ensureStream, type FeedConfig } from './feed-stream.ts'
+import { describeStartFailure, isFeedOutage, isTransient, type NatsStartFailure } from '../start-failure.ts'
+import { type FeedReadiness, feedReadiness } from './feed-readiness.ts'
+import type { FeedConfig } from './feed-stream.ts'
 import { followRuns } from './follow.ts'
 import { reachOf } from './reach.ts'
 import { type PublisherContext, runPublisher, type RunPublisher } from './publish.ts'
+import { ELECTION_MILLIS_MAX, type FeedWatch, watchFeed } from './watch-feed.ts'
 
-/**
- * Three servers that start together elect a leader within ten seconds, or within a minute on a busy machine. A running cluster responds
- * immediately unless it has a problem.
- */
-const START_WITHIN_MILLIS = 100_000
-const RUNNING_WITHIN_MILLIS = 500
 /** A newly started cluster never answers the first call, so the client's default of five seconds would be wasted. */
 const API_MILLIS = 2000
-
-const serverOf = ({ nats }: Connection): Server => ({ id: nats.info?.server_id ?? '', address: nats.getServer() })
+const RETRY_MILLIS = 250
 
 const configOf = (options: NatsBusOptions, namespace: string): FeedConfig => ({
   stream: feedOf(namespace),
@@ -27,48 +21,45 @@ const configOf = (options: NatsBusOptions, namespace: string): FeedConfig => ({
   bytesMax: options.feedBytesMax,
 })
 
-/** A feed whose loss can be simulated: `loseFeed` deletes and recreates the stream, and rejects if the server denies that. */
-export type LosableFeed = Feed & Readonly<{ loseFeed: () => Promise<void> }>
+export type NatsFeed = Feed &
+  FeedWatch &
+  Readonly<{
+    /** Deletes all entries of the feed. Rejects if the servers deny that, or do not answer. */
+    loseFeed: () => Promise<void>
+  }>
+
+const untilReady = async ({ ready }: FeedReadiness): ReturnType<FeedReadiness['ready']> => {
+  const deadline = performance.now() + ELECTION_MILLIS_MAX
+  for (;;) {
+    const result = await ready()
+    const mayPass = E.isLeft(result) && isFeedOutage(result.left) && isTransient(result.left)
+    if (!mayPass || performance.now() > deadline) return result
+    await delay(RETRY_MILLIS)
+  }
+}
 
 /**
- * Opens the feed, which stores published logs in one JetStream stream. The server must first prove that acknowledged messages are durable.
+ * Opens the feed, which stores published logs in one JetStream stream. It fails for a configuration that may lose acknowledged messages. It
+ * succeeds during an outage of JetStream: the checks that were impossible then run before the first publication.
  */
 export const openFeed = async (
   connection: Connection,
   options: NatsBusOptions,
   namespace: string,
-): Promise<E.Either<NatsStartFailure, LosableFeed>> => {
-  const { logger } = options
+): Promise<E.Either<NatsStartFailure, NatsFeed>> => {
+  const { logger, needsFeed = false } = options
   if (options.assumeSynced === true) logger.log('warn', 'it is assumed, not proven, that NATS syncs every write')
   const config = configOf(options, namespace)
   const manager = await connection.nats.jetstreamManager({ checkAPI: false, timeout: API_MILLIS })
-  const client = connection.nats.jetstream()
-  let readyAt = ''
-
-  const makeReady = async (withinMillis: number): Promise<E.Either<NatsStartFailure, void>> => {
-    const server = serverOf(connection)
-    const proven = await proveDurability(server, options)
-    if (E.isLeft(proven)) return proven
-    const stream = await ensureStream(manager, config, withinMillis, (cause) =>
-      logger.log('warn', 'waiting until the NATS servers can keep the feed', { error: cause }),
-    )
-    if (E.isLeft(stream)) return stream
-    readyAt = server.id
-    return E.right(undefined)
+  const readiness = feedReadiness(connection, manager, config, options)
+  const started = await (needsFeed ? untilReady(readiness) : readiness.ready())
+  if (E.isLeft(started)) {
+    if (needsFeed || !isFeedOutage(started.left)) return started
+    logger.log('warn', 'starting without the feed', { error: describeStartFailure(started.left) })
   }
-  const started = await makeReady(START_WITHIN_MILLIS)
-  if (E.isLeft(started)) return started
 
-  const shared = { connection, client, manager, stream: config.stream }
-  const publishing: PublisherContext = {
-    ...shared,
-    // A restarted server has a new id, and its configuration may have changed.
-    ready: () =>
-      readyAt === serverOf(connection).id ? Promise.resolve(E.right(undefined)) : makeReady(RUNNING_WITHIN_MILLIS),
-    invalidate: () => {
-      readyAt = ''
-    },
-  }
+  const shared = { connection, client: connection.nats.jetstream(), manager, stream: config.stream }
+  const publishing: PublisherContext = { ...shared, ...readiness }
   const publishers = new Map<Subject, RunPublisher>()
   const publisherOf = (log: Subject): RunPublisher => {
     const publisher = publishers.get(log) ?? runPublisher(publishing, `${config.prefix}.${log}`)
@@ -76,15 +67,16 @@ export const openFeed = async (
     return publisher
   }
   return E.right({
+    ...watchFeed({ ...shared, readiness, options }),
     lasting: true,
     publish: (log, entry) => () => publisherOf(log)(entry),
     reachOf: (log) => () => reachOf(publishing, `${config.prefix}.${log}`),
     follow: (log, from, receive) => followRuns({ ...shared, logger }, `${config.prefix}.${log}`, from, receive),
     loseFeed: async () => {
       await manager.streams.delete(config.stream)
-      publishing.invalidate()
-      const created = await makeReady(START_WITHIN_MILLIS)
-      if (E.isLeft(created)) throw new Error(created.left._tag)
+      readiness.invalidate()
+      const created = await readiness.ready()
+      if (E.isLeft(created) && !isFeedOutage(created.left)) throw new Error(created.left._tag)
     },
   })
 }
@@ -95,7 +87,9 @@ const without: E.Either<FeedFailure, never> = E.left({
 })
 
 /** The placeholder for a bus that was opened without a feed. */
-export const noFeed: LosableFeed = {
+export const noFeed: NatsFeed = {
+  feedProblems: () => [],
+  recheckServers: () => undefined,
   lasting: true,
   publish: () => () => Promise.resolve(without),
   reachOf: () => () => Promise.resolve(without),

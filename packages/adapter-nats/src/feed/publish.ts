@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { ErrorCode, type JetStreamClient, type JetStreamManager, NatsError } from 'nats'
 import { type Connection, delay } from '../connection.ts'
 import { ownBytes } from '../own-bytes.ts'
-import type { NatsStartFailure } from '../start-failure.ts'
+import { isTransient, type NatsStartFailure } from '../start-failure.ts'
 import { errorCodeOf, isNoRoom, isPassing } from './feed-stream.ts'
 import { messageAt } from './find-run.ts'
 import { readRun, runHeader } from './run-header.ts'
@@ -25,6 +25,8 @@ export type PublisherContext = Readonly<{
   ready: () => Promise<E.Either<NatsStartFailure, void>>
   /** Notes that the stream may have been deleted. */
   invalidate: () => void
+  /** `isIgnored`: the server has not answered a publication, and has then confirmed that the run is not in the stream. */
+  onAttempt: (isIgnored: boolean) => void
 }>
 
 type PublishResult = E.Either<FeedFailure, void>
@@ -32,13 +34,6 @@ export type RunPublisher = (entry: FeedEntry) => Promise<PublishResult>
 
 const kept: PublishResult = E.right(undefined)
 const unavailable = (cause: unknown): PublishResult => E.left({ _tag: 'FeedUnavailable', cause })
-
-/** Failures of a restarted server that retrying does not resolve. */
-const LASTING: ReadonlySet<NatsStartFailure['_tag']> = new Set([
-  'JetStreamNotSynced',
-  'NatsTooOld',
-  'FeedMisconfigured',
-])
 
 /** Messages with the same run and content get the same id. The server deduplicates for two minutes, and followers do so permanently. */
 const messageId = (subject: string, { from, to, message }: FeedEntry): string =>
@@ -86,12 +81,13 @@ export const runPublisher = (publishing: PublisherContext, subject: string): Run
       const ready = await publishing.ready()
       if (E.isLeft(ready)) {
         failure = unavailable(ready.left)
-        if (LASTING.has(ready.left._tag)) return failure
+        if (!isTransient(ready.left)) return failure
         await delay(RETRY_MILLIS * attempt)
         continue
       }
       try {
         await once(entry)
+        publishing.onAttempt(false)
         return kept
       } catch (cause) {
         if (isNoRoom(cause)) return E.left({ _tag: 'FeedFull', cause })
@@ -99,7 +95,9 @@ export const runPublisher = (publishing: PublisherContext, subject: string): Run
         if (errorCodeOf(cause) !== undefined && !isPassing(cause)) return failure
         publishing.invalidate()
         await (isAmbiguous(cause) ? connection.untilUp(RECONNECTED_WITHIN_MILLIS) : delay(RETRY_MILLIS * attempt))
-        if (await isInStream(entry).catch(() => false)) return kept
+        const isStored = await isInStream(entry).catch(() => undefined)
+        publishing.onAttempt(isStored === false && cause instanceof NatsError && NO_ANSWER.has(cause.code))
+        if (isStored === true) return kept
       }
     }
     return failure

@@ -7,6 +7,8 @@ import { type Environment, system, systemReason } from '@hsmlab/adapter-node/loc
 export type ServerSettings = Readonly<{
   /** `always` (default), or a duration such as `2m`, which hsmlab refuses. */
   syncInterval?: string
+  /** Default: true. */
+  hasJetStream?: boolean
   /** Serves the monitoring page by https, with the certificate of the `tls` block in `configuration`. */
   isMonitorSecure?: boolean
   /** Further lines of configuration. */
@@ -31,11 +33,11 @@ const LAST_LINES_MAX = 3
 /** The configuration of a server that listens on loopback only. */
 export const natsServerConfiguration = (
   ports: Readonly<{ client: number; monitor: number }>,
-  { syncInterval = 'always', configuration = '', isMonitorSecure = false }: ServerSettings,
+  { syncInterval = 'always', hasJetStream = true, configuration = '', isMonitorSecure = false }: ServerSettings,
 ): string => `host: "127.0.0.1"
 port: ${ports.client}
 ${isMonitorSecure ? 'https' : 'http'}: "127.0.0.1:${ports.monitor}"
-jetstream { sync_interval: ${syncInterval}, max_file_store: 8GB }
+${hasJetStream ? `jetstream { sync_interval: ${syncInterval}, max_file_store: 8GB }` : ''}
 ${configuration}
 `
 

@@ -1,9 +1,11 @@
-import { inspect } from 'node:util'
+import { inspect, isDeepStrictEqual } from 'node:util'
 import type { ExecutionContext } from 'ava'
 import type { Bus } from '@hsmlab/ports'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import { requireProgram } from '@hsmlab/ports/programs'
+import type { FeedProblem } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
+import { delay } from '../../src/connection.ts'
 import { describeStartFailure, natsBus } from '../../src/index.ts'
 import type { NatsBus } from '../../src/nats-bus.ts'
 import type { NatsBusOptions } from '../../src/options.ts'
@@ -82,3 +84,14 @@ export const followUntil = (
       return Promise.resolve()
     })
   })
+
+const PROBLEMS_WITHIN_MILLIS = 60_000
+
+/** Waits until the bus reports exactly these problems. */
+export const untilProblems = async (bus: NatsBus, expected: ReadonlyArray<FeedProblem>): Promise<void> => {
+  const deadline = performance.now() + PROBLEMS_WITHIN_MILLIS
+  while (!isDeepStrictEqual(bus.feedProblems(), expected)) {
+    if (performance.now() > deadline) throw new Error(`the bus reports ${JSON.stringify(bus.feedProblems())}`)
+    await delay(50)
+  }
+}

@@ -9,13 +9,15 @@
  * 3. Connections: which services miss a server that works?
  * 4. Paths: which probes fail although both ends are connected?
  *
+ * A server that answers may still be `impaired`: it cannot keep the feed, or it is one of the explanations in step 3 or 4.
+ *
  * Services need some seconds to follow a change of NATS. In that time, the components that steps 3 and 4 would blame are only `waiting`.
  */
 
 import { type ComponentState, type Diagnosis, isAtFault } from '@hsmlab/protocol/local'
 import { capabilitiesOf } from './capabilities.ts'
 import { andList, descriptionOf, type Evidence, type Finding, type KnownHsm, nodeOf, stateIn } from './evidence.ts'
-import { connectionFindings, serverFindings, serverViews } from './nats-findings.ts'
+import { connectionFindings, feedFindings, serverFindings, serverViews } from './nats-findings.ts'
 import { pathFindings, ruleFindings } from './path-findings.ts'
 import { deviceFindings, logFindings, lostNetworkFindings, processFindings } from './process-findings.ts'
 
@@ -25,6 +27,8 @@ type Servers = Diagnosis['natsServers']
 const FAILOVER_MICROS = 3_000_000
 /** The time that services, and the routes between the servers, get to reconnect to a server that is back. */
 const RECONNECT_MICROS = 15_000_000
+
+const RECONNECTING = 'services are reconnecting to NATS'
 
 /** A slow network looks like a cut until its first late answers arrive. */
 const LATE_ANSWER_MICROS = 2_000_000
@@ -41,7 +45,7 @@ const timed = (
   return { name, state, sinceMicros: before?.state === state ? before.sinceMicros : nowMicros }
 }
 
-/** Steps 3 and 4. `below` has the findings of step 1. */
+/** Steps 3 and 4. `below` has the findings of step 1, and `servers` the states of step 2. */
 const networkFindings = (
   evidence: Evidence,
   servers: Servers,
@@ -49,21 +53,26 @@ const networkFindings = (
 ): ReadonlyArray<Finding> => {
   const { previous, nowMicros, services } = evidence
   const working = servers.filter(({ state }) => state === 'ok')
-  const connections = connectionFindings(evidence, (server) => working.some(({ name }) => name === server))
+  const isWorking = (server: string): boolean => working.some(({ name }) => name === server)
+  const connections = connectionFindings(evidence, isWorking)
   const isStopped = (name: string): boolean =>
     name === 'controller' &&
     services.some((each) => each.name === name && each.observation?.failingLogs?.[0] && !each.observation.expectedHsms)
   const isExplained = (name: string): boolean =>
     isStopped(name) || !['ok', 'impaired'].includes(stateIn([...below, ...connections], name))
-  const paths = pathFindings(evidence, isExplained)
+  const paths = pathFindings(evidence, isExplained, isWorking)
 
-  const returned = working
-    .filter(({ sinceMicros }) => nowMicros - sinceMicros < RECONNECT_MICROS)
-    .map(({ name }) => name)
-    .filter((name) => previous?.causes.some(({ components }) => components.includes(name)))
+  const wasAway = (server: string): boolean =>
+    previous?.natsServers.some(({ name, state }) => name === server && (state === 'silent' || state === 'cut-off')) ===
+    true
+  const isReconnecting = (server: string): boolean =>
+    previous?.causes.some(({ summary, components }) => summary === RECONNECTING && components.includes(server)) ===
+      true &&
+    previous.natsServers.some(({ name, sinceMicros }) => name === server && nowMicros - sinceMicros < RECONNECT_MICROS)
+  const returned = working.map(({ name }) => name).filter((name) => wasAway(name) || isReconnecting(name))
   if (returned.length > 0 && [...connections, ...paths].some(({ cause }) => cause)) {
     const text = `NATS is back at ${andList(returned)}, but some services have not reconnected yet.`
-    const cause = { summary: 'services are reconnecting to NATS', text }
+    const cause = { summary: RECONNECTING, text }
     return [{ components: returned, state: 'ok', cause }, ...excused([...connections, ...paths])]
   }
   const isFailingOver = servers.some(
@@ -106,10 +115,25 @@ export const diagnose = (evidence: Evidence): Diagnosis => {
   const below = [...processFindings(evidence), ...deviceFindings(evidence)]
   const views = serverViews(evidence)
   const ofServers = serverFindings(views)
-  const natsServers = views.map((view) => ({ ...view, ...timed(evidence, view.name, stateIn(ofServers, view.name)) }))
-  const ofNetwork = networkFindings(evidence, natsServers, below)
+  const ofFeed = feedFindings(
+    evidence,
+    (server) => views.some(({ name }) => name === server) && stateIn(ofServers, server) === 'ok',
+  )
+  const serversWith = (stateOf: (name: string) => ComponentState): Servers =>
+    views.map((view) => ({ ...view, ...timed(evidence, view.name, stateOf(view.name)) }))
+  const ofNetwork = networkFindings(
+    evidence,
+    serversWith((name) => stateIn(ofServers, name)),
+    below,
+  )
+  // A server that is only one of the explanations is not known to be silent.
+  const suspected = ofNetwork.flatMap(({ components, state }) => (isAtFault(state) ? components : []))
+  const natsServers = serversWith((name) =>
+    stateIn([...ofServers, ...ofFeed, { components: suspected, state: 'impaired' }], name),
+  )
   const findings = [
     ...ofServers,
+    ...ofFeed,
     ...below,
     ...lostNetworkFindings(evidence, (name) => isAtFault(stateIn(ofNetwork, name))),
     ...ofNetwork,

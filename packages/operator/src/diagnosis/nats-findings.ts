@@ -1,4 +1,4 @@
-import type { Diagnosis } from '@hsmlab/protocol/local'
+import type { Diagnosis, FeedProblem } from '@hsmlab/protocol/local'
 import { andList, type Evidence, type Finding, type ServiceEvidence } from './evidence.ts'
 import { reconnectHint } from './process-findings.ts'
 
@@ -52,7 +52,58 @@ export const serverFindings = (servers: ReadonlyArray<ServerView>): ReadonlyArra
   })
 }
 
-/** Finds the services that miss a working NATS server, and those that only wait for a faulty one. */
+const feedCause = ({ kind, servers, detail }: FeedProblem): NonNullable<Finding['cause']> => {
+  const [name = ''] = servers
+  const cause = (predicate: string, why: string, fix: string): NonNullable<Finding['cause']> => ({
+    summary: `NATS server ${name} ${predicate}`,
+    text: `The NATS server ${name} ${predicate}${why}`,
+    fix,
+  })
+  const restart = isContainer(name)
+    ? `Free some space on its volume, and restart it: docker compose restart ${name}`
+    : 'Free some space on its disk, and restart it.'
+  switch (kind) {
+    case 'no-jetstream': {
+      const fix = isContainer(name) ? restart : `${restart} Its configuration needs a jetstream block.`
+      return cause('runs without JetStream', '. A server switches JetStream off when its disk is full.', fix)
+    }
+    case 'not-storing':
+      return cause('does not store the feed', '. A server stops storing when its disk is full.', restart)
+    case 'not-synced':
+      return cause(
+        'does not sync its writes',
+        ', so hsmlab does not use the feed, and services that need it refuse to start.',
+        'Set sync_interval to always in the jetstream block of its configuration, and restart it.',
+      )
+    case 'unusable':
+      return { summary: 'the feed cannot be used', text: `The feed cannot be used. ${detail ?? ''}`.trim() }
+  }
+}
+
+/** Finds the NATS servers that answer, but cannot keep the feed. One service's report is enough, because only some may have noticed. */
+export const feedFindings = (
+  { services }: Evidence,
+  isWorking: (server: string) => boolean,
+): ReadonlyArray<Finding> => {
+  const findings = services
+    .flatMap(({ observation }) => observation?.feedProblems ?? [])
+    .filter(({ servers }) => servers.some(isWorking))
+    .map((problem) => ({
+      components: problem.servers.toSorted(),
+      state: 'impaired' as const,
+      cause: feedCause(problem),
+    }))
+  return [...new Map(findings.map((finding) => [finding.cause.summary, finding])).values()]
+}
+
+/** The end of a cause's text, if a NATS server explains the evidence as well as the services do. */
+export const orLossyLink = (servers: ReadonlyArray<string>): string =>
+  servers.length === 0 ? '' : ` The cause may also be packet loss at the NATS server ${servers.join(' or ')}.`
+
+/**
+ * Finds the services that miss a working NATS server, and those that only wait for a faulty one. A server that loses packets answers only
+ * some services in time. So a service that misses a single server shares the blame with it, unless the service has lost a network.
+ */
 export const connectionFindings = (
   { services }: Evidence,
   isWorking: (server: string) => boolean,
@@ -70,7 +121,14 @@ export const connectionFindings = (
       return reached.length > 0 && reached.every(isWorking) ? [] : [{ components, state: 'waiting' }]
     const isCutOff = !reached.some(isWorking)
     const summary = `${name} is ${isCutOff ? '' : 'partly '}cut off from NATS`
-    const text = `${summary}: it cannot reach ${andList(missed)}, which other services reach.`
-    const fix = reconnectHint(container)
-    return [{ components, state: isCutOff ? 'cut-off' : 'impaired', cause: { summary, text, fix } }]
+    const suspects = missed.length === 1 && observation.lostNetworks?.[0] === undefined ? missed : []
+    const text = `${summary}: it cannot reach ${andList(missed)}, which other services reach.${orLossyLink(suspects)}`
+    const fix =
+      suspects.length === 0
+        ? reconnectHint(container)
+        : `Check the network between ${name} and ${andList(suspects)}, and the load of both.`
+    return [
+      { components, state: isCutOff ? 'cut-off' : 'impaired' },
+      { components: [name, ...suspects], state: 'impaired', cause: { summary, text, fix } },
+    ]
   })

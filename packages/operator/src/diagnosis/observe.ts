@@ -3,6 +3,7 @@ import { type Bus, type Clock, type Subject, subject } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import type {
   ExpectedHsm,
+  FeedProblem,
   LogProblem,
   NatsConnection,
   Observation,
@@ -29,6 +30,7 @@ export type Vantage = Readonly<{
 export type NetworkBus = Bus &
   Readonly<{
     probeServers: () => Promise<ReadonlyArray<NatsConnection>>
+    feedProblems?: () => ReadonlyArray<FeedProblem>
     lostNetworks?: (() => ReadonlyArray<string>) | undefined
   }>
 
@@ -100,7 +102,9 @@ export const observeHandler = (
     ])
     if (E.isLeft(own)) return own
     const lostNetworks = network?.lostNetworks?.()
+    const feedProblems = network?.feedProblems?.() ?? []
     const ofNetwork = {
+      ...(feedProblems.length > 0 && { feedProblems }),
       ...(lostNetworks && { lostNetworks }),
       ...(nats && { nats }),
       ...(forwarding && { forwarding }),

@@ -34,7 +34,7 @@ const evidenceOf = (name: string, { fails, blocked, links = {}, facts = {} }: Wo
       target,
       result: blocked?.test(`${name} ${target}`) ? 'blocked' : answers(target) ? 'answered' : 'unanswered',
     })),
-    nats: ZONES.map((each) => ({ server: `nats-${each}`, isConnected: answers(`nats-${each}`) })),
+    nats: ZONES.map((each) => ({ server: `nats-${each}`, zone: each, isConnected: answers(`nats-${each}`) })),
     ...(zone && { hsms: [described(HSMS[NODES.indexOf(name)])] }),
     ...(name === 'controller' && { expectedHsms: HSMS }),
     ...(name === 'audit-sink' && { auditPositions: { 'hsm-a': 10, 'hsm-b': 7, 'hsm-c': 10 } }),
@@ -183,10 +183,65 @@ test("the audit sink's lag is exact, estimated from its last answer, or unknown"
   t.is(after(away).auditLag, undefined)
 })
 
-test('the end that several failed paths share is blamed alone', (t) => {
-  const blamed = (fails: RegExp) => after({}, { fails }).causes.flatMap(({ components }) => components)
-  t.deepEqual(blamed(/^(region|audit-sink) controller/), ['controller'])
-  t.deepEqual(blamed(/^region hsm-[ab]/), ['region'])
+const blamed = (world: World) => after({}, world).causes.map(({ components }) => components.join(' '))
+const serverStates = ({ natsServers }: Diagnosis) => natsServers.map(({ state }) => state).join(' ')
+
+const SUSPECTS: ReadonlyArray<readonly [string, World, ...string[]]> = [
+  ['a service that misses one server shares the blame with it', { fails: /^region nats-b/ }, 'region nats-b'],
+  ['a service that misses two servers is blamed alone', { fails: /^region nats-[bc]/ }, 'region'],
+  [
+    'a service that has lost a network is blamed alone for a missed server',
+    { fails: /^region nats-b/, facts: { region: { lostNetworks: ['172.18.0.0/16'] } } },
+    'region',
+  ],
+  ['a failed path names the server of its zone', { fails: /^region hsm-b/ }, 'region hsm-b nats-b'],
+  [
+    'the end and the server that several failed paths share are blamed',
+    { fails: /^(region|audit-sink) controller/ },
+    'controller nats-a',
+  ],
+  ['a service whose failed paths pass different servers is blamed alone', { fails: /^region hsm-[ab]/ }, 'region'],
+  ['a silent HSM is blamed alone if its node answers through the same server', { fails: / hsm-b$/ }, 'hsm-b'],
+  [
+    'a silent HSM shares the blame if its node is silent too',
+    { fails: / hsm-(node-)?b$/ },
+    'hsm-b nats-b',
+    'controller hsm-node-b nats-b',
+  ],
+]
+for (const [title, world, ...expected] of SUSPECTS) test(title, (t) => t.deepEqual(blamed(world), expected))
+
+test('a suspected server is impaired, and its cause stays the same from round to round', (t) => {
+  const lossy = { fails: / hsm-(node-)?b$/ }
+  t.is(serverStates(after({}, lossy)), 'ok impaired ok')
+  t.regex(after({}, lossy).causes[0]?.text ?? '', /packet loss at the NATS server nats-b\.$/)
+  t.deepEqual(after({}, lossy, lossy, lossy).causes, after({}, lossy).causes)
+})
+
+const noJetStream = (server: string): World => {
+  const reported = { feedProblems: [{ kind: 'no-jetstream', servers: [server] }] } as const
+  return { facts: { controller: reported, 'audit-sink': reported } }
+}
+
+test('a server without JetStream is impaired, has one cause, and affects no call', (t) => {
+  const seen = after({}, noJetStream('nats-b'))
+  t.like(seen.causes, [{ components: ['nats-b'], summary: 'NATS server nats-b runs without JetStream' }])
+  t.is(seen.causes.length, 1)
+  t.regex(seen.causes[0]?.fix ?? '', /: docker compose restart nats-b$/)
+  t.is(serverStates(seen), 'ok impaired ok')
+  t.true(seen.services.every(({ state }) => state === 'ok'))
+  t.is(verdicts(seen), 'yes yes yes yes yes yes')
+})
+
+test('a server without JetStream hides no other cause', (t) => {
+  const world = noJetStream('nats-b')
+  t.is(summaries(after({}, world, { ...world, fails: / hsm-a$/ }))[1], 'hsm-a in a does not answer')
+})
+
+test('an old report about JetStream is no cause once the server has stopped', (t) => {
+  t.deepEqual(summaries(after({}, { ...noJetStream('nats-b'), fails: / nats-b/ })), [
+    'NATS server nats-b does not answer',
+  ])
 })
 
 test('calls are not said to fail while a new cut may only be a slow network', (t) => {

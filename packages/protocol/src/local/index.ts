@@ -244,4 +244,4 @@ export {
   STATE_LABELS,
   VERDICT_LABELS,
 } from './diagnosis.ts'
-export type { ExpectedHsm, NatsConnection, Observation, ObserveMethods, Probe } from './observation.ts'
+export type { ExpectedHsm, FeedProblem, NatsConnection, Observation, ObserveMethods, Probe } from './observation.ts'

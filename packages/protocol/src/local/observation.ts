@@ -11,9 +11,25 @@ export const ExpectedHsm = t.strict({
 })
 export type ExpectedHsm = t.TypeOf<typeof ExpectedHsm>
 
-/** `server`: the name of a container, or a host and a port. `isConnected`: the server has just answered. */
-export const NatsConnection = t.strict({ server: t.string, isConnected: t.boolean })
+/**
+ * `server`: the name of a container, or a host and a port. `isConnected`: the server has just answered. `zone`: the service sends the
+ * messages for this zone through the server.
+ */
+export const NatsConnection = struct({ server: t.string, isConnected: t.boolean }, { zone: t.string })
 export type NatsConnection = t.TypeOf<typeof NatsConnection>
+
+/**
+ * A defect of NATS servers that answer. `not-storing`: the server neither stores nor refuses messages. `unusable`: any other reason why the
+ * feed does not work, which `detail` explains.
+ */
+export const FeedProblem = struct(
+  {
+    kind: t.keyof({ 'no-jetstream': null, 'not-storing': null, 'not-synced': null, unusable: null }),
+    servers: t.readonlyArray(t.string),
+  },
+  { detail: t.string },
+)
+export type FeedProblem = t.TypeOf<typeof FeedProblem>
 
 /** `target`: the id of an HSM, or the title of a service. `blocked`: the rules of the simulated VPC forbid the connection. */
 export const Probe = t.strict({
@@ -32,6 +48,8 @@ export const Observation = struct(
   {
     /** Missing if the bus is in memory. A service with one connection lists only that server. */
     nats: t.readonlyArray(NatsConnection),
+    /** From a service that uses the feed over NATS. */
+    feedProblems: t.readonlyArray(FeedProblem),
     /** Its own logs that are damaged or cannot be written. */
     failingLogs: t.readonlyArray(t.string),
     /** From a container: the subnets that it has left since its start. */
