@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { MetricSource } from '@hsmlab/ports'
+import { inTime, type MetricSource } from '@hsmlab/ports'
 import {
   type ControlMethods,
   FORWARDED_REGION_METHODS,
+  HEAL_MILLIS_MAX,
   type LocalHandlers,
   mergedMetrics,
   pickApi,
@@ -12,6 +13,7 @@ import { callAny, callEach } from './call-each.ts'
 import { clockHandlers } from './clock/clock-handlers.ts'
 import { clusterLogins } from './cluster-logins.ts'
 import { type EveryLogDeps, everyLogHandlers } from './every-log.ts'
+import { unlessHeldUp } from './faults/unless-held-up.ts'
 import { untilReconnected } from './faults/until-reconnected.ts'
 import { historyHandlers } from './journal/history-handlers.ts'
 import { quorumTokens } from './quorum-tokens.ts'
@@ -64,8 +66,7 @@ const oneProcess = E.left({
   message: 'All services share one process here. For several hosts, start with: hsmlab up --nats URL --join-at ADDRESS',
 })
 
-/** Implements the control socket, which the `hsmlab` command and the console call. */
-export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> => {
+const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> => {
   const { facts, hsmNodes, controller, audit, region, proxies, chaos, clock } = deps
   const status = statusHandler(deps)
   /** An embedded instance replaces these handlers, because a reset replaces the services that the others call. */
@@ -121,8 +122,8 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     requestCount: notEmbedded,
     followSuite: notEmbedded,
     continueSuite: notEmbedded,
-    chaosInject: async ({ fault, forMillis, whileConnected, by, source }, { onGone }) => {
-      const injected = await chaos.inject(fault, forMillis, by, source)
+    chaosInject: async ({ fault, forMillis, whileConnected, by, source, ownOutage }, { onGone }) => {
+      const injected = await chaos.inject(fault, forMillis, by, source, ownOutage)
       if (whileConnected === true && E.isRight(injected))
         onGone(() => void chaos.heal({ id: injected.right.id }, 'abandoned'))
       return injected
@@ -130,9 +131,11 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     ...historyHandlers(clock, chaos.journal),
     chaosList: async () => E.right({ active: chaos.active(), ended: chaos.ended() }),
     chaosHeal: async (which) => {
+      const deadline = clock.monotonicMillis() + HEAL_MILLIS_MAX
       const result = await chaos.heal(which)
       const isLastHealed = E.isRight(result) && result.right.healed.length > 0 && chaos.active().length === 0
-      if (isLastHealed && which.id === undefined) await untilReconnected(clock, proxies)
+      if (isLastHealed && which.id === undefined)
+        await inTime(clock, Math.max(0, deadline - clock.monotonicMillis()), untilReconnected(clock, proxies))
       return result
     },
     holdCall: async (params) => {
@@ -177,3 +180,7 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     },
   }
 }
+
+/** Implements the control socket, which the `hsmlab` command and the console call. */
+export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
+  unlessHeldUp(deps.clock, deps.chaos.active, unlimitedHandlers(deps))

@@ -65,9 +65,14 @@ export const localHsmNode = async (
     return done
   }
   const end = async (how: 'crash' | 'stop'): Promise<void> => {
-    const ending = hsmNode?.[how]()
-    hsmNode = undefined
-    await Promise.all([ending, inTurn(async () => ending)])
+    const endNow = (): Promise<void> | undefined => {
+      const ending = hsmNode?.[how]()
+      hsmNode = undefined
+      return ending
+    }
+    const ending = endNow()
+    // A restart that is under way sets `hsmNode` before this turn.
+    await Promise.all([ending, inTurn(async () => Promise.all([ending, endNow()]))])
   }
   const rollBack = async (hsmId: HsmId, records: number): CallResult<void> => {
     const { disk, deviceKey } = options.storage.home(hsmId)

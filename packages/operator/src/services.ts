@@ -85,16 +85,16 @@ export interface LogOwner {
 export interface ServicePower {
   /** The service stays down until `start`. */
   readonly kill: () => Promise<void>
-  readonly start: () => Promise<void>
-  readonly restart: () => Promise<void>
+  /** Left: why the latest attempt has failed. The attempts go on until the service runs or is killed. */
+  readonly start: () => CallResult<Readonly<Record<string, never>>>
   /** Missing where the system cannot pause a process: then `setFaults` pauses the service. */
   readonly pause?: () => Promise<void>
   readonly resume: () => Promise<void>
 }
 
-/** A target of faults other than an hsm-node. Without `power` its process cannot be killed. */
+/** A target of faults other than an hsm-node. Without `power` its process cannot be killed. `check` is Left while it cannot work. */
 export type ServiceHandle = Partial<ServiceApi<FaultMethods>> &
-  Readonly<{ name: ServiceName | NatsName; power?: ServicePower }>
+  Readonly<{ name: ServiceName | NatsName; power?: ServicePower; check?: () => CallResult<unknown> }>
 
 /** Runs the built-in scenarios. */
 export interface ScenarioRunner {

@@ -52,6 +52,8 @@ export type StatusDeps = ServiceApis &
 
 /** Even a caller that waits gives the region only this many quarters of a second, because its container may be paused. */
 const REGION_STEPS = 4
+/** A caller that waits gives a restarting service this long. */
+const WAIT_STEPS = 40
 /** A working audit sink waits up to 5 seconds after a repair, and 5 more for silent HSMs. */
 const REFRESH_STEPS = 60
 
@@ -61,9 +63,14 @@ type StatusMode = 'wait' | 'diagnose' | 'follow'
 const LATE = E.left({ code: LOCAL_ERROR.serviceAway, message: 'The service did not answer in time.' })
 
 /** Adds a timeout to the calls that must not wait for a paused service. */
-export const withTimeouts = ({ clock, controller, audit, hsmNodes, proxies, region }: StatusDeps): ServiceApis => {
+export const withTimeouts = (
+  { clock, chaos, controller, audit, hsmNodes, proxies, region }: StatusDeps,
+  answerSteps = ANSWER_STEPS,
+): ServiceApis => {
+  // The timers of a paused proxy stand still, so its check of the programs cannot end.
+  const isProxyPaused = chaos.active().some(({ fault }) => fault.fault === 'pause-service' && fault.service === 'proxy')
   const limited =
-    <Args extends ReadonlyArray<unknown>, A>(call: (...args: Args) => CallResult<A>, steps = ANSWER_STEPS) =>
+    <Args extends ReadonlyArray<unknown>, A>(call: (...args: Args) => CallResult<A>, steps = answerSteps) =>
     async (...args: Args): CallResult<A> =>
       (await inSteps(clock, steps, call(...args))) ?? LATE
   return {
@@ -82,7 +89,7 @@ export const withTimeouts = ({ clock, controller, audit, hsmNodes, proxies, regi
     })),
     proxies: proxies.map((proxy) => ({
       ...proxy,
-      traffic: limited(proxy.traffic),
+      traffic: limited(proxy.traffic, isProxyPaused ? ANSWER_STEPS : answerSteps),
       logProblems: limited(proxy.logProblems),
     })),
   }
@@ -97,7 +104,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
   return async (mode) => {
     const { version, pid, dataDirectory, startedAtMicros } = facts
     const url = facts.console()
-    const apis = mode === 'wait' ? deps : withTimeouts(deps)
+    const apis = withTimeouts(deps, mode === 'wait' ? WAIT_STEPS : ANSWER_STEPS)
     const regionSteps = mode === 'wait' ? REGION_STEPS : ANSWER_STEPS
     const [{ controllerProblems, unchecked: ofClusters, ...clusters }, audit, ofRegion, ofProxies, fresh] =
       await Promise.all([

@@ -39,14 +39,6 @@ test('healing a killed HSM starts it again', async (t) => {
   t.like((await status()).clusters[0]?.hsms[1], { chaos: 'none', keys: 2 })
 })
 
-test('healing fails if the HSM cannot be started again', async (t) => {
-  const { chaos, unreachable } = memoryOperator()
-  await chaos.inject({ fault: 'kill-hsm', hsm: HSM_B })
-  unreachable.add('hsm-node-us-east-1b')
-  const message = `kill-hsm ${HSM_B} could not be undone: hsm-node-us-east-1b does not answer.`
-  t.like(await chaos.heal({}), { left: { code: 'ServiceAway', message } })
-})
-
 test('an individually killed HSM stays off when its zone restarts', async (t) => {
   const { chaos, status } = memoryOperator()
   await chaos.inject({ fault: 'kill-hsm', hsm: HSM_B })

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Observer, ServiceApis, ServiceHandle, ServicePower } from '@hsmlab/operator'
 import type { MetricSource } from '@hsmlab/ports'
-import { COMMON_METHODS, type LocalMethods, remoteApi } from '@hsmlab/protocol/local'
+import { COMMON_METHODS, LOCAL_ERROR, type LocalError, type LocalMethods, remoteApi } from '@hsmlab/protocol/local'
 import type { Member } from '../hosts/members.ts'
 import type { OpenLinks } from '../hosts/open-links.ts'
 import { linkClient, type LinkClientOptions } from '../link/link-client.ts'
@@ -28,6 +28,14 @@ const metricsOf = ({ api }: RemoteService): MetricSource => {
   }
 }
 
+/** Left if the service does not answer, or has no connection to NATS. */
+const checkOf = async ({ title, api }: RemoteService): Promise<E.Either<LocalError, unknown>> => {
+  const health = await api(COMMON_METHODS).health()
+  return E.isLeft(health) || health.right.connected
+    ? health
+    : E.left({ code: LOCAL_ERROR.serviceAway, message: `${title} is not connected to NATS.` })
+}
+
 const refill = <A>(list: ReadonlyArray<A>, items: ReadonlyArray<A>): void =>
   void (list as Array<A>).splice(0, Infinity, ...items)
 
@@ -43,7 +51,8 @@ export const remoteServices = (
     // Evaluated for each call: after a move, the process that the service has left on this host no longer matters.
     const power = (): ProcessPower | undefined => (hasMoved(title) ? undefined : powerOf(service))
     const isPaused = (): boolean => power()?.isPaused?.() === true
-    const isStarting = (): boolean => power()?.isStarting?.() === true
+    // No start succeeds without NATS, so calls do not wait for one.
+    const isStarting = (): boolean => power()?.isStarting?.() === true && natsPower?.isPaused?.() !== true
     const api: RemoteService['api'] = (methods, retried = []) =>
       remoteApi(methods, (name) => {
         const reconnectTimeoutMillis = retried === 'all' || retried.includes(name) ? RESTART_MILLIS : 0
@@ -62,17 +71,30 @@ export const remoteServices = (
       link: () => links.hub.stateOf(title),
     }
   }
+  /** NATS is back when its clients are, including those that have died meanwhile. */
+  const checkClients = async (): Promise<E.Either<LocalError, unknown>> => {
+    const wanted = links
+      .members()
+      .filter(({ service, isElsewhere }) => !isElsewhere && powerOf(service)?.isPaused?.() !== true)
+    return E.sequenceArray(await Promise.all(wanted.map((member) => checkOf(remoteOf(member)))))
+  }
   const current = (): RemoteServices => {
     const all = links.members().map((member) => ({ service: member.service, remote: remoteOf(member) }))
     return {
       apis: allApis(all.map(({ service, remote }) => service.remoteApis(remote))),
       services: all
-        .flatMap(({ service: { place }, remote: { api, power } }): ReadonlyArray<ServiceHandle> =>
+        .flatMap(({ service: { place }, remote }): ReadonlyArray<ServiceHandle> =>
           place === undefined
             ? []
-            : [{ name: place, setFaults: api(COMMON_METHODS).setFaults, ...(power && { power }) }],
+            : [
+                {
+                  name: place,
+                  setFaults: remote.api(COMMON_METHODS).setFaults,
+                  ...(remote.power && { power: remote.power, check: () => checkOf(remote) }),
+                },
+              ],
         )
-        .concat(natsPower === undefined ? [] : { name: 'nats', power: natsPower }),
+        .concat(natsPower === undefined ? [] : { name: 'nats', power: natsPower, check: checkClients }),
       metrics: all.map(({ remote }) => metricsOf(remote)),
       observers: () => links.members().map(observerOf),
     }

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { Chaos } from '@hsmlab/operator'
-import type { Logger, LogLevel } from '@hsmlab/ports'
+import type { LogLevel } from '@hsmlab/ports'
 import { type InstanceFile, type NatsAccess, RegionKeys, type ServiceCredentials } from '@hsmlab/protocol/local'
 import type { JoinAddress } from '../addresses/join-address.ts'
 import { abandon, closeAll, type Closers } from '../closers.ts'
@@ -71,17 +71,13 @@ const startAll = (children: ReadonlyArray<ServiceProcess>): Promise<E.Either<str
     void Promise.all(children.map(startOne)).then((ready) => resolve(E.right(ready)))
   })
 
-const powerOf = (child: SupervisedProcess<unknown>, logger: Logger): ProcessPower => {
+const powerOf = (child: SupervisedProcess<unknown>): ProcessPower => {
   const { kill, pause, resume, isPaused, isStarting } = child
-  const start = async (): Promise<void> => {
-    const back = await child.start()
-    if (E.isLeft(back)) logger.log('error', back.left, { service: child.title })
+  const start: ProcessPower['start'] = async () => {
+    const started = await child.keepRunning()
+    return E.isLeft(started) ? E.left({ code: 'ServiceFailed', message: started.left }) : E.right({})
   }
-  const restart = async (): Promise<void> => {
-    await kill()
-    await start()
-  }
-  return { kill, ...(pause && { pause }), resume, isPaused, isStarting, start, restart }
+  return { kill, ...(pause && { pause }), resume, isPaused, isStarting, start }
 }
 
 /** Assigns consecutive `/metrics` ports to the services whose metrics are not at the AWS endpoint. */
@@ -175,7 +171,7 @@ export const startProcesses = async (options: ProcessesRequest): Promise<E.Eithe
       return [service, serviceProcess({ service: service.name, title, environment, logFile, logger })] as const
     }),
   )
-  const powers = new Map([...processes].map(([service, child]) => [service, powerOf(child, logger)]))
+  const powers = new Map([...processes].map(([service, child]) => [service, powerOf(child)]))
 
   const operatorHost = options.joinAt?.host ?? '127.0.0.1'
   const linked = await openLinks({
@@ -196,9 +192,8 @@ export const startProcesses = async (options: ProcessesRequest): Promise<E.Eithe
         if (isStopping) return
         const given = await handOut(instance, links, settingsOf, service)
         if (E.isLeft(given)) logger.log('error', describeStartFailure(given.left, root))
-        const back = await processes.get(service)?.start()
-        if (back !== undefined && E.isLeft(back)) logger.log('error', back.left, { service: titleOf(service) })
-        else ownEndpoint = back?.right.endpoint ?? ownEndpoint
+        const back = await processes.get(service)?.keepRunning()
+        if (back !== undefined && E.isRight(back)) ownEndpoint = back.right.endpoint ?? ownEndpoint
       },
     },
   })
@@ -240,7 +235,7 @@ export const startProcesses = async (options: ProcessesRequest): Promise<E.Eithe
     },
     links,
     powerOf: (service) => powers.get(service),
-    ...(server && { natsPower: powerOf(server, logger) }),
+    ...(server && { natsPower: powerOf(server) }),
     clientSocket: file().clientSocket,
     controlSocket: file().controlSocket,
     endpoint,

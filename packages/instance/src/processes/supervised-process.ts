@@ -18,6 +18,8 @@ export type SupervisionOptions<Ready> = Readonly<{
   /** The file for the log output, and for stderr. */
   logFile: string
   logger: Logger
+  /** The delay between two start attempts. The default is a second. */
+  retryMillis?: number
 }>
 
 /** A child process. After its first successful start, it is restarted whenever it dies. */
@@ -25,20 +27,21 @@ export interface SupervisedProcess<Ready> {
   readonly title: string
   /** A process that already runs is left alone. Left: the error message. */
   readonly start: () => Promise<E.Either<string, Ready>>
+  /** Like `start`, but a failed start is repeated in the background until the process runs or is stopped. Left: the latest error. */
+  readonly keepRunning: () => Promise<E.Either<string, Ready>>
   readonly stop: () => Promise<void>
   /** Sends SIGKILL. */
   readonly kill: () => Promise<void>
-  /** Sends SIGSTOP. Missing on a system without that signal. */
+  /** Sends SIGSTOP, or holds back the next start attempt. Missing on a system without that signal. */
   readonly pause?: () => Promise<void>
   readonly resume: () => Promise<void>
   /** Paused or stopped on purpose: it is not restarted. */
   readonly isPaused: () => boolean
-  /** Whether the process has died and is being restarted. */
+  /** Whether the process has died, and the first attempt to restart it is under way. */
   readonly isStarting: () => boolean
 }
 
 const STOP_MILLIS_MAX = 10_000
-/** The delay between two restart attempts. */
 const REVIVE_MILLIS = 1000
 
 const openLog = async (path: string): Promise<E.Either<string, FileHandle>> => {
@@ -56,6 +59,10 @@ export const supervisedProcess = <Ready>(options: SupervisionOptions<Ready>): Su
   let pauseHook: Readonly<{ revoke: () => void }> | undefined
   let ended = false
   let reviving = false
+  /** A pause was requested while failed starts were being repeated. */
+  let isHeld = false
+  /** The first attempt of `keepRunning`, or the last failed one. It is set until the process runs. */
+  let attempt: Promise<E.Either<string, Ready>> | undefined
   /** Number of commands so far. Work for an earlier command is abandoned. */
   let orders = 0
 
@@ -65,19 +72,33 @@ export const supervisedProcess = <Ready>(options: SupervisionOptions<Ready>): Su
   }
 
   /** A service cannot start without NATS, so this retries until it succeeds or another command arrives. */
+  const retry = async (order: number, first: Promise<E.Either<string, Ready>>): Promise<void> => {
+    for (let back = await first; order === orders; back = await launch(order)) {
+      attempt = E.isRight(back) ? undefined : Promise.resolve(back)
+      if (E.isRight(back)) return
+      if (!isHeld) options.logger.log('error', back.left, { service: options.title })
+      await after(options.retryMillis ?? REVIVE_MILLIS)
+      if (order !== orders) return
+    }
+  }
+
+  const keepRunning = (): Promise<E.Either<string, Ready>> => {
+    const known = attempt ?? current?.ready
+    if (known !== undefined) return known
+    attempt = launch((orders += 1))
+    void retry(orders, attempt)
+    return attempt
+  }
+
   const died = async (dead: NewProcess<Ready>): Promise<void> => {
     if (current !== dead) return
     current = undefined
-    const order = orders
+    attempt = undefined
     options.logger.log('warn', 'a service died and is started again', { service: options.title })
-    for (;;) {
-      reviving = true
-      const back = await launch(order)
-      reviving = false
-      if (E.isRight(back) || order !== orders) return
-      options.logger.log('error', back.left, { service: options.title })
-      await after(REVIVE_MILLIS)
-    }
+    reviving = true
+    // `retry` logs a failure.
+    void (await keepRunning())
+    reviving = false
   }
 
   const launch = async (order: number): Promise<E.Either<string, Ready>> => {
@@ -86,7 +107,7 @@ export const supervisedProcess = <Ready>(options: SupervisionOptions<Ready>): Su
     const opened = await openLog(options.logFile)
     if (E.isLeft(opened)) return opened
     const log = opened.right
-    if (order !== orders) {
+    if (order !== orders || isHeld) {
       await log.close()
       return E.left(`${options.title} is not wanted any more`)
     }
@@ -107,6 +128,8 @@ export const supervisedProcess = <Ready>(options: SupervisionOptions<Ready>): Su
   const end = async (by: (ending: ChildProcess) => void): Promise<void> => {
     orders += 1
     ended = true
+    isHeld = false
+    attempt = undefined
     const ending = current?.child
     current = undefined
     if (ending?.pid === undefined || ending.exitCode !== null || ending.signalCode !== null) return
@@ -118,21 +141,24 @@ export const supervisedProcess = <Ready>(options: SupervisionOptions<Ready>): Su
   }
 
   const pause = async (): Promise<void> => {
+    isHeld = attempt !== undefined
     if (current?.child.kill('SIGSTOP') !== true) return
     pauseHook ??= system.processes.cleanupHook({ run: ['kill', '-CONT', String(current.child.pid)] })
   }
 
   return {
     title: options.title,
-    start: () => current?.ready ?? launch((orders += 1)),
+    start: () => attempt ?? current?.ready ?? launch((orders += 1)),
+    keepRunning,
     stop: () => end(system.processes.askToEnd),
     kill: () => end((ending) => ending.kill('SIGKILL')),
     ...(system.processes.canPause && { pause }),
     resume: async () => {
       if (pauseHook !== undefined) current?.child.kill('SIGCONT')
       endPause()
+      isHeld = false
     },
-    isPaused: () => pauseHook !== undefined || ended,
+    isPaused: () => pauseHook !== undefined || isHeld || ended,
     isStarting: () => reviving,
   }
 }

@@ -74,7 +74,7 @@ const addressesIn = (zone: AvailabilityZone): ReadonlyArray<string> =>
 /** Where the operator manages the process, it kills the process. Otherwise the hsm-node stops its HSMs and keeps running. */
 const processPower = (power: ServicePower): Pick<HsmNodeHandle, 'crash' | 'restart' | 'pause' | 'resume'> => ({
   crash: () => power.kill().then(() => E.right({})),
-  restart: () => power.start().then(() => E.right({})),
+  restart: power.start,
   ...(power.pause && { pause: power.pause }),
   resume: power.resume,
 })

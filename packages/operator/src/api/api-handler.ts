@@ -33,6 +33,7 @@ const STATUSES: Readonly<Record<string, number>> = {
   KeyUnknown: 404,
   MethodNotAllowed: 405,
   ConnectionClosed: 503,
+  NotBack: 503,
   ServiceAway: 503,
   TooManyQuestions: 503,
 }

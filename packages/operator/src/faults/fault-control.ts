@@ -11,7 +11,9 @@ import {
   faultKind,
   isCliCall,
   type FaultState,
-  type LocalError,
+  HEAL_MILLIS_MAX,
+  LOCAL_ERROR,
+  type NotBack,
   faultArguments,
   misspeltError,
   placesNamedBy,
@@ -25,6 +27,7 @@ import { type Journal, memoryJournal } from '../journal/journal.ts'
 import { type InjectionResult, injection } from './injection.ts'
 import { faultState, placesOf, refusal } from './places.ts'
 import { powerOf } from './power.ts'
+import { type Progress, type RecoveryReport, startRecoveries } from './recoveries.ts'
 import { untilReplaced } from './until-replaced.ts'
 
 export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies' | 'region'> &
@@ -48,7 +51,10 @@ export type SavedFaults = Readonly<{
   lastId: number
 }>
 
-/** Injects and heals faults, one request at a time. */
+type NotBackTargets = Readonly<{ notBack?: ReadonlyArray<NotBack> }>
+type InjectedFault = InjectionResult & NotBackTargets & Readonly<{ id: string; warning?: string }>
+
+/** Injects and heals faults, one request at a time. A request does not hold up others while it waits for its target to return. */
 export interface Chaos {
   /**
    * `forMillis`: the fault expires after this time. Injecting an active fault again keeps its id and resets its call count. `by`: the
@@ -59,16 +65,17 @@ export interface Chaos {
     forMillis?: number,
     by?: ActiveFault['by'],
     source?: FaultSource,
-  ) => CallResult<InjectionResult & Readonly<{ id: string; warning?: string }>>
+    ownOutage?: string,
+  ) => CallResult<InjectedFault>
   readonly active: () => ReadonlyArray<ActiveFault>
   readonly journal: Journal
   /** The last faults that have ended since the start or the last reset, the newest last. */
   readonly ended: () => ReadonlyArray<EndedFault>
   /** Heals the fault with this `id`, or all faults of a place or kind (`what`). Without either, heals all faults. Only the search heals its own. */
   readonly heal: (
-    which: Readonly<{ id?: string; what?: string; by?: ActiveFault['by']; source?: FaultSource }>,
+    which: Readonly<{ id?: string; what?: string; by?: ActiveFault['by']; source?: FaultSource; ownOutage?: string }>,
     end?: FaultEnd,
-  ) => CallResult<Readonly<{ healed: ReadonlyArray<ActiveFault>; hsmIds: ReadonlyArray<HsmId> }>>
+  ) => CallResult<Readonly<{ healed: ReadonlyArray<ActiveFault>; hsmIds: ReadonlyArray<HsmId> }> & NotBackTargets>
   readonly killed: () => KilledTargets
   /** The active faults of the injector `by`, by default those of users, up to the id with the number `idMax`. */
   readonly save: (by?: ActiveFault['by'], idMax?: number) => SavedFaults
@@ -80,10 +87,13 @@ export interface Chaos {
   readonly close: () => void
 }
 
-/** The interval of the broadcast while a fault is active. Services may restart, and HSMs may be added or removed. */
+/** The interval of the broadcast while a fault is active, or a service has missed the last one. Services may restart, and HSMs may be added or removed. */
 const BROADCAST_MILLIS = 500
 /** A service that does not respond within this time gets the faults again in the next broadcast. */
 const BROADCAST_TIMEOUT_MILLIS = 1000
+
+/** How long an instantaneous fault may hold up the queue. */
+const AT_ONCE_MILLIS_MAX = 10_000
 
 type TrackedFault = ActiveFault & Readonly<{ cancel: () => void }>
 
@@ -100,73 +110,71 @@ export const startChaos = ({
   awsErrors,
   onUserFault,
 }: ChaosDeps): Chaos => {
-  const places = placesOf(hsmNodes, controller, services)
+  const places = placesOf(clock, hsmNodes, controller, services)
   const {
     inject: begin,
     follow,
     undo,
     isBroadcast,
-  } = injection({ places, power: powerOf(places), controller, proxies, region, services, runMode })
+  } = injection({ clock, places, power: powerOf(clock, places), controller, proxies, region, services, runMode })
   const active = new Map<string, TrackedFault>()
   const startMicros = clock.wallMicros()
   let lastId = 0
   let isBroadcasting = false
+  /** A paused or starting service would otherwise keep a fault that has ended. */
+  let isBroadcastMissed = false
   let isClosed = false
 
   const inTurn = mutex()
+  const recoveries = startRecoveries({ clock, inTurn, faults: () => [...active.values()] })
 
   const faults = (): ReadonlyArray<Fault> => [...active.values()].map(({ fault }) => fault)
 
   let state: FaultState = { faults: [], hsms: [] }
 
-  const isAnyBroadcast = (): boolean => faults().some(isBroadcast)
+  const needsBroadcast = (): boolean => isBroadcastMissed || faults().some(isBroadcast)
 
   const broadcast = async (): Promise<void> => {
     const hsms = await places.hsms()
     state = faultState(faults().filter(isBroadcast), hsms)
-    // Failures are ignored: the broadcast is repeated, and a service that restarts gets the faults when it starts.
     const everybody = Promise.all([...hsmNodes, ...services].map(async (each) => each.setFaults?.(state)))
-    await inTime(clock, BROADCAST_TIMEOUT_MILLIS, everybody)
+    const results = await inTime(clock, BROADCAST_TIMEOUT_MILLIS, everybody)
+    isBroadcastMissed = results?.some((result) => result !== undefined && E.isLeft(result)) ?? true
   }
 
   const keepBroadcasting = (): void => {
-    if (isBroadcasting || isClosed || !isAnyBroadcast()) return
+    if (isBroadcasting || isClosed || !needsBroadcast()) return
     isBroadcasting = true
     clock.after(BROADCAST_MILLIS, () => {
       isBroadcasting = false
       void inTurn(async () => {
-        if (isAnyBroadcast()) await broadcast()
+        if (needsBroadcast()) await broadcast()
         keepBroadcasting()
       })
     })
   }
 
+  /** Resolves to the recoveries that begin or continue now. */
   const healNow = async (
     chosen: ReadonlyArray<TrackedFault>,
     ending: Readonly<{ end: FaultEnd; source?: FaultSource }>,
-  ): CallResult<ReadonlyArray<HsmId>> => {
+  ): Promise<ReadonlyArray<Progress>> => {
+    const released = [...recoveries.heldBy(chosen)]
     for (const each of chosen) {
       each.cancel()
       active.delete(each.id)
       journal.record({ type: 'FaultEnded', id: each.id, fault: each.fault, ...ending, toMicros: clock.wallMicros() })
     }
-    // Faults are removed before power is restored, and a zone is powered on before its HSMs.
+    // Faults are removed before power is restored.
     if (chosen.some(({ fault }) => isBroadcast(fault))) await broadcast()
-    const back: HsmId[] = []
-    const failures: LocalError[] = []
-    const isHsm = ({ fault }: TrackedFault): boolean => fault.fault === 'kill-hsm'
-    for (const { fault } of [...chosen.filter((each) => !isHsm(each)), ...chosen.filter(isHsm)]) {
+    for (const { id, fault } of chosen) {
       await follow(fault)
-      const undone = await undo(fault)
-      if (E.isRight(undone)) back.push(...undone.right)
-      else
-        failures.push({
-          ...undone.left,
-          message: `${faultArguments(fault)} could not be undone: ${undone.left.message}`,
-        })
+      const recovery = await undo(fault)
+      if (recovery !== undefined) released.push(recoveries.add(recovery, id))
     }
-    const [failure] = failures
-    return failure === undefined ? E.right(back) : E.left(failure)
+    recoveries.resume()
+    keepBroadcasting()
+    return released
   }
 
   const names = ({ id, fault }: TrackedFault, what: string): boolean =>
@@ -196,7 +204,9 @@ export const startChaos = ({
     keepBroadcasting()
   }
 
-  const injectNow: Chaos['inject'] = async (fault, forMillis, by, source = by ?? 'command') => {
+  const injectNow = async (
+    ...[fault, forMillis, by, source = by ?? 'command']: Parameters<Chaos['inject']>
+  ): CallResult<InjectedFault & Readonly<{ progress?: Progress }>> => {
     const { where, atOnce } = faultKind(fault.fault)
     if (!where.includes(runMode)) return refusal('NotPossibleHere', `${fault.fault} is not possible in ${runMode}.`)
     if (fault.fault === 'call' && fault.lose !== undefined && isCliCall(fault.function))
@@ -210,14 +220,21 @@ export const startChaos = ({
     const id = before?.id ?? `f${lastId + 1}`
     const injector = by === undefined || (before !== undefined && before.by === undefined) ? {} : { by }
     const askedMicros = clock.wallMicros()
-    const done = await begin(fault, id)
-    if (E.isLeft(done)) return done
-    const { isVoid, ...result } = done.right
+    const begun = begin(fault, id)
+    const done = await (atOnce && !fault.fault.startsWith('restart-')
+      ? inTime(clock, AT_ONCE_MILLIS_MAX, begun)
+      : begun)
+    if (done !== undefined && E.isLeft(done)) return done
+    const { isVoid, recovery, ...result } = done?.right ?? { hsmIds: [], text }
     if (by === undefined) onUserFault?.(fault, isVoid)
     if (before === undefined) lastId += 1
     const end = atOnce ? { toMicros: clock.wallMicros() } : forMillis !== undefined && { forMillis }
     journal.record({ type: 'FaultInjected', id, fault, source, fromMicros: askedMicros, ...end }, askedMicros)
-    if (atOnce) return E.right({ id, ...result })
+    if (done === undefined) {
+      const late = `${text} has not finished within ${AT_ONCE_MILLIS_MAX / 1000} s, and goes on. Another fault may delay it. See: hsmlab chaos list`
+      return refusal(LOCAL_ERROR.serviceAway, late)
+    }
+    if (atOnce) return E.right({ id, ...result, ...(recovery && { progress: recoveries.add(recovery, id) }) })
     before?.cancel()
     // Services keep a fault's call count as long as the fault is broadcast. One broadcast without it resets the count.
     if (('nth' in fault || 'times' in fault) && active.delete(id)) await broadcast()
@@ -227,6 +244,20 @@ export const startChaos = ({
       ...result,
       ...(warning !== undefined && { warning, text: `${result.text}\nWarning: ${warning}` }),
     })
+  }
+
+  /** Waits for recoveries until `deadline`, on the monotonic clock. */
+  const untilBack = async (
+    all: ReadonlyArray<Progress>,
+    deadline: number,
+    ownOutage: string | undefined,
+  ): CallResult<Pick<RecoveryReport, 'hsmIds'> & NotBackTargets> => {
+    const left = (): number => Math.max(0, deadline - clock.monotonicMillis())
+    recoveries.resume()
+    const { hsmIds, notBack, failures } = await recoveries.wait(all, left(), ownOutage)
+    if (failures.length > 0) return refusal('NotBack', failures.join('\n'))
+    if (isBroadcastMissed && all.length > 0 && !isClosed) await inTime(clock, left(), inTurn(broadcast))
+    return E.right({ hsmIds, ...(notBack.length > 0 && { notBack }) })
   }
 
   const restoreNow = async (saved: SavedFaults): Promise<void> => {
@@ -255,6 +286,7 @@ export const startChaos = ({
   return {
     close: () => {
       isClosed = true
+      recoveries.close()
       for (const { cancel } of active.values()) cancel()
     },
     save: (by, idMax = lastId) => ({
@@ -285,24 +317,44 @@ export const startChaos = ({
       }
       return { zones, hsms }
     },
-    inject: async (fault, forMillis, by, source) => {
-      const injected = await inTurn(() => injectNow(fault, forMillis, by, source))
-      if (E.isLeft(injected) || fault.fault !== 'replace-hsm') return injected
-      // The wait does not block other requests, because one of them may heal a fault that delays the replacement.
+    inject: async (fault, forMillis, by, source, ownOutage) => {
+      const deadline = clock.monotonicMillis() + HEAL_MILLIS_MAX
+      const begun = await inTurn(() => injectNow(fault, forMillis, by, source))
+      if (E.isLeft(begun)) return begun
+      const { progress, ...injected } = begun.right
+      if (progress !== undefined) {
+        const back = await untilBack([progress], deadline, ownOutage)
+        if (E.isLeft(back)) return back
+        const { notBack } = back.right
+        return E.right({ ...injected, ...(notBack && { notBack, text: notBack.map(({ text }) => text).join('\n') }) })
+      }
+      if (fault.fault !== 'replace-hsm') return E.right(injected)
       const replaced = await untilReplaced(clock, controller, fault.hsm, () => isClosed)
-      return E.isLeft(replaced) ? replaced : E.right({ ...injected.right, ...replaced.right })
+      return E.isLeft(replaced) ? replaced : E.right({ ...injected, ...replaced.right })
     },
-    heal: ({ id, what, by, source = by ?? 'command' }, end = 'healed') =>
-      inTurn(async () => {
-        const wanted = id ?? what
+    heal: async ({ id, what, by, source = by ?? 'command', ownOutage }, end = 'healed') => {
+      const deadline = clock.monotonicMillis() + HEAL_MILLIS_MAX
+      const wanted = id ?? what
+      const healing = inTurn(async () => {
         const chosen = [...active.values()]
           .filter((each) => each.by !== 'search' || by === 'search')
           .filter((each) => wanted === undefined || names(each, wanted))
-        if (wanted !== undefined && chosen.length === 0) {
-          return refusal('NothingToHeal', `No fault affects ${wanted}. hsmlab chaos list shows all faults.`)
-        }
-        const hsmIds = await healNow(chosen, { end, ...(end === 'healed' && { source }) })
-        return E.isLeft(hsmIds) ? hsmIds : E.right({ healed: chosen.map(viewOf), hsmIds: hsmIds.right })
-      }),
+        const earlier = recoveries
+          .unfinished()
+          .filter(({ faultId, recovery }) => [undefined, faultId, recovery.target].includes(wanted))
+        const released = await healNow(chosen, { end, ...(end === 'healed' && { source }) })
+        return { chosen, awaited: [...earlier, ...released] }
+      })
+      const { chosen, awaited } = (await inTime(clock, HEAL_MILLIS_MAX, healing)) ?? {}
+      if (chosen === undefined || awaited === undefined)
+        return refusal(
+          'NotBack',
+          `The heal has not finished within ${HEAL_MILLIS_MAX / 1000} s, and goes on. See: hsmlab status`,
+        )
+      if (wanted !== undefined && chosen.length + awaited.length === 0)
+        return refusal('NothingToHeal', `No fault affects ${wanted}. hsmlab chaos list shows all faults.`)
+      const back = await untilBack(awaited, deadline, ownOutage)
+      return E.isLeft(back) ? back : E.right({ healed: chosen.map(viewOf), ...back.right })
+    },
   }
 }

@@ -1,12 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
-import type { ProgramLoss } from '@hsmlab/ports'
+import { type Clock, inTime, type ProgramLoss } from '@hsmlab/ports'
 import { type Fault, type FaultName, faultArguments, isLasting, type RunMode } from '@hsmlab/protocol/local'
 import { callAny } from '../call-each.ts'
 import type { Harm } from '../local-hsm-node.ts'
 import type { CallResult, ControllerHandle, ProxyHandle, RegionHandle, ServiceHandle } from '../services.ts'
-import { type Places, refusal } from './places.ts'
-import type { Power } from './power.ts'
+import { CALL_MILLIS_MAX, type Places, refusal } from './places.ts'
+import type { Power, PowerCut } from './power.ts'
+import type { Recovery } from './recoveries.ts'
 import { describeReplacement } from './until-replaced.ts'
 
 /** The HSMs that a fault affects, and the message for the user. */
@@ -57,17 +58,21 @@ const isPortFault = (fault: Fault): fault is Extract<Fault, Readonly<{ fault: (t
 
 /** Applies and ends the faults that services do not apply by themselves. */
 export interface Injection {
-  /** `isVoid`: the fault found nothing to act on. */
-  readonly inject: (fault: Fault, id: string) => CallResult<InjectionResult & Readonly<{ isVoid?: boolean }>>
+  /** `isVoid`: the fault found nothing to act on. `recovery`: the second half of a restart. */
+  readonly inject: (
+    fault: Fault,
+    id: string,
+  ) => CallResult<InjectionResult & Readonly<{ isVoid?: boolean; recovery?: Recovery }>>
   /** Runs after the start or end of a fault has been broadcast. */
   readonly follow: (fault: Fault) => Promise<void>
-  /** Ends the fault. Returns the HSMs that were powered on again. */
-  readonly undo: (fault: Fault) => CallResult<ReadonlyArray<HsmId>>
+  /** Ends the fault. Returns the steps that bring its target back, if any are needed. */
+  readonly undo: (fault: Fault) => Promise<Recovery | undefined>
   /** Whether services apply this fault themselves when they receive the broadcast. */
   readonly isBroadcast: (fault: Fault) => boolean
 }
 
 export type InjectionDeps = Readonly<{
+  clock: Clock
   places: Places
   power: Power
   controller: Pick<ControllerHandle, 'loseFeed' | 'replaceHsm'>
@@ -78,6 +83,7 @@ export type InjectionDeps = Readonly<{
 }>
 
 export const injection = ({
+  clock,
   places,
   power,
   controller,
@@ -98,7 +104,7 @@ export const injection = ({
   const serviceNamed = (name: string): ServiceHandle | undefined => services.find((each) => each.name === name)
   const ofService = async (
     fault: Extract<Fault, Readonly<{ service: string }>>,
-    what: 'kill' | 'pause' | 'restart',
+    what: 'kill' | 'pause',
     text: string,
   ): CallResult<InjectionResult> => {
     const power = serviceNamed(fault.service)?.power
@@ -107,6 +113,22 @@ export const injection = ({
     await power[what]?.()
     return E.right({ hsmIds: [], text })
   }
+
+  const restarted = async (
+    cut: CallResult<PowerCut>,
+    text: (names: string) => string,
+  ): ReturnType<Injection['inject']> =>
+    E.map((done: PowerCut) => ({ ...done, text: text(named(done.hsmIds)) }))(await cut)
+
+  /** `start` is missing after a pause. */
+  const serviceRecovery = (target: string, start?: Recovery['start']): Recovery => ({
+    target,
+    needsNats: true,
+    ...(start && { start }),
+    check: async () => E.map(() => [])((await serviceNamed(target)?.check?.()) ?? E.right(undefined)),
+  })
+  const startService = (name: string): Recovery =>
+    serviceRecovery(name, async () => serviceNamed(name)?.power?.start() ?? E.right(undefined))
 
   const pausesByItself = (fault: Fault): boolean => {
     if (fault.fault === 'pause-az') return places.hsmNodeIn(fault.zone)?.pause !== undefined
@@ -184,17 +206,19 @@ export const injection = ({
             (names) => `Down: ${names}. Restore it with: hsmlab chaos heal ${fault.hsm}`,
           )
         case 'restart-az':
-          return mapped(power.restartZone(fault.zone), (names) => `Zone ${fault.zone} was restarted: ${names}.`)
+          return restarted(power.restartZone(fault.zone), (names) => `Zone ${fault.zone} was restarted: ${names}.`)
         case 'restart-hsm':
-          return mapped(power.restartHsm(fault.hsm), (names) => `Restarted: ${names}.`)
+          return restarted(power.restartHsm(fault.hsm), (names) => `Restarted: ${names}.`)
         case 'kill-service':
           return ofService(
             fault,
             'kill',
             `${fault.service} is down. Restore it with: hsmlab chaos heal ${fault.service}`,
           )
-        case 'restart-service':
-          return ofService(fault, 'restart', `${fault.service} was restarted.`)
+        case 'restart-service': {
+          const killed = await ofService(fault, 'kill', `${fault.service} was restarted.`)
+          return E.isLeft(killed) ? killed : E.right({ ...killed.right, recovery: startService(fault.service) })
+        }
         case 'pause-service': {
           const text = `${fault.service} is paused. Resume it with: hsmlab chaos heal ${fault.service}`
           return pausesByItself(fault) ? ofService(fault, 'pause', text) : broadcastFault(fault, () => text)
@@ -227,26 +251,31 @@ export const injection = ({
     },
     follow: async (fault) => {
       // The self-test runs at start-up. If the HSM cannot be restarted now, the fault applies at its next start.
-      if (fault.fault === 'self-test-failure') void (await power.restartHsm(fault.hsm))
+      const cut = fault.fault === 'self-test-failure' ? await power.restartHsm(fault.hsm) : undefined
+      const started = cut !== undefined && E.isRight(cut) ? cut.right.recovery.start?.() : undefined
+      if (started !== undefined) void (await inTime(clock, CALL_MILLIS_MAX, started))
     },
     undo: async (fault) => {
-      if (isPortFault(fault) || !isLasting(fault)) return E.right([])
+      if (isPortFault(fault) || !isLasting(fault)) return undefined
       switch (fault.fault) {
         case 'kill-az':
           return power.healZone(fault.zone)
         case 'kill-hsm':
           return power.healHsm(fault.hsm)
         case 'kill-service':
-          await serviceNamed(fault.service)?.power?.start()
-          return E.right([])
+          return startService(fault.service)
         case 'pause-service':
           await serviceNamed(fault.service)?.power?.resume()
-          return E.right([])
-        case 'pause-az':
-          await places.hsmNodeIn(fault.zone)?.resume?.()
-          return E.right([])
-        case 'pause-hsm':
-          return E.right([])
+          return serviceRecovery(fault.service)
+        case 'pause-az': {
+          const hsmNode = places.hsmNodeIn(fault.zone)
+          await hsmNode?.resume?.()
+          return hsmNode && { target: fault.zone, check: async () => E.map(() => [])(await hsmNode.describe()) }
+        }
+        case 'pause-hsm': {
+          const hsmNode = await places.hsmNodeOf(fault.hsm)
+          return hsmNode && { target: fault.hsm, zone: hsmNode.availabilityZone, check: async () => E.right([]) }
+        }
       }
     },
   }

@@ -1,9 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
-import { type Fault, type FaultState, type LocalError, placesNamedBy } from '@hsmlab/protocol/local'
+import { type Clock, inTime } from '@hsmlab/ports'
+import { type Fault, type FaultState, LOCAL_ERROR, type LocalError, placesNamedBy } from '@hsmlab/protocol/local'
 import type { ControllerHandle, HsmNodeHandle, ServiceHandle, HsmSummary } from '../services.ts'
 
 export const refusal = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
+
+/** How long a fault command waits for one call of a service. A link reports a silent service a little earlier. */
+export const CALL_MILLIS_MAX = 6000
 
 /** The places that a fault can name: zones, HSMs and services. */
 export interface Places {
@@ -18,6 +22,7 @@ export interface Places {
 }
 
 export const placesOf = (
+  clock: Clock,
   hsmNodes: ReadonlyArray<HsmNodeHandle>,
   controller: ControllerHandle,
   services: ReadonlyArray<ServiceHandle>,
@@ -25,7 +30,9 @@ export const placesOf = (
   let last: ReadonlyArray<HsmSummary> = []
   let controllerError: LocalError | undefined
   const hsms = async (): Promise<ReadonlyArray<HsmSummary>> => {
-    const listed = await controller.clusters()
+    const listed =
+      (await inTime(clock, CALL_MILLIS_MAX, controller.clusters())) ??
+      refusal(LOCAL_ERROR.serviceAway, 'The controller does not answer. See: hsmlab status')
     controllerError = E.isLeft(listed) ? listed.left : undefined
     // A controller with a damaged log reports position 0 and no clusters.
     if (E.isRight(listed) && listed.right.position > 0) last = listed.right.clusters.flatMap((cluster) => cluster.hsms)

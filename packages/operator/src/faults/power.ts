@@ -1,25 +1,35 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
+import { type Clock, inTime } from '@hsmlab/ports'
+import { isRunning } from '../diagnosis/evidence.ts'
 import type { CallResult, HsmNodeHandle } from '../services.ts'
-import { type Places, refusal } from './places.ts'
+import { CALL_MILLIS_MAX, type Places, refusal } from './places.ts'
+import { HSM_FAILED, HSM_STOPPED, type Recovery } from './recoveries.ts'
 
 type HsmIds = ReadonlyArray<HsmId>
 
-/** Switches zones and HSMs off and on. They stay off until they are healed. */
+/** The HSMs that have lost their power, and how they get it back. */
+export type PowerCut = Readonly<{ hsmIds: HsmIds; recovery: Recovery }>
+
+/** Switches zones and HSMs off. They stay off until their recovery runs. */
 export interface Power {
   readonly killZone: (zone: AvailabilityZone) => CallResult<HsmIds>
   readonly killHsm: (hsmId: HsmId) => CallResult<HsmIds>
-  readonly restartZone: (zone: AvailabilityZone) => CallResult<HsmIds>
-  readonly restartHsm: (hsmId: HsmId) => CallResult<HsmIds>
-  readonly healZone: (zone: AvailabilityZone) => CallResult<HsmIds>
-  readonly healHsm: (hsmId: HsmId) => CallResult<HsmIds>
+  readonly restartZone: (zone: AvailabilityZone) => CallResult<PowerCut>
+  readonly restartHsm: (hsmId: HsmId) => CallResult<PowerCut>
+  /** Returns `undefined` for an unknown zone. */
+  readonly healZone: (zone: AvailabilityZone) => Recovery | undefined
+  /** Returns `undefined` if the HSM was deleted. */
+  readonly healHsm: (hsmId: HsmId) => Promise<Recovery | undefined>
   /** Returns the HSM's hsm-node. Fails if the HSM is switched off or unknown. */
   readonly switchedOn: (hsmId: HsmId) => CallResult<HsmNodeHandle>
 }
 
-export const powerOf = (places: Places): Power => {
+export const powerOf = (clock: Clock, places: Places): Power => {
   const zones = new Set<AvailabilityZone>()
   const hsms = new Set<HsmId>()
+  /** The HSMs that had already failed when they lost their power. No heal waits for them. */
+  const broken = new Set<HsmId>()
 
   const noSuchHsm = (hsmId: HsmId) => refusal('HsmUnknown', `There is no ${hsmId}. hsmlab status lists the HSMs.`)
   const noSuchZone = (zone: AvailabilityZone) => {
@@ -28,29 +38,65 @@ export const powerOf = (places: Places): Power => {
   }
   const isOff = (hsmId: HsmId, zone: AvailabilityZone): boolean => hsms.has(hsmId) || zones.has(zone)
 
-  /** The HSMs that run again after a zone's restart. HSMs that were killed individually stay off. */
-  const backIn = async (hsmNode: HsmNodeHandle): CallResult<HsmIds> => {
-    const hsmIds = await places.hsmsIn(hsmNode.availabilityZone)
-    for (const hsmId of hsmIds.filter((each) => hsms.has(each))) {
-      const crashed = await hsmNode.crashHsm({ hsmId })
-      if (E.isLeft(crashed)) return crashed
+  /** A slow disk delays only the response: the HSM stops serving at once, and later commands for it run in order. */
+  const cutPower = async <A>(hsmNode: HsmNodeHandle, crash: () => CallResult<A>): CallResult<A | undefined> => {
+    const before = await inTime(clock, CALL_MILLIS_MAX, hsmNode.describe())
+    for (const hsm of before === undefined || E.isLeft(before) ? [] : before.right.hsms) {
+      if (isRunning(hsm) || hsm.condition === 'stopped') broken.delete(hsm.hsmId)
+      else broken.add(hsm.hsmId)
     }
-    return E.right(hsmIds.filter((each) => !hsms.has(each)))
+    return (await inTime(clock, CALL_MILLIS_MAX, crash())) ?? E.right(undefined)
   }
 
   const crashHsm = async (hsmNode: HsmNodeHandle, hsmId: HsmId): CallResult<HsmIds> => {
-    const crashed = await hsmNode.crashHsm({ hsmId })
+    const crashed = await cutPower(hsmNode, () => hsmNode.crashHsm({ hsmId }))
     if (E.isLeft(crashed)) return crashed
-    return crashed.right.known ? E.right([hsmId]) : refusal('HsmUnknown', `${hsmId} has not started yet.`)
+    return crashed.right?.known === false ? refusal('HsmUnknown', `${hsmId} has not started yet.`) : E.right([hsmId])
   }
 
-  const startHsm = async (hsmNode: HsmNodeHandle, hsmId: HsmId): CallResult<HsmIds> =>
-    E.map(() => [hsmId])(await hsmNode.restartHsm({ hsmId }))
-
-  const startZone = async (hsmNode: HsmNodeHandle): CallResult<HsmIds> => {
-    const started = await hsmNode.restart()
-    return E.isLeft(started) ? started : backIn(hsmNode)
+  const crashZone = async (hsmNode: HsmNodeHandle): CallResult<HsmIds> => {
+    const hsmIds = await places.hsmsIn(hsmNode.availabilityZone)
+    return E.map(() => hsmIds)(await cutPower(hsmNode, hsmNode.crash))
   }
+
+  /** Those of `hsmIds` that run. The hsm-node does not list an HSM that is being created or was removed. */
+  const running = async (hsmNode: HsmNodeHandle, hsmIds: HsmIds): CallResult<HsmIds> => {
+    const described = await hsmNode.describe()
+    if (E.isLeft(described)) return described
+    const listed = described.right.hsms.filter(({ hsmId }) => hsmIds.includes(hsmId))
+    const down = listed.find((hsm) => !isRunning(hsm) && !broken.has(hsm.hsmId))
+    if (down === undefined) return E.right(listed.filter(isRunning).map(({ hsmId }) => hsmId))
+    const { hsmId, condition, reason = '' } = down
+    return E.left({
+      code: condition === 'stopped' ? HSM_STOPPED : HSM_FAILED,
+      message: `${hsmId} is ${condition}. ${reason}`,
+    })
+  }
+
+  const hsmRecovery = (hsmNode: HsmNodeHandle, hsmId: HsmId): Recovery => ({
+    target: hsmId,
+    zone: hsmNode.availabilityZone,
+    start: () => hsmNode.restartHsm({ hsmId }),
+    check: () => running(hsmNode, [hsmId]),
+  })
+
+  /** HSMs that were killed individually stay off. */
+  const zoneRecovery = (hsmNode: HsmNodeHandle): Recovery => ({
+    target: hsmNode.availabilityZone,
+    needsNats: true,
+    start: () => {
+      zones.delete(hsmNode.availabilityZone)
+      return hsmNode.restart()
+    },
+    check: async () => {
+      const hsmIds = await places.hsmsIn(hsmNode.availabilityZone)
+      for (const hsmId of hsmIds) {
+        const crashed = hsms.has(hsmId) ? await hsmNode.crashHsm({ hsmId }) : undefined
+        if (crashed !== undefined && E.isLeft(crashed)) return crashed
+      }
+      return running(hsmNode, hsmIds)
+    },
+  })
 
   const switchedOn = async (hsmId: HsmId): CallResult<HsmNodeHandle> => {
     const hsmNode = await places.hsmNodeOf(hsmId)
@@ -72,37 +118,33 @@ export const powerOf = (places: Places): Power => {
     killZone: async (zone) => {
       const hsmNode = places.hsmNodeIn(zone)
       if (hsmNode === undefined) return noSuchZone(zone)
-      const hsmIds = await places.hsmsIn(zone)
-      const crashed = await hsmNode.crash()
-      if (E.isLeft(crashed)) return crashed
-      zones.add(zone)
-      return E.right(hsmIds)
+      const crashed = await crashZone(hsmNode)
+      if (E.isRight(crashed)) zones.add(zone)
+      return crashed
     },
     restartZone: async (zone) => {
       const hsmNode = places.hsmNodeIn(zone)
       if (hsmNode === undefined) return noSuchZone(zone)
       if (zones.has(zone))
         return refusal('SwitchedOff', `Zone ${zone} is switched off. Switch it on with: hsmlab chaos heal ${zone}`)
-      const crashed = await hsmNode.crash()
-      return E.isLeft(crashed) ? crashed : startZone(hsmNode)
+      const crashed = await crashZone(hsmNode)
+      if (E.isLeft(crashed)) return crashed
+      return E.right({ hsmIds: crashed.right.filter((hsmId) => !hsms.has(hsmId)), recovery: zoneRecovery(hsmNode) })
     },
     restartHsm: async (hsmId) => {
       const hsmNode = await switchedOn(hsmId)
       if (E.isLeft(hsmNode)) return hsmNode
       const crashed = await crashHsm(hsmNode.right, hsmId)
-      return E.isLeft(crashed) ? crashed : startHsm(hsmNode.right, hsmId)
+      return E.isLeft(crashed) ? crashed : E.right({ hsmIds: [hsmId], recovery: hsmRecovery(hsmNode.right, hsmId) })
     },
-    healZone: async (zone) => {
+    healZone: (zone) => {
       const hsmNode = places.hsmNodeIn(zone)
-      zones.delete(zone)
-      return hsmNode === undefined ? noSuchZone(zone) : startZone(hsmNode)
+      return hsmNode && zoneRecovery(hsmNode)
     },
     healHsm: async (hsmId) => {
       const hsmNode = await places.hsmNodeOf(hsmId)
       hsms.delete(hsmId)
-      // The HSM was deleted, or starts when its zone is healed.
-      if (hsmNode === undefined || zones.has(hsmNode.availabilityZone)) return E.right([])
-      return startHsm(hsmNode, hsmId)
+      return hsmNode && hsmRecovery(hsmNode, hsmId)
     },
   }
 }

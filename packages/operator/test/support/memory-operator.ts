@@ -20,7 +20,7 @@ import {
   serveLocal,
   type ServiceApi,
 } from '@hsmlab/protocol/local'
-import { controlHandlers, refusalHandlers, startChaos } from '../../src/index.ts'
+import { controlHandlers, refusalHandlers, type ServiceHandle, startChaos } from '../../src/index.ts'
 
 export const CLUSTER = 'cluster-aaaaaaaaaaa' as ClusterId
 export const [ZONE_A, ZONE_B] = ['us-east-1a' as AvailabilityZone, 'us-east-1b' as AvailabilityZone]
@@ -56,8 +56,16 @@ const unreachableClient = (title: string): LocalClient<LocalMethods> => ({
   close: () => undefined,
 })
 
+const stalledClient: LocalClient<LocalMethods> = { call: () => new Promise(() => undefined), close: () => undefined }
+
+const DAMAGED = { condition: 'failed', reason: 'Its log is damaged.' } as const
+
 /** An hsm-node with one HSM, which holds the keys with these handles. */
-const hsmNodeWith = (hsmId: HsmId, handles: ReadonlyArray<number>): LocalHandlers<typeof HSM_NODE_METHODS> => {
+const hsmNodeWith = (
+  hsmId: HsmId,
+  handles: ReadonlyArray<number>,
+  failed: ReadonlySet<HsmId>,
+): LocalHandlers<typeof HSM_NODE_METHODS> => {
   let isOn = true
   const switchTo = (on: boolean) => async () => {
     isOn = on
@@ -77,7 +85,7 @@ const hsmNodeWith = (hsmId: HsmId, handles: ReadonlyArray<number>): LocalHandler
   }
   return {
     ...failingApi(HSM_NODE_METHODS, NOT_SCRIPTED),
-    describe: async () => E.right({ hsms: isOn ? [description] : [] }),
+    describe: async () => E.right({ hsms: isOn ? [{ ...description, ...(failed.has(hsmId) && DAMAGED) }] : [] }),
     keyHandles: async () => E.right({ handles }),
     quorumTokens: async () => E.right({ tokens: [] }),
     loginState: async () => E.right({ state: 'holds' }),
@@ -109,20 +117,26 @@ const SUMMARY = {
 
 /**
  * An operator with one cluster in two zones. Add a service's title to `unreachable` to cut its link, and an HSM to `disconnected` if the
- * client proxies have lost it.
+ * client proxies have lost it, or to `failed` if it is damaged. With `stalled.all`, no call of a service ends.
  */
 export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB = keysInA) => {
   const unreachable = new Set<string>()
   const disconnected = new Set<HsmId>()
+  const failed = new Set<HsmId>()
+  const stalled = { all: false }
+  const services: ServiceHandle[] = []
   const remote = <Methods extends LocalMethods>(
     title: string,
     methods: Methods,
     handlers: LocalHandlers<NoInfer<Methods>>,
   ): ServiceApi<Methods> =>
-    remoteApi(methods, () => (unreachable.has(title) ? unreachableClient(title) : connect(methods, handlers)))
+    remoteApi(methods, () => {
+      if (stalled.all) return stalledClient
+      return unreachable.has(title) ? unreachableClient(title) : connect(methods, handlers)
+    })
   const node = (availabilityZone: AvailabilityZone, hsmId: HsmId, handles: ReadonlyArray<number>) => ({
     availabilityZone,
-    ...remote(`hsm-node-${availabilityZone}`, HSM_NODE_METHODS, hsmNodeWith(hsmId, handles)),
+    ...remote(`hsm-node-${availabilityZone}`, HSM_NODE_METHODS, hsmNodeWith(hsmId, handles, failed)),
   })
   const noRefusals = refusalHandlers(latestRefusals(() => 0))
   const proxy = (title: string, log: string) => ({
@@ -163,7 +177,7 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
     },
   }
   const clock = virtualClock()
-  const chaos = startChaos({ ...apis, clock, runMode: 'processes', services: [], awsActions: async () => [] })
+  const chaos = startChaos({ ...apis, clock, runMode: 'processes', services, awsActions: async () => [] })
   const handlers = controlHandlers({
     ...apis,
     facts: {
@@ -189,5 +203,5 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
     if (E.isLeft(result)) throw new Error(result.left.message)
     return result.right
   }
-  return { handlers, chaos, status, unreachable, disconnected, clock }
+  return { handlers, chaos, status, unreachable, disconnected, failed, stalled, services, clock }
 }

@@ -210,6 +210,10 @@ export type WorkDone = t.TypeOf<typeof WorkDone>
 /** How far one command may move the Region's time: ten years. */
 export const FORWARD_MILLIS_MAX = 3650 * 86_400_000
 
+/** A zone, HSM or service that another fault keeps down. `text` names that fault. */
+const NotBack = t.strict({ target: t.string, text: t.string })
+export type NotBack = t.TypeOf<typeof NotBack>
+
 /** The methods of `control.sock`, for `hsmlab`. */
 export const CONTROL_METHODS = {
   /** With `diagnose`, the result has a new diagnosis, and the call waits at most two seconds for a service. */
@@ -238,7 +242,7 @@ export const CONTROL_METHODS = {
     ),
   },
   /** Stops the instance. The response is sent before the shutdown, and the connection closes after the logs are closed. */
-  down: { params: Nothing, result: t.strict({ pid: t.number }) },
+  down: { params: Nothing, result: t.strict({ pid: t.number }), isImmediate: true },
   /**
    * For `hsmlab save`: pauses all writes and responses while process `pid` runs and the file `hold-PID` exists in the data folder, for at
    * most 10 seconds. Responds after the pause.
@@ -268,6 +272,7 @@ export const CONTROL_METHODS = {
    * the fault ends with this connection at the latest, so a killed program leaves no fault behind.
    */
   chaosInject: {
+    isImmediate: true,
     params: t.intersection([
       t.strict({ fault: Fault }),
       optional({
@@ -275,11 +280,12 @@ export const CONTROL_METHODS = {
         whileConnected: t.boolean,
         by: Injector,
         source: FaultSource,
+        ownOutage: t.string,
       }),
     ]),
     result: t.intersection([
       t.strict({ id: t.string, hsmIds: t.readonlyArray(HsmIdCodec), text: t.string }),
-      optional({ warning: t.string }),
+      optional({ warning: t.string, notBack: t.readonlyArray(NotBack) }),
     ]),
   },
   /**
@@ -292,18 +298,25 @@ export const CONTROL_METHODS = {
   faultHistory: { params: Nothing, result: FaultHistory },
   /** `ended`: the last faults that have ended since the start or the last reset, the newest last. */
   chaosList: {
+    isImmediate: true,
     params: Nothing,
     result: t.strict({ active: t.readonlyArray(ActiveFault), ended: t.readonlyArray(EndedFault) }),
   },
   /**
    * Ends a fault by its id, or all faults of `what` (a place or a kind of fault). Without either it ends all faults.
-   * `hsmIds` are the HSMs that have power again. When the last fault ends, the call waits until the clients have reconnected. A call
+   * `hsmIds` are the HSMs that run again. The call fails with `NotBack` if a target has not returned within `HEAL_MILLIS_MAX`. It does
+   * not wait for the targets in `notBack`. `ownOutage` names a fault with which the caller itself keeps NATS or a container down.
+   * When the last fault ends, the call waits until the clients have reconnected. A call
    * by `id` does not wait, so that a scenario keeps its schedule. Only a call `by` the search ends the search's faults, so that a test
    * suite cannot escape them.
    */
   chaosHeal: {
-    params: optional({ id: t.string, what: t.string, by: Injector, source: FaultSource }),
-    result: t.strict({ healed: t.readonlyArray(ActiveFault), hsmIds: t.readonlyArray(HsmIdCodec) }),
+    isImmediate: true,
+    params: optional({ id: t.string, what: t.string, by: Injector, source: FaultSource, ownOutage: t.string }),
+    result: struct(
+      { healed: t.readonlyArray(ActiveFault), hsmIds: t.readonlyArray(HsmIdCodec) },
+      { notBack: t.readonlyArray(NotBack) },
+    ),
   },
 
   /** The built-in scenarios. `duration` is in milliseconds. `isFresh`: the scenario runs on its own new instance. */

@@ -39,6 +39,9 @@ const ALL: ReadonlyArray<RunMode> = ['embedded', 'processes', 'compose']
 /** The maximum duration of a fault, in milliseconds: one day. */
 export const FAULT_MILLIS_MAX = 86_400_000
 
+/** The longest time that a heal or a restart waits for its target, in milliseconds. */
+export const HEAL_MILLIS_MAX = 30_000
+
 /** The share of calls that fail during `backup`. AWS publishes no figure. */
 export const BACKUP_PERCENT_DEFAULT = 20
 /** The default delay of `key-sync-delay`. AWS publishes no figure. */

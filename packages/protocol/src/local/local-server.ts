@@ -6,7 +6,7 @@ import { lineReader } from './line-reader.ts'
 import { LOCAL_ERROR, type LocalError, LocalRequest } from './messages.ts'
 import type { EventSink, LocalHandlers, LocalMethods } from './method.ts'
 
-/** The maximum number of queued requests per connection. They are handled one at a time, in order. */
+/** The maximum number of queued requests per connection. They are handled one at a time, in order, unless a method `isImmediate`. */
 const WAITING_REQUESTS_MAX = 64
 
 /** The handlers of one connection. `ended` is called once, after the last handler has returned. */
@@ -40,6 +40,7 @@ export const serveLocal = <Methods extends LocalMethods>(
   let gone = false
   let waiting = 0
   let queue: Promise<void> = Promise.resolve()
+  const immediate = new Set<Promise<void>>()
 
   const send = async (message: object): Promise<void> => {
     if (!gone) await connection.send(JSON.stringify(message))
@@ -66,8 +67,7 @@ export const serveLocal = <Methods extends LocalMethods>(
     return E.isLeft(result) ? result : E.right(known.result.encode(result.right))
   }
 
-  const serve = async (line: string | undefined): Promise<void> => {
-    const request = LocalRequest.decode(parseJson(line))
+  const serve = async (request: t.Validation<LocalRequest>): Promise<void> => {
     if (E.isLeft(request)) {
       await send({ id: 0, error: refusal(LOCAL_ERROR.malformedRequest, 'a line must be {"id","method","params"}') })
       return
@@ -85,9 +85,9 @@ export const serveLocal = <Methods extends LocalMethods>(
     }
   }
 
-  const serveAfter = async (before: Promise<void>, line: string | undefined): Promise<void> => {
+  const serveAfter = async (before: Promise<void> | undefined, request: t.Validation<LocalRequest>): Promise<void> => {
     await before
-    if (!gone) await serve(line)
+    if (!gone) await serve(request)
     waiting -= 1
   }
 
@@ -98,14 +98,20 @@ export const serveLocal = <Methods extends LocalMethods>(
       return
     }
     waiting += 1
-    queue = serveAfter(queue, line)
+    const request = LocalRequest.decode(parseJson(line))
+    if (E.isLeft(request) || methods[request.right.method]?.isImmediate !== true) {
+      queue = serveAfter(queue, request)
+      return
+    }
+    const served: Promise<void> = serveAfter(undefined, request).then(() => void immediate.delete(served))
+    immediate.add(served)
   }
 
   const end = (): void => {
     if (gone) return
     gone = true
     for (const run of goneListeners) run()
-    void queue.then(session.ended)
+    void Promise.all([queue, ...immediate]).then(session.ended)
   }
 
   return {

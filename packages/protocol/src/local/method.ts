@@ -7,6 +7,8 @@ export type LocalMethod = Readonly<{
   params: t.Mixed
   event?: t.Mixed
   result: t.Mixed
+  /** The request does not wait for earlier requests of its connection, and later ones do not wait for it. */
+  isImmediate?: true
 }>
 export type LocalMethods = Readonly<Record<string, LocalMethod>>
 

@@ -10,6 +10,8 @@ const METHODS = {
   count: { params: t.strict({ to: t.number }), event: t.strict({ n: t.number }), result: t.strict({}) },
   watch: { params: t.strict({}), event: t.strict({}), result: t.strict({}) },
   refuse: { params: t.strict({ password: t.string }), result: t.strict({}) },
+  heal: { params: t.strict({}), result: t.strict({}), isImmediate: true },
+  wait: { params: t.strict({}), result: t.strict({}), isImmediate: true },
   fail: { params: t.strict({}), result: t.strict({}) },
 } as const
 
@@ -21,6 +23,8 @@ const handlers: LocalHandlers<typeof METHODS> = {
   },
   watch: (_, { onGone }: EventSink<object>) => new Promise((resolve) => onGone(() => resolve(E.right({})))),
   refuse: async () => E.left({ code: 'CKR_PIN_INCORRECT', message: 'no', hsmReturn: 163 }),
+  heal: async () => E.right({}),
+  wait: () => new Promise(() => undefined),
   fail: async () => Promise.reject(new Error('a secret')),
 }
 
@@ -45,6 +49,14 @@ test('requests on one connection are answered in order', async (context) => {
     client.call('add', { a: 1, b: 1 }).then(() => order.push('add')),
   ])
   context.deepEqual(order, ['count', 'add'])
+})
+
+test('an immediate request neither waits for earlier requests nor holds up later ones', async (context) => {
+  const { client } = connected()
+  void client.call('wait', {})
+  context.deepEqual(await client.call('add', { a: 1, b: 1 }), E.right({ sum: 2 }))
+  void client.call('watch', {})
+  context.deepEqual(await client.call('heal', {}), E.right({}))
 })
 
 test('events arrive in order and before the result', async (context) => {

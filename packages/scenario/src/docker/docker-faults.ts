@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import * as E from 'fp-ts/lib/Either.js'
 import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import { mutex } from '@hsmlab/event-sourcing'
 import { composeZoneOf } from '@hsmlab/instance'
@@ -17,6 +19,8 @@ export interface DockerFaults extends Pick<RunningInstance, 'inject' | 'heal'> {
   readonly canDo: (fault: Fault) => boolean
   /** Whether `inject` returned this id. */
   readonly has: (id: string) => boolean
+  /** Whether a fault of this run is active. */
+  readonly isAnyActive: () => boolean
   /**
    * Starts, unpauses and reconnects every container, also after faults of other runs. Returns the repaired states, such as `region was
    * paused`.
@@ -27,8 +31,10 @@ export interface DockerFaults extends Pick<RunningInstance, 'inject' | 'heal'> {
 }
 
 const HEALTHY_MILLIS_MAX = 120_000
+/** The wait for the containers of one heal or restart. */
+const BACK_MILLIS_MAX = 60_000
 const LISTENING_MILLIS_MAX = 20_000
-const NATS_PAGE = 'http://127.0.0.1:8222/varz'
+const NATS_LISTENS = ['wget', '-Y', 'off', '-q', '-O', '/dev/null', 'http://127.0.0.1:8222/varz']
 
 const COMPOSE_SERVICES: Readonly<Record<ServiceName, string>> = {
   controller: 'controller',
@@ -93,10 +99,7 @@ const bringAbout = async (
   const others = toLose('killed').filter(({ service }) => !isNats(service))
   await each(servers, 'start')
   if (others.length > 0) {
-    const listen = (): Promise<unknown> =>
-      Promise.all(
-        servers.map(({ id }) => docker(['exec', id, 'wget', '-Y', 'off', '-q', '-O', '/dev/null', NATS_PAGE])),
-      )
+    const listen = (): Promise<unknown> => Promise.all(servers.map(({ id }) => docker(['exec', id, ...NATS_LISTENS])))
     await poll(LISTENING_MILLIS_MAX, new AbortController().signal, () => listen().catch(() => undefined))
   }
   await each(others, 'start')
@@ -106,8 +109,21 @@ const bringAbout = async (
   )
 }
 
+/**
+ * Runs the container's health check now, because docker's own result is seconds old. The check of a NATS server needs the other servers, so
+ * it is enough that the server listens.
+ */
+const works = async ({ docker }: Composition, { id, service, isRunning, healthCheck }: Container): Promise<boolean> => {
+  const check = isNats(service) ? NATS_LISTENS : healthCheck
+  return isRunning && (check.length === 0 || E.isRight(await byDocker(() => docker(['exec', id, ...check]))))
+}
+
 /** `region`: the Region whose zones the faults name. */
-export const dockerFaults = (composition: Composition, region = DEFAULT_HOME_REGION): DockerFaults => {
+export const dockerFaults = (
+  composition: Composition,
+  region = DEFAULT_HOME_REGION,
+  backMillis = BACK_MILLIS_MAX,
+): DockerFaults => {
   const { docker, containers, project, network } = composition
   const all = [...containers.keys()]
   const active = new Map<string, Strike>()
@@ -126,15 +142,38 @@ export const dockerFaults = (composition: Composition, region = DEFAULT_HOME_REG
       await bringAbout(composition, found, [...active.values()])
       return found
     })
-  const heal = async (id: string): Promise<void> => {
+  const end = async (id: string): Promise<ReadonlyArray<string>> => {
     const services = active.get(id)?.services ?? []
     active.delete(id)
     await apply(services)
+    return services
+  }
+  const isStruck = (service: string): boolean => [...active.values()].some(({ services }) => services.includes(service))
+  const isKeptDown = (service: string): boolean => isStruck(service) || all.filter(isNats).every(isStruck)
+  /** Ends a fault, and waits until its containers work. Returns those that another fault keeps down. */
+  const heal = async (id: string): Promise<ReadonlyArray<string>> => {
+    const services = await end(id)
+    let down = services
+    const timeout = AbortSignal.timeout(backMillis)
+    const isBack = poll(backMillis, timeout, async () => {
+      const awaited = down.filter((service) => !isKeptDown(service))
+      const found = awaited.length === 0 ? [] : await inspect(docker, awaited.map(idOf))
+      const working = await Promise.all(found.map(async (one) => ((await works(composition, one)) ? one.service : '')))
+      down = down.filter((service) => !working.includes(service))
+      return down.every(isKeptDown) || undefined
+    })
+    // A health check may hang as long as docker's own timeout.
+    if ((await Promise.race([isBack, once(timeout, 'abort')])) === true) return down
+    const late = down.filter((service) => !isKeptDown(service))
+    throw new DockerFailure(
+      `Not back after ${backMillis / 1000} s: ${late.join(', ')}. See: docker compose logs ${late.join(' ')}`,
+    )
   }
 
   return {
     canDo: (fault) => strikeOf(fault, all, region) !== undefined,
     has: (id) => active.has(id),
+    isAnyActive: () => active.size > 0,
     inject: (fault) =>
       byDocker(async () => {
         const strike = strikeOf(fault, all, region)
@@ -142,13 +181,13 @@ export const dockerFaults = (composition: Composition, region = DEFAULT_HOME_REG
         const id = `docker-${(count += 1)}`
         active.set(id, strike)
         await apply(strike.services).catch(async (cause: unknown) => {
-          await heal(id)
+          await end(id)
           throw cause
         })
         if (!isLasting(fault)) await heal(id)
         return { id: isLasting(fault) ? id : undefined, text: faultArguments(fault) }
       }),
-    heal: (id) => byDocker(() => heal(id)),
+    heal: (id) => byDocker(async () => ({ notBack: (await heal(id)).map((target) => ({ target })) })),
     healAll: () =>
       byDocker(async () => {
         active.clear()

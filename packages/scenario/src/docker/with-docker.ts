@@ -76,6 +76,8 @@ const searchVolumes = async (
     : { holds: false, found: `found in ${found.join(', ')}` }
 }
 
+const outageOf = (faults: DockerFaults): string | undefined => (faults.isAnyActive() ? 'a fault of docker' : undefined)
+
 /** Wraps a containerized instance so that docker injects the faults that it supports. */
 export const withDocker = (
   instance: RunningInstance,
@@ -86,9 +88,11 @@ export const withDocker = (
   ...instance,
   inject: async (asked) => {
     const fault = use.killsZones ? await widenedToZone(instance, asked) : E.right(asked)
-    return E.isLeft(fault) ? fault : (faults.canDo(fault.right) ? faults : instance).inject(fault.right)
+    return E.isLeft(fault)
+      ? fault
+      : (faults.canDo(fault.right) ? faults : instance).inject(fault.right, outageOf(faults))
   },
-  heal: (id) => (faults.has(id) ? faults : instance).heal(id),
+  heal: (id) => (faults.has(id) ? faults : instance).heal(id, outageOf(faults)),
   searchFiles: (texts) => searchVolumes(composition, texts),
   containers: {
     untilHealthy: faults.untilHealthy,

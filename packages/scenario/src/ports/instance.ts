@@ -43,9 +43,13 @@ export interface RunningInstance {
   readonly pkcs11Socket: string
   readonly clientSocket: string
   readonly status: () => AsyncResult<InstanceStatus>
-  readonly inject: (fault: Fault) => AsyncResult<Readonly<{ id: string | undefined; text: string }>>
-  /** Heals the fault with this id. */
-  readonly heal: (id: string) => AsyncResult<unknown>
+  /** `ownOutage`: an active fault that the run has injected without hsmlab. A restart or a heal does not wait for a target that it keeps down. */
+  readonly inject: (fault: Fault, ownOutage?: string) => AsyncResult<Readonly<{ id: string | undefined; text: string }>>
+  /** Heals the fault with this id. Left: its target is not back in time. `notBack`: the targets that another fault keeps down. */
+  readonly heal: (
+    id: string,
+    ownOutage?: string,
+  ) => AsyncResult<Readonly<{ notBack?: ReadonlyArray<Readonly<{ target: string }>> }>>
   /** The alarms of CloudWatch, and the Region's time. */
   readonly alarms: () => AsyncResult<Readonly<{ nowMicros: number; alarms: ReadonlyArray<AlarmView> }>>
   /** Advances the Region's clock. This cannot be undone. */

@@ -10,11 +10,16 @@ type InjectedFault = Readonly<{ id: string | undefined; text: string }>
  * automatically when this process exits.
  */
 export const faultCalls = (control: ControlClient): Pick<RunningInstance, 'inject' | 'heal'> => ({
-  inject: async (fault: Fault): AsyncResult<InjectedFault> => {
-    const injected = await control.call('chaosInject', { fault, whileConnected: true, by: 'scenario' })
+  inject: async (fault: Fault, ownOutage?: string): AsyncResult<InjectedFault> => {
+    const injected = await control.call('chaosInject', {
+      fault,
+      whileConnected: true,
+      by: 'scenario',
+      ...(ownOutage && { ownOutage }),
+    })
     if (E.isLeft(injected)) return injected
     const id = faultKind(fault.fault).atOnce ? undefined : injected.right.id
     return E.right({ id, text: faultArguments(fault) })
   },
-  heal: (id) => control.call('chaosHeal', { id, source: 'scenario' }),
+  heal: (id, ownOutage) => control.call('chaosHeal', { id, ...(ownOutage && { ownOutage }), source: 'scenario' }),
 })

@@ -37,26 +37,33 @@ const giveBack = async (fault: Service['fault'], all: ReadonlyArray<NatsServer>)
 const around =
   (servers: ReadonlyArray<NatsServer>) =>
   (instance: RunningInstance, region: string): RunningInstance => {
-    const active = new Map<string, () => Promise<void>>()
-    const healOwn = async (id: string): Promise<void> => {
-      const back = active.get(id)
-      active.delete(id)
-      await back?.()
-    }
+    const active = new Map<string, Readonly<{ fault: Service; reached: ReadonlyArray<NatsServer> }>>()
+    let count = 0
+    const isDown = (server: NatsServer): boolean => [...active.values()].some(({ reached }) => reached.includes(server))
+    /** Services start as long as one server runs. */
+    const outage = (): string | undefined => (servers.every(isDown) ? 'a fault of NATS' : undefined)
     return {
       ...instance,
       inject: async (fault): AsyncResult<Readonly<{ id: string | undefined; text: string }>> => {
-        if (!isNatsFault(fault)) return instance.inject(fault)
+        if (!isNatsFault(fault)) return instance.inject(fault, outage())
         const reached = named(servers, fault.service, region)
         const text = faultArguments(fault)
         if (reached.length === 0) return E.left({ code: 'ServiceUnknown', message: `There is no ${fault.service}` })
         await strike(fault.fault, reached)
         if (fault.fault === 'restart-service') return E.right({ id: undefined, text })
-        const id = `nats ${active.size + 1} ${text}`
-        active.set(id, () => giveBack(fault.fault, reached))
+        const id = `nats ${(count += 1)} ${text}`
+        active.set(id, { fault, reached })
         return E.right({ id, text })
       },
-      heal: async (id) => (active.has(id) ? E.right(await healOwn(id)) : instance.heal(id)),
+      heal: async (id) => {
+        const own = active.get(id)
+        if (own === undefined) return instance.heal(id, outage())
+        active.delete(id)
+        return giveBack(own.fault.fault, own.reached).then(
+          () => E.right({}),
+          (cause: unknown) => E.left({ code: 'NotBack', message: String(cause) }),
+        )
+      },
     }
   }
 

@@ -102,7 +102,9 @@ export const timeline = (deps: TimelineDeps): Timeline => {
       const healed = await instance.heal(one.id)
       one.span.to = now()
       if (E.isLeft(healed)) return problem(`${one.span.text} cannot be healed: ${healed.left.message}`)
-      return emit({ at: now(), kind: 'heal', text: `healed: ${one.span.text}` })
+      const down = healed.right.notBack?.map(({ target }) => target).join(', ')
+      const text = down ? `ended: ${one.span.text}, but another fault keeps ${down} down` : `healed: ${one.span.text}`
+      return emit({ at: now(), kind: 'heal', text })
     })
   }
 
@@ -136,7 +138,10 @@ export const timeline = (deps: TimelineDeps): Timeline => {
       from,
       ...(release && { hasHeldCall: await release() }),
     }
-    if (E.isLeft(injected)) return problem(`${text} was refused: ${injected.left.message}`)
+    if (E.isLeft(injected)) {
+      const { code, message } = injected.left
+      return problem(`${text} ${code === 'NotBack' ? 'has failed' : 'was refused'}: ${message}`)
+    }
     spans.push(span)
     emit({ at: span.from, kind: 'fault', text: span.text })
     const { id } = injected.right

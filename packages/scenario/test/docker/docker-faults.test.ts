@@ -58,6 +58,18 @@ test('a container recovers only when all its faults are healed, in any order', a
   }
 })
 
+test('a heal fails if a container exits again, and names the containers that another fault keeps down', async (t) => {
+  const { composition, docker } = await started()
+  const exiting: typeof docker = async (args) => (args.join(' ') === 'start a/client-proxy' ? '' : docker(args))
+  const faults = dockerFaults({ ...composition, docker: exiting }, undefined, 50)
+  t.like(await faults.heal(await inject(faults, { fault: 'kill-service', service: 'proxy' })), {
+    left: { message: 'Not back after 0.05 s: client-proxy. See: docker compose logs client-proxy' },
+  })
+  const zone = await inject(faults, { fault: 'kill-az', zone: ZONE })
+  await inject(faults, { fault: 'kill-service', service: 'nats' })
+  t.deepEqual(got(await faults.heal(zone)).notBack, [{ target: `nats-${ZONE}` }, { target: `hsm-node-${ZONE}` }])
+})
+
 test('a restart leaves nothing to heal', async (t) => {
   const { faults, done } = await started()
   t.is(await inject(faults, { fault: 'restart-service', service: 'proxy' }), '')

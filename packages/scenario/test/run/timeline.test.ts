@@ -26,7 +26,7 @@ const run = async (steps: ReadonlyArray<Step>, durationMillis: number, slow: str
     instance: {
       inject: async ({ zone }: { zone: string }) =>
         perform(`kill ${zone}`).then(() => E.right({ id: zone, text: zone })),
-      heal: async (zone: string) => perform(`heal ${zone}`).then(() => E.right(undefined)),
+      heal: async (zone: string) => perform(`heal ${zone}`).then(() => E.right({})),
     },
     places: { expand: (fault: unknown) => [fault], fault: async (fault: unknown) => E.right(fault), zonesOf: () => [] },
     actions: { run: () => perform('action').then(() => 'ok') },

@@ -6,6 +6,7 @@ import {
   faultKind,
   faultNames,
   type FaultName,
+  placesNamedBy,
   type ResultOf,
   CONTROL_METHODS,
 } from '@hsmlab/protocol/local'
@@ -19,19 +20,25 @@ export const inject = (instance: InstanceAddress, fault: Fault, forMillis: numbe
     const answer = await control.call('chaosInject', { fault, ...limit })
     if (E.isLeft(answer)) return answer
     const lasts = faultKind(fault.fault).atOnce ? {} : { id: answer.right.id }
-    const { hsmIds, text } = answer.right
-    return E.right(commandResult({ ...lasts, hsmIds }, text))
+    const { hsmIds, text, notBack } = answer.right
+    return E.right(commandResult({ ...lasts, hsmIds, ...(notBack && { notBack }) }, text))
   })
 
 type HealResult = ResultOf<(typeof CONTROL_METHODS)['chaosHeal']>
 
 const TAKEN_AWAY: ReadonlyArray<FaultName> = ['kill-az', 'kill-hsm']
 
-const healedText = ({ healed, hsmIds }: HealResult): string => {
+const healedText = ({ healed, hsmIds, notBack = [] }: HealResult): string => {
+  const isDown = ({ fault }: ActiveFault): boolean =>
+    notBack.some(({ target }) => placesNamedBy(fault).includes(target))
   const others = healed.filter(({ fault }) => !TAKEN_AWAY.includes(fault.fault))
-  const lines = others.map(({ text }) => `Healed: ${text}`)
-  if (others.length > 0 && others.length === healed.length) return lines.join('\n')
-  return [...lines, hsmIds.length === 0 ? 'No HSM had to be started.' : `Back: ${hsmIds.join(', ')}.`].join('\n')
+  const lines = [
+    ...others.filter((each) => !isDown(each)).map(({ text }) => `Healed: ${text}`),
+    ...healed.filter(isDown).map(({ text }) => `Ended: ${text}`),
+    ...(hsmIds.length === 0 ? [] : [`Back: ${hsmIds.join(', ')}.`]),
+    ...notBack.map(({ text }) => text),
+  ]
+  return lines.length === 0 ? 'No HSM had to be started.' : lines.join('\n')
 }
 
 /** Heals the faults that `what` names by id, place or kind. `undefined`: all faults. */
@@ -39,8 +46,8 @@ export const heal = (instance: InstanceAddress, what: string | undefined): Promi
   withControl(instance, async (control): Promise<Outcome> => {
     const answer = await control.call('chaosHeal', what === undefined ? {} : { what })
     if (E.isLeft(answer)) return answer
-    const { healed, hsmIds } = answer.right
-    return E.right(commandResult({ healed: healed.map(ActiveFault.encode), hsmIds }, healedText(answer.right)))
+    const { healed, ...targets } = answer.right
+    return E.right(commandResult({ healed: healed.map(ActiveFault.encode), ...targets }, healedText(answer.right)))
   })
 
 const seconds = (micros: number): string => `${Math.max(0, Math.round(micros / 1_000_000))} s`

@@ -6,6 +6,7 @@ import {
   type FaultName,
   faultNames,
   type FaultParam,
+  HEAL_MILLIS_MAX,
   readFault,
   valueFromArgument,
 } from '@hsmlab/protocol/local'
@@ -65,6 +66,11 @@ Examples:
   hsmlab chaos aws kms:CreateKey --error KMSInternalException --times 1 --after
   hsmlab chaos heal`
 
+const HEAL_HELP = `
+The command waits up to ${HEAL_MILLIS_MAX / 1000} seconds for the zones, HSMs and services to return.
+If one does not, it prints the cause and exits with 1, and hsmlab keeps trying.
+If another active fault keeps one down, it names that fault and exits with 0.`
+
 const flagOf = (key: string, { kind, placeholder }: FaultParam): string => {
   const name = `--${key.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
   return kind === 'flag' ? name : `${name} <${placeholder}>`
@@ -121,6 +127,7 @@ export const addChaosCommands = (program: Command, context: Context): void => {
   commandUnder(chaos, 'heal', 'Heal one fault, the faults of one place, or all faults')
     .argument('[WHAT]', 'an id from "hsmlab chaos list", a place, or a kind of fault [all faults]')
     .option('--all', 'heal all faults; the same as leaving out WHAT')
+    .addHelpText('after', HEAL_HELP)
     .action(async (what: string | undefined, options: Common & Readonly<{ all?: true }>) =>
       printOutcome(await heal(instance(options), options.all === true ? undefined : what), options),
     )
