@@ -50,9 +50,10 @@ const statusFindsKilledContainer = async (t: ExecutionContext, { compose, status
   t.deepEqual([steps[0]?.command, steps.at(-1)?.command], ['docker compose up --wait', 'docker compose down'])
   for (const { command, documented } of steps.slice(1, -1)) {
     const { text } = await compose(...command.replace(' exec ', ' exec -T ').split(' ').slice(2))
-    t.is(firstMissing(documented, text), undefined, text)
+    // The fix repeats the variables of the test's composition.
+    t.is(firstMissing(documented, text.replaceAll(/\b[A-Z_]+=\S+ /g, '')), undefined, text)
   }
-  await compose('start', 'controller')
+  await compose('restart', 'controller')
   await until(status, ({ diagnosis }) => diagnosis?.causes.length === 0)
 }
 

@@ -86,7 +86,7 @@ test('status finds each container that Docker kills, pauses or disconnects, and 
       )
       note(
         fault,
-        text.split('\n').filter((line) => line.length > 80),
+        text.split('\n').filter((line) => line.length > 80 && !line.includes('docker compose')),
       )
       // Services that fail over to another NATS server change the verdicts meanwhile.
       const [, results, seen] = await until(

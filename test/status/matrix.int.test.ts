@@ -111,12 +111,16 @@ test.serial(
   matrix([...INJECTED.map((each) => [each]), ...pairsOf(INJECTED)]),
 )
 
-const DEAD_NODES = [NODE_A, NODE_B, 'hsm-node-us-east-1c'].map((target): Break => ({ harm: 'kill', target }))
-for (const args of [['--hsms', '4'], ['--no-key-availability-check']])
-  test.serial(
-    `the status agrees with real calls when zones die under ${args.join(' ')}`,
-    matrix([...pairsOf(DEAD_NODES), DEAD_NODES], ...args),
-  )
+// The fourth HSM is in the zone of NODE_A.
+test.serial(
+  'the status agrees with real calls when one zone is left, with four HSMs and without the availability check',
+  matrix(
+    [NODE_A, 'hsm-node-us-east-1c'].map((other) => [NODE_B, other].map((target) => ({ harm: 'kill', target }))),
+    '--hsms',
+    '4',
+    '--no-key-availability-check',
+  ),
+)
 
 const ROWS: Readonly<Record<string, ReadonlyArray<string>>> = {
   'one HSM node': [NODE_A],

@@ -107,10 +107,12 @@ export const serviceCalls =
     const service = services().find(({ model }) => model.serviceId === serviceId)
     if (service === undefined) return E.left(internalError(`${serviceId} is not here.`))
     const watched = env.watch?.isOn() === true ? env.watch.beginIndirect(actionOf(service.model, operation)) : undefined
+    const faults = watched?.faults ?? []
+    if (faults.length > 0) call.note?.({ faults })
     const result = await runCall(env, service, operation, input, call, watched)
-    await finishCall(env, { service, operation, input, ...call, ...result })
+    await finishCall(env, { service, operation, input, ...call, ...result, faults })
     const lost = watched?.after && (await suffer(service, watched.after))
     if (lost === undefined) return result.outcome
-    reportRefusal(env, { service, operation, ...call, ...result }, lost)
+    reportRefusal(env, { service, operation, ...call, ...result, faults }, lost)
     return E.left(lost)
   }

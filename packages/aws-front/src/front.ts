@@ -205,11 +205,12 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
       noted,
       eventId,
       request: incoming,
+      faults: watched?.faults,
     })
     if (untilExpired !== undefined) await untilExpired()
     // CloudTrail has already recorded the real outcome, even if an injected fault now replaces the response.
     const lost = watched?.after && (await suffer(service, watched.after))
-    const answered = { service, operation, caller, asks, request: incoming }
+    const answered = { service, operation, caller, asks, request: incoming, faults: watched?.faults }
     reportAnswer(env, { ...answered, input }, lost ?? (E.isLeft(outcome) ? outcome.left : undefined), watched)
     if (lost === undefined) return response
     reportRefusal(env, answered, lost)

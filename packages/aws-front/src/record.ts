@@ -25,6 +25,8 @@ export type CallRecord = Readonly<{
   request?: HttpHead | undefined
   /** The service that made the call on the caller's behalf: `s3.amazonaws.com`. */
   via?: string | undefined
+  /** The faults that have struck the call. */
+  faults?: ReadonlyArray<string> | undefined
 }>
 
 /** A call that is allowed, and about to run. */

@@ -19,7 +19,7 @@ export const callerOf = ({ identity, accountRegion }: Caller, via: string | unde
   `${identity === ANONYMOUS.identity ? 'anonymous' : identityArn(identity, partitionOf(accountRegion.region))}${via === undefined ? '' : ` through ${via}`}`
 
 export type RefusedCall = Pick<CallRecord, 'service'> &
-  Partial<Pick<CallRecord, 'operation' | 'caller' | 'asks' | 'via' | 'input' | 'request'>>
+  Partial<Pick<CallRecord, 'operation' | 'caller' | 'asks' | 'via' | 'input' | 'request' | 'faults'>>
 
 /** The resource of the permission check. If the call failed earlier, the resource in its log line, such as `bucket orders`. */
 const resourceOf = ({ service, operation = '', asks = [], input }: RefusedCall): string => {
@@ -66,6 +66,7 @@ export const refusalOf = (env: MayReportRefusals, call: RefusedCall, error: AwsE
     program: request && awsProgramName(request.headers['user-agent']),
     caller: caller && callerOf(caller, via),
     resource: cause.includes(resource) ? undefined : resource,
+    faults: call.faults,
   }
 }
 

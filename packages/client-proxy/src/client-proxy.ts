@@ -54,7 +54,7 @@ import { programSlots, type Slots } from './program-slots.ts'
 import { damagedSettings } from './why-no-cluster.ts'
 import { programList, type WatchedProgram } from './program-list.ts'
 import { programStart } from './program-start.ts'
-import { restartCheck } from './restart-check.ts'
+import { type PendingFaults, restartCheck } from './restart-check.ts'
 
 export type ClientProxyEnv = HasBus &
   HasClock &
@@ -80,6 +80,7 @@ type ClientProxyOptions = Readonly<{
   uses?: UseCounter
   /** Called once for each start of a program. True makes that start fail. */
   failsStart?: () => boolean
+  pendingFaults?: PendingFaults
   /** True for an address of this machine. In a program's settings, it means hsmlab's listener. */
   isOwnAddress: (address: string) => boolean
 }>
@@ -175,7 +176,7 @@ const certifyListener = async (
 }
 
 export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOptions): ClientProxy => {
-  const { strictness = LENIENT, watch, uses, failsStart = () => false } = options
+  const { strictness = LENIENT, watch, uses, failsStart = () => false, pendingFaults = () => [] } = options
   const pkcs11 = openCryptoki(env)
   const { callTracker, calls, refusals } = openCallTracker(env)
   const hold = callHold(env.clock)
@@ -186,7 +187,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
   const selector = clusterSelector({ ...env, clusters }, options, clients)
   const admit = programAdmission(env, clients)
   const programs = programList(env.clock)
-  const checkRestart = restartCheck({ env, selector, clients, strictness })
+  const checkRestart = restartCheck({ env, selector, clients, strictness, pendingFaults })
   const settings = { ...DEFAULT_SETTINGS, strictness }
 
   const findSlots = async ({ log, remote, own, isResumed }: StartingProgram): Promise<Slots> => {

@@ -16,7 +16,13 @@ import {
   LENIENT,
   type Strictness,
 } from '@hsmlab/ports'
-import type { ClusterAtStart, ProxyProgram, Restart } from '@hsmlab/protocol/local'
+import {
+  CLI_PREFIX,
+  type ClusterAtStart,
+  PKCS11_FUNCTIONS,
+  type ProxyProgram,
+  type Restart,
+} from '@hsmlab/protocol/local'
 import { programAdmission } from './admit-program.ts'
 import type { ClusterClients } from './cluster-clients.ts'
 import type { ClusterSelector, SelectedCluster } from './cluster-selector.ts'
@@ -24,8 +30,17 @@ import { ownFix } from './own-fix.ts'
 import type { ProgramRow, ProgramStart } from './program-list.ts'
 import { damagedSettings } from './why-no-cluster.ts'
 
+/** The arguments of the faults that can still strike one of these calls. */
+export type PendingFaults = (names: ReadonlyArray<string>) => ReadonlyArray<string>
+
 type Env = HasCertificateVerifier & HasClock
-type Needs = Readonly<{ env: Env; selector: ClusterSelector; clients: ClusterClients; strictness: Strictness }>
+type Needs = Readonly<{
+  env: Env
+  selector: ClusterSelector
+  clients: ClusterClients
+  strictness: Strictness
+  pendingFaults: PendingFaults
+}>
 type Outcome = Pick<ProxyProgram, 'obstacles' | 'clusters'>
 
 const CHECK_MILLIS = 1000
@@ -35,6 +50,10 @@ const GREETING_MILLIS = 500
 const REFRESH_MILLIS = 1000
 /** The most variants of one program's settings that are checked. */
 const STARTS_MAX = 16
+
+/** The calls with which a program connects, logs in and finds its keys. */
+const CLI_START = ['connect', 'login', 'findKeys'].map((name) => CLI_PREFIX + name)
+const PKCS11_START = PKCS11_FUNCTIONS.filter((name) => /^C_(?:Initialize|Get|OpenSession|Login|FindObjects)/.test(name))
 
 const unknown = (cause: string): Restart => ({ verdict: 'unknown', cause })
 const blocked = (obstacle: Restart): Outcome => ({ obstacles: [obstacle], clusters: [] })
@@ -150,6 +169,8 @@ export const restartCheck = (needs: Needs): ((row: ProgramRow, isFollowing: bool
   return async (row, isFollowing) => {
     const outcome = (isFollowing ? recent(row) : undefined) ?? (await refresh(row))
     const { name, client, users, processes, calls, failed } = row
-    return { name, client, users: [...users], connected: processes.size, calls, failed, ...outcome }
+    const faults = needs.pendingFaults(client === 'cli' ? CLI_START : PKCS11_START)
+    const obstacles = [...outcome.obstacles, ...faults.map((text) => unknown(`A fault may hit its start: ${text}`))]
+    return { name, client, users: [...users], connected: processes.size, calls, failed, ...outcome, obstacles }
   }
 }

@@ -33,6 +33,8 @@ export type FaultCount = Readonly<Pick<Rule, 'passing' | 'strikesLeft'>>
 
 /** One fault and its counters. */
 type Rule = {
+  /** The arguments of the fault. */
+  readonly text: string
   readonly matches: (name: string) => boolean
   readonly percent: number
   readonly latencyMillis: number
@@ -40,7 +42,7 @@ type Rule = {
   readonly loss: CallFaultOptions['lose']
   readonly isAfter: boolean
   readonly hangs: boolean
-  readonly stale: Omit<Staleness, 'isHealed'> | undefined
+  readonly stale: Pick<Staleness, 'millis' | 'reads'> | undefined
   /** True if the fault has `nth` or `times`. */
   readonly isCounting: boolean
   /** The number of matching calls that still pass before the fault first applies. */
@@ -51,10 +53,11 @@ type Rule = {
   isHealed: boolean
 }
 
-const ruleOf = ({ fault }: Fault, pattern: string, given: CallFaultOptions): Rule => {
+const ruleOf = (fault: Fault, pattern: string, given: CallFaultOptions): Rule => {
   const { error: code, status, rate = '100%', latency, lose, nth, times, after = false, hang = false } = given
-  const message = `hsmlab chaos ${fault} asked for this error. End it with: hsmlab chaos heal`
+  const message = `hsmlab chaos ${fault.fault} asked for this error. End it with: hsmlab chaos heal`
   return {
+    text: faultArguments(fault),
     matches: callMatcher(pattern, nth !== undefined),
     percent: percentOf(rate),
     latencyMillis: latency === undefined ? 0 : millisOf(latency),
@@ -100,15 +103,22 @@ const affectsResponse = ({ error, latencyMillis, hangs, loss }: Rule): boolean =
 const stalenessOf = (due: ReadonlyArray<Rule>, name: string): Staleness | undefined => {
   const rule = due.find(({ stale }) => stale !== undefined)
   if (rule?.stale === undefined || !STALE_ACTIONS.includes(name)) return undefined
-  return { ...rule.stale, isHealed: () => rule.isHealed }
+  return { ...rule.stale, text: rule.text, isHealed: () => rule.isHealed }
 }
 
-type Effects = Readonly<{ before: Strike | undefined; after: Strike | undefined; staleness: Staleness | undefined }>
+type Effects = Readonly<{
+  before: Strike | undefined
+  after: Strike | undefined
+  staleness: Staleness | undefined
+  faults: ReadonlyArray<string>
+}>
 
 export interface CallFaults {
   /** A fault that was also in the previous list keeps its counters. */
   readonly set: (state: FaultState) => void
   readonly isAny: () => boolean
+  /** The arguments of the faults that can still strike one of these calls. */
+  readonly pending: (names: ReadonlyArray<string>) => ReadonlyArray<string>
   /** Leaves the counts of the present faults to a successor. */
   readonly leaveCounts: () => void
   /** Returns the faults that apply to a call. Calls that another service made are not counted. */
@@ -178,15 +188,20 @@ export const callFaults = (
       rules = next
     },
     isAny: () => rules.size > 0,
+    pending: (names) =>
+      [...rules.values()]
+        .filter(({ strikesLeft, matches }) => strikesLeft > 0 && names.some(matches))
+        .map(({ text }) => text),
     leaveCounts: () => {
       for (const [text, { passing, strikesLeft }] of rules) counts.set(text, { passing, strikesLeft })
     },
     strikes: (name, isDirect, onHeld) => {
       const due = [...rules.values()].filter((rule) => isDue(rule, name, isDirect))
-      for (const [text, rule] of due.length === 0 ? [] : rules)
-        if (due.includes(rule) && (affectsResponse(rule) || STALE_ACTIONS.includes(name))) onStrike?.(text)
+      const faults = due.filter((rule) => affectsResponse(rule) || STALE_ACTIONS.includes(name)).map(({ text }) => text)
+      for (const text of faults) onStrike?.(text)
       const striking = due.filter(affectsResponse)
       return {
+        faults,
         staleness: stalenessOf(due, name),
         before: strikeOf(
           striking.filter(({ isAfter }) => !isAfter),

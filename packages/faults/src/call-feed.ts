@@ -34,7 +34,8 @@ type OpenLine = CallLine &
 
 export interface CallFeed extends FeedApi {
   readonly isOn: () => boolean
-  readonly begin: (name: string, program: string, isStruck: boolean) => OpenLine
+  /** `faults`: see `WatchedCall`. */
+  readonly begin: (name: string, program: string, isStruck: boolean, faults?: ReadonlyArray<string>) => OpenLine
   /** The receiver for the call whose code is running. */
   readonly noteHsmOfCall: () => NoteHsm | undefined
 }
@@ -78,7 +79,7 @@ export const callFeed = (api: Api, clock: Clock, scope?: CallScope): CallFeed =>
   let ring: Ring | undefined
   const now = (): number => Math.floor(clock.wallMicros())
 
-  const begin: CallFeed['begin'] = (name, program, isStruck) => {
+  const begin: CallFeed['begin'] = (name, program, isStruck, faults = []) => {
     const [atMicros, working, asked] = [now(), new Set<string>(), new Set<string>()]
     let facts: CallDescription = {}
     let [struck, failedOver] = [isStruck, false]
@@ -97,6 +98,7 @@ export const callFeed = (api: Api, clock: Clock, scope?: CallScope): CallFeed =>
         result,
         failed: error !== undefined && isFailure({ call: name, code: result }),
         ...withoutEmpty({ ...facts, error: undefined, hsms: hsms.length > 0 && hsms, cause, fix, struck, failedOver }),
+        ...(faults.length > 0 && { faults: [...faults] }),
       }
     }
     const noteHsm: NoteHsm = (hsmId, role) => {

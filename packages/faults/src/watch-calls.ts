@@ -7,7 +7,7 @@ import {
   type ProgramCallRecorder,
   recordingPage,
 } from '@hsmlab/protocol/local'
-import { type Api, callFaults } from './call-faults.ts'
+import { type Api, type CallFaults, callFaults } from './call-faults.ts'
 import type { CallFeed } from './call-feed.ts'
 import { type CallMemory, callMemory } from './call-memory.ts'
 import { type CallNote, programOf } from './call-recorder.ts'
@@ -26,6 +26,7 @@ export type WatchedCalls = Readonly<{
   /** The hook for the service that receives the calls. */
   watch: CallWatch
   noteHsmOfCall: CallFeed['noteHsmOfCall']
+  pendingFaults: CallFaults['pending']
   /** The remaining members are for the operator. */
   set: (state: FaultState) => void
   recorder: ProgramCallRecorder & FeedApi
@@ -46,8 +47,10 @@ export const watchCalls = (
   const faults = callFaults(api, { random: env.random, clock: delays }, counts, hits?.noteStrike)
   const staleAccess = hiddenChanges(env.clock)
   let isClosed = false
-  const lineOf = (name: string, details: CallDetails, isStruck: boolean) =>
-    feed.isOn() && !isStarting() && details.isOwn !== true ? feed.begin(name, programOf(details), isStruck) : undefined
+  const lineOf = (name: string, details: CallDetails, isStruck: boolean, struck?: ReadonlyArray<string>) =>
+    feed.isOn() && !isStarting() && details.isOwn !== true
+      ? feed.begin(name, programOf(details), isStruck, struck)
+      : undefined
   const beginUnnumbered: CallWatch['begin'] = (name, details = {}) => {
     const line = lineOf(name, details, false)
     const end: WatchedCall['end'] = (error) => {
@@ -60,35 +63,46 @@ export const watchCalls = (
   }
   return {
     noteHsmOfCall: feed.noteHsmOfCall,
+    pendingFaults: faults.pending,
     watch: {
       beginUnnumbered,
       isOn: () =>
         feed.isOn() || faults.isAny() || recorder.isOn() || hits?.isOn() === true || profiler?.counter() !== undefined,
       begin: (name, details = {}) => {
-        const { before, after, staleness } = faults.strikes(name, true, (isHeld) => {
+        const {
+          before,
+          after,
+          staleness,
+          faults: own,
+        } = faults.strikes(name, true, (isHeld) => {
           note?.setHeld(isHeld)
           line?.setHeld(isHeld)
         })
+        const struck = [...own]
+        const addFault = (text: string): void => void (struck.includes(text) || struck.push(text))
         const isStruck = before !== undefined || after !== undefined || staleness !== undefined
         const note: CallNote | undefined =
           recorder.isOn() && !isStarting() ? recorder.note(name, isStruck, details) : undefined
-        const line: ReturnType<typeof lineOf> = lineOf(name, details, isStruck)
+        const line: ReturnType<typeof lineOf> = lineOf(name, details, isStruck, struck)
         const isProfiled = details.isReplayed !== true
         const count = isProfiled ? profiler?.counter()?.begin(name, isStruck, details) : undefined
         hits?.noteCall(name, details)
-        const noteForHits: WatchedCall['note'] = (facts) => {
+        const noteFacts: WatchedCall['note'] = (facts) => {
           note?.note?.(facts)
           if (facts.usesHsm) hits?.note('hsm')
+          facts.faults?.forEach(addFault)
         }
         return {
           before,
           after,
-          stale: staleAccess(staleness, () => {
+          faults: struck,
+          stale: staleAccess(staleness, (text) => {
+            addFault(text)
             note?.setStruck()
             line?.setStruck()
           }),
           line,
-          note: hits?.isOn() === true ? noteForHits : note?.note,
+          note: hits?.isOn() === true || (api === 'aws' && faults.isAny()) ? noteFacts : note?.note,
           end: (error) => {
             note?.end(error)
             line?.end(error)

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { HarmedCall } from '@hsmlab/faults'
 import { type Clock, inTime } from '@hsmlab/ports'
 import {
-  type ActiveFault,
   type CallCursor,
   type ControlMethods,
   endMicrosOf,
@@ -10,26 +10,24 @@ import {
   pageRoom,
   type ServiceApi,
 } from '@hsmlab/protocol/local'
-import type { Chaos } from './faults/fault-control.ts'
-import { withFaults } from './refusals.ts'
+import { type FaultHistory, withFaults } from './refusals.ts'
 
 /** How long to wait for a service, which may be paused. */
 const TIMEOUT_MILLIS = 2000
 
-type Faults = Pick<Chaos, 'ended' | 'active'>
-
-/** The fault `call` is not to blame for a call that it did not strike. A fault of AWS calls may act through another service. */
-const ofCluster = ({ ended, active }: Faults): Faults => {
-  const mayHit = ({ fault: { fault } }: ActiveFault): boolean => fault !== 'call'
-  return { ended: () => ended().filter(mayHit), active: () => active().filter(mayHit) }
-}
+const harmOf = ({ api, name, result, cause = '', hsms }: FollowedCall): HarmedCall => ({
+  isAws: api === 'aws',
+  name,
+  error: `${result} ${cause}`,
+  hasUsedHsm: hsms !== undefined,
+})
 
 /** Merges the feeds of all services. A page ends where the first full page of a service does, so that the next one continues the order. */
 export const followCalls =
   (
     clock: Clock,
     services: () => ReadonlyArray<FeedApi & Readonly<{ title: string }>>,
-    chaos: Faults,
+    chaos: FaultHistory,
   ): ServiceApi<ControlMethods>['followCalls'] =>
   async ({ from, filter }) => {
     const [untilMicros, missing] = [clock.wallMicros(), [] as string[]]
@@ -62,9 +60,7 @@ export const followCalls =
     const [calls, hasRoom] = [[] as FollowedCall[], pageRoom()]
     for (const { call } of merged) {
       const isHarmed = call.failed || call.struck === true || call.failedOver === true
-      const explained = isHarmed
-        ? withFaults(call.struck === true ? chaos : ofCluster(chaos), call, endMicrosOf(call))
-        : call
+      const explained = isHarmed ? withFaults(chaos, call, harmOf(call), endMicrosOf(call)) : call
       if (endMicrosOf(call) > cut || !hasRoom(explained)) break
       calls.push(explained)
     }

@@ -59,10 +59,10 @@ const obstacleIn = (start: ClusterAtStart, holdings: Holdings, { running }: Know
   return missing && unknown(`${keyText(missing.key)} is on no reachable HSM. It may have been deleted or replaced.`)
 }
 
-/** The faults that act on starts and calls themselves. */
+/** The client proxy reports the faults of single calls, because it knows their counts. */
 const obstacleOf = ({ fault, text }: ActiveFault): Restart | undefined => {
-  if (fault.fault !== 'mass-start' && fault.fault !== 'call') return undefined
-  return fault.fault === 'mass-start' && (fault.percent ?? 100) === 100
+  if (fault.fault !== 'mass-start') return undefined
+  return (fault.percent ?? 100) === 100
     ? { verdict: 'no', cause: 'The fault mass-start fails every start.', fix: 'End it with: hsmlab chaos heal' }
     : unknown(`A fault may hit its start: ${text}`)
 }

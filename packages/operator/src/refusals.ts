@@ -1,10 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { couldHit, type HarmedCall } from '@hsmlab/faults'
 import { type Clock, inTime } from '@hsmlab/ports'
 import {
   type EarlierRefusals,
   type EmptySearch,
   type LatestRefusals,
   mergedCauses,
+  type Refusal,
   type RefusalCauses,
   type RefusalMethods,
   type ServiceApi,
@@ -42,18 +44,27 @@ const unanswered = (title: string): RefusalCauses => ({
   missing: [`The service ${title} did not answer, so its refusals are unknown.`],
 })
 
-/** Adds the faults that were active at some time from `atMicros` until `untilMicros`. */
-export const withFaults = <A extends Readonly<{ atMicros: number }>>(
-  chaos: Pick<Chaos, 'ended' | 'active'>,
+export type FaultHistory = Pick<Chaos, 'ended' | 'active'>
+
+/** Adds the faults that could hit a call from `atMicros` until `untilMicros` to those that have struck it. */
+export const withFaults = <A extends Pick<Refusal, 'atMicros' | 'faults'>>(
+  chaos: FaultHistory,
   call: A,
+  harmed: HarmedCall,
   untilMicros = call.atMicros,
 ): A => {
-  const faults = [...chaos.ended().filter(({ endedMicros }) => endedMicros > call.atMicros), ...chaos.active()]
-    .filter(({ sinceMicros }) => sinceMicros <= untilMicros)
+  const others = [...chaos.ended().filter(({ endedMicros }) => endedMicros > call.atMicros), ...chaos.active()]
+    .filter(({ sinceMicros, fault }) => sinceMicros <= untilMicros && couldHit(fault, harmed))
     .sort((a, b) => a.sinceMicros - b.sinceMicros)
     .map(({ text }) => text)
-  return faults.length === 0 ? call : { ...call, faults }
+  return others.length === 0 ? call : { ...call, faults: [...(call.faults ?? []), ...others] }
 }
+
+const harmOf = ({ client, call, code, cause }: Refusal): HarmedCall => ({
+  isAws: client === 'AWS',
+  name: call,
+  error: `${code} ${cause}`,
+})
 
 /** Merges the refusals of the region and the client proxies, oldest first. The results name the unreachable services. */
 export const joinedRefusals = (
@@ -77,7 +88,7 @@ export const joinedRefusals = (
       )
       const listed = {
         refusals: results
-          .flatMap(({ refusals }) => refusals.map((each) => withFaults(chaos, each)))
+          .flatMap(({ refusals }) => refusals.map((each) => withFaults(chaos, each, harmOf(each))))
           .sort((a, b) => a.atMicros - b.atMicros),
         silent: results.flatMap(({ silent }) => silent),
         ...(params.withSearches === true && {

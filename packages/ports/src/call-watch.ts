@@ -31,7 +31,13 @@ export type StaleAccess = Readonly<{
 }>
 
 /** Facts for the record of a call. See `ProgramCall`, which keeps only a fingerprint of the ciphertext. */
-export type CallFacts = Readonly<{ object?: string; ciphertext?: Uint8Array; usesHsm?: true }>
+export type CallFacts = Readonly<{
+  object?: string
+  ciphertext?: Uint8Array
+  usesHsm?: true
+  /** The faults that have struck a call which a service made for this one. */
+  faults?: ReadonlyArray<string>
+}>
 
 /** `program` is the executable, and `script` what an interpreter runs. */
 export type ProgramIdentity = Readonly<{ program: string; script?: string }>
@@ -59,7 +65,9 @@ export type WatchedCall = Readonly<{
   before: Strike | undefined
   after: Strike | undefined
   stale?: StaleAccess | undefined
-  /** Set only if the call is recorded, or may hit a fault of the HSMs. */
+  /** The arguments of the faults of single calls that have struck it. The list may grow until the call ends. */
+  faults?: ReadonlyArray<string> | undefined
+  /** Set only if the call is recorded, or may hit a fault. */
   note?: ((facts: CallFacts) => void) | undefined
   /** Set only while somebody follows the calls. */
   line?: CallLine | undefined

@@ -18,6 +18,6 @@ export const acceptLossOnce = async (
     process.stderr.write(`${describeStartFailure(accepted.left, root)}\n`)
     return 1
   }
-  process.stdout.write(`${accepted.right}\nStart again with: docker compose up --wait\n`)
+  process.stdout.write(`${accepted.right}\nStart its service again with: docker compose restart ${args.join(' ')}\n`)
   return 0
 }

@@ -37,6 +37,7 @@ export const startOperatorService = async (environment: Environment): Promise<E.
     mode,
     strict: environment['HSMLAB_STRICT'] === 'true',
     allowedRules: allowedRules.right,
+    composeVariables: environment['HSMLAB_COMPOSE_VARIABLES'] ?? '',
     version: packageVersion(),
   })
   if (E.isLeft(started) && started.left._tag === 'OtherMode') {

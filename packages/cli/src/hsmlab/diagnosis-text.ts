@@ -25,15 +25,15 @@ export const stateText = (state: ComponentState, colour: Colour): string => {
   return isAtFault(state) ? colour.bad(STATE_LABELS[state]) : STATE_LABELS[state]
 }
 
-export const causeText = ({ text, fix }: OutageCause, colour: Colour): string => {
-  // A command gets a line of its own, so that it can be copied.
-  const [advice, command] = fix?.split(': ') ?? []
-  return [
-    colour.bad(wrapped(`Outage: ${visible(text)}`)),
-    ...(advice === undefined ? [] : [wrapped(`  Fix: ${visible(advice)}${command === undefined ? '' : ':'}`)]),
-    ...(command === undefined ? [] : [`       ${visible(command)}`]),
-  ].join('\n')
+/** Each line of a fix is one step or alternative. A command gets a line of its own, so that it can be copied. */
+const stepLines = (step: string, at: number): ReadonlyArray<string> => {
+  const [, advice = step, command] = /^(.*?): (.*)$/.exec(step) ?? []
+  const text = wrapped(`  ${at === 0 ? 'Fix:' : '    '} ${visible(advice)}${command === undefined ? '' : ':'}`)
+  return command === undefined ? [text] : [text, `       ${visible(command)}`]
 }
+
+export const causeText = ({ text, fix }: OutageCause, colour: Colour): string =>
+  [colour.bad(wrapped(`Outage: ${visible(text)}`)), ...(fix?.split('\n') ?? []).flatMap(stepLines)].join('\n')
 
 /** The causes of an outage, and their effect on each kind of call. Empty if there is no outage. */
 export const outageTexts = ({ causes, capabilities }: Diagnosis, colour: Colour): ReadonlyArray<string> => {

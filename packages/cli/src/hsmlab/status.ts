@@ -159,7 +159,9 @@ const statusText = (
     ...systemTexts(status, nowMillis, colour),
     ...programsText(status, colour),
     ...awsProgramsText(status, colour),
-    ...(status.outdatedVolumes ?? []).map((message) => colour.bad(message)),
+    ...(status.outdatedVolumes ?? [])
+      .filter((note) => !status.diagnosis?.causes.some(({ text }) => text.endsWith(note.split('\n')[0] ?? '')))
+      .map((note) => colour.bad(note)),
     ...(status.forgottenProxies ?? [])
       .filter((title) => !status.hostLosses?.some(({ service, kind }) => service === title && kind === 'forgotten'))
       .map((title) => colour.bad(`${title} was forgotten: its counts of key uses are lost.`)),
@@ -209,8 +211,11 @@ const runningStatus = (instance: InstanceAddress, colour: Colour): Promise<Outco
     )
   })
 
-const OPERATOR_STOPPED =
-  'The operator of hsmlab is not running, so the state of the other containers is unknown. Start it with: docker compose up --wait'
+const OPERATOR_STOPPED = [
+  'The operator of hsmlab is not running, so the state of the other containers is unknown.',
+  '  Start its container: docker compose restart operator',
+  '  If the containers were removed, repeat your first start, with its variables: docker compose up --wait',
+].join('\n')
 
 /** Compose does not start the operator while a volume is refused. The reasons are in the operator's volume. */
 export const status = async (instance: InstanceAddress, colour: Colour): Promise<Outcome> => {
@@ -218,7 +223,7 @@ export const status = async (instance: InstanceAddress, colour: Colour): Promise
   if (E.isRight(outcome) || outcome.left.code !== NOT_RUNNING || isRemote(instance) || !isOfContainers(instance))
     return outcome
   const notes = await outdatedVolumes(instance)
-  return E.left({ code: NOT_RUNNING, message: notes.length === 0 ? OPERATOR_STOPPED : notes.join('\n') })
+  return E.left({ code: NOT_RUNNING, message: [...notes, OPERATOR_STOPPED].join('\n') })
 }
 
 /** The status changes with every call, and reading the clock means reading the controller's log. */

@@ -47,6 +47,8 @@ export type CallNotes = {
   readonly freeAt?: number
   subject?: CallSubject
   refused?: RefusedProgram | undefined
+  /** The faults that have struck the call. */
+  faults?: ReadonlyArray<string> | undefined
   /** The call's span in the exported trace. */
   trace?: TraceContext | undefined
   attempts?: HsmAttempt[]

@@ -56,7 +56,7 @@ export const CLI_CALL = 'cloudhsm-cli '
 
 /** A refused call as `hsmlab why` shows it. */
 export const refusalOf = (
-  { name = '', subject, refused }: CallNotes,
+  { name = '', subject, refused, faults }: CallNotes,
   { _tag, message, cure }: Rejection,
 ): NewRefusal => ({
   client: name.startsWith(CLI_CALL) ? 'cloudhsm-cli' : 'PKCS#11',
@@ -64,6 +64,7 @@ export const refusalOf = (
   code: _tag,
   cause: message,
   cure,
+  faults,
   ...refused,
   caller: subject?.username ?? refused?.caller,
   resource: subject === undefined || subject.keyHandle === 0 ? undefined : `key ${handleText(subject.keyHandle)}`,

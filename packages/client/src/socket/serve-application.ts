@@ -121,15 +121,16 @@ type AnyHandler = (params: never, events: never) => Promise<HandlerResult>
 
 const isCkr = (code: string): code is CkrName => code in CKR
 
-/** Counts the request, and records it if it is refused. */
+/** Counts the request, and records it if it is refused. `run` fills `faults`. */
 const noted = async (
   callTracker: CallTracker,
   programWatch: Watchers['programWatch'],
   method: string,
   { handle }: Readonly<{ handle?: number }>,
+  faults: ReadonlyArray<string>,
   run: () => Promise<HandlerResult>,
 ): Promise<HandlerResult> => {
-  const notes = { name: CLI_CALL + method, startedAt: callTracker.now(), isSampled: false, hasWaited: true }
+  const notes = { name: CLI_CALL + method, faults, startedAt: callTracker.now(), isSampled: false, hasWaited: true }
   const answer = await run()
   if (E.isRight(answer)) {
     programWatch?.succeeded()
@@ -139,7 +140,7 @@ const noted = async (
   const { code, message, cure, reasonCode, hsmReturn = 0 } = error
   const refused = programWatch?.failed({ call: method, code, reasonCode, key: handle })
   if (isCkr(code)) callTracker.end({ ...notes, refused }, { ...rejection(code, message, cure), hsmReturn })
-  else callTracker.latest.add({ client: 'cloudhsm-cli', call: method, code, cause: message, cure, ...refused })
+  else callTracker.latest.add({ client: 'cloudhsm-cli', call: method, code, cause: message, cure, faults, ...refused })
   return E.left(error)
 }
 
@@ -159,15 +160,15 @@ const watched = (
   const all = Object.entries<AnyHandler>(handlersOf(applications)).map(([method, handler]): [string, AnyHandler] => [
     method,
     (params, events) => {
-      const name = CLI_CALL + method
+      const [name, faults] = [CLI_CALL + method, [] as string[]]
       const handle = (): Promise<HandlerResult> => handler(params, events)
       const run = (): Promise<HandlerResult> =>
         isAnnounced && watch?.isOn() === true
-          ? watchCliRequest(watch, applications, { method, params }, handle, programWatch)
+          ? watchCliRequest(watch, applications, { method, params, faults }, handle, programWatch)
           : handle()
       const traced = (): Promise<HandlerResult> =>
         tracer?.run({ name }, run, (answer) => (E.isLeft(answer) ? answer.left.code : undefined)) ?? run()
-      return callTracker === undefined ? traced() : noted(callTracker, programWatch, method, params, traced)
+      return callTracker === undefined ? traced() : noted(callTracker, programWatch, method, params, faults, traced)
     },
   ])
   return { ...(Object.fromEntries(all) as unknown as Handlers), announce }

@@ -66,11 +66,14 @@ const runWatched = async (
   return result
 }
 
-/** Records a request of `cloudhsm-cli`, and applies its faults. The first request to a cluster is preceded by the call `connect`. */
+/**
+ * Records a request of `cloudhsm-cli`, and applies its faults. The first request to a cluster is preceded by the call `connect`.
+ * The faults that strike either call are added to `faults`.
+ */
 export const watchCliRequest = async (
   watch: CallWatch,
   applications: Applications,
-  { method, params }: CliRequest,
+  { method, params, faults }: CliRequest & Readonly<{ faults: string[] }>,
   run: () => Promise<HandlerResult>,
   program?: ProgramWatch,
 ): Promise<HandlerResult> => {
@@ -81,13 +84,16 @@ export const watchCliRequest = async (
     if (E.isLeft(result)) watch.beginUnnumbered(name, CLI_PROGRAM).end(errorOf(result.left))
     return result
   }
+  const begin = (own: string): WatchedCall => {
+    const begun = watch.begin(own, CLI_PROGRAM)
+    faults.push(...(begun.faults ?? []))
+    return begun
+  }
   if (!applications.isOpen(clusterId)) {
-    const connected = await runWatched(watch.begin(`${CLI_PREFIX}connect`, CLI_PROGRAM), () =>
-      applications.of(clusterId),
-    )
+    const connected = await runWatched(begin(`${CLI_PREFIX}connect`), () => applications.of(clusterId))
     if (E.isLeft(connected)) return connected
   }
-  const call = watch.begin(name, CLI_PROGRAM)
+  const call = begin(name)
   call.line?.describe(describe(params, program))
   if (wrapped !== undefined) call.note?.({ ciphertext: fromBase64(wrapped) })
   const [use, injected] = [USES[method], call.before?.error]

@@ -7,7 +7,11 @@ export const Causes = ({ causes }: Readonly<{ causes: ReadonlyArray<OutageCause>
     {causes.map(({ text, fix }) => (
       <li key={text}>
         {text}
-        {fix !== undefined && <small class="f">{`Fix: ${fix}`}</small>}
+        {fix?.split('\n').map((step, at) => (
+          <small key={step} class="f">
+            {at === 0 ? `Fix: ${step}` : step}
+          </small>
+        ))}
       </li>
     ))}
   </ul>

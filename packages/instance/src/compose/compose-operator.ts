@@ -34,6 +34,8 @@ export type ComposeOptions = Readonly<{
   mode?: ClusterMode | undefined
   strict: boolean
   allowedRules?: ReadonlyArray<Leniency> | undefined
+  /** The variables of docker-compose.yml, as lines of `NAME=value`. */
+  composeVariables?: string | undefined
   version: string
 }>
 

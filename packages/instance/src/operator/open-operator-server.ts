@@ -14,6 +14,7 @@ import {
   type ServiceHandle,
   startChaos,
   startMonitor,
+  withCompositionHints,
 } from '@hsmlab/operator'
 import type { Leniency, Logger, MetricSource } from '@hsmlab/ports'
 import {
@@ -67,6 +68,8 @@ export type OperatorServerOptions = Readonly<{
   allowedRules?: ReadonlyArray<Leniency> | undefined
   /** Whether users supply their own credentials for the AWS endpoint. */
   hasIam: boolean
+  /** Under Compose: the variables of docker-compose.yml, as lines of `NAME=value`. */
+  composeVariables?: string | undefined
   /** Begins to stop the instance. If this process cannot do that, this is a message that explains how to stop it. */
   stop: (() => void) | string
   /** Set if all services are in this process. */
@@ -105,7 +108,7 @@ const openOperator = async (
   options: OperatorServerOptions,
   served: () => ServedConsole | undefined,
 ): Promise<Operator> => {
-  const { runMode, apis, services, dataDirectory, file } = options
+  const { runMode, apis, services, dataDirectory, file, hosts, composeVariables: variables } = options
   const chaos = startChaos({
     clock: systemClock,
     runMode,
@@ -140,8 +143,11 @@ const openOperator = async (
     metrics: options.metrics,
     clock: systemClock,
     chaos,
-    monitor,
-    hosts: options.hosts,
+    monitor:
+      variables === undefined || hosts === undefined
+        ? monitor
+        : withCompositionHints(monitor, { variables, outdatedVolumes: hosts.outdatedVolumes }),
+    hosts,
     hostLosses: async () => {
       const read = await readHostLosses(options.root)
       return E.isLeft(read) ? read : E.right({ losses: read.right })

@@ -230,7 +230,7 @@ export const startService = async (
   const credentials = await readCredentials(root.right, service.right)
   if (E.isLeft(credentials)) {
     const fix = environment['HSMLAB_HEALTH_SOCKET']
-      ? '. Check all volumes, and write it again with: docker compose up --wait'
+      ? '. Check all volumes, and write it again with: docker compose restart instance'
       : ''
     return E.left(`${credentials.left}${fix}`)
   }

@@ -39,6 +39,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     watch,
     recorder,
     noteHsmOfCall,
+    pendingFaults,
     set: setCallFaults,
     close: releaseCalls,
   } = watchCalls('pkcs11', env, profiler, host.callMemories?.pkcs11 ?? nodeCallMemory('pkcs11', env.clock))
@@ -79,6 +80,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       resetId: host.resetId?.(),
       uses: uses.counter,
       failsStart: starts.fails,
+      pendingFaults,
       isOwnAddress: isOfThisMachine,
     },
   )

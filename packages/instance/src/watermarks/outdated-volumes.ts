@@ -16,7 +16,7 @@ export const outdatedVolumeText = ({ region }: Instance, service: Service, cause
     `The volume ${name} is empty or an outdated copy, so its service does not start. It ${cause}.`,
     `Stop the service: docker compose stop ${name}`,
     `Put the current volume back, or accept the loss: docker compose run --rm instance accept-loss ${name}`,
-    'Then start again: docker compose up --wait',
+    `Then start it again: docker compose restart ${name}`,
   ].join('\n  ')
 }
 

@@ -1,17 +1,59 @@
-import { type ActiveFault, type Diagnosis, placesNamedBy } from '@hsmlab/protocol/local'
+import {
+  type ActiveFault,
+  type ComponentState,
+  type Diagnosis,
+  type Fault,
+  type OutageCause,
+  placesNamedBy,
+} from '@hsmlab/protocol/local'
 
-/** An injected fault is no evidence. But if one has struck a component that is at fault, the fix is to heal it. */
-export const withHealHints = (diagnosis: Diagnosis, faults: ReadonlyArray<ActiveFault>): Diagnosis => {
-  const isServer = (component: string): boolean => diagnosis.natsServers.some(({ name }) => name === component)
-  // The name of a service contains its name in faults, such as `proxy` or its zone.
-  const strikes = ({ fault }: ActiveFault, component: string): boolean =>
-    /^(kill-|pause-|cut$)/.test(fault.fault) &&
-    placesNamedBy(fault).some((place) => (isServer(component) ? place === 'nats' : component.includes(place)))
-  return {
-    ...diagnosis,
-    causes: diagnosis.causes.map((cause) => {
-      const fault = faults.find((each) => cause.components.some((component) => strikes(each, component)))
-      return fault === undefined ? cause : { ...cause, fix: `End the injected fault: hsmlab chaos heal ${fault.id}` }
-    }),
-  }
+const PLACE_OF_SERVICE: Readonly<Record<string, string>> = { 'client-proxy': 'proxy', 'audit-sink': 'audit' }
+
+/** The faults that can put a component into each state, the most certain first. */
+const CAUSES_OF_STATE: Readonly<Record<ComponentState, ReadonlyArray<Fault['fault']>>> = {
+  down: ['kill-az', 'kill-hsm', 'kill-service'],
+  paused: ['pause-az', 'pause-service'],
+  silent: ['pause-az', 'pause-hsm', 'pause-service', 'cut', 'flap'],
+  'cut-off': ['cut', 'flap'],
+  impaired: ['cut', 'flap'],
+  waiting: [],
+  unknown: [],
+  ok: [],
 }
+
+/** Returns a number that is higher for a better explanation, and 0 if the fault has not caused the outage. */
+const fitOf = (
+  { services, natsServers, hsms }: Diagnosis,
+  { components, summary }: OutageCause,
+  fault: Fault,
+): number => {
+  const places = placesNamedBy(fault)
+  const ranks = components.flatMap((component) => {
+    // A stopped NATS server is as silent as a paused one.
+    if (natsServers.some(({ name }) => name === component))
+      return 'service' in fault && places.includes('nats') ? 1 : []
+    // A further client proxy has the network faults of the first, but is not killed with it.
+    const name = fault.fault === 'kill-service' ? component : component.replace(/(?<=^client-proxy)-\d+$/, '')
+    if (!places.includes(PLACE_OF_SERVICE[name] ?? name.replace(/^hsm-node-/, ''))) return []
+    const service = services.find((each) => each.name === component)
+    // Network faults leave a service's link to the operator, its connections to NATS and its logs alone.
+    if ('places' in fault && (service?.state === 'silent' || /NATS|operator|a log/.test(summary))) return []
+    const causes = CAUSES_OF_STATE[(service ?? hsms.find(({ hsmId }) => hsmId === component))?.state ?? 'ok']
+    return causes.includes(fault.fault) ? 1 + 1 / (2 + causes.indexOf(fault.fault)) : []
+  })
+  return ranks.reduce((sum, rank) => sum + rank, 0)
+}
+
+/** An injected fault is no evidence. But if one explains the state of a component that is at fault, the fix is to heal it. */
+export const withHealHints = (diagnosis: Diagnosis, faults: ReadonlyArray<ActiveFault>): Diagnosis => ({
+  ...diagnosis,
+  causes: diagnosis.causes.map((cause) => {
+    // No injected fault stops, pauses or disconnects a container.
+    if (cause.fix?.includes('docker compose') === true) return cause
+    const [best] = faults
+      .map(({ id, fault }) => ({ id, fit: fitOf(diagnosis, cause, fault) }))
+      .filter(({ fit }) => fit > 0)
+      .sort((a, b) => b.fit - a.fit)
+    return best === undefined ? cause : { ...cause, fix: `End the injected fault: hsmlab chaos heal ${best.id}` }
+  }),
+})

@@ -1,6 +1,6 @@
 import type { Diagnosis, FeedProblem } from '@hsmlab/protocol/local'
+import { reconnectHint, restartHint } from './container-hints.ts'
 import { andList, type Evidence, type Finding, type ServiceEvidence } from './evidence.ts'
-import { reconnectHint } from './process-findings.ts'
 
 export type ServerView = Omit<Diagnosis['natsServers'][number], 'state' | 'sinceMicros'>
 
@@ -23,7 +23,7 @@ const isContainer = (server: string): boolean => !server.includes(':')
 
 const hintFor = (servers: ReadonlyArray<string>): string =>
   servers.every(isContainer)
-    ? 'Look for a stopped or paused container: docker compose ps --all'
+    ? restartHint(servers)
     : `Check that nats-server runs at ${andList(servers)}, and is not paused.`
 
 /** Finds the NATS servers that are at fault. A service that reaches no server cannot show that a single one is silent. */

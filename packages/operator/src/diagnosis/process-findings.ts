@@ -1,3 +1,4 @@
+import { reconnectHint, restartHint, resumeHint, startHint } from './container-hints.ts'
 import {
   andList,
   descriptionOf,
@@ -7,12 +8,6 @@ import {
   nodeOf,
   type ServiceEvidence,
 } from './evidence.ts'
-
-/** The fix for a component that has lost a network. */
-export const reconnectHint = (container: string | undefined): string =>
-  container === undefined
-    ? 'Check the network and the firewall of its host.'
-    : `Check the networks of the container ${container}, and restore a missing one with docker network connect.`
 
 const SEE_LOG = 'Check its process, and read its log: hsmlab logs'
 
@@ -32,8 +27,8 @@ const ofService = (evidence: Evidence, service: ServiceEvidence): ReadonlyArray<
   }
   if (observation?.isOff === true) return found('down', 'is down', ': its zone has no power.')
   if (observation !== undefined) return observation.isPaused ? found('paused', 'is paused', '.') : []
-  const inspect =
-    container === undefined ? SEE_LOG : `Check the state of its container: docker compose ps --all ${container}`
+  const hint = (ofContainer: (container: string) => string): string =>
+    container === undefined ? SEE_LOG : ofContainer(container)
   if (answersOthers(evidence, service))
     return found(
       'impaired',
@@ -43,16 +38,21 @@ const ofService = (evidence: Evidence, service: ServiceEvidence): ReadonlyArray<
     )
   switch (link) {
     case 'closed':
-      return found(
-        'down',
-        'is down',
-        '.',
-        container === undefined ? SEE_LOG : `Start its container: docker compose start ${container}`,
-      )
+      return found('down', 'is down', '.', hint(startHint))
     case 'never-opened':
-      return found('unknown', 'has not connected', ' since the operator started.', inspect)
+      return found(
+        'unknown',
+        'has not connected',
+        ' since the operator started.',
+        hint((own) => restartHint([own])),
+      )
     case 'open':
-      return found('silent', 'does not answer', '. It may be paused, overloaded or cut off from the operator.', inspect)
+      return found(
+        'silent',
+        'does not answer',
+        '. It may be paused, overloaded or cut off from the operator.',
+        hint(resumeHint),
+      )
   }
 }
 

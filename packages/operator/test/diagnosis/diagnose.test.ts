@@ -140,6 +140,13 @@ test('a joining HSM does not count as an HSM that programs can use', (t) => {
   )
 })
 
+test('the limit of a capability names the clients that need no second HSM', (t) => {
+  const uncheckedClients = [{ tool: 'jce' }, { tool: 'cli', clusterId: 'other' }]
+  const links = { 'hsm-node-a': 'closed', 'hsm-node-b': 'closed' } as const
+  const { capabilities } = after({ fails: / hsm-[ab]$/, links, facts: { 'client-proxy': { uncheckedClients } } })
+  t.regex(capabilities[0]?.limit ?? '', /check fails .* It is off only for jce\.$/)
+})
+
 test('the limit of a capability names the affected cluster', (t) => {
   const expectedHsms = HSMS.map((hsm, at) => (at === 0 ? ({ ...hsm, clusterId: 'two' } as ExpectedHsm) : hsm))
   t.like(after({ fails: / hsm-a$/, facts: { controller: { expectedHsms } } }).capabilities[0], {

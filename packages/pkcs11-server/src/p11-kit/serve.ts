@@ -79,14 +79,22 @@ const TOO_LONG: RefusedRequest = {
   ),
 }
 
-/** `dialect` is the encoding of the latest request, which responses use too, and `code` and `isReplayed` describe that request. */
-type ConnectionState = { dialect: Dialect; code: number; isOpen: boolean; isResumed: boolean; isReplayed: boolean }
+/** `dialect` is the encoding of the latest request, which responses use too, and `code`, `isReplayed` and `notes` describe that request. */
+type ConnectionState = {
+  dialect: Dialect
+  code: number
+  isOpen: boolean
+  isResumed: boolean
+  isReplayed: boolean
+  notes?: CallNotes | undefined
+}
 
-/** Marks replayed calls, and announces each call that will hang to our own client libraries. */
+/** Marks replayed calls, notes the faults of each call, and announces each call that will hang to our own client libraries. */
 const watchOfPeer = (watch: CallWatch, peer: ByteConnection, state: Readonly<ConnectionState>): CallWatch => ({
   ...watch,
   begin: (name, details) => {
     const call = watch.begin(name, state.isReplayed ? { ...details, isReplayed: true } : details)
+    if (state.notes !== undefined) state.notes.faults = call.faults
     const hangs = call.before?.hangs === true || call.after?.hangs === true
     if (hangs && state.isOpen && state.dialect.ofModule) peer.send(heldFrame(state.code))
     return call
@@ -98,7 +106,7 @@ type Observers = Watchers & Readonly<{ listener: CallListener | undefined; own: 
 /** Runs decoded requests, and sends their responses. */
 const createResponder = (
   peer: ByteConnection,
-  state: Readonly<ConnectionState>,
+  state: ConnectionState,
   library: ProgramLibrary,
   { callTracker, watch, listener, own, programWatch }: Observers,
 ) => {
@@ -146,6 +154,7 @@ const createResponder = (
     const isWatched = acceptsWatchedFlag && !isInitialize && watch?.isOn() === true
     const isOfLibrary = state.dialect.ofModule && isOwn(request)
     const notes = isOfLibrary ? undefined : program?.begin(served.name)
+    state.notes = notes
     const answer = (given: CallResult<unknown>): void => {
       const result = E.isLeft(given) && programWatch !== undefined ? E.left(programWatch.withOwnFix(given.left)) : given
       const outcome = outcomeOf(served.name, result)

@@ -32,7 +32,7 @@ export const FollowedCall = struct(
     struck: t.boolean,
     /** The operation went to another HSM after the first had failed. */
     failedOver: t.boolean,
-    /** The faults that were active, if the call failed, failed over or was struck. */
+    /** The faults that could hit the call, if it failed, failed over or was struck. */
     faults: t.readonlyArray(t.string),
   },
 )

@@ -26,7 +26,7 @@ export const Refusal = struct(
     resource: t.string,
     program: t.string,
     keyLabel: t.string,
-    /** The faults that were active at the latest occurrence. */
+    /** The faults that could hit the latest occurrence. A service lists those that struck it, and the operator adds the others. */
     faults: t.readonlyArray(t.string),
     /** For a call that could not reach a component: the causes that `hsmlab status` named at that time. */
     outages: t.readonlyArray(t.string),
@@ -61,7 +61,8 @@ const TEXT_LENGTH_MAX = 1500
 
 type Optional = 'cure' | 'caller' | 'resource' | 'program' | 'keyLabel'
 export type NewRefusal = Omit<Refusal, 'atMicros' | 'count' | 'faults' | 'outages' | Optional> &
-  Readonly<{ [Name in Optional]?: string | undefined }>
+  Readonly<{ [Name in Optional]?: string | undefined }> &
+  Readonly<{ faults?: ReadonlyArray<string> | undefined }>
 
 /** The latest refusals of one service, in memory. */
 export interface LatestRefusals {
@@ -92,14 +93,19 @@ export const latestRefusals = (now: () => number): LatestRefusals => {
   const kept = new Map<string, Refusal>()
   const counter = causeCounter()
   return {
-    add: (refusal) => {
+    add: ({ faults = [], ...refusal }) => {
       const texts = Object.entries(refusal).flatMap(([name, text]) =>
         text === undefined ? [] : [[name, shortened(text)]],
       )
       const key = JSON.stringify(texts)
       const count = (kept.get(key)?.count ?? 0) + 1
       kept.delete(key)
-      const added = { atMicros: Math.round(now()), count, ...Object.fromEntries(texts) } as Refusal
+      const added = {
+        atMicros: Math.round(now()),
+        count,
+        ...Object.fromEntries(texts),
+        ...(faults.length > 0 && { faults }),
+      } as Refusal
       kept.set(key, added)
       counter.add(causeOf(added))
       const [oldest] = kept.keys()

@@ -98,12 +98,12 @@ export const programContainer = async ({ docker, project }: Composition, service
   const [found, another] = await containersWith(docker, { project, service })
   if (found === undefined) {
     throw new DockerFailure(
-      `The composition ${project} has no container of the service ${service}. Make it with: docker compose up --detach ${service}`,
+      `The composition ${project} has no container of the service ${service}. Make it with: docker compose up --detach --no-recreate ${service}`,
     )
   }
   if (another === undefined) return found
   throw new DockerFailure(
-    `The service ${service} has several containers. A program has one: docker compose up --detach --scale ${service}=1 ${service}`,
+    `The service ${service} has several containers. A program has one: docker compose up --detach --no-deps --no-recreate --scale ${service}=1 ${service}`,
   )
 }
 
