@@ -113,7 +113,8 @@ for (const tool of ['compose v2', 'docker-compose'] as const)
       const refill = async () => /again with: ([\w ]+)/.exec(await type(log))?.[1] ?? ''
       await type(await until(refill, (command) => command !== ''))
       const outage = 'region is down. The volume region is empty'
-      for (const advice of ['Stop the', 'accept the loss', 'Then start']) await type(await printed(outage, advice))
+      const steps = ['Stop the', 'accept the loss', 'Then start'].map((advice) => printed(outage, advice))
+      await type((await Promise.all(steps)).join(' && '))
     })
     t.like(JSON.parse(await hsmlab('status --json')), { strict: true })
   })
