@@ -22,10 +22,11 @@ const startLab = async (t: ExecutionContext, tool: 'compose v2' | 'docker-compos
   await makeHsmlabImage(dockerd, toolOf(t, 'busybox'))
   const folder = await temporaryFolder(t)
   await writeFile(join(folder, 'docker-compose.yml'), read('docker-compose.yml'))
-  await mkdir(join(folder, 'bin'))
-  await symlink(compose, join(folder, 'bin/compose'))
+  // docker-compose 1.29 checks that each build context exists.
+  await mkdir(join(folder, 'scripts'))
+  await symlink(compose, join(folder, 'scripts/compose'))
   const bash = commandWith(toolOf(t, 'bash'), { ...dockerd.env, COMPOSE_PROJECT_NAME: 'lab' }, folder)
-  const type = async (line: string) => (await bash('-c', line.replaceAll('docker compose ', 'bin/compose '))).text
+  const type = async (line: string) => (await bash('-c', line.replaceAll('docker compose ', 'scripts/compose '))).text
   t.teardown(() => type('docker compose down --timeout 1 --volumes').then(() => undefined))
   await type(`${VARIABLES} docker compose up --detach --no-build`)
 
@@ -67,6 +68,7 @@ const CASES = [
   ['rm --force', 'region', 'Start its'],
   ['pause', 'client-proxy', 'is paused'],
   ['network disconnect lab_programs', 'client-proxy', 'Replace its'],
+  ['network disconnect lab_region', 'controller', 'Replace its'],
   ['network disconnect lab_control', 'operator', 'Replace its', 'The operator'],
   ['kill', 'nats-us-east-1c', 'Restart a', SERVER],
   ['pause', 'nats-us-east-1c', 'Restart a', SERVER],

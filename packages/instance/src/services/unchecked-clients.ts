@@ -12,8 +12,8 @@ export const uncheckedClients = (root: string): NonNullable<Observation['uncheck
     const path = clientConfigurationPath(root, tool)
     if (!existsSync(path)) return []
     const bytes = E.tryCatch(() => readFileSync(path), String)
-    const text = E.isLeft(bytes) ? bytes : readText(bytes.right)
-    const read = E.isLeft(text) ? undefined : readClientConfiguration(text.right)
+    const text = E.isLeft(bytes) ? undefined : readText(bytes.right)
+    const read = text === undefined || E.isLeft(text) ? undefined : readClientConfiguration(text.right)
     if (read === undefined || E.isLeft(read)) return []
     return read.right.configuration.clusters.flatMap(({ cluster: { cluster_id: clusterId, options } }) =>
       librarySettings(options).keyAvailabilityCheck ? [] : [{ tool, ...(clusterId !== undefined && { clusterId }) }],

@@ -30,7 +30,7 @@ const fitOf = (
   const places = placesNamedBy(fault)
   const ranks = components.flatMap((component) => {
     // A stopped NATS server is as silent as a paused one.
-    if (natsServers.some(({ name }) => name === component))
+    if (natsServers.some(({ name, state }) => name === component && state === 'silent'))
       return 'service' in fault && places.includes('nats') ? 1 : []
     // A further client proxy has the network faults of the first, but is not killed with it.
     const name = fault.fault === 'kill-service' ? component : component.replace(/(?<=^client-proxy)-\d+$/, '')
