@@ -1,6 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { batch, computed, effect, signal } from '@preact/signals'
-import type { ActiveFault, EndedFault, HsmStatus, LocalError, InstanceStatus } from '@hsmlab/protocol/local'
+import {
+  type FaultHistory,
+  faultViewOf,
+  type HsmStatus,
+  type LocalError,
+  type InstanceStatus,
+  type RecordedFault,
+} from '@hsmlab/protocol/local'
 import { type Call, TOKEN_REFUSED } from './operator/http-calls.ts'
 import { inTurns } from './in-turns.ts'
 import { afterFailure, type Loadable, loadable, LOADING, valueOf } from './loadable.ts'
@@ -20,12 +27,16 @@ export const isProxyUnchecked = computed(
   () => status.value?.unchecked?.some(({ service }) => service.startsWith('client-proxy')) === true,
 )
 
-export type SomeFault = ActiveFault & Partial<EndedFault>
+export type SomeFault = RecordedFault & ReturnType<typeof faultViewOf>
 
-/** The injected faults, both active and past, in the order in which they started. */
-export const faultList = signal<Loadable<ReadonlyArray<SomeFault>>>(LOADING)
-/** The faults to draw. Empty until `faultList` is loaded. */
-export const faults = computed(() => valueOf(faultList.value) ?? [])
+/** The operator's log. */
+export const faultHistory = signal<Loadable<FaultHistory>>(LOADING)
+/** The faults to draw, both active and past. These lists are empty until `faultHistory` is loaded. */
+export const faults = computed<ReadonlyArray<SomeFault>>(
+  () => valueOf(faultHistory.value)?.faults.map((each) => ({ ...each, ...faultViewOf(each) })) ?? [],
+)
+export const outages = computed(() => valueOf(faultHistory.value)?.outages ?? [])
+export const unobserved = computed(() => valueOf(faultHistory.value)?.unobserved ?? [])
 
 const AGAIN_MILLIS = 1000
 
@@ -68,20 +79,19 @@ export const follow = async (call: Call): Promise<never> => {
   }
 }
 
-/** Fetches the faults whenever the status shows that they have changed. */
+/** Fetches the faults and outages whenever the status shows that they have changed. */
 export const followFaults = (call: Call): void => {
   const list: () => void = inTurns(async () => {
-    const answer = await call('chaosList', {})
-    if (E.isRight(answer)) faultList.value = loadable([...answer.right.ended, ...answer.right.active])
+    const answer = await call('faultHistory', {})
+    if (E.isRight(answer)) faultHistory.value = loadable(answer.right)
     else {
-      faultList.value = afterFailure(faultList.peek(), answer.left.message)
+      faultHistory.value = afterFailure(faultHistory.peek(), answer.left.message)
       setTimeout(list, AGAIN_MILLIS)
     }
   })
   const result = computed(() => {
     if (status.value === undefined || connection.value !== 'live') return undefined
-    const { startedAtMicros, lastEndedFault, faults: running } = status.value
-    return [startedAtMicros, lastEndedFault, ...running.map(({ id, untilMicros }) => `${id} ${untilMicros}`)].join()
+    return `${status.value.startedAtMicros} ${status.value.operatorEvents}`
   })
   effect(() => {
     if (result.value !== undefined) list()

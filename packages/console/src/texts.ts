@@ -54,7 +54,7 @@ export const sentence = (what: NotableChange, labelOf: (handle: number) => strin
   }
 }
 
-export type Mark = 'key' | 'refused' | 'fault' | 'healed' | 'other'
+export type Mark = 'key' | 'refused' | 'fault' | 'healed' | 'down' | 'up' | 'other'
 
 /** The marker for an event in the list and on the time bar. */
 export const markOf = (what: NotableChange): Mark => {

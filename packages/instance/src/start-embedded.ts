@@ -100,7 +100,9 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   const resets = resetControl(options.allowReset === true, options.requireHit === true)
   const operator = await openOperatorServer({
     ...current.controlled(),
+    logs,
     onCall: activity.noteOperatorCall,
+    requestCount: activity.count,
     onUserFault: hits?.add,
     logger: options.logger,
     runMode: 'embedded',

@@ -154,7 +154,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       ...(E.isRight(hostLosses) && hostLosses.right.losses.length > 0 && { hostLosses: hostLosses.right.losses }),
       ...(outdatedVolumes.length > 0 && { outdatedVolumes }),
       ...(ended !== undefined && { lastEndedFault: ended.id }),
-      ...(mode === 'follow' && { operatorEvents: chaos.journal.count() }),
+      ...(mode !== 'wait' && { operatorEvents: chaos.journal.count() }),
       ...(E.isRight(audit) && audit.right.lost.length > 0 && { auditLost: audit.right.lost }),
       ...(E.isRight(audit) && audit.right.repairs.length > 0 && { auditRepairs: audit.right.repairs }),
       ...(region.losses.length > 0 && { callsLost: region.losses }),

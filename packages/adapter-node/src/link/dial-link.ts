@@ -18,7 +18,12 @@ import {
 export type DialFailure = Tagged<'OperatorUnreachable', { why: string }> | Tagged<'OtherOperator'>
 
 /** A service's end of its link to the operator. `ownAddress` is the local IP address of the connection. */
-export type ServiceLink = Readonly<{ ownAddress: string; closed: Promise<void>; close: () => void }>
+export type ServiceLink = Readonly<{
+  ownAddress: string
+  closed: Promise<void>
+  close: () => void
+  millisSincePing: () => number
+}>
 
 /** The handlers for the streams that the operator opens, by stream name. */
 export type LinkServers = Readonly<Record<string, (stream: Duplex) => void>>
@@ -29,7 +34,7 @@ const DEAD_BEATS = 10
 const serveOver = (socket: TLSSocket, servers: LinkServers): ServiceLink => {
   const ownAddress = socket.localAddress ?? ''
   const server = createServer(LINK_OPTIONS)
-  let missed = 0
+  let [missed, pingedAt] = [0, performance.now()]
   let session: Http2Session | undefined
   const close = (): void => {
     session?.destroy()
@@ -47,7 +52,7 @@ const serveOver = (socket: TLSSocket, servers: LinkServers): ServiceLink => {
     }
     socket.once('close', end)
     server.once('session', (opened) => {
-      session = opened.on('ping', () => (missed = 0)).once('close', end)
+      session = opened.on('ping', () => ([missed, pingedAt] = [0, performance.now()])).once('close', end)
       widenWindow(opened)
     })
   })
@@ -62,7 +67,7 @@ const serveOver = (socket: TLSSocket, servers: LinkServers): ServiceLink => {
     else serve(opened)
   })
   server.emit('connection', socket)
-  return { ownAddress, closed, close }
+  return { ownAddress, closed, close, millisSincePing: () => performance.now() - pingedAt }
 }
 
 /** Dials the operator and serves its streams. Nothing is sent until the operator's certificate has matched the pin. */

@@ -16,6 +16,9 @@ export const instancePaths = (dataDirectory: string) => {
     audit: join(root, 'audit'),
     regionLog: (log: string) => join(root, log),
     keyUses: join(root, 'key-uses'),
+    operatorLog: join(root, 'operator'),
+    /** Exists once the operator's log has been created. Folders of earlier versions lack both. */
+    operatorLogMarker: join(root, 'keys', 'operator.has-log'),
     /** While this file exists, a service may have records for this log in its memory. It holds the time of the service's start. */
     runMarker: (log: string) => join(root, runMarkerName(log)),
     /** The controller's last responses to the client proxy and the region. */

@@ -8,11 +8,13 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlFact, decodeControlFact } from '@hsmlab/domain/cluster'
+import { SOURCE_LABELS } from '@hsmlab/protocol/local'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import { referenceTo } from '../keys/reference.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'
 import type { BrokenLog } from '../replay/departures.ts'
+import { faultHistoryIn } from '../replay/fault-history.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { isTamperReport } from '../replay/notable-events.ts'
 import type { Action } from './action.ts'
@@ -42,8 +44,22 @@ const actionOf = (record: DeviceRecord, what: string, detail: string): Action =>
   count: 1,
 })
 
+const TAMPERING = 'HSM tampered with'
+
 const tampering = (record: DeviceRecord): Action =>
-  actionOf(record, 'HSM tampered with', `${record.hsmId} zeroized itself while it was in service`)
+  actionOf(record, TAMPERING, `${record.hsmId} zeroized itself while it was in service`)
+
+/** Names the injected fault behind each tampering. An HSM is zeroized once, so its id is enough to find the fault. */
+const withInjectedFaults = async (logs: Logs, actions: ReadonlyArray<Action>): Promise<ReadonlyArray<Action>> => {
+  if (!actions.some(({ what }) => what === TAMPERING)) return actions
+  const history = await faultHistoryIn(logs)
+  const originOf = ({ hsmId }: Action): string => {
+    if (E.isLeft(history)) return "; the operator's log cannot be read, so this may have been an injected fault"
+    const found = history.right?.faults.find(({ fault }) => fault.fault === 'tamper' && fault.hsm === hsmId)
+    return found === undefined ? '' : `; this was the injected fault ${found.id}, from ${SOURCE_LABELS[found.source]}`
+  }
+  return actions.map((each) => (each.what === TAMPERING ? { ...each, detail: each.detail + originOf(each) } : each))
+}
 
 const zeroization = (record: DeviceRecord, device: Device, isLogComplete: boolean): Action => {
   const { wasActive = false, removalMicros, tamperReport } = device
@@ -140,7 +156,10 @@ export const deviceActions = (): DeviceActions => {
       const unlogged = [...devices].flatMap(([hsmId, { tamperReport }]) =>
         zeroized.has(hsmId) ? [] : (tamperReport ?? []),
       )
-      return { actions: [...ofHsms, ...unlogged.map(tampering), ...actions], broken }
+      return {
+        actions: [...(await withInjectedFaults(logs, [...ofHsms, ...unlogged.map(tampering)])), ...actions],
+        broken,
+      }
     },
   }
 }

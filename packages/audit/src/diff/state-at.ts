@@ -4,7 +4,8 @@ import { allClusters, type ControlPlane } from '@hsmlab/domain/cluster'
 import type { HsmState } from '@hsmlab/domain/hsm'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
-import { withLogs } from '../open/with-logs.ts'
+import { stateLogs, withAllLogs } from '../open/with-logs.ts'
+import { type Disruptions, disruptionsAt } from '../replay/fault-history.ts'
 import type { HistoryPoint } from '../replay/history-point.ts'
 import { type History, replayAll } from '../replay/history.ts'
 import { shareRecords } from '../timeline/shared-records.ts'
@@ -53,6 +54,14 @@ export const stateIn = async (logs: Logs, place?: HistoryPoint): AsyncResult<Rep
   return E.right({ atMicros: stop.right.micros, history, contents, unknown })
 }
 
-/** The state at `place`, by default now, with the merged contents of each cluster. Fails if `place` is not in the logs. */
-export const stateAt = (instance: InstanceAddress, place?: HistoryPoint): AsyncResult<ReplayedInstance> =>
-  withLogs(instance, (logs) => stateIn(logs, place))
+/** The state at `place`, by default now, with the merged contents of each cluster, and the faults and outages. Fails if `place` is not in the logs. */
+export const stateAt = (
+  instance: InstanceAddress,
+  place?: HistoryPoint,
+): AsyncResult<ReplayedInstance & Readonly<{ disruptions: Disruptions }>> =>
+  withAllLogs(instance, async (logs) => {
+    const state = await stateIn(stateLogs(logs), place)
+    return E.isLeft(state)
+      ? state
+      : E.right({ ...state.right, disruptions: await disruptionsAt(logs, place && state.right.atMicros) })
+  })

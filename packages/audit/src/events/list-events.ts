@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import { type AsyncResult, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { gapNotes } from '../gap-notes.ts'
 import { sinkGaps } from '../keys/sink-gaps.ts'
 import { SINK_LOG } from '../logs/log-identity.ts'
@@ -9,6 +9,7 @@ import { resetNotes, resetsOf, withResetNote } from '../open/resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { hostLossText } from '../records/loss-text.ts'
 import type { BrokenLog } from '../replay/departures.ts'
+import { hasFaultRecord, NO_FAULT_RECORD } from '../replay/fault-history.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { type EventOutput, type EventReader, eventReader } from './event-reader.ts'
 import type { EventFilter } from './selection.ts'
@@ -29,6 +30,7 @@ export const lossNotes = (logs: Logs, { moves, isSelected }: EventReader): Reado
       .map(
         ({ log }) => `The service of ${log} has not stopped cleanly, so the last events of that log may be missing.`,
       ),
+    ...(isSelected(OPERATOR_LOG) && !hasFaultRecord(logs) ? [NO_FAULT_RECORD] : []),
     ...(E.isLeft(hostLosses) ? [hostLosses.left.message] : hostLosses.right.map((loss) => hostLossText(loss))),
   ]
 }

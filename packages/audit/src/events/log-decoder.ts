@@ -2,7 +2,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { useFacts } from '@hsmlab/client-proxy/key-uses'
 import { decodeHsmFact } from '@hsmlab/domain/hsm'
-import type { LogName } from '@hsmlab/protocol/local'
+import type { FactCodec } from '@hsmlab/event-sourcing'
+import { operatorFacts } from '@hsmlab/operator/journal'
+import { type LogName, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { isUnauditedChange } from '../actions/unaudited-changes.ts'
 import { hsmFollower, type Sighting } from '../keys/hsm-key-sightings.ts'
 import { changesLogOf, type Reference, referenceTo } from '../keys/reference.ts'
@@ -35,7 +37,7 @@ export type LogEntry = Readonly<{
  */
 export type LogDecoder = (index: number, payload: Uint8Array) => LogEntry | (() => ReadonlyArray<LogEntry>) | undefined
 
-export const hasMachineTime = (log: LogName): boolean => isOfHsms(log) || isUsesLog(log)
+export const hasMachineTime = (log: LogName): boolean => isOfHsms(log) || isUsesLog(log) || log === OPERATOR_LOG
 
 const hsmDecoder = (log: LogName): LogDecoder => {
   const follower = hsmFollower(log)
@@ -81,7 +83,7 @@ export const logDecoder = (log: LogName): LogDecoder => {
   if (isOfHsms(log)) return hsmDecoder(log)
   if (isUsesLog(log)) return usesDecoder(log)
   if (log === EVENTS_LOG) return callDecoder(log)
-  const { facts } = kindOf(log)
+  const facts: Pick<FactCodec<unknown>, 'decode'> = log === OPERATOR_LOG ? operatorFacts : kindOf(log).facts
   return (index, payload) => {
     const fact = facts.decode(payload)
     if (E.isLeft(fact)) return undefined

@@ -1,6 +1,6 @@
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
-import type { LogName } from '@hsmlab/protocol/local'
+import { type LogName, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { isUsesLog } from './log-identity.ts'
 
-/** The logs of AWS calls and of key uses are large, and replaying them produces no state. */
-export const foldsToState = (log: LogName): boolean => log !== EVENTS_LOG && !isUsesLog(log)
+/** The logs of AWS calls, key uses and faults are records only. No service's state is folded from them. */
+export const foldsToState = (log: LogName): boolean => log !== EVENTS_LOG && log !== OPERATOR_LOG && !isUsesLog(log)

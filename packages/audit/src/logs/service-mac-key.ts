@@ -4,16 +4,18 @@ import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { logMacKey } from '@hsmlab/aws-kit'
 import { usesMacKey } from '@hsmlab/client-proxy/key-uses'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { ClientProxyKeys, ControllerKeys, type LogName, RegionKeys } from '@hsmlab/protocol/local'
+import { operatorMacKey } from '@hsmlab/operator/journal'
+import { ClientProxyKeys, ControllerKeys, type LogName, OPERATOR_LOG, RegionKeys } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { isUsesLog } from './log-identity.ts'
 
-/** Reads the MAC key for a log of the controller, the region or a client proxy from `keys/`. `undefined` if it is unreadable. */
+/** Reads the MAC key for a log of the controller, the operator, the region or a client proxy from `keys/`. `undefined` if it is unreadable. */
 export const serviceMacKey = async (dataDirectory: string, log: LogName): Promise<Uint8Array | undefined> => {
   const paths = instancePaths(dataDirectory)
-  if (log === 'controller') {
+  if (log === 'controller' || log === OPERATOR_LOG) {
     const keys = await readServiceKeys(paths.controllerKeys, ControllerKeys)
-    return E.isLeft(keys) ? undefined : fromBase64(keys.right.logMacKey)
+    if (E.isLeft(keys)) return undefined
+    return log === OPERATOR_LOG ? operatorMacKey(opensslPrimitives(), keys.right) : fromBase64(keys.right.logMacKey)
   }
   if (isUsesLog(log)) {
     const keys = await readServiceKeys(paths.keyFile('client-proxy'), ClientProxyKeys)

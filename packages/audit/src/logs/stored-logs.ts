@@ -8,7 +8,7 @@ import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { AvailabilityZoneCodec, HsmIdCodec } from '@hsmlab/domain'
 import { describeOpenFailure, type HasSha256, inspectLog, payloadOf } from '@hsmlab/event-store'
 import { readDeviceKeys } from '@hsmlab/hsm-node'
-import { type AsyncResult, type LogName, LogsKept, type Problem } from '@hsmlab/protocol/local'
+import { type AsyncResult, type LogName, LogsKept, OPERATOR_LOG, type Problem } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { logsOf, serviceOf } from './log-names.ts'
 import type { Logs, LogSource } from './log-source.ts'
@@ -82,6 +82,12 @@ const listedLogs = async (dataDirectory: string, service: string): Promise<Reado
   return E.isLeft(read) ? [] : read.right.logs
 }
 
+/** Whether the operator's log was ever created in this data folder. Earlier versions had none. */
+export const hasOperatorLog = (dataDirectory: string): boolean => {
+  const { operatorLog, operatorLogMarker } = instancePaths(dataDirectory)
+  return [operatorLogMarker, headCopyPath(operatorLog)].some((path) => existsSync(path))
+}
+
 /** The logs in a data folder, by service title. Logs left behind by a service that moved to another host are ignored. */
 export const logsInFolder = async (
   dataDirectory: string,
@@ -103,6 +109,7 @@ export const logsInFolder = async (
     ['controller', [await source('controller', paths.controller)]],
     ['region', await Promise.all(ofRegion.map((log) => source(log, paths.regionLog(log))))],
     ['client-proxy', hasUses ? [await source(KEY_USES_LOG, paths.keyUses)] : []],
+    [OPERATOR_LOG, hasOperatorLog(dataDirectory) ? [await source(OPERATOR_LOG, paths.operatorLog)] : []],
   ])
   for (const zone of (await namesIn(paths.hsms)).filter(AvailabilityZoneCodec.is).toSorted()) {
     logs.set(serviceOf(zone), await hsmLogs(paths.hsmsIn(zone), env))

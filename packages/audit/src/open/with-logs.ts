@@ -113,8 +113,12 @@ export const withAllLogs = <A>(
     },
   )
 
-/** Like `withAllLogs`, but without the logs of AWS calls and key uses, which produce no state. */
+/** Leaves out the logs that produce no state. */
+export const stateLogs = (logs: Logs): Logs => ({
+  ...logs,
+  sources: logs.sources.filter(({ log }) => foldsToState(log)),
+})
+
+/** Like `withAllLogs`, with only the `stateLogs`. */
 export const withLogs = <A>(instance: InstanceAddress, use: LogsCallback<A>): AsyncResult<A> =>
-  withAllLogs(instance, (logs, control) =>
-    use({ ...logs, sources: logs.sources.filter(({ log }) => foldsToState(log)) }, control),
-  )
+  withAllLogs(instance, (logs, control) => use(stateLogs(logs), control))

@@ -1,9 +1,10 @@
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import { countText } from '@hsmlab/event-sourcing'
-import type { FileDefect, LogRepair } from '@hsmlab/protocol/local'
+import { type FileDefect, type LogRepair, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { gapNotes } from '../gap-notes.ts'
 import { isUsesLog, SINK_LOG } from '../logs/log-identity.ts'
 import { readFromFolderText } from '../replay/broken-text.ts'
+import { NO_FAULT_RECORD } from '../replay/fault-history.ts'
 import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
 import type { AuditReport } from './verify.ts'
 import type { FilesVerdict } from './verify-files.ts'
@@ -105,9 +106,9 @@ const backupsItem = (backups: AuditReport['backups']): EvidenceItem => {
   return { state: 'damaged', text: ['backups  NOT INTACT', ...lines].join('\n  ') }
 }
 
-/** The log of key uses reports its own losses as `damage`. */
+/** The logs of key uses and of the operator report their own losses as `damage`. */
 const logState = (log: string, { damage, needsRepair, unread, losses }: LogVerdict): EvidenceState => {
-  if (damage !== undefined) return isUsesLog(log) && needsRepair !== true ? 'lost' : 'damaged'
+  if (damage !== undefined) return (isUsesLog(log) || log === OPERATOR_LOG) && needsRepair !== true ? 'lost' : 'damaged'
   if (unread !== undefined) return 'unchecked'
   return losses === undefined ? 'intact' : 'lost'
 }
@@ -219,7 +220,13 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
 }
 
 /** The evidence of a pass, and its limits. */
-export const checkedTexts = ({ hsmLogs, backups, repairs, openFiles }: AuditReport): ReadonlyArray<string> => {
+export const checkedTexts = ({
+  hsmLogs,
+  backups,
+  repairs,
+  openFiles,
+  operator,
+}: AuditReport): ReadonlyArray<string> => {
   const sum = (name: 'records' | 'uncollected'): number => hsmLogs.reduce((total, each) => total + each[name], 0)
   const ofBackups = 'checked' in backups ? `, and the digests of ${countText(backups.checked, 'backup')}` : ''
   return [
@@ -234,6 +241,7 @@ export const checkedTexts = ({ hsmLogs, backups, repairs, openFiles }: AuditRepo
     ...(openFiles?.unread.length
       ? [`Read only through the running services, and not from files: ${openFiles.unread.join(', ')}.`]
       : []),
+    ...(operator === undefined ? [NO_FAULT_RECORD] : []),
     'If several logs were rolled back together, or one without its current file in heads, only a checkpoint that you have kept elsewhere can show it.',
   ]
 }

@@ -8,7 +8,9 @@ import {
   type TrailState,
 } from '@hsmlab/aws-cloudtrail'
 import { type KEY_USES_LOG, usesLossText } from '@hsmlab/client-proxy/key-uses'
-import type { CallLoss, LogRepair, Problem } from '@hsmlab/protocol/local'
+import { isoTime } from '@hsmlab/event-sourcing'
+import { operatorEventText } from '@hsmlab/operator/journal'
+import { type CallLoss, type LogRepair, OPERATOR_LOG, type Problem } from '@hsmlab/protocol/local'
 import { type ListedService, REGION_LOGS } from '@hsmlab/region/services'
 import type { LogGap } from '../actions/action.ts'
 import { trailGaps } from '../actions/trail-gaps.ts'
@@ -16,6 +18,7 @@ import { gapsOf, type KeyUse, readUsesOf } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { isDamage } from '../problem.ts'
+import { faultHistoryIn } from '../replay/fault-history.ts'
 import { foldLog } from '../replay/fold.ts'
 import type { RegionClock } from '../replay/when.ts'
 
@@ -40,7 +43,12 @@ export type LogVerdict = Readonly<{
  * client proxies add `key-uses-2` and so on.
  */
 export type RegionVerdicts = Readonly<
-  Partial<Record<ListedService['name'] | typeof EVENTS_LOG | typeof KEY_USES_LOG | 'controller', LogVerdict>>
+  Partial<
+    Record<
+      ListedService['name'] | typeof EVENTS_LOG | typeof KEY_USES_LOG | typeof OPERATOR_LOG | 'controller',
+      LogVerdict
+    >
+  >
 >
 
 const failed = (records: number, problem: Problem): LogVerdict =>
@@ -84,6 +92,14 @@ const verifyUses = async (source: LogSource, { fromMachine }: RegionClock): Prom
   }
 }
 
+/** The operator's log records its own losses too. */
+const verifyOperator = async (logs: Logs, source: LogSource, { fromMachine }: RegionClock): Promise<LogVerdict> => {
+  const [verdict, history] = [await verifyLog(source), await faultHistoryIn(logs)]
+  if (E.isLeft(history)) return failed(verdict.records, history.left)
+  const losses = history.right?.losses.map((loss) => operatorEventText(loss, (micros) => isoTime(fromMachine(micros))))
+  return { ...(losses?.[0] !== undefined && { damage: losses.join('\n') }), ...verdict }
+}
+
 /** The log of trails records the length that the event log has reached, and the event log's losses. */
 const verifyEvents = async (events: LogSource, state: TrailState | undefined): Promise<LogVerdict> => {
   let lost = 0
@@ -103,7 +119,7 @@ const verifyEvents = async (events: LogSource, state: TrailState | undefined): P
 }
 
 /**
- * Reads the region's logs and the key use logs, and checks their hash chains and MACs. `logRepairs` lists the logs that `hsmlab repair` has
+ * Reads the logs of the region, the key uses and the operator, and checks their hash chains and MACs. `logRepairs` lists the logs that `hsmlab repair` has
  * replaced.
  */
 export const verifyRegion = async (
@@ -127,5 +143,7 @@ export const verifyRegion = async (
   }
   for (const source of sources.filter(({ log }) => isUsesLog(log)))
     verdicts.push([source.log, await verifyUses(source, clock)])
+  for (const source of sources.filter(({ log }) => log === OPERATOR_LOG))
+    verdicts.push([source.log, await verifyOperator(logs, source, clock)])
   return { verdicts: Object.fromEntries(verdicts), logRepairs: state?.repairs ?? [] }
 }

@@ -6,13 +6,13 @@ import { Line } from '../components/why.tsx'
 import { endText, faultsInView } from '../faults-in-view.ts'
 import { isLive } from '../time.ts'
 import { Loaded } from '../components/loaded.tsx'
-import { faultList } from '../live.ts'
+import { faultHistory } from '../live.ts'
 
 /** The injected faults at the selected time, each with its end time. */
 export const Faults = ({ call }: Readonly<{ call: Call }>): JSX.Element => (
   <section>
     <h2>Faults on purpose</h2>
-    <Loaded state={faultList.value} name="the faults">
+    <Loaded state={faultHistory.value} name="the faults">
       {() =>
         faultsInView.value.length === 0 && <p class="f">{isLive.value ? 'None. Try “Break…” at an HSM.' : 'None.'}</p>
       }

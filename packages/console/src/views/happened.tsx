@@ -1,11 +1,10 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
 import { handleText } from '@hsmlab/domain'
-import { FAULTS } from '@hsmlab/protocol/local'
 import { clockJumps } from '../clock-jumps.ts'
 import { EVENTS_MAX, lastEvents } from '../history/events.ts'
 import { labelOf } from '../history/key-labels.ts'
-import { faults } from '../live.ts'
+import { disruptionLines } from '../disruption-lines.ts'
 import { hrefOf } from '../route.ts'
 import { date, dateAndClock, span } from '../time-text.ts'
 import { moment } from '../time.ts'
@@ -18,12 +17,6 @@ type Line = Readonly<{ atMicros: number; text: string; mark: Mark; key?: Readonl
 
 const lines = computed<ReadonlyArray<Line>>(() => {
   const until = moment.value ?? Infinity
-  const onPurpose = faults.value.flatMap(({ fault, text, sinceMicros, endedMicros }): ReadonlyArray<Line> => [
-    { atMicros: sinceMicros, text, mark: 'fault' },
-    ...(endedMicros === undefined || FAULTS[fault.fault].atOnce
-      ? []
-      : [{ atMicros: endedMicros, text: `healed: ${text}`, mark: 'healed' } as const]),
-  ])
   const jumps = clockJumps(timeMoves.value).map(({ atMicros, byMicros, toMicros }): Line => ({
     atMicros,
     text: `Clock moved forward by ${span(byMicros)}, to ${dateAndClock(toMicros)}`,
@@ -39,7 +32,7 @@ const lines = computed<ReadonlyArray<Line>>(() => {
       }),
       ...('arn' in what && { key: { id: what.arn, name: what.name } }),
     })),
-    ...[...onPurpose, ...jumps].filter(({ atMicros }) => atMicros <= until),
+    ...[...disruptionLines.value, ...jumps].filter(({ atMicros }) => atMicros <= until),
   ]
     .sort((a, b) => b.atMicros - a.atMicros)
     .slice(0, EVENTS_MAX)

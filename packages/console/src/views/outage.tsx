@@ -1,12 +1,27 @@
 import type { JSX } from 'preact'
-import { CAPABILITY_TITLES } from '@hsmlab/protocol/local'
+import { affectedText, CAPABILITY_TITLES, historyAt } from '@hsmlab/protocol/local'
 import { Causes } from '../components/causes.tsx'
-import { outage } from '../live.ts'
-import { isLive } from '../time.ts'
+import { outage, outages, unobserved } from '../live.ts'
+import { moment } from '../time.ts'
+
+/** The operator's record of an earlier moment. */
+const PastOutage = ({ atMicros }: Readonly<{ atMicros: number }>): JSX.Element | undefined => {
+  const then = historyAt({ faults: [], outages: outages.value, unobserved: unobserved.value }, atMicros)
+  const [newest, gap] = [then.outages.at(-1), then.unobserved[0]]
+  if (newest === undefined && gap === undefined) return undefined
+  return (
+    <section class="outage" aria-label="Outage">
+      {gap && <p>{`This moment ${gap.isStartUnknown ? 'may not have been' : 'was not'} observed by the operator.`}</p>}
+      <Causes causes={then.outages} />
+      {newest && <small class="f">{affectedText(newest.affected)}</small>}
+    </section>
+  )
+}
 
 /** The details that the summary leaves out: all causes with their fixes, and the reason for each limit. */
 export const Outage = (): JSX.Element | undefined => {
-  if (!isLive.value || outage.value === undefined) return undefined
+  if (moment.value !== undefined) return <PastOutage atMicros={moment.value} />
+  if (outage.value === undefined) return undefined
   const { causes, capabilities } = outage.value
   return (
     <section class="outage" aria-label="Outage">

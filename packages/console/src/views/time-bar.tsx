@@ -3,7 +3,8 @@ import type { JSX } from 'preact'
 import type { Ask } from '../history/ask.ts'
 import { marks } from '../history/events.ts'
 import { isReading, reading, timeMoves } from '../history/past.ts'
-import { faults } from '../live.ts'
+import { disruptionLines } from '../disruption-lines.ts'
+import { faults, outages, unobserved } from '../live.ts'
 import { failureTimes } from '../rates.ts'
 import { beginMicros, centre, isZoomed, range, zoom } from '../time-range.ts'
 import { clock, date, dateAndClock, span, timeZone } from '../time-text.ts'
@@ -73,8 +74,8 @@ const stepOnce = async (ask: Ask, isForward: boolean): Promise<void> => {
   // The user has selected another time in the meantime.
   if (moment.value !== from) return
   // An event is selected as the time one microsecond after it.
-  const others = faults.value
-    .flatMap(({ sinceMicros, endedMicros }) => [sinceMicros, endedMicros ?? sinceMicros])
+  const others = disruptionLines.value
+    .map((line) => line.atMicros)
     .filter((micros) => (isForward ? micros > atMicros : micros < atMicros - 1))
   const found = logged === undefined ? others : [logged, ...others]
   if (found.length === 0) go(isForward ? undefined : beginMicros.value)
@@ -187,7 +188,11 @@ const FaultBars = (): JSX.Element => {
           if (end < 0 || begin > 1) return undefined
           const width = percent(Math.min(1, end) - Math.max(0, begin))
           return (
-            <span key={id} class={`on-purpose cut ${isSecond ? 'second' : ''}`} style={{ left: percent(begin), width }}>
+            <span
+              key={`${id} ${sinceMicros}`}
+              class={`on-purpose cut ${isSecond ? 'second' : ''}`}
+              style={{ left: percent(begin), width }}
+            >
               {text}
             </span>
           )
@@ -195,6 +200,20 @@ const FaultBars = (): JSX.Element => {
     </>
   )
 }
+
+type Period = Readonly<{ fromMicros: number; toMicros?: number | undefined }>
+
+/** Outages and unobserved periods lie behind the marks of the lane. */
+const PeriodBars = ({ periods, kind }: Readonly<{ periods: ReadonlyArray<Period>; kind: string }>): JSX.Element => (
+  <>
+    {periods.map(({ fromMicros, toMicros = now.value }, index) => {
+      const [begin, end] = [fractionOf(fromMicros), fractionOf(toMicros)]
+      if (end <= 0 || begin > 1) return undefined
+      const style = { left: percent(Math.max(0, begin)), width: percent(Math.min(1, end) - Math.max(0, begin)) }
+      return <span key={index} class={`period ${kind}`} style={style} />
+    })}
+  </>
+)
 
 /** The events in the bar's range, merged to fit. */
 const Marks = (): JSX.Element => (
@@ -233,6 +252,8 @@ export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
         <div class="marks" aria-hidden="true">
           <FaultBars />
           <span class="lane" />
+          <PeriodBars periods={unobserved.value} kind="unobserved" />
+          <PeriodBars periods={outages.value} kind="down" />
           <Marks />
           <FailureMarks />
           {!isLive.value && <span class="to-come" style={{ left: percent(fractionOf(at)) }} />}

@@ -26,6 +26,7 @@ const FOLDERS: ReadonlySet<string> = new Set([
   'keys.draft',
   'last-known',
   'log',
+  'operator',
   RESTORE_DRAFT,
   'services',
   ...REGION_LOGS,
@@ -71,7 +72,8 @@ export const isState = (name: string): boolean =>
 export const isResetState = (name: string): boolean => isState(name) && !RUN_MARKERS.has(name) && name !== 'resets.json'
 
 /** The files of hsmlab in `keys`, which is also a likely name for a folder of the user's program. */
-const KEY_FILES = /^(audit-(sink|log)|client-proxy|console-(ca|token)|controller|host-losses|rack-.+|region)(\.|$)/
+const KEY_FILES =
+  /^(audit-(sink|log)|client-proxy|console-(ca|token)|controller|host-losses|operator|rack-.+|region)(\.|$)/
 
 /** The relative paths in a data folder that hsmlab did not create. */
 export const userFilesIn = async (dataDirectory: string): Promise<ReadonlyArray<string>> => {

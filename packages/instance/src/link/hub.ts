@@ -36,7 +36,14 @@ export interface Links {
   readonly sinceLost: (title: string) => number
 }
 
-export type Hub = Links & Readonly<{ port: number; stateOf: (title: string) => LinkState; close: () => Promise<void> }>
+export type Hub = Links &
+  Readonly<{
+    port: number
+    stateOf: (title: string) => LinkState
+    /** The last time at which a service had a link to an earlier operator, in microseconds on this machine's clock. */
+    predecessorSeenMicros: () => number | undefined
+    close: () => Promise<void>
+  }>
 
 /** A peer that does not identify itself within this time is disconnected. */
 const HELLO_MILLIS_MAX = 10_000
@@ -53,6 +60,7 @@ export const openHub = async (
   const links = new Map<string, Readonly<{ link: Link; run: string }>>()
   const lostAt = new Map<string, number>()
   const states = new Map<string, LinkState>()
+  let seenMicros: number | undefined
 
   /** A process on a copy of a service's folder must not run while the original runs. */
   const alone = async ({ title, run }: LinkHello): Promise<E.Either<Refusal, void>> => {
@@ -62,7 +70,9 @@ export const openHub = async (
     return refusal('AlreadyRunning', message)
   }
 
-  const keep = async ({ title, run }: LinkHello, link: Link): Promise<void> => {
+  const keep = async ({ title, run, millisSincePing }: LinkHello, link: Link): Promise<void> => {
+    if (millisSincePing !== undefined && !states.has(title))
+      seenMicros = Math.max(seenMicros ?? 0, Math.round(systemClock.wallMicros() - millisSincePing * 1000))
     links.get(title)?.link.close()
     links.set(title, { link, run })
     states.set(title, 'open')
@@ -98,6 +108,7 @@ export const openHub = async (
     ...listening.right,
     of: (title) => links.get(title)?.link,
     stateOf: (title) => states.get(title) ?? 'never-opened',
+    predecessorSeenMicros: () => seenMicros,
     sinceLost: (title) => performance.now() - (lostAt.get(title) ?? -Infinity),
   })
 }

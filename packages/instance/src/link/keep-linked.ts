@@ -21,10 +21,16 @@ export const keepLinked = async (greeting: () => GreetingOptions, logger: Logger
   let isClosed = false
   let link: ServiceLink | undefined
 
+  const greetAgain = (): ReturnType<typeof greetOperator> => {
+    const { hello, ...options } = greeting()
+    const since = link && { millisSincePing: link.millisSincePing() }
+    return greetOperator({ ...options, hello: { ...hello, ...since } })
+  }
+
   const keep = async (first: Awaited<ReturnType<typeof greetOperator>>): Promise<Refusal> => {
     /** The last logged error code, so that a long outage of the operator is logged only once. */
     let logged = ''
-    for (let greeted = first; ; greeted = await greetOperator(greeting())) {
+    for (let greeted = first; ; greeted = await greetAgain()) {
       if (E.isRight(greeted)) {
         if (logged !== '') logger.log('info', 'the operator answers again')
         logged = ''

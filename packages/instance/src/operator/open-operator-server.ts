@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { systemClock } from '@hsmlab/adapter-node'
+import { opensslPrimitives, systemClock } from '@hsmlab/adapter-node'
 import { listenOnUnixSocket, readHostLosses, readResetRecord, COMPOSE_BACKUP_HINT } from '@hsmlab/adapter-node/local'
 import { serviceMacKey } from '@hsmlab/audit'
 import { actionsIn, errorsIn } from '@hsmlab/aws-front'
@@ -8,7 +8,10 @@ import {
   clusterLogins,
   controlHandlers,
   type Hosts,
+  type Journal,
+  logHandlers,
   type Observer,
+  recordStop,
   sampleFigures,
   type ServiceApis,
   type ServiceHandle,
@@ -35,6 +38,7 @@ import { handlerSwitch } from './handler-switch.ts'
 import { historyReader } from './history-reader.ts'
 import { holdWrites } from './hold-writes.ts'
 import { keyTaskRunner } from './key-task-runner.ts'
+import { type JournalOptions, openJournal } from './open-journal.ts'
 import { scenarioRunner } from './scenario-runner.ts'
 import { type ConsolePort, serveConsole, type ServedConsole } from './serve-console.ts'
 import { tunnelTargets } from './tunnel-targets.ts'
@@ -81,6 +85,10 @@ export type OperatorServerOptions = Readonly<{
   writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
   /** Gets each call that needs the services. */
   onCall?: (method: string, params: unknown) => void
+  /** In one process: the number of requests so far that may have changed something. */
+  requestCount?: () => number
+  logs?: JournalOptions['logs']
+  lastSeenMicros?: JournalOptions['lastSeenMicros']
   onUserFault?: ((fault: Fault, isVoid?: boolean) => void) | undefined
   /** Receives the fault controller before the first request is served. */
   onChaos?: ((chaos: Chaos) => void) | undefined
@@ -94,7 +102,7 @@ export interface OperatorServer {
   readonly console: string | undefined
   readonly saveFaults: Chaos['save']
   /** Releases the services. Clients stay connected, and their calls wait for `attach`. */
-  readonly detach: () => void
+  readonly detach: () => Promise<void>
   /** Takes control of other services. `prepare` runs before the waiting calls. */
   readonly attach: <A>(next: ControlledServices, prepare: (chaos: Chaos) => Promise<A>) => Promise<A>
   readonly close: () => Promise<void>
@@ -102,15 +110,26 @@ export interface OperatorServer {
 
 const COMPOSE_CHECKPOINT_HINT = `For resets between tests, use hsmlab run, or a single container with --allow-reset. ${COMPOSE_BACKUP_HINT}`
 
-type Operator = Readonly<{ handlers: LocalHandlers<ControlMethods>; chaos: Chaos; close: () => void }>
+type Operator = Readonly<{
+  handlers: LocalHandlers<ControlMethods>
+  chaos: Chaos
+  close: (isStop: boolean) => Promise<void>
+}>
 
 const openOperator = async (
   options: OperatorServerOptions,
   served: () => ServedConsole | undefined,
+  isReset = false,
 ): Promise<Operator> => {
   const { runMode, apis, services, dataDirectory, file, hosts, composeVariables: variables } = options
+  const journal = openJournal(options, isReset)
+  const recordFault: Journal['record'] = (event, atMicros) => {
+    journal.record(event, atMicros)
+    if ('fault' in event) monitor.noteFault(event.fault)
+  }
   const chaos = startChaos({
     clock: systemClock,
+    journal: { ...journal, record: recordFault },
     runMode,
     ...apis,
     services,
@@ -123,7 +142,9 @@ const openOperator = async (
     clock: systemClock,
     observers: options.observers,
     faults: chaos.active,
+    journal,
     isOneProcess: runMode === 'embedded',
+    requestCount: options.requestCount,
   })
   const handlers = controlHandlers({
     facts: {
@@ -148,6 +169,7 @@ const openOperator = async (
         ? monitor
         : withCompositionHints(monitor, { variables, outdatedVolumes: hosts.outdatedVolumes }),
     hosts,
+    ownLog: { api: logHandlers(journal.owner, opensslPrimitives()), problems: journal.problems },
     hostLosses: async () => {
       const read = await readHostLosses(options.root)
       return E.isLeft(read) ? read : E.right({ losses: read.right })
@@ -171,10 +193,13 @@ const openOperator = async (
     options.metrics,
     apis.region.keepFigures,
   )
-  const close = (): void => {
+  const close = (isStop: boolean): Promise<void> => {
     stopSampling()
     monitor.close()
     chaos.close()
+    // Containers go on without their operator.
+    if (isStop) recordStop(systemClock, journal, runMode !== 'compose')
+    return journal.close()
   }
   return { handlers, chaos, close }
 }
@@ -195,12 +220,12 @@ export const openOperatorServer = async (
     serveLocal(CONTROL_METHODS, { handlers, ended: () => undefined }, connection),
   )()
   if (E.isLeft(control)) {
-    operator.close()
+    await operator.close(true)
     return E.left({ _tag: 'SocketFailed', path: controlSocket, cause: control.left })
   }
   const close = async (): Promise<void> => {
     await served?.close()
-    operator.close()
+    await operator.close(true)
     await control.right.close()
   }
   if (options.console !== undefined) {
@@ -217,10 +242,10 @@ export const openOperatorServer = async (
     saveFaults: (by, idMax) => operator.chaos.save(by, idMax),
     detach: () => {
       switched.detach()
-      operator.close()
+      return operator.close(false)
     },
     attach: async (next, prepare) => {
-      operator = await openOperator({ ...options, ...next }, () => served)
+      operator = await openOperator({ ...options, ...next }, () => served, true)
       return prepare(operator.chaos).finally(() => switched.attach(operator.handlers))
     },
     close,

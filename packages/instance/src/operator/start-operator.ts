@@ -94,7 +94,13 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     options.natsPower,
   )
   const hasIam = ownKey !== undefined
-  const server = await openOperatorServer({ ...options, ...remote, hosts: links.hosts, hasIam })
+  const server = await openOperatorServer({
+    ...options,
+    ...remote,
+    hosts: links.hosts,
+    hasIam,
+    lastSeenMicros: links.hub.predecessorSeenMicros(),
+  })
   if (E.isLeft(server)) return server
   const close = async (): Promise<void> => {
     await removeInstanceFile(root)

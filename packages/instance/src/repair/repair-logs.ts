@@ -15,7 +15,7 @@
  *
  * Step 4 comes before step 5, so a crash can leave the record of a repair that did not finish, but never a repair without a record.
  *
- * CloudTrail's events and the counts of key uses are exceptions. Their services repair these logs and record the losses themselves, so this
+ * CloudTrail's events, the key uses and the operator's log are exceptions. Their services repair these logs and record the losses, so this
  * file only opens them. HSMs are not repaired here: the controller replaces a damaged HSM.
  */
 
@@ -39,8 +39,9 @@ import { KEY_USES_LOG, openUseLog } from '@hsmlab/client-proxy/key-uses'
 import { CONTROLLER_LOG } from '@hsmlab/controller'
 import { invariant } from '@hsmlab/event-sourcing'
 import { writeGappedLog, writeLog } from '@hsmlab/event-store'
+import { openOperatorLog } from '@hsmlab/operator'
 import type { Logger } from '@hsmlab/ports'
-import type { LocalError } from '@hsmlab/protocol/local'
+import { type LocalError, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { giveTo } from './give-to.ts'
 import { keepFiles } from './keep-files.ts'
 import { logFailure, type PlannedRepair, planRepair } from './plan-repair.ts'
@@ -49,7 +50,7 @@ import { type StoredLog, storedLogs } from './stored-logs.ts'
 type RepairResult<A> = Promise<E.Either<LocalError, A>>
 type Env = Pick<ServiceEnv, 'clock' | 'logger' | 'engine' | 'rootKey' | 'now'>
 
-/** One log in the result. `kept`: the records of the new log; left out for CloudTrail's events and for key uses. */
+/** One log in the result. `kept`: the records of the new log; left out for a log that its service repairs. */
 export type RepairReport = Omit<Repair, 'keptIn'> & Readonly<{ kept?: number; keptIn?: string }>
 
 export type RepairOptions = Readonly<{
@@ -105,11 +106,12 @@ const withTrailLog = async <A>(
   }
 }
 
-/** Opening the log of key uses repairs it. That log records its own losses, so the log of trails is not needed. */
-const repairUseLog = async (env: Env, planned: PlannedRepair): RepairResult<RepairReport> => {
+/** These logs record their own losses, so the log of trails is not needed. */
+const repairByOpening = async (env: Env, planned: PlannedRepair): RepairResult<RepairReport> => {
   const { stored } = planned
-  const log = await openUseLog({ ...env, ...stored, primitives: env.engine, create: false }, stored.macKey, true)
-  if (E.isLeft(log)) return logFailure(stored.identity, log.left)
+  const open = stored.identity === OPERATOR_LOG ? openOperatorLog : openUseLog
+  const log = await open({ ...env, ...stored, primitives: env.engine, create: false }, stored.macKey, true)
+  if (log._tag === 'Left') return logFailure(stored.identity, log.left)
   await log.right.close()
   return E.right({ ...reportOf(planned), keptIn: await newestDamagedFolder(stored.folder) })
 }
@@ -118,7 +120,7 @@ const repairUseLog = async (env: Env, planned: PlannedRepair): RepairResult<Repa
 const repairLog = async (env: Env, trails: StoredLog, planned: PlannedRepair): RepairResult<RepairReport> => {
   const { stored, payloads, gapped } = planned
   const { identity, replacement, folder, filesFolder } = stored
-  if (identity === KEY_USES_LOG) return repairUseLog(env, planned)
+  if (identity === KEY_USES_LOG || identity === OPERATOR_LOG) return repairByOpening(env, planned)
   if (payloads === undefined) {
     return withTrailLog(env, trails, async (log) => {
       const options = { trails: log, lengthKnown: historyLengthKnown(log.state()), readsAll: true }

@@ -8,12 +8,13 @@ import { CONTROLLER_LOG, controllerFold } from '@hsmlab/controller'
 import type { Primitives } from '@hsmlab/crypto'
 import { fromBase64, parseJson } from '@hsmlab/event-sourcing'
 import type { LogOwner, StateFold } from '@hsmlab/event-store'
-import { servicesElsewhere } from '@hsmlab/audit'
+import { hasOperatorLog, serviceMacKey, servicesElsewhere } from '@hsmlab/audit'
 import {
   ClientProxyKeys,
   ControllerKeys,
   type LocalError,
   LogsKept,
+  OPERATOR_LOG,
   RegionKeys,
   ServiceCredentials,
 } from '@hsmlab/protocol/local'
@@ -65,6 +66,21 @@ const usesLogs = async (
   ]
 }
 
+const operatorLogs = async (root: string): Promise<ReadonlyArray<StoredLog>> => {
+  const [macKey, folder] = [await serviceMacKey(root, OPERATOR_LOG), instancePaths(root).operatorLog]
+  if (macKey === undefined || !hasOperatorLog(root)) return []
+  return [
+    {
+      ...levelFolders.storageIn(folder),
+      identity: OPERATOR_LOG,
+      macKey,
+      folder,
+      fold: undefined,
+      filesFolder: undefined,
+    },
+  ]
+}
+
 const controllerLogs = async (root: string): Promise<ReadonlyArray<StoredLog>> => {
   const [keys, paths] = [await keysIn(root, 'controller'), instancePaths(root)]
   if (!ControllerKeys.is(keys)) return []
@@ -108,7 +124,7 @@ const withoutRegion = async (root: string): Promise<E.Either<LocalError, never>>
 }
 
 /**
- * Finds the logs of the controller, the Region and key uses in a data folder, and the Region's root key. `regionDirectory`: the region's
+ * Finds the logs of the controller, the Region, key uses and the operator in a data folder, and the Region's root key. `regionDirectory`: the region's
  * data folder, which differs if the region has its own host or volume.
  */
 export const storedLogs = async (
@@ -143,7 +159,12 @@ export const storedLogs = async (
     }
   })
   return E.right({
-    logs: [...(await controllerLogs(dataDirectory)), ...ofRegion, ...(await usesLogs(dataDirectory, primitives))],
+    logs: [
+      ...(await controllerLogs(dataDirectory)),
+      ...ofRegion,
+      ...(await usesLogs(dataDirectory, primitives)),
+      ...(await operatorLogs(dataDirectory)),
+    ],
     rootKey,
   })
 }

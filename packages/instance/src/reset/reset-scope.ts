@@ -1,8 +1,12 @@
+import { OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import type { ResetScope } from '../services/activity.ts'
 import { hasCheckpointFiles } from './checkpoint-folder.ts'
 import type { LogLengths } from './log-lengths.ts'
 import type { Restartable } from './restart-services.ts'
+
+/** The logs that a reset of the Region replaces. The operator restarts with it, and has recorded the faults of AWS calls. */
+export const REGION_SCOPE_LOGS = [...REGION_LOGS, OPERATOR_LOG]
 
 /** The instance right after a reset to checkpoint `id`. `isEvaluated`: the record of resets has the findings of that state. */
 export type CleanState = Readonly<{ id: number; lengths: LogLengths; isEvaluated: boolean }>
@@ -16,7 +20,7 @@ export const scopeSince = async (
   if (now?.size !== lengths.size || !hasCheckpointFiles(root, id)) return 'all'
   const scope = activity.scope()
   const isCovered = ([log, length]: readonly [string, number]): boolean =>
-    length === lengths.get(log) || (scope === 'region' && REGION_LOGS.includes(log))
+    length === lengths.get(log) || (scope === 'region' && REGION_SCOPE_LOGS.includes(log))
   return [...now].every(isCovered) ? scope : 'all'
 }
 
@@ -29,6 +33,7 @@ export const cleanStateAfter = async (
 ): Promise<CleanState | undefined> => {
   if (restarted === 'nothing') return before && { ...before, isEvaluated: true }
   const now = await logLengths(true)
-  const kept = restarted === 'all' ? [] : [...(before?.lengths ?? [])].filter(([log]) => !REGION_LOGS.includes(log))
+  const kept =
+    restarted === 'all' ? [] : [...(before?.lengths ?? [])].filter(([log]) => !REGION_SCOPE_LOGS.includes(log))
   return now && { id, lengths: new Map([...now, ...kept]), isEvaluated: before?.isEvaluated === true }
 }

@@ -17,11 +17,11 @@
  * A reset to `START_CHECKPOINT` stands for a new instance, so it skips step 2.
  */
 
+import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { instancePaths, systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { CallResult } from '@hsmlab/operator'
-import { REGION_LOGS } from '@hsmlab/region/services'
 import type { ResetScope } from '../services/activity.ts'
 import {
   applyRecord,
@@ -33,7 +33,7 @@ import {
 } from './checkpoint-folder.ts'
 import type { Checkpoint } from './checkpoint-store.ts'
 import { nextRecord } from './next-record.ts'
-import { cleanStateAfter, scopeSince } from './reset-scope.ts'
+import { cleanStateAfter, REGION_SCOPE_LOGS, scopeSince } from './reset-scope.ts'
 import type { QueuedWork, ResetState } from './reset-state.ts'
 import {
   hasFaults,
@@ -99,7 +99,10 @@ const replaceState = async (
   const restore = async (closed: RestartScope): Promise<void> => {
     await (isStart && E.isRight(record) ? writeRecord(root, record.right) : applyRecord(root))
     if (logs !== undefined && closed === 'region')
-      return memory?.restoreFolders(logs, REGION_LOGS.map(instancePaths(root).regionLog))
+      return memory?.restoreFolders(
+        logs,
+        REGION_SCOPE_LOGS.map((log) => join(root, log)),
+      )
     if (logs !== undefined) await memory?.restore(logs)
     isCopyUnused = memory !== undefined && hasCheckpointFiles(root, id)
     if (!isCopyUnused) await applyReset(root)

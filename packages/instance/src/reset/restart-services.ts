@@ -98,10 +98,11 @@ export const restartServices = async (
   const searchFaults = operator.saveFaults('search', restart.faults.lastId).faults
   const faults = { ...restart.faults, faults: [...searchFaults, ...restart.faults.faults] }
   try {
-    operator.detach()
+    const detached = operator.detach()
     const continued = searchFaults.map(({ fault }) => faultArguments(fault))
     const scope = await inTime(systemClock, CLOSE_MILLIS_MAX, close(instance, restart.scope, continued))
     if (scope === undefined) return stop(`Its services did not close within ${CLOSE_MILLIS_MAX / 1000} seconds.`)
+    await detached
     await restart.restore(scope)
     const opened = await instance.openServices(scope)
     if (E.isLeft(opened)) return stop(describeStartFailure(opened.left, root))

@@ -34,7 +34,7 @@ export const scriptedInstance = (t: ExecutionContext) => {
     hits: undefined,
     operator: {
       saveFaults: (by) => ({ faults: by === 'search' ? [] : script.faults, lastId: 0 }),
-      detach: () => undefined,
+      detach: async () => undefined,
       attach: (_, prepare) => prepare(chaos as Chaos),
     },
     logLengths: async () => script.lengths && new Map(Object.entries(script.lengths)),

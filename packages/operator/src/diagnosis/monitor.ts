@@ -1,5 +1,5 @@
 /**
- * Collects the observations of all services in rounds, and keeps the latest diagnosis and the past outages.
+ * Collects the observations of all services in rounds, keeps the latest diagnosis, and records the outages.
  *
  * A round takes up to two seconds. A caller that needs the present cannot wait for the running round and then for another one, so rounds
  * may overlap. A round that was overtaken by a later one is discarded.
@@ -7,7 +7,9 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import type { Clock } from '@hsmlab/ports'
-import type { ActiveFault, Diagnosis, OutageCause } from '@hsmlab/protocol/local'
+import { type ActiveFault, type Diagnosis, type Fault, type OutageCause, placesNamedBy } from '@hsmlab/protocol/local'
+import { type Journal, memoryJournal } from '../journal/journal.ts'
+import { CONFIRMATION_MILLIS, outageRecorder } from '../journal/outage-recorder.ts'
 import { diagnose } from './diagnose.ts'
 import {
   isActivated,
@@ -31,6 +33,8 @@ export interface Monitor {
   readonly follow: () => Promise<Diagnosis>
   /** The causes that were observed around this time. */
   readonly causesAt: (atMicros: number) => ReadonlyArray<OutageCause>
+  /** Call it when a fault begins or ends, so that its outage gets a close time. */
+  readonly noteFault: (fault: Fault) => void
   readonly close: () => void
 }
 
@@ -38,22 +42,24 @@ type MonitorDeps = Readonly<{
   clock: Clock
   observers: () => ReadonlyArray<Observer>
   faults: () => ReadonlyArray<ActiveFault>
-  /** The services of one process cannot lose each other without an injected fault, so they need no rounds until there is one. */
+  /** The default keeps the history in memory. */
+  journal?: Journal
+  /** The services of one process cannot lose each other by themselves, so they need rounds only after a start, a fault or a request. */
   isOneProcess: boolean
+  /** The number of requests so far that may have changed something. */
+  requestCount?: (() => number) | undefined
 }>
 
 type Round = Readonly<{ number: number; startMicros: number; diagnosis: Diagnosis }>
-type Outage = { readonly cause: OutageCause; readonly fromMicros: number; untilMicros: number }
 
 /** The wait for a service, in quarters of a second. Its probes take up to four. */
 export const ANSWER_STEPS = 8
 /** The rounds are a noticeable share of an idle instance's work. A call waits at least this long for an HSM before it fails. */
 const PERIOD_MILLIS = 2000
 const FOLLOW_PERIOD_MICROS = 250_000
-/** A fault begins at most this long before the round that finds it. */
-const DETECTION_MICROS = 3_000_000
 const STALE_MICROS = 5_000_000
-const OUTAGES_MAX = 500
+/** A longer time between two ticks was not observed. */
+const STALL_MICROS = 6_000_000
 
 const targetsIn = ({ hsms }: LastKnown): LastKnown['hsms'] => hsms.filter(isActivated)
 
@@ -97,19 +103,29 @@ const collect = async (
 }
 
 export const startMonitor = (deps: MonitorDeps): Monitor => {
-  const { clock } = deps
+  const { clock, isOneProcess, journal = memoryJournal(clock), requestCount } = deps
+  const outages = outageRecorder(journal)
   let known: LastKnown = { hsms: [] }
   let latest: Round | undefined
-  let outages: Outage[] = []
-  let [started, running] = [0, 0]
+  let [started, running, isClosed] = [0, 0, false]
+  let aliveMicros = clock.wallMicros()
+  let [requests, ticksAfterRequest] = [requestCount?.(), requestCount === undefined ? 0 : 1]
+  let cancelExtraRound: (() => void) | undefined
 
-  const noteOutages = ({ startMicros, diagnosis: { causes } }: Round): void => {
-    const open = outages.filter(({ untilMicros }) => untilMicros === Infinity)
-    for (const outage of open)
-      if (!causes.some(({ text }) => text === outage.cause.text)) outage.untilMicros = clock.wallMicros()
-    const fromMicros = Math.max(latest?.startMicros ?? 0, startMicros - DETECTION_MICROS)
-    const begun = causes.filter(({ text }) => !open.some(({ cause }) => cause.text === text))
-    outages = [...outages, ...begun.map((cause) => ({ cause, fromMicros, untilMicros: Infinity }))].slice(-OUTAGES_MAX)
+  const checkForStall = (): void => {
+    const [fromMicros, toMicros] = [aliveMicros, clock.wallMicros()]
+    aliveMicros = toMicros
+    if (toMicros - fromMicros < STALL_MICROS) return
+    journal.record({ type: 'OperatorStalled', fromMicros, toMicros }, fromMicros)
+    outages.noteStall(toMicros)
+  }
+
+  const planExtraRound = (): void => {
+    if (isClosed) return
+    cancelExtraRound ??= clock.after(CONFIRMATION_MILLIS + 1, () => {
+      cancelExtraRound = undefined
+      if (running === 0) void runRound()
+    })
   }
 
   const runRound = async (): Promise<Diagnosis> => {
@@ -122,18 +138,33 @@ export const startMonitor = (deps: MonitorDeps): Monitor => {
       diagnose({ ...known, services, nowMicros: startMicros, previous: latest?.diagnosis }),
       deps.faults(),
     )
-    const round = { number, startMicros, diagnosis }
-    noteOutages(round)
-    latest = round
+    latest = { number, startMicros, diagnosis }
+    // Services that close during a round have no outage.
+    if (isClosed) return diagnosis
+    checkForStall()
+    outages.noteRound({ startMicros, endMicros: clock.wallMicros(), diagnosis })
+    if (outages.hasCandidates()) planExtraRound()
     return diagnosis
+  }
+
+  /** The effect of a request may come a moment after it. */
+  const hadRequests = (): boolean => {
+    if (requests !== requestCount?.()) [requests, ticksAfterRequest] = [requestCount?.(), 2]
+    return (ticksAfterRequest -= 1) >= 0
   }
 
   const tick = (): void => {
     cancel = clock.after(PERIOD_MILLIS, tick)
-    if (running === 0 && (!deps.isOneProcess || deps.faults().length > 0 || latest?.diagnosis.causes[0] !== undefined))
-      void runRound()
+    checkForStall()
+    const isNeeded =
+      !isOneProcess ||
+      hadRequests() ||
+      deps.faults().length > 0 ||
+      outages.hasCandidates() ||
+      journal.history().openOutages.length > 0
+    if (running === 0 && isNeeded) void runRound()
   }
-  let cancel = clock.after(0, tick)
+  let cancel = clock.after(isOneProcess ? PERIOD_MILLIS : 0, tick)
 
   return {
     diagnose: async (sinceMicros = Infinity) =>
@@ -144,10 +175,16 @@ export const startMonitor = (deps: MonitorDeps): Monitor => {
       if (running === 0 && ageMicros > FOLLOW_PERIOD_MICROS) void runRound()
       return latest.diagnosis
     },
-    causesAt: (atMicros) =>
-      outages
-        .filter(({ fromMicros, untilMicros }) => fromMicros <= atMicros && atMicros <= untilMicros)
-        .map(({ cause }) => cause),
-    close: () => cancel(),
+    causesAt: outages.causesAt,
+    noteFault: (fault) => {
+      if (placesNamedBy(fault).length === 0) return
+      outages.noteFault()
+      planExtraRound()
+    },
+    close: () => {
+      isClosed = true
+      cancel()
+      cancelExtraRound?.()
+    },
   }
 }

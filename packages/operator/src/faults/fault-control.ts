@@ -307,7 +307,7 @@ export const startChaos = ({
     journal,
     state: () => state,
     active: () => [...active.values()].map(viewOf),
-    ended: () => endedFaultsIn(journal.history(), startMicros),
+    ended: () => endedFaultsIn(journal, startMicros),
     killed: () => {
       const zones = new Set<AvailabilityZone>()
       const hsms = new Set<HsmId>()

@@ -1,14 +1,13 @@
 import type { Clock } from '@hsmlab/ports'
-import type { FaultHistory } from '@hsmlab/protocol/local'
 import type { OperatorEvent } from './events.ts'
-import { emptyState, ENTRIES_MAX, journalFold } from './state.ts'
+import { emptyState, ENTRIES_MAX, journalFold, type JournalState } from './state.ts'
 
 /** The operator's access to its own log. The log is a record and no input, so no method waits for a disk or fails. */
 export interface Journal {
   /** `atMicros` is the time of the event on the machine's clock, and defaults to now. */
   readonly record: (event: OperatorEvent, atMicros?: number) => void
   /** The newest entries, including those that are not written yet. */
-  readonly history: () => FaultHistory
+  readonly history: () => Readonly<JournalState>
   /** Resolves when `history` has the stored entries, or when reading them has failed or takes too long. */
   readonly loaded: () => Promise<unknown>
   /** The number of calls of `record`. */

@@ -1,6 +1,12 @@
 import type { Fact } from '@hsmlab/event-sourcing'
 import type { StateFold } from '@hsmlab/event-store'
-import { faultArguments, type RecordedFault, type RecordedOutage, type UnobservedPeriod } from '@hsmlab/protocol/local'
+import {
+  faultArguments,
+  injectorOf,
+  type RecordedFault,
+  type RecordedOutage,
+  type UnobservedPeriod,
+} from '@hsmlab/protocol/local'
 import { type OperatorEvent, operatorFacts } from './events.ts'
 
 type Loss = Extract<OperatorEvent, { type: 'RecordsLost' }>
@@ -11,6 +17,9 @@ export type JournalState = {
   readonly outages: RecordedOutage[]
   readonly unobserved: UnobservedPeriod[]
   readonly losses: Loss[]
+  /** The same objects as in `faults` and `outages`, so that no event has to search a long list. */
+  readonly activeFaults: RecordedFault[]
+  readonly openOutages: RecordedOutage[]
   isRunning: boolean
   lastMicros: number
 }
@@ -18,8 +27,8 @@ export type JournalState = {
 /** The running operator keeps this many ended entries of each kind in memory. The log has all of them. */
 export const ENTRIES_MAX = 1000
 
-export const isActive = ({ endedMicros }: RecordedFault): boolean => endedMicros === undefined
-export const isOpen = ({ toMicros }: RecordedOutage): boolean => toMicros === undefined
+const isActive = ({ endedMicros }: RecordedFault): boolean => endedMicros === undefined
+const isOpen = ({ toMicros }: RecordedOutage): boolean => toMicros === undefined
 
 /** An outage is identified by its components. */
 export const keyOf = ({ components }: Pick<RecordedOutage, 'components'>): string => components.join()
@@ -29,45 +38,56 @@ export const emptyState = (): JournalState => ({
   outages: [],
   unobserved: [],
   losses: [],
+  activeFaults: [],
+  openOutages: [],
   isRunning: false,
   lastMicros: 0,
 })
 
-/** Changes the newest entry that matches, and returns its previous value. */
-const update = <A>(list: A[], matches: (entry: A) => boolean, change: Partial<A>): A | undefined => {
-  const index = list.findLastIndex(matches)
-  const before = list[index]
-  if (before !== undefined) list[index] = { ...before, ...change }
-  return before
+/** Rebuilds a state from its JSON. */
+export const reviveState = (json: unknown): JournalState => {
+  const state = json as JournalState
+  return { ...state, activeFaults: state.faults.filter(isActive), openOutages: state.outages.filter(isOpen) }
+}
+
+/** Removes the entry that matches from a list of open entries, adds its `ending`, and returns it. */
+const close = <A extends object>(open: A[], matches: (entry: A) => boolean, ending: Partial<A>): A | undefined => {
+  const index = open.findLastIndex(matches)
+  const [entry] = index < 0 ? [] : open.splice(index, 1)
+  return entry && Object.assign(entry, ending)
 }
 
 const endOutage = (
-  { outages }: JournalState,
+  { openOutages }: JournalState,
   event: Pick<RecordedOutage, 'components'>,
   toMicros: number,
   end: RecordedOutage['end'] & string,
-): RecordedOutage | undefined =>
-  update(outages, (each) => isOpen(each) && keyOf(each) === keyOf(event), { toMicros, end })
+): RecordedOutage | undefined => close(openOutages, (each) => keyOf(each) === keyOf(event), { toMicros, end })
 
 const endObservation = (state: JournalState, toMicros: number): void => {
-  for (const outage of state.outages.filter(isOpen)) endOutage(state, outage, toMicros, 'unobserved')
+  for (const outage of state.openOutages.splice(0)) Object.assign(outage, { toMicros, end: 'unobserved' })
+}
+
+const addOutage = ({ outages, openOutages }: JournalState, outage: RecordedOutage): void => {
+  outages.push(outage)
+  openOutages.push(outage)
 }
 
 const addFault = (
-  { faults }: JournalState,
+  { faults, activeFaults }: JournalState,
   { id, fault, source, fromMicros, forMillis, toMicros }: Extract<OperatorEvent, { type: 'FaultInjected' }>,
 ): void => {
-  const index = faults.findLastIndex((each) => each.id === id && isActive(each))
-  const before = faults[index]?.text === faultArguments(fault) ? faults[index] : undefined
-  faults[before === undefined ? faults.length : index] = {
-    id,
-    fault,
-    text: faultArguments(fault),
-    source,
-    sinceMicros: before?.sinceMicros ?? fromMicros,
-    ...(forMillis !== undefined && { untilMicros: fromMicros + forMillis * 1000 }),
-    ...(toMicros !== undefined && { endedMicros: toMicros }),
+  const text = faultArguments(fault)
+  const before = activeFaults.find((each) => each.id === id && each.text === text)
+  const expiry = forMillis !== undefined && { untilMicros: fromMicros + forMillis * 1000 }
+  if (before !== undefined) {
+    Reflect.deleteProperty(before, 'untilMicros')
+    // A fault that a user has also injected is attributed to the user.
+    return void Object.assign(before, expiry, injectorOf(source) === undefined && { source })
   }
+  const entry = { id, fault, text, source, sinceMicros: fromMicros, ...expiry }
+  faults.push(toMicros === undefined ? entry : { ...entry, endedMicros: toMicros })
+  if (toMicros === undefined) activeFaults.push(entry)
 }
 
 const apply = (state: JournalState, { at, event }: Fact<OperatorEvent>): void => {
@@ -90,17 +110,17 @@ const apply = (state: JournalState, { at, event }: Fact<OperatorEvent>): void =>
       return addFault(state, event)
     case 'FaultEnded': {
       const ending = { endedMicros: event.toMicros, end: event.end }
-      return void update(state.faults, (each) => each.id === event.id && isActive(each), ending)
+      return void close(state.activeFaults, (each) => each.id === event.id, ending)
     }
     case 'OutageBegan': {
       const { type: _, ...outage } = event
       endOutage(state, event, event.fromMicros, 'unobserved')
-      return void state.outages.push({ ...outage, sinceMicros: event.fromMicros })
+      return addOutage(state, { ...outage, sinceMicros: event.fromMicros })
     }
     case 'OutageChanged': {
       const { type: _, ...outage } = event
       const { sinceMicros = event.fromMicros } = endOutage(state, event, event.fromMicros, 'changed') ?? {}
-      return void state.outages.push({ ...outage, sinceMicros, earliestMicros: event.fromMicros })
+      return addOutage(state, { ...outage, sinceMicros, earliestMicros: event.fromMicros })
     }
     case 'OutageEnded':
       return void endOutage(state, event, event.toMicros, 'recovered')
@@ -128,5 +148,5 @@ export const journalFold = (entriesMax: number): StateFold<JournalState, Operato
     return state
   },
   facts: operatorFacts,
-  snapshots: { version: 1, stringify: JSON.stringify, revive: (json) => json as JournalState },
+  snapshots: { version: 1, stringify: JSON.stringify, revive: reviveState },
 })

@@ -16,7 +16,7 @@ import { operatorEventText } from './event-text.ts'
 import type { OperatorEvent } from './events.ts'
 import type { Journal } from './journal.ts'
 import type { OperatorLog, OperatorLogFailure } from './open-operator-log.ts'
-import { emptyState, ENTRIES_MAX, isActive, journalFold, type JournalState } from './state.ts'
+import { emptyState, ENTRIES_MAX, journalFold, type JournalState, reviveState } from './state.ts'
 
 export type StoredJournal = Journal &
   Readonly<{
@@ -52,15 +52,13 @@ const { evolve } = journalFold(ENTRIES_MAX)
 
 /** The events that separate this run from the one in `stored`. */
 const startEvents = (stored: JournalState, toMicros: number, lastSeenMicros = 0): ReadonlyArray<OperatorEvent> => {
-  const { lastMicros, isRunning, faults } = stored
+  const { lastMicros, isRunning, activeFaults } = stored
   if (lastMicros === 0) return [{ type: 'ObservationBegan' }]
   const isSeen = isRunning && lastSeenMicros > lastMicros
   const fromMicros = Math.min(toMicros, isSeen ? lastSeenMicros : lastMicros)
   return [
     { type: 'OperatorStarted', fromMicros, toMicros, ...(isRunning && !isSeen && { isStartUnknown: true }) },
-    ...faults
-      .filter(isActive)
-      .map(({ id, fault }) => ({ type: 'FaultEnded', id, fault, end: 'restarted', toMicros }) as const),
+    ...activeFaults.map(({ id, fault }) => ({ type: 'FaultEnded', id, fault, end: 'restarted', toMicros }) as const),
   ]
 }
 
@@ -90,7 +88,7 @@ export const storedJournal = ({ clock, logger, open, isReset, lastSeenMicros }: 
 
   const load = (log: OperatorLog): void => {
     isLoaded = true
-    state = JSON.parse(JSON.stringify(log.state())) as JournalState
+    state = reviveState(JSON.parse(JSON.stringify(log.state())))
     const first = isReset && state.lastMicros > 0 ? [] : startEvents(state, startMicros, lastSeenMicros)
     first.filter(({ type }) => type !== 'ObservationBegan').forEach(print)
     queue = [...first.map((event) => ({ at: startMicros, event })), ...queue]

@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
 import { isObject, oneOf, struct } from '@hsmlab/event-sourcing'
+import type { ActiveFault, EndedFault } from './control-methods.ts'
 import { Capability } from './diagnosis.ts'
 import type { Fault } from './faults.ts'
 
@@ -76,6 +77,18 @@ export const historyAt = ({ faults, outages, unobserved }: FaultHistory, atMicro
     outages: outages.filter(({ fromMicros, toMicros }) => includes(fromMicros, toMicros)),
     unobserved: unobserved.filter(({ fromMicros, toMicros }) => includes(fromMicros, toMicros)),
   }
+}
+
+/** The component of hsmlab behind a source. `undefined`: a user. */
+export const injectorOf = (source: FaultSource): ActiveFault['by'] => {
+  if (source === 'docker') return 'scenario'
+  return source === 'scenario' || source === 'bench' || source === 'search' ? source : undefined
+}
+
+/** A recorded fault in the form of `chaosList`. */
+export const faultViewOf = ({ source, end: _, ...fault }: RecordedFault): ActiveFault & Partial<EndedFault> => {
+  const by = injectorOf(source)
+  return by === undefined ? fault : { ...fault, by }
 }
 
 export const SOURCE_LABELS: Readonly<Record<FaultSource, string>> = {

@@ -62,6 +62,8 @@ export const LinkHello = struct(
     endpoint: t.string,
     folder: FolderReport,
     isRestore: t.boolean,
+    /** The time since the last ping on this service's previous link. It dates the end of an operator that was killed. */
+    millisSincePing: t.number,
   },
 )
 export type LinkHello = t.TypeOf<typeof LinkHello>

@@ -9,7 +9,7 @@ type InjectedFault = Readonly<{ id: string | undefined; text: string }>
  * Injects and heals faults over the control socket. A one-time fault has no id, because it cannot be healed. hsmlab heals all other faults
  * automatically when this process exits.
  */
-export const faultCalls = (control: ControlClient): Pick<RunningInstance, 'inject' | 'heal'> => ({
+export const faultCalls = (control: ControlClient): Pick<RunningInstance, 'inject' | 'heal' | 'dockerRecords'> => ({
   inject: async (fault: Fault, ownOutage?: string): AsyncResult<InjectedFault> => {
     const injected = await control.call('chaosInject', {
       fault,
@@ -22,4 +22,8 @@ export const faultCalls = (control: ControlClient): Pick<RunningInstance, 'injec
     return E.right({ id, text: faultArguments(fault) })
   },
   heal: (id, ownOutage) => control.call('chaosHeal', { id, ...(ownOutage && { ownOutage }), source: 'scenario' }),
+  dockerRecords: {
+    injected: (fault, agoMillis) => control.call('dockerFaultInjected', { fault, agoMillis }),
+    healed: (id) => control.call('dockerFaultHealed', { id }),
+  },
 })

@@ -11,6 +11,7 @@ import { byDocker } from '../docker/containers.ts'
 import { type DockerFaults, dockerFaults } from '../docker/docker-faults.ts'
 import { dockerClient } from '../docker/docker.ts'
 import { readRestorePoint, type RestorePoint } from '../docker/restore-point.ts'
+import { recordedFaults } from '../docker/recorded-faults.ts'
 import { withDocker } from '../docker/with-docker.ts'
 import type { Recipe } from '../file/recipe.ts'
 import type { Scenario } from '../file/scenario.ts'
@@ -153,7 +154,7 @@ export const withComposition = async <A>(
     const { composition, operator, faults, log } = connected.right
     const loan = loanOf(scenario, recipe?.service !== undefined)
     const around = (instance: RunningInstance): RunningInstance =>
-      withDocker(instance, composition, faults, {
+      withDocker(instance, composition, recordedFaults(faults, instance), {
         restartsProgram: loan?.service !== undefined,
         killsZones: loan?.isExclusive === true,
       })

@@ -12,6 +12,7 @@ import {
   progressOf,
   responsibilities,
 } from '@hsmlab/learn'
+import { faultViewOf } from '@hsmlab/protocol/local'
 import { exercisesIn } from '@hsmlab/learn/exercises'
 import { LOCAL_ERROR, type LocalError, type Problem, type InstanceStatus } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
@@ -31,10 +32,9 @@ const looker = (control: ControlClient): Look => {
     const fromLogs = await reader.read(kept.logs())
     const status = await control.call('status', {})
     if (E.isLeft(status)) return status
-    const faults = await control.call('chaosList', {})
+    const faults = await control.call('faultHistory', {})
     if (E.isLeft(faults)) return faults
-    const { ended, active } = faults.right
-    return E.right({ status: status.right, actions: inOrder(fromLogs, [...ended, ...active]) })
+    return E.right({ status: status.right, actions: inOrder(fromLogs, faults.right.faults.map(faultViewOf)) })
   }
 }
 

@@ -3,7 +3,7 @@ import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { findPoint, type HistoryPoint, parseReference, type TypedPoint } from '@hsmlab/audit'
 import { isUsesLog } from '@hsmlab/audit/replay'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import { type AsyncResult, OPERATOR_LOG, type Problem } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'
 
@@ -14,7 +14,7 @@ const invalid = (text: string): E.Either<Problem, never> =>
   })
 
 const isLog = (log: string): boolean =>
-  HsmIdCodec.is(log) || log === 'controller' || REGION_LOGS.includes(log) || isUsesLog(log)
+  HsmIdCodec.is(log) || log === 'controller' || log === OPERATOR_LOG || REGION_LOGS.includes(log) || isUsesLog(log)
 
 /** Parses a time, a position or a reference. A number alone is a position of the controller; longer numbers are times since 1970. */
 export const typedPoint = (text: string, edge: Edge = 'at'): E.Either<Problem, TypedPoint> => {

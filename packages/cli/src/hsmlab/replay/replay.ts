@@ -21,6 +21,7 @@ import { textTable } from '../table.ts'
 import type { Edge } from '../typed-time.ts'
 import { withResets } from '../with-resets.ts'
 import { diffText } from './diff-text.ts'
+import { disruptionsText } from './disruptions-text.ts'
 import { historyJson, historyText } from './history-text.ts'
 import { handleOf } from './key-handle.ts'
 import { keyLifeJson, keyLifeText, keyUnknownText } from './key-life-text.ts'
@@ -36,7 +37,7 @@ const showState = async (instance: InstanceAddress, { json: clock }: MovedClock,
   if (E.isLeft(place)) return place
   const state = await stateAt(instance, place.right)
   if (E.isLeft(state)) return state
-  const { atMicros, history, contents, unknown } = state.right
+  const { atMicros, history, contents, unknown, disruptions } = state.right
   // Position 0 is before the first event, and has no time.
   const moment = at === undefined || atMicros === 0 ? undefined : { atMicros, ...clock }
   const json = (): object => ({
@@ -44,9 +45,12 @@ const showState = async (instance: InstanceAddress, { json: clock }: MovedClock,
     ...historyJson(history),
     ...(contents.length > 0 && { contents }),
     ...(unknown.length > 0 && { unknown }),
+    ...(moment && { disruptions }),
   })
-  const text = (): string => `${moment === undefined ? '' : `${momentText(moment)}\n\n`}${historyText(state.right)}`
-  return E.right(lazyResult(json, text, unknown.length > 0 ? EXIT.failed : exitOf(history.broken)))
+  const text = (): string =>
+    `${moment === undefined ? '' : `${momentText(moment)}\n\n${disruptionsText(disruptions)}\n\n`}${historyText(state.right)}`
+  const isIncomplete = unknown.length > 0 || (moment !== undefined && disruptions.unknown?.reason === 'unreadable')
+  return E.right(lazyResult(json, text, isIncomplete ? EXIT.failed : exitOf(history.broken)))
 }
 
 /** `now` means the end of every log, even for an HSM whose clock is ahead. */

@@ -1,0 +1,189 @@
+/**
+ * Turns the rounds of the diagnosis into the beginnings, changes and ends of outages.
+ *
+ * Recording every difference between two rounds would log causes that were never true, and would never stop on a flapping link. So:
+ *
+ * 1. A cause that rests on a timeout needs a second round. It is then dated by the first one.
+ * 2. An outage ends only when one of its components is seen to work. A cause that another outage hides has not ended.
+ * 3. An outage that keeps returning or changing becomes intermittent. It then gets no records until it has been away for a while.
+ */
+
+import type { Diagnosis, OutageCause, RecordedOutage } from '@hsmlab/protocol/local'
+import type { Journal } from './journal.ts'
+import { keyOf } from './state.ts'
+
+/** The times are microseconds on the machine's clock. */
+export type ObservedRound = Readonly<{ startMicros: number; endMicros: number; diagnosis: Diagnosis }>
+
+export interface OutageRecorder {
+  readonly noteRound: (round: ObservedRound) => void
+  /** A fault was injected or healed, so the next changes are no flapping. */
+  readonly noteFault: () => void
+  /** The operator did not run until this time, and its links need a moment to recover. */
+  readonly noteStall: (toMicros: number) => void
+  /** Whether a cause waits for its second round. */
+  readonly hasCandidates: () => boolean
+  /** The causes that were observed around this time, including those that wait for their second round. */
+  readonly causesAt: (atMicros: number) => ReadonlyArray<OutageCause>
+}
+
+/** A difference from the log. `fromMicros` and `endMicros` are those of the round that found it first. */
+type Candidate = Readonly<{
+  cause: OutageCause
+  signature: string
+  earliestMicros: number
+  fromMicros: number
+  endMicros: number
+}>
+
+/** The least time between the two rounds of rule 1. */
+export const CONFIRMATION_MILLIS = 500
+/** An outage begins at most this long before the round that finds it. */
+const DETECTION_MICROS = 3_000_000
+/** The time that services get to restore their links to an operator that was away. */
+const RELINK_MICROS = 5_000_000
+/** Each outage adds to the score of its components. At `SCORE_MAX`, their next outage is intermittent. */
+const SCORE_MAX = 12
+const SHORT_OUTAGE = { microsMax: 7_000_000, score: 3 }
+const CHANGES_MAX = 6
+/** A score expires and an intermittent outage ends after this time. It exceeds the longest pause of the fault `flap`. */
+export const QUIET_MICROS = 70_000_000
+
+/** Causes with the same components are one outage. */
+const joinedCauses = ({ causes }: Diagnosis): ReadonlyMap<string, OutageCause> => {
+  const joined = new Map<string, OutageCause>()
+  for (const { components, summary, text } of causes) {
+    const first = joined.get(keyOf({ components }))
+    joined.set(keyOf({ components }), {
+      components,
+      summary: first === undefined ? summary : `${first.summary}; ${summary}`,
+      text: first === undefined ? text : `${first.text} ${text}`,
+    })
+  }
+  return joined
+}
+
+/** A component that the diagnosis does not list, such as a deleted HSM, is no cause any more. */
+const works = ({ services, natsServers, hsms }: Diagnosis, name: string): boolean =>
+  (
+    [...services, ...natsServers].find((each) => each.name === name) ??
+    hsms.find(({ hsmId }) => hsmId === name) ?? { state: 'ok' }
+  ).state === 'ok'
+
+/** A closed link and a service's own report need no second round. */
+const isCertain = ({ services }: Diagnosis, { components }: OutageCause): boolean =>
+  services.some(({ name, state }) => components.includes(name) && (state === 'down' || state === 'paused'))
+
+const overlaps = (a: OutageCause, b: OutageCause): boolean => a.components.some((name) => b.components.includes(name))
+
+export const outageRecorder = (journal: Journal): OutageRecorder => {
+  let candidates = new Map<string, Candidate>()
+  const scores = new Map<string, Readonly<{ score: number; atMicros: number }>>()
+  const changes = new Map<string, number>()
+  /** Since when each intermittent outage has been away. */
+  const awaySince = new Map<string, number>()
+  let [previousMicros, trustedMicros, hasNewFault] = [0, 0, false]
+
+  const openOutages = (): ReadonlyArray<RecordedOutage> => [...journal.history().openOutages]
+
+  const scoreOf = (name: string, nowMicros: number): number => {
+    const { score = 0, atMicros = 0 } = scores.get(name) ?? {}
+    return nowMicros - atMicros < QUIET_MICROS ? score : 0
+  }
+
+  const end = ({ components, summary, sinceMicros: fromMicros }: RecordedOutage, toMicros: number): void => {
+    const added = toMicros - fromMicros < SHORT_OUTAGE.microsMax ? SHORT_OUTAGE.score : 1
+    for (const name of components) scores.set(name, { score: scoreOf(name, fromMicros) + added, atMicros: toMicros })
+    for (const map of [changes, awaySince]) map.delete(keyOf({ components }))
+    journal.record({ type: 'OutageEnded', components, summary, fromMicros, toMicros }, toMicros)
+  }
+
+  const endRecovered = ({ diagnosis, endMicros }: ObservedRound, causes: ReadonlyMap<string, OutageCause>): void => {
+    for (const outage of openOutages()) {
+      const key = keyOf(outage)
+      const isSeen = outage.isIntermittent
+        ? [...causes.values()].some((each) => overlaps(each, outage))
+        : causes.has(key)
+      if (isSeen || !outage.components.some((name) => works(diagnosis, name))) {
+        awaySince.delete(key)
+        continue
+      }
+      const toMicros = awaySince.get(key) ?? endMicros
+      awaySince.set(key, toMicros)
+      if (!outage.isIntermittent || hasNewFault || endMicros - toMicros >= QUIET_MICROS) end(outage, toMicros)
+    }
+    hasNewFault &&= openOutages().some(({ isIntermittent }) => isIntermittent)
+  }
+
+  const begin = ({ cause, fromMicros, earliestMicros }: Candidate, affected: RecordedOutage['affected']): void => {
+    const isIntermittent = cause.components.some((name) => scoreOf(name, fromMicros) >= SCORE_MAX)
+    const members = { ...cause, affected, fromMicros, earliestMicros, ...(isIntermittent && { isIntermittent }) }
+    journal.record({ type: 'OutageBegan', ...members }, fromMicros)
+  }
+
+  const change = ({ cause, fromMicros }: Candidate, affected: RecordedOutage['affected']): void => {
+    const count = (changes.get(keyOf(cause)) ?? 0) + 1
+    changes.set(keyOf(cause), count)
+    const members = { ...cause, affected, fromMicros, ...(count > CHANGES_MAX && ({ isIntermittent: true } as const)) }
+    journal.record({ type: 'OutageChanged', ...members }, fromMicros)
+  }
+
+  const recordDifferences = (round: ObservedRound, causes: ReadonlyMap<string, OutageCause>): void => {
+    const { startMicros, endMicros, diagnosis } = round
+    const affected = diagnosis.capabilities.filter(({ verdict }) => verdict !== 'yes')
+    const effects = (list: RecordedOutage['affected']): string =>
+      list.map((each) => `${each.name} ${each.verdict}`).join()
+    const [open, earlier] = [openOutages(), candidates]
+    const hasNewCause = [...causes.keys()].some((key) => !open.some((outage) => keyOf(outage) === key))
+    const earliestMicros = Math.max(previousMicros, startMicros - DETECTION_MICROS)
+    candidates = new Map()
+    for (const [key, cause] of causes) {
+      if (open.some((outage) => outage.isIntermittent && overlaps(outage, cause))) continue
+      const recorded = open.find((outage) => keyOf(outage) === key)
+      // The affected calls are those of all outages together, so only the newest one follows them.
+      const followsCalls = recorded === open.findLast((outage) => causes.has(keyOf(outage))) && !hasNewCause
+      const describe = (summary: string, calls: RecordedOutage['affected']): string =>
+        followsCalls ? `${summary} ${effects(calls)}` : summary
+      const signature = recorded === undefined ? '' : describe(cause.summary, affected)
+      if (recorded !== undefined && signature === describe(recorded.summary, recorded.affected)) continue
+      const first = earlier.get(key)?.signature === signature ? earlier.get(key) : undefined
+      const candidate = { signature, earliestMicros, fromMicros: startMicros, endMicros, ...first, cause }
+      const isConfirmed =
+        startMicros - candidate.endMicros >= CONFIRMATION_MILLIS * 1000 ||
+        (recorded === undefined && isCertain(diagnosis, cause))
+      if (!isConfirmed || startMicros < trustedMicros) candidates.set(key, candidate)
+      else (recorded === undefined ? begin : change)(candidate, affected)
+    }
+  }
+
+  const noteStall = (toMicros: number): void => {
+    candidates.clear()
+    trustedMicros = toMicros + RELINK_MICROS
+  }
+
+  return {
+    noteRound: (round) => {
+      const causes = joinedCauses(round.diagnosis)
+      if (!causes.has('operator') && openOutages().some((outage) => keyOf(outage) === 'operator'))
+        noteStall(round.endMicros)
+      endRecovered(round, causes)
+      recordDifferences(round, causes)
+      previousMicros = round.startMicros
+    },
+    noteFault: () => {
+      scores.clear()
+      changes.clear()
+      hasNewFault = true
+    },
+    noteStall,
+    hasCandidates: () => candidates.size > 0,
+    causesAt: (atMicros) => [
+      ...journal
+        .history()
+        .outages.filter(
+          ({ earliestMicros, toMicros = Infinity }) => earliestMicros <= atMicros && atMicros <= toMicros,
+        ),
+      ...[...candidates.values()].flatMap(({ cause, earliestMicros }) => (earliestMicros <= atMicros ? cause : [])),
+    ],
+  }
+}
