@@ -23,7 +23,7 @@ type Moment = (typeof MOMENTS)[number]
 export type Case = Readonly<{ folders: ReadonlyArray<string> | 'whole'; from: Moment | 'nowhere'; keepsFiles?: true }>
 
 /** These logs are rebuilt at the start, and are written in the background. */
-const AUTOMATIC = ['audit', 'cloudtrail-events', 'key-uses']
+const AUTOMATIC = ['audit', 'cloudtrail-events', 'key-uses', 'operator']
 const DIFFERS = 4
 
 type Copies = Readonly<Record<Moment, string>>

@@ -2,7 +2,7 @@ import test from 'ava'
 import { activityIn } from '../src/actions/activity.ts'
 import { FIRST } from './support/memory-logs.ts'
 import { right } from './support/results.ts'
-import { control, hsm, logsOf, type Script, timeOf } from './support/script.ts'
+import { control, hsm, logsOf, type Script, step, timeOf } from './support/script.ts'
 
 const NEW = 'hsm-zzzzzzzzzzz'
 const ofFirst = (type: string, data = {}) => control(type, { hsmId: FIRST, ...data })
@@ -44,4 +44,19 @@ test('a zeroization is called routine only after the order to remove the HSM', a
     actions: [{ what: 'HSM zeroized', detail: `${FIRST}, for an unknown cause` }],
     broken: [{ log: 'controller' }],
   })
+})
+
+test('a tampering is called injected only if the operator has recorded that fault for this HSM', async (t) => {
+  const tamper = (hsmId: string) =>
+    step('operator', 'FaultInjected', {
+      id: 'f1',
+      fault: { fault: 'tamper', hsm: hsmId },
+      source: 'kit',
+      fromMicros: 1,
+    })
+  const detailOf = async (hsmId: string, damaged?: string) =>
+    (await activityOf([tamper(hsmId), ZEROIZED], damaged)).actions[0]?.detail ?? ''
+  t.regex(await detailOf(FIRST), /this was the injected fault f1, from a test kit/)
+  t.notRegex(await detailOf(NEW), /injected/)
+  t.regex(await detailOf(NEW, 'operator'), /cannot be read, so this may have been/)
 })

@@ -17,9 +17,19 @@ const STATE = namedFiles(
   'ready-made',
   'resets.json',
   'etc/cloudhsm-cli.cfg',
-  ...['audit', 'audit-log', 'clusters', 'controller', 'hardware', 'heads', 'hsm', 'key-uses', 'kms', 's3'].map(
-    (name) => `${name}/file`,
-  ),
+  ...[
+    'audit',
+    'audit-log',
+    'clusters',
+    'controller',
+    'hardware',
+    'heads',
+    'hsm',
+    'key-uses',
+    'kms',
+    'operator',
+    's3',
+  ].map((name) => `${name}/file`),
 )
 const TRANSIENT = namedFiles(
   'hsmlab.log',

@@ -14,6 +14,7 @@ const GOLDEN = [
   ['ebs', 'aws-ec2/test/golden/v1'],
   ['iam', 'aws-identity/test/golden/v1'],
   ['log-groups', 'aws-cloudwatch/test/logs/golden/v1'],
+  ['operator', 'operator/test/golden/v1'],
   ['key-uses', 'client-proxy/test/golden/key-uses-v1'],
 ]
 
