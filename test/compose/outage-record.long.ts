@@ -78,4 +78,15 @@ test('hsmlab events alone lists ten containers that Docker has broken while nobo
   t.true(errors.flat().every((error) => Math.abs(error) <= TOLERANCE_MILLIS))
   const logged = (await compose('logs', 'operator')).text
   for (const event of events.slice(1)) t.true(logged.includes(event.text), event.text)
+
+  // The services outlive their operator, and must not keep its faults.
+  const hsmlab = (...args: string[]) => compose('exec', '-T', 'operator', 'hsmlab', ...args)
+  await hsmlab('chaos', 'kill-az', 'us-east-1b')
+  await hsmlab('chaos', 'pause-service', 'audit')
+  await dockerd.docker('restart', container('operator'))
+  await until(
+    () => hsmlab('status', '--json').catch(() => undefined),
+    (status) => status?.text.includes('"causes": []') === true,
+  )
+  t.is((await hsmlab('events', '--log', 'operator')).text.match(/ended by this start/g)?.length, 2)
 })

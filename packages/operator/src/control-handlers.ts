@@ -15,6 +15,7 @@ import { clusterLogins } from './cluster-logins.ts'
 import { type EveryLogDeps, everyLogHandlers } from './every-log.ts'
 import { unlessHeldUp } from './faults/unless-held-up.ts'
 import { untilReconnected } from './faults/until-reconnected.ts'
+import { recordedFaults } from './journal/fault-records.ts'
 import { historyHandlers } from './journal/history-handlers.ts'
 import { quorumTokens } from './quorum-tokens.ts'
 import { joinedProfile } from './profile.ts'
@@ -160,7 +161,7 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
       const each = await callAny(proxies, (proxy) => proxy.calls())
       return E.isLeft(each) ? each : E.right({ calls: each.right.flatMap(({ calls }) => calls) })
     },
-    ...joinedRefusals(clock, deps, chaos),
+    ...joinedRefusals(clock, deps, recordedFaults(chaos.journal)),
     followCalls: followCalls(clock, () => [{ title: 'region', feedPage: region.feedPage }, ...proxies], chaos),
     ...joinedRecorder(() => [region, ...proxies]),
     ...joinedProfile(() => [region, ...proxies]),

@@ -70,7 +70,7 @@ const harmOf = ({ client, call, code, cause }: Refusal): HarmedCall => ({
 export const joinedRefusals = (
   clock: Clock,
   { region, proxies, monitor }: Pick<ServiceApis, 'region' | 'proxies'> & Readonly<{ monitor?: Monitor | undefined }>,
-  chaos: Chaos,
+  chaos: FaultHistory,
 ): RefusalApi => {
   const askAll = <A>(ask: (service: RefusalApi) => CallResult<A>, ifSilent: (title: string) => A): Promise<A[]> =>
     Promise.all(

@@ -7,6 +7,7 @@ import {
   type Chaos,
   clusterLogins,
   controlHandlers,
+  endEarlierFaults,
   type Hosts,
   type Journal,
   logHandlers,
@@ -138,6 +139,7 @@ const openOperator = async (
     onUserFault: options.onUserFault,
   })
   options.onChaos?.(chaos)
+  const stopEndingFaults = hosts && endEarlierFaults(systemClock, { ...apis, services }, chaos)
   const monitor = startMonitor({
     clock: systemClock,
     observers: options.observers,
@@ -195,6 +197,7 @@ const openOperator = async (
   )
   const close = (isStop: boolean): Promise<void> => {
     stopSampling()
+    stopEndingFaults?.()
     monitor.close()
     chaos.close()
     // Containers go on without their operator.

@@ -11,7 +11,9 @@ const endText = (end: FaultEnd, source: FaultSource | undefined): string => {
     case 'expired':
       return 'expired'
     case 'abandoned':
-      return source === 'docker' ? 'its scenario has ended without a heal' : 'healed when its source disconnected'
+      return source === 'docker'
+        ? 'its scenario has ended without a successful heal'
+        : 'healed when its source disconnected'
     case 'reset':
       return 'ended by a reset'
     case 'stopped':

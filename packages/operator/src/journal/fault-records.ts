@@ -1,5 +1,6 @@
 import type { Clock } from '@hsmlab/ports'
 import { type ActiveFault, type EndedFault, faultViewOf, type RecordedFault } from '@hsmlab/protocol/local'
+import type { FaultHistory } from '../refusals.ts'
 import type { Journal } from './journal.ts'
 
 /** The faults that have ended, in the order of their ends. `runMicros` selects those of the run that began then. */
@@ -12,6 +13,12 @@ export const endedFaultsIn = (journal: Journal, runMicros?: number): ReadonlyArr
     .flatMap((each) => (each.endedMicros === undefined ? [] : { ...faultViewOf(each), endedMicros: each.endedMicros }))
     .sort((a, b) => a.endedMicros - b.endedMicros)
 }
+
+/** The faults of all runs of the operator, including those that scenarios have injected through Docker. */
+export const recordedFaults = (journal: Journal): FaultHistory => ({
+  ended: () => endedFaultsIn(journal),
+  active: () => journal.history().activeFaults.map(faultViewOf),
+})
 
 /** After a reset, the log has the faults of the checkpoint. The search's faults can differ from these, because they outlast a reset. */
 export const recordRestored = (clock: Clock, journal: Journal, restored: ReadonlyArray<ActiveFault>): void => {

@@ -9,11 +9,12 @@ type Handlers = Pick<LocalHandlers<ControlMethods>, 'faultHistory' | 'dockerFaul
 export const historyHandlers = (clock: Clock, journal: Journal): Handlers => {
   const active = new Map<string, Fault>()
   let lastId = 0
-  const recordEnd = (id: string, end: FaultEnd): void => {
+  const before = (agoMillis: number): number => clock.wallMicros() - Math.round(Math.max(0, agoMillis) * 1000)
+  const recordEnd = (id: string, end: FaultEnd, toMicros = clock.wallMicros()): void => {
     const fault = active.get(id)
     active.delete(id)
     if (fault !== undefined)
-      journal.record({ type: 'FaultEnded', id, fault, end, source: 'docker', toMicros: clock.wallMicros() })
+      journal.record({ type: 'FaultEnded', id, fault, end, source: 'docker', toMicros }, toMicros)
   }
   return {
     faultHistory: async () => {
@@ -21,9 +22,8 @@ export const historyHandlers = (clock: Clock, journal: Journal): Handlers => {
       return E.right(journal.history())
     },
     dockerFaultInjected: async ({ fault, agoMillis }, { onGone }) => {
-      const [id, now] = [`d${(lastId += 1)}`, clock.wallMicros()]
-      const fromMicros = now - Math.round(Math.max(0, agoMillis) * 1000)
-      const end = !isLasting(fault) && { toMicros: now }
+      const [id, fromMicros] = [`d${(lastId += 1)}`, before(agoMillis)]
+      const end = !isLasting(fault) && { toMicros: clock.wallMicros() }
       journal.record({ type: 'FaultInjected', id, fault, source: 'docker', fromMicros, ...end }, fromMicros)
       if (isLasting(fault)) {
         active.set(id, fault)
@@ -31,8 +31,8 @@ export const historyHandlers = (clock: Clock, journal: Journal): Handlers => {
       }
       return E.right({ id })
     },
-    dockerFaultHealed: async ({ id }) => {
-      recordEnd(id, 'healed')
+    dockerFaultHealed: async ({ id, agoMillis }) => {
+      recordEnd(id, 'healed', before(agoMillis))
       return E.right({})
     },
   }

@@ -293,7 +293,7 @@ export const CONTROL_METHODS = {
    * `dockerFaultHealed`, or with this connection.
    */
   dockerFaultInjected: { params: t.strict({ fault: Fault, agoMillis: t.number }), result: t.strict({ id: t.string }) },
-  dockerFaultHealed: { params: t.strict({ id: t.string }), result: Nothing },
+  dockerFaultHealed: { params: t.strict({ id: t.string, agoMillis: t.number }), result: Nothing },
   /** The newest entries of the operator's log, from all its runs. */
   faultHistory: { params: Nothing, result: FaultHistory },
   /** `ended`: the last faults that have ended since the start or the last reset, the newest last. */

@@ -20,9 +20,10 @@ export const recordedFaults = (faults: DockerFaults, { dockerRecords }: RunningI
       return injected
     },
     heal: async (id) => {
-      const [healed, recordId] = [await faults.heal(id), recordIds.get(id)]
+      const [start, healed, recordId] = [performance.now(), await faults.heal(id), recordIds.get(id)]
       // If this call fails, the operator records an end when the connection closes.
-      if (E.isRight(healed) && recordId !== undefined) void (await dockerRecords.healed(recordId))
+      if (E.isRight(healed) && recordId !== undefined)
+        void (await dockerRecords.healed(recordId, performance.now() - start))
       return healed
     },
   }

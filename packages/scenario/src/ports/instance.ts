@@ -50,10 +50,10 @@ export interface RunningInstance {
     id: string,
     ownOutage?: string,
   ) => AsyncResult<Readonly<{ notBack?: ReadonlyArray<Readonly<{ target: string }>> }>>
-  /** Records faults that docker injects in the operator's log. `agoMillis`: the time since the injection began. */
+  /** Records faults that docker injects in the operator's log. `agoMillis`: the time since the injection or the heal began. */
   readonly dockerRecords?: Readonly<{
     injected: (fault: Fault, agoMillis: number) => AsyncResult<Readonly<{ id: string }>>
-    healed: (id: string) => AsyncResult<unknown>
+    healed: (id: string, agoMillis: number) => AsyncResult<unknown>
   }>
   /** The alarms of CloudWatch, and the Region's time. */
   readonly alarms: () => AsyncResult<Readonly<{ nowMicros: number; alarms: ReadonlyArray<AlarmView> }>>

@@ -24,6 +24,6 @@ export const faultCalls = (control: ControlClient): Pick<RunningInstance, 'injec
   heal: (id, ownOutage) => control.call('chaosHeal', { id, ...(ownOutage && { ownOutage }), source: 'scenario' }),
   dockerRecords: {
     injected: (fault, agoMillis) => control.call('dockerFaultInjected', { fault, agoMillis }),
-    healed: (id) => control.call('dockerFaultHealed', { id }),
+    healed: (id, agoMillis) => control.call('dockerFaultHealed', { id, agoMillis }),
   },
 })
