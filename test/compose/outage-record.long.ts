@@ -83,10 +83,11 @@ test('hsmlab events alone lists ten containers that Docker has broken while nobo
   const hsmlab = (...args: string[]) => compose('exec', '-T', 'operator', 'hsmlab', ...args)
   await hsmlab('chaos', 'kill-az', 'us-east-1b')
   await hsmlab('chaos', 'pause-service', 'audit')
+  await hsmlab('chaos', 'kill-hsm', /us-east-1a +(hsm-\w{11})/.exec((await hsmlab('status')).text)?.[1] ?? '')
   await dockerd.docker('restart', container('operator'))
   await until(
     () => hsmlab('status', '--json').catch(() => undefined),
-    (status) => status?.text.includes('"causes": []') === true,
+    (status) => /"causes": ?\[\]/.test(status?.text ?? ''),
   )
-  t.is((await hsmlab('events', '--log', 'operator')).text.match(/ended by this start/g)?.length, 2)
+  t.is((await hsmlab('events', '--log', 'operator')).text.match(/ended by this start/g)?.length, 3)
 })

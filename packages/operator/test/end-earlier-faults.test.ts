@@ -8,20 +8,26 @@ test('a new operator ends the faults of the previous one in each service, and ke
   const calls: string[] = []
   let isAway = true
   const note = (text: string) => E.right(calls.push(text))
-  const node = (availabilityZone: string, stopped: ReadonlyArray<string>) =>
+  const node = (availabilityZone: string) =>
     ({
       availabilityZone,
       setFaults: async () => E.right({}),
-      describe: async () => E.right({ hsms: stopped.map((hsmId) => ({ hsmId, condition: 'stopped' })) }),
+      describe: async () => E.right({ hsms: [{ hsmId: 'running HSM' }] }),
       restart: async () => note(availabilityZone),
       restartHsm: async ({ hsmId }: { hsmId: string }) => note(hsmId),
     }) as unknown as HsmNodeHandle
   const setFaults = async () => (isAway ? E.left({ code: 'ServiceAway', message: '' }) : note('region'))
   const killed = () => ({ zones: new Set(['killed zone']), hsms: new Set(['killed HSM']) }) as never
+  const hsms = ['HSM', 'killed HSM', 'running HSM'].map((hsmId) => ({
+    hsmId,
+    availabilityZone: 'zone',
+    state: 'DEGRADED',
+  }))
   endEarlierFaults(
     clock,
     {
-      hsmNodes: [node('zone', []), node('killed zone', []), node('other', ['HSM', 'killed HSM'])],
+      hsmNodes: [node('zone'), node('killed zone')],
+      controller: { clusters: async () => E.right({ clusters: [{ hsms }] }) } as never,
       services: [{ name: 'region', setFaults: setFaults as never }],
     },
     { state: () => ({ faults: [], hsms: [] }), killed },
