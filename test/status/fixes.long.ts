@@ -83,9 +83,10 @@ for (const tool of ['compose v2', 'docker-compose'] as const)
     const { type, hsmlab, containers, docker, untilOutages, printed } = lab
     await untilOutages()
     const during = async (title: string, run: () => Promise<unknown>) => {
+      t.log(title)
       const before = await containers()
       await run()
-      await untilOutages(OTHER)
+      await untilOutages(OTHER).catch(async () => t.fail(`${title}\n${await hsmlab('status')}`))
       t.deepEqual(await containers(), before, title)
     }
 
