@@ -2,6 +2,8 @@ import type { Clock } from '@hsmlab/ports'
 
 /** The clock on which faults delay writes, operations, messages and calls. */
 export interface FaultDelays extends Clock {
+  /** Ends the delays that have begun. */
+  readonly flush: () => void
   /** Ends all delays at once, and later ones too. */
   readonly release: () => void
 }
@@ -12,7 +14,9 @@ const RELEASE_JUMP_MILLIS = 2 ** 40
 export const faultDelays = (clock: Clock): FaultDelays => {
   const pending = new Set<() => void>()
   let isReleased = false
+  const flush = (): void => Array.from(pending).forEach((fire) => pending.has(fire) && fire())
   return {
+    flush,
     wallMicros: clock.wallMicros,
     monotonicMillis: () => clock.monotonicMillis() + (isReleased ? RELEASE_JUMP_MILLIS : 0),
     after: (delayMillis, run) => {
@@ -30,7 +34,7 @@ export const faultDelays = (clock: Clock): FaultDelays => {
     },
     release: () => {
       isReleased = true
-      for (const fire of pending) fire()
+      flush()
     },
   }
 }

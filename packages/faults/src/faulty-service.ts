@@ -77,6 +77,9 @@ const pauses = (fault: Fault, own: End): boolean => {
 
 const isAt = (fault: Fault, own: End): boolean => 'place' in fault && own.some((place) => place === fault.place)
 
+const slowCount = (faults: ReadonlyArray<Fault>): number =>
+  faults.filter(({ fault }) => fault === 'disk-slow' || fault === 'slow-hsm').length
+
 const backupPercentOf = (fault: Fault, own: End): number =>
   fault.fault === 'backup' && (fault.hsm === undefined || own.includes(fault.hsm))
     ? (fault.percent ?? BACKUP_PERCENT_DEFAULT)
@@ -87,6 +90,7 @@ type Stand = Readonly<{
   set: (state: FaultState) => void
   ports: FaultyPorts
   gate: Gate
+  /** The delays of writes and operations. */
   delays: FaultDelays
   release: () => void
   /** The calls that fail during a backup. */
@@ -97,7 +101,7 @@ type Stand = Readonly<{
 const standAt = (own: End, { bus, clock }: FaultyPorts, rng: Rng): Stand => {
   const held = gate()
   const backup = evenShare()
-  const delays = faultDelays(clock)
+  const [delays, linkDelays] = [faultDelays(clock), faultDelays(clock)]
   let isReleased = false
   let latest = NOTHING
   let clockFault: ClockFault = { skewMicros: 0, frozenAtMicros: undefined }
@@ -107,10 +111,13 @@ const standAt = (own: End, { bus, clock }: FaultyPorts, rng: Rng): Stand => {
   const set = (given: FaultState): void => {
     latest = given
     const state = isReleased ? { ...given, faults: given.faults.filter(({ fault }) => !WAITS.has(fault)) } : given
+    const slowBefore = slowCount(faults)
     faults = state.faults.filter((fault) => isAt(fault, own))
+    // A write that has begun would otherwise keep an HSM from starting for up to a minute after the heal.
+    if (slowCount(faults) < slowBefore) delays.flush()
     clockFault = clockFaultOf(faults, clock, clockFault)
     busFault = {
-      links: linksFrom(own, state.faults.filter(isLinkFault), directoryOf(state.hsms), delays, rng),
+      links: linksFrom(own, state.faults.filter(isLinkFault), directoryOf(state.hsms), linkDelays, rng),
       feedDown: state.faults.some(({ fault }) => fault === 'feed-down'),
     }
     backup.set(Math.max(0, ...state.faults.map((fault) => backupPercentOf(fault, own))))
@@ -123,6 +130,7 @@ const standAt = (own: End, { bus, clock }: FaultyPorts, rng: Rng): Stand => {
     release: () => {
       isReleased = true
       delays.release()
+      linkDelays.release()
       set(latest)
     },
     ports: {

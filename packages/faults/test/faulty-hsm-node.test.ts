@@ -118,6 +118,18 @@ test('a slow disk delays each write', async (t) => {
   t.true(E.isRight(await writing))
 })
 
+test('a write that a slow disk has delayed ends with the fault', async (t) => {
+  const { clock, hsmNode } = hsmNodeIn()
+  const opened = await hsmNode.storage(storageOf()).home(A).disk.open(true)()
+  if (E.isLeft(opened)) return t.fail()
+  hsmNode.set(faultsOf({ fault: 'disk-slow', place: ZONE, millis: 60_000 }))
+  void opened.right.batch(PUT)()
+  await clock.advance(1)
+  hsmNode.set(faultsOf())
+  await clock.advance(1)
+  t.deepEqual(await opened.right.get(PUT[0].key)(), E.right(PUT[0].value))
+})
+
 test('a slow crypto processor does one operation at a time', async (t) => {
   const { clock, hsmNode } = hsmNodeIn()
   const { engine: slow } = hsmNode.device(A, engine)
