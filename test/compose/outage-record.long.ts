@@ -32,7 +32,7 @@ const periodsIn = (events: ReadonlyArray<Event>) =>
   events
     .filter(({ type }) => ['OutageEnded', 'OperatorStarted', 'OperatorStalled'].includes(type))
     .map(({ data }) => ({
-      name: data.components?.join() ?? 'operator',
+      name: data.components?.[0] ?? 'operator',
       from: data.fromMicros / 1000,
       to: data.toMicros / 1000,
     }))

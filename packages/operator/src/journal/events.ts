@@ -24,7 +24,7 @@ const EVENTS = {
   FaultEnded: struct({ ...FAULT, end: FaultEnd, toMicros: t.number }, { source: FaultSource }),
 
   OutageBegan: struct({ ...OUTAGE_MEMBERS, fromMicros: t.number, earliestMicros: t.number }, INTERMITTENT),
-  /** The same components have another cause, or other calls are affected. */
+  /** The first component has another cause, or other calls are affected. */
   OutageChanged: struct({ ...OUTAGE_MEMBERS, fromMicros: t.number }, INTERMITTENT),
   OutageEnded: t.strict({
     components: OUTAGE_MEMBERS.components,

@@ -4,7 +4,7 @@
  * Recording every difference between two rounds would log causes that were never true, and would never stop on a flapping link. So:
  *
  * 1. A cause that rests on a timeout needs a second round. It is then dated by the first one.
- * 2. An outage ends only when one of its components is seen to work. A cause that another outage hides has not ended.
+ * 2. An outage ends only when its first component is seen to work. A cause that another outage hides has not ended.
  * 3. An outage that keeps returning or changing becomes intermittent. It then gets no records until it has been away for a while.
  */
 
@@ -49,13 +49,13 @@ const CHANGES_MAX = 6
 /** A score expires and an intermittent outage ends after this time. It exceeds the longest pause of the fault `flap`. */
 export const QUIET_MICROS = 70_000_000
 
-/** Causes with the same components are one outage. */
+/** Causes with the same first component are one outage. */
 const joinedCauses = ({ causes }: Diagnosis): ReadonlyMap<string, OutageCause> => {
   const joined = new Map<string, OutageCause>()
   for (const { components, summary, text } of causes) {
     const first = joined.get(keyOf({ components }))
     joined.set(keyOf({ components }), {
-      components,
+      components: [...new Set([...(first?.components ?? []), ...components])],
       summary: first === undefined ? summary : `${first.summary}; ${summary}`,
       text: first === undefined ? text : `${first.text} ${text}`,
     })
@@ -104,7 +104,7 @@ export const outageRecorder = (journal: Journal): OutageRecorder => {
       const isSeen = outage.isIntermittent
         ? [...causes.values()].some((each) => overlaps(each, outage))
         : causes.has(key)
-      if (isSeen || !outage.components.some((name) => works(diagnosis, name))) {
+      if (isSeen || !works(diagnosis, key)) {
         awaySince.delete(key)
         continue
       }

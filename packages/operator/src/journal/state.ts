@@ -30,8 +30,8 @@ export const ENTRIES_MAX = 1000
 const isActive = ({ endedMicros }: RecordedFault): boolean => endedMicros === undefined
 const isOpen = ({ toMicros }: RecordedOutage): boolean => toMicros === undefined
 
-/** An outage is identified by its components. */
-export const keyOf = ({ components }: Pick<RecordedOutage, 'components'>): string => components.join()
+/** An outage is identified by its first component. The others are often only suspects, which come and go. */
+export const keyOf = ({ components }: Pick<RecordedOutage, 'components'>): string => components[0] ?? ''
 
 export const emptyState = (): JournalState => ({
   faults: [],

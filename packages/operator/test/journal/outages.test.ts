@@ -5,6 +5,7 @@ import { seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import { SEED } from '@hsmlab/ports/seed'
 import { type Observer, startMonitor } from '../../src/diagnosis/monitor.ts'
 import { memoryJournal } from '../../src/journal/journal.ts'
+import { outageRecorder } from '../../src/journal/outage-recorder.ts'
 
 const NAMES = ['audit-sink', 'client-proxy', 'controller', 'region']
 type Harm = 'killed' | 'paused' | 'frozen'
@@ -36,7 +37,7 @@ const start = (isOneProcess = false) => {
     journal,
     requestCount,
   })
-  const mend = (name: string) => {
+  const restore = (name: string) => {
     harms.delete(name)
     for (const thaw of thaws.splice(0)) thaw()
   }
@@ -44,7 +45,7 @@ const start = (isOneProcess = false) => {
     const fromMicros = clock.wallMicros()
     harms.set(name, harm)
     await clock.advance(millis)
-    mend(name)
+    restore(name)
     return { name, fromMicros, toMicros: clock.wallMicros() }
   }
   const outages = () =>
@@ -53,7 +54,7 @@ const start = (isOneProcess = false) => {
       .outages.flatMap(({ components, sinceMicros, toMicros, end }) =>
         end === 'changed' ? [] : { name: components.join(), fromMicros: sinceMicros, toMicros },
       )
-  return { clock, harms, counts, journal, monitor, mend, during, outages }
+  return { clock, harms, counts, journal, monitor, restore, during, outages }
 }
 
 test('each outage is recorded within five seconds of its times, and no other, whether or not somebody watches', async (t) => {
@@ -95,7 +96,7 @@ test('a timeout in one round is no outage, and a closed link is one at once', as
 })
 
 test('an outage has the affected calls, and follows them when another outage ends', async (t) => {
-  const { clock, harms, journal, mend } = start()
+  const { clock, harms, journal, restore } = start()
   for (const name of ['region', 'audit-sink']) {
     harms.set(name, 'killed')
     await clock.advance(10_000)
@@ -106,7 +107,7 @@ test('an outage has the affected calls, and follows them when another outage end
       .openOutages.at(-1)
       ?.affected.map(({ name, verdict }) => `${name} ${verdict}`)
   t.deepEqual(failing(), ['useStandardKeys no', 'manageClusters no'])
-  mend('region')
+  restore('region')
   await clock.advance(10_000)
   t.deepEqual(failing(), [])
 })
@@ -184,4 +185,16 @@ test('in one process, a request is followed by a round, and an idle instance run
   harms.set('region', 'paused')
   await clock.advance(2000)
   t.like(outages(), [{ name: 'region' }])
+})
+
+test('a suspect that joins a cause begins no second outage', (t) => {
+  const journal = memoryJournal(virtualClock())
+  const { noteRound } = outageRecorder(journal)
+  const services = [{ name: 'region', state: 'impaired', sinceMicros: 0 }] as const
+  for (const [second, suspects] of [[], [], ['nats'], ['nats'], []].entries()) {
+    const causes = [{ components: ['region', ...suspects], summary: 'cut off', text: 'Cut off.' }]
+    const diagnosis = { causes, services, capabilities: [], natsServers: [], hsms: [] }
+    noteRound({ startMicros: second * 1e6, endMicros: second * 1e6, diagnosis })
+  }
+  t.is(journal.count(), 1)
 })
