@@ -25,7 +25,7 @@ test('events, replay, the log file and the report tell the same history of fault
   await makeKey(t, instance, 'meanwhile')
   await succeeds(t, instance, 'chaos', 'heal')
   await untilLine(t, instance, 'outage ended')
-  const [{ hsmId = '' } = {}] = await hsmsOf(instance)
+  const { hsmId } = (await hsmsOf(instance))[0]!
   await agreement(instance, 3)
   await succeeds(t, instance, 'chaos', 'tamper', hsmId)
   await succeeds(t, instance, 'chaos', 'feed-down')

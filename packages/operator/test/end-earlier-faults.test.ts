@@ -28,7 +28,7 @@ test('a new operator ends the faults of the previous one in each service, and ke
     {
       hsmNodes: [node('zone'), node('killed zone')],
       controller: { clusters: async () => E.right({ clusters: [{ hsms }] }) } as never,
-      services: [{ name: 'region', setFaults: setFaults as never }],
+      services: [{ name: 'region', setFaults }],
     },
     { state: () => ({ faults: [], hsms: [] }), killed },
   )

@@ -47,7 +47,7 @@ const SCORE_MAX = 12
 const SHORT_OUTAGE = { microsMax: 7_000_000, score: 3 }
 const CHANGES_MAX = 6
 /** A score expires and an intermittent outage ends after this time. It exceeds the longest pause of the fault `flap`. */
-export const QUIET_MICROS = 70_000_000
+const QUIET_MICROS = 70_000_000
 
 /** Causes with the same first component are one outage. */
 const joinedCauses = ({ causes }: Diagnosis): ReadonlyMap<string, OutageCause> => {

@@ -14,6 +14,8 @@ const primitives = {
 }
 const FAULT = { fault: 'feed-down' } as const
 
+const right = <A>(result: E.Either<unknown, A>): A => (result as E.Right<A>).right
+
 const machine = () => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
   const [logger, faults] = [memoryLogger(), { isFull: false, hangs: false }]
@@ -45,7 +47,7 @@ const machine = () => {
 const stored = async ({ owner }: StoredJournal) => {
   const events: OperatorEvent[] = []
   const read = await owner.readLog('operator', 0, Infinity, async (_, records) => {
-    for (const record of records) events.push((E.toUnion(operatorFacts.decode(payloadOf(record))) as any).event)
+    for (const record of records) events.push(right(operatorFacts.decode(payloadOf(record))).event)
     return true
   })
   return E.isLeft(read)
@@ -159,7 +161,7 @@ test('a damaged log keeps its intact records at their positions, and records the
   const first = start()
   for (const id of ['f1', 'f2']) inject(first, id)
   await first.close()
-  const store = E.toUnion(await disk.open(false)()) as any
+  const store = right(await disk.open(false)())
   await store.batch([{ type: 'del', key: recordKey(1) }])()
   await store.close()()
   const second = start()

@@ -86,7 +86,8 @@ export const injectorOf = (source: FaultSource): ActiveFault['by'] => {
 }
 
 /** A recorded fault in the form of `chaosList`. */
-export const faultViewOf = ({ source, end: _, ...fault }: RecordedFault): ActiveFault & Partial<EndedFault> => {
+export const faultViewOf = (recorded: RecordedFault): ActiveFault & Partial<EndedFault> => {
+  const { source, end: _, ...fault } = recorded
   const by = injectorOf(source)
   return by === undefined ? fault : { ...fault, by }
 }
