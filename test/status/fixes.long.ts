@@ -69,6 +69,7 @@ const CASES = [
   ['pause', 'client-proxy', 'is paused'],
   ['network disconnect lab_programs', 'client-proxy', 'Replace its'],
   ['network disconnect lab_region', 'controller', 'Replace its'],
+  ['network disconnect lab_control', 'operator', 'Replace its', 'The operator'],
   ['kill', 'nats-us-east-1c', 'Restart a', SERVER],
   ['pause', 'nats-us-east-1c', 'Restart a', SERVER],
   ['rm --force', 'nats-us-east-1c', 'Replace a', SERVER],
@@ -93,11 +94,6 @@ for (const tool of ['compose v2', 'docker-compose'] as const)
     await during('beside a paused server', async () => {
       await docker('kill', 'client-proxy')
       await type(await printed('client-proxy', 'Start its'))
-    })
-    // Beside a killed server, slow lookups of its name can keep the HSM nodes from finding a new operator.
-    await during('a disconnected operator', async () => {
-      await docker('network disconnect lab_control', 'operator')
-      await type(await printed('The operator', 'Replace its'))
     })
     await docker('kill', OTHER)
     for (const [action, service, advice, outage = service] of CASES)

@@ -30,12 +30,13 @@ const LOOKUP_MILLIS_MAX = 1000
 
 /**
  * Docker forwards the name of a stopped container to the host's name servers. Without a network, the system's lookup then takes ten
- * seconds, and the process cannot exit meanwhile. This query has a limit.
+ * seconds, and later lookups wait behind it. This query has a limit, and its own queue. Resolves to the address, to the name if only the
+ * system may know it, or to `undefined` after a timeout.
  */
-const isLookupStuck = (host: string): Promise<boolean> =>
+const lookUp = (host: string): Promise<string | undefined> =>
   new Resolver({ timeout: LOOKUP_MILLIS_MAX, tries: 1 }).resolve4(host).then(
-    () => false,
-    ({ code }: NodeJS.ErrnoException) => code === TIMEOUT,
+    ([address = host]) => address,
+    ({ code }: NodeJS.ErrnoException) => (code === TIMEOUT ? undefined : host),
   )
 
 const RUN = randomUUID()
@@ -55,8 +56,8 @@ export const greetOperator = async ({
   const at = addressText(operator)
   const unreachable = (why: string) =>
     E.left({ code: 'OperatorUnreachable', message: `The operator at ${at} cannot be reached: ${why}.` })
-  if (operator.host === COMPOSE_OPERATOR_HOST && (await isLookupStuck(operator.host)))
-    return unreachable('its host name cannot be resolved')
+  const host = operator.host === COMPOSE_OPERATOR_HOST ? await lookUp(operator.host) : operator.host
+  if (host === undefined) return unreachable('its host name cannot be resolved')
   let decide: (verdict: E.Either<LocalError, void>) => void = () => undefined
   const decided = new Promise<E.Either<LocalError, void>>((resolve) => {
     decide = resolve
@@ -78,7 +79,7 @@ export const greetOperator = async ({
     },
   }
   const greeting = servingLines((lines) => serveLocal(LINK_METHODS, { handlers, ended: () => undefined }, lines))
-  const dialed = await dialLink(operator, { ...servers, [STREAMS.greeting]: greeting })
+  const dialed = await dialLink({ ...operator, host }, { ...servers, [STREAMS.greeting]: greeting })
   if (E.isLeft(dialed)) {
     if (dialed.left._tag === 'OperatorUnreachable') return unreachable(dialed.left.why)
     const message = `What answers at ${at} is not the operator of this instance. It may have been reset since.`
