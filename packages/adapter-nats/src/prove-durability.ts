@@ -1,5 +1,7 @@
+import { lookup, Resolver } from 'node:dns'
 import { get as getPlain, type IncomingMessage } from 'node:http'
 import { get as getSecure } from 'node:https'
+import type { LookupFunction } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { rootCertificates } from 'node:tls'
 import { parseJson } from '@hsmlab/event-sourcing'
@@ -12,6 +14,9 @@ import { isRecentEnough } from './server-version.ts'
 
 /** A busy machine takes seconds to respond. If monitoring is off, the connection is refused immediately. */
 const MONITOR_WITHIN_MILLIS = 10_000
+const LOOKUP_MILLIS_MAX = 1000
+/** The NATS servers of docker-compose.yml. */
+const CONTAINER_NAME = /^nats-[a-z\d-]+$/
 
 /** The properties that a server reports at `/varz`. */
 type ServerFacts = Readonly<{ id: string; version: string; hasJetStream: boolean; syncAlways: boolean }>
@@ -26,6 +31,17 @@ const factsOf = (varz: unknown): ServerFacts => ({
 /** The URL of a page behind a proxy may contain a user name and a password. */
 const withoutLogin = (monitor: string): string => monitor.replace(/\/\/.*@/, '//')
 
+/**
+ * Without a name server, the system's lookup of a stopped container takes ten seconds, and later lookups wait behind it. A direct query has
+ * its own queue, so the page of a running server is read in time.
+ */
+const lookUpContainer: LookupFunction = (host, options, done) =>
+  new Resolver({ timeout: LOOKUP_MILLIS_MAX, tries: 1 }).resolve4(host, (failure, addresses) => {
+    const address = failure === null ? addresses[0] : undefined
+    if (address === undefined) lookup(host, options, done)
+    else done(null, options.all === true ? [{ address, family: 4 }] : address, 4)
+  })
+
 /** `fetch` has no option for a custom CA. */
 const getPage = (monitor: string, access: NatsAccess): Promise<IncomingMessage> =>
   new Promise((resolve, reject) => {
@@ -35,7 +51,10 @@ const getPage = (monitor: string, access: NatsAccess): Promise<IncomingMessage> 
     const trusted = ca === undefined ? {} : { ca: [ca, ...rootCertificates] }
     const options = { ...client, ...trusted, agent: false, signal: AbortSignal.timeout(MONITOR_WITHIN_MILLIS) }
     const get = url.protocol === 'https:' ? getSecure : getPlain
-    get(url, options, resolve).on('error', reject)
+    get(url, { ...options, ...(CONTAINER_NAME.test(url.hostname) && { lookup: lookUpContainer }) }, resolve).on(
+      'error',
+      reject,
+    )
   })
 
 const readFacts = async (monitor: string, access: NatsAccess): Promise<E.Either<unknown, ServerFacts>> => {
