@@ -1,6 +1,6 @@
 /**
  * Breaks an instance over NATS in random ways, and heals it in a random order. The oracle is independent of hsmlab's own view: the process
- * list, and a client that generates a key. `HSMLAB_ROUNDS` sets the number of rounds.
+ * list, and a client that generates a key.
  */
 
 import { readFile } from 'node:fs/promises'
@@ -13,7 +13,7 @@ import { randomInt } from '../support/seeded.ts'
 import { requireTool } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 
-const ROUNDS = Number(process.env['HSMLAB_ROUNDS'] ?? 5)
+const ROUNDS = 8
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 const SERVICES = ['controller', 'proxy', 'audit', 'region']
 

@@ -16,7 +16,7 @@ import { isRecentEnough } from './server-version.ts'
 const MONITOR_WITHIN_MILLIS = 10_000
 const LOOKUP_MILLIS_MAX = 1000
 /** The NATS servers of docker-compose.yml. */
-const CONTAINER_NAME = /^nats-[a-z\d-]+$/
+const CONTAINER_NAME = /^nats[-.][a-z-]+-\d[a-z]$/
 
 /** The properties that a server reports at `/varz`. */
 type ServerFacts = Readonly<{ id: string; version: string; hasJetStream: boolean; syncAlways: boolean }>

@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -7,12 +6,13 @@ import { setTimeout as after } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { memoryLogger } from '@hsmlab/ports/memory'
+import { NODE, spawn } from '@hsmlab/ports/programs'
 import { type NewProcess, supervisedProcess } from '../src/processes/supervised-process.ts'
 
 const RETRY_MILLIS = 20
 
 const sleeper = (): NewProcess<number> => {
-  const child = spawn('sleep', ['60'], { stdio: ['ignore', 'ignore', 'pipe'] })
+  const child = spawn(NODE, ['-e', 'setTimeout(() => {}, 60_000)'], { stdio: ['ignore', 'ignore', 'pipe'] })
   return { child, ready: once(child, 'spawn').then(() => E.right(child.pid ?? NaN)) }
 }
 

@@ -92,7 +92,12 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   reset: notHere,
   down: notHere,
   chaosList: async () => E.right({ active: served.faults, ended: [] }),
-  faultHistory: notHere,
+  faultHistory: async () =>
+    E.right({
+      faults: served.faults.map((each) => ({ ...each, source: 'command' as const })),
+      outages: [],
+      unobserved: [],
+    }),
   dockerFaultInjected: notHere,
   dockerFaultHealed: notHere,
   watch: notHere,
