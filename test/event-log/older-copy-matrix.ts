@@ -8,8 +8,8 @@ import { until } from '../support/until.ts'
 import { valuesOf } from './damage-oracle.ts'
 import { reportedLoss, useEveryService } from './repair-matrix.ts'
 
-/** The folder of each log that is not an HSM's, from the table of services. */
-export const SERVICE_LOGS = servicesIn([]).flatMap(({ logFolders = [] }) => logFolders)
+/** The folder of each log that is not an HSM's, from the table of services, and the operator's. */
+export const SERVICE_LOGS = [...servicesIn([]).flatMap(({ logFolders = [] }) => logFolders), 'operator']
 export const ZONE_FOLDER = join('hsm', 'us-east-1b')
 
 /** The moments of the copies, the oldest first. The last one is the current state: hsmlab was killed there. */

@@ -82,6 +82,7 @@ export const useEveryService = async (
   const labels = `--public-label ${name}-public --private-label ${name}`
   await cli(t, home, `key generate-asymmetric-pair ec --curve secp256r1 ${labels} --private-attributes sign=true`)
   await cli(t, home, `crypto sign ecdsa --key-filter attr.label=${name} --hash-function sha256 --data aGk=`)
+  t.like(await home.hsmlab('chaos', 'lose-handles'), { status: 0 })
 }
 
 /** A stopped hsmlab, and the records of each log by its folder. Each run leaves a table or a write-ahead log. */
@@ -114,7 +115,7 @@ const makeTemplate = async (t: ExecutionContext, teardown: (end: () => unknown) 
 const saveSnapshots = async ({ data }: Home): Promise<ReadonlyArray<string>> => {
   const primitives = opensslEngine()
   const stored = await storedLogs(data, primitives)
-  const logs = stored._tag === 'Right' ? stored.right.logs : []
+  const logs = stored._tag === 'Right' ? stored.right.logs.filter(({ identity }) => identity !== 'operator') : []
   for (const { disk, identity, macKey, fold } of logs) {
     const folded = fold && startFold(fold)
     const options = { identity, macKey, create: false, ...(folded && { replay: folded.replay }) }
@@ -142,7 +143,7 @@ export const reportedLoss = (status: InstanceStatus, log: string): Loss => {
     ...(log === 'cloudtrail-events' ? callsLost.map(({ batches, why }) => automatic(batches, why)) : []),
     ...(log === 'audit' ? auditRepairs.map(({ records, why }) => automatic(records, why)) : []),
     ...logProblems
-      .filter((each) => each.log === log && log === 'key-uses')
+      .filter((each) => each.log === log && ['key-uses', 'operator'].includes(log))
       .map(({ message }) => automatic(Number(/\((\d+) records? lost\)/.exec(message)?.[1] ?? 0), message)),
   ]
   return {

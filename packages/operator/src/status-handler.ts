@@ -128,9 +128,9 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       unchecked.push({ service: target.title, subject: 'the log of key uses' })
     const logProblems = [
       ...controllerProblems,
-      ...(deps.ownLog?.problems() ?? []),
       ...region.problems,
       ...ofProxies.results.flatMap(({ problems }) => problems),
+      ...(deps.ownLog?.problems() ?? []),
     ]
 
     const ended = chaos.ended().at(-1)

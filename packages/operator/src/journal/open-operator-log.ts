@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Primitives } from '@hsmlab/crypto'
-import { fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { countText, fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import {
   type AppendRefusal,
   describeOpenFailure,
@@ -55,7 +55,7 @@ const rebuild = async (
   const after = isLossUnknown ? undefined : records[records.findLastIndex(({ sound }) => !sound) + 1]
   const event: OperatorEvent = {
     type: 'RecordsLost',
-    why: `${describeOpenFailure(damage, OPERATOR_LOG)}${isLossUnknown ? ` ${LOSS_UNKNOWN}` : ''}`,
+    why: `${describeOpenFailure(damage, OPERATOR_LOG)} ${isLossUnknown ? LOSS_UNKNOWN : `(${countText(lost, 'record')} lost)`}`,
     fromMicros: timeOf(records[firstLost - 1]) ?? 0,
     toMicros: timeOf(after) ?? at,
     keptIn: damage._tag === 'StoreMissing' ? '' : begun.right.keptIn,
