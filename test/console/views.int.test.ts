@@ -109,7 +109,7 @@ const VIEWS = [
 ]
 const CAUSE = 'The disk is on fire.'
 /** The status keeps arriving, so its figures are true. */
-const OF_STATUS = '.cluster, .programs, .small-cluster'
+const OF_STATUS = '.cluster, .programs, .named-programs, .small-cluster'
 const CLAIM = /(?<![\d:.-])0(?![\d:.])|None|Nothing|Nobody|\bNo (?!calls at)/
 
 test.serial('no view shows a zero or an empty list while its data is delayed or has failed', async (t) => {

@@ -4,7 +4,7 @@ import test, { type ExecutionContext } from 'ava'
 import { ClassicLevel } from 'classic-level'
 import { eventsOf } from '../audit/event-ledger.ts'
 import { agreement, hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
-import { type Home, makeHome, startInstance, up, upOnWarmHost } from '../support/instance.ts'
+import { type Home, makeHome, startInstance, up, upOnWarmHost, USER1 } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 
 const ZONE = 'us-east-1b'
@@ -54,6 +54,15 @@ test('events, replay, the log file and the report tell the same history of fault
     /after an unrecorded stop.*\nfault f3: feed-down, ended by this start/,
   )
   t.like(await instance.hsmlab('audit', 'verify'), { status: 0 })
+})
+
+test('after the heal of a full disk, its HSMs and logs work at once', async (t) => {
+  const instance = await startInstance(t)
+  for (const place of [ZONE, 'us-east-1c']) await succeeds(t, instance, 'chaos', 'disk-full', place)
+  await instance.cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', '--label', 'early', '--key-length-bytes', '32')
+  await untilLine(t, instance, 'outage began')
+  t.notRegex((await instance.hsmlab('chaos', 'heal')).text, /remains/)
+  await makeKey(t, instance, 'afterwards')
 })
 
 test('a reset and a saved state return the log to its earlier records', async (t) => {

@@ -73,7 +73,7 @@ test.serial('an unreachable service is reported, and no check passes without its
   // The folder of an operator whose services are on other hosts.
   const operator = await makeHome(t)
   await mkdir(operator.data)
-  for (const name of ['keys', 'instance.json']) {
+  for (const name of ['keys', 'instance.json', 'operator', 'heads/operator']) {
     await cp(join(instance.data, name), join(operator.data, name), { recursive: true })
   }
   const zones = ['a', 'b', 'c'].map((zone) => `hsm-node-us-east-1${zone}`)

@@ -8,6 +8,7 @@ import type { CallResult, ControllerHandle, ProxyHandle, RegionHandle, ServiceHa
 import { CALL_MILLIS_MAX, type Places, refusal } from './places.ts'
 import type { Power, PowerCut } from './power.ts'
 import type { Recovery } from './recoveries.ts'
+import { storageRecovery } from './storage-recovery.ts'
 import { describeReplacement } from './until-replaced.ts'
 
 /** The HSMs that a fault affects, and the message for the user. */
@@ -256,7 +257,8 @@ export const injection = ({
       if (started !== undefined) void (await inTime(clock, CALL_MILLIS_MAX, started))
     },
     undo: async (fault) => {
-      if (isPortFault(fault) || !isLasting(fault)) return undefined
+      if (isPortFault(fault)) return storageRecovery({ places, controller, region, proxies }, fault)
+      if (!isLasting(fault)) return undefined
       switch (fault.fault) {
         case 'kill-az':
           return power.healZone(fault.zone)

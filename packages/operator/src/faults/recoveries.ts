@@ -77,7 +77,7 @@ type RecoveriesDeps = Readonly<{
 
 const RETRY_MILLIS = 100
 /** The faults under which an HSM starts and then stops. */
-const STOPPING: ReadonlyArray<FaultName> = ['disk-full', 'disk-error', 'self-test-failure', 'repeating-random']
+export const STOPPING: ReadonlyArray<FaultName> = ['disk-full', 'disk-error', 'self-test-failure', 'repeating-random']
 const SLOWING: ReadonlyArray<FaultName> = ['disk-slow', 'slow-hsm']
 
 const isAt = ({ fault }: ActiveFault, { recovery: { target, zone }, error }: Progress): boolean =>

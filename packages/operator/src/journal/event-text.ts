@@ -48,6 +48,7 @@ export const operatorEventText = (event: OperatorEvent, timeText: (micros: numbe
       return `outage ${what}: ${event.summary}. ${affectedText(event.affected)}`
     }
     case 'OutageEnded':
+      if (event.isUnobserved) return `outage is not observed further, because the operator stopped: ${event.summary}`
       return `outage ended after ${seconds(event.toMicros - event.fromMicros)}: ${event.summary}`
     case 'RecordLost':
       return 'damaged record removed by a repair'

@@ -26,12 +26,11 @@ const EVENTS = {
   OutageBegan: struct({ ...OUTAGE_MEMBERS, fromMicros: t.number, earliestMicros: t.number }, INTERMITTENT),
   /** The first component has another cause, or other calls are affected. */
   OutageChanged: struct({ ...OUTAGE_MEMBERS, fromMicros: t.number }, INTERMITTENT),
-  OutageEnded: t.strict({
-    components: OUTAGE_MEMBERS.components,
-    summary: t.string,
-    fromMicros: t.number,
-    toMicros: t.number,
-  }),
+  /** `isUnobserved`: the observation ended then or earlier, and the outage may have gone on. */
+  OutageEnded: struct(
+    { components: OUTAGE_MEMBERS.components, summary: t.string, fromMicros: t.number, toMicros: t.number },
+    { isUnobserved: t.literal(true) },
+  ),
 
   /** Replaces a damaged record, so that later records keep their positions. */
   RecordLost: t.strict({}),

@@ -1,7 +1,9 @@
 import type { Clock } from '@hsmlab/ports'
 import { type ActiveFault, type EndedFault, faultViewOf, type RecordedFault } from '@hsmlab/protocol/local'
 import type { FaultHistory } from '../refusals.ts'
+import type { OperatorEvent } from './events.ts'
 import type { Journal } from './journal.ts'
+import type { JournalState } from './state.ts'
 
 /** The faults that have ended, in the order of their ends. `runMicros` selects those of the run that began then. */
 export const endedFaultsIn = (journal: Journal, runMicros?: number): ReadonlyArray<EndedFault> => {
@@ -31,9 +33,21 @@ export const recordRestored = (clock: Clock, journal: Journal, restored: Readonl
     journal.record({ type: 'FaultInjected', id, fault, source: by ?? 'command', fromMicros: now })
 }
 
+/** The last events of the outages that were open when the operator stopped. */
+export const unobservedEnds = ({ openOutages }: JournalState, toMicros: number): ReadonlyArray<OperatorEvent> =>
+  openOutages.map(({ components, summary, sinceMicros: fromMicros }) => ({
+    type: 'OutageEnded',
+    components,
+    summary,
+    fromMicros,
+    toMicros,
+    isUnobserved: true,
+  }))
+
 /** Records the end of a run. `endsFaults`: the services stop too, so no fault stays in effect. */
 export const recordStop = (clock: Clock, journal: Journal, endsFaults: boolean): void => {
   for (const { id, fault } of endsFaults ? journal.history().activeFaults.slice() : [])
     journal.record({ type: 'FaultEnded', id, fault, end: 'stopped', toMicros: clock.wallMicros() })
+  for (const event of unobservedEnds(journal.history(), clock.wallMicros())) journal.record(event)
   journal.record({ type: 'OperatorStopped' })
 }

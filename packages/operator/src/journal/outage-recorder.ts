@@ -23,7 +23,7 @@ export interface OutageRecorder {
   readonly noteStall: (toMicros: number) => void
   /** Whether a cause waits for its second round. */
   readonly hasCandidates: () => boolean
-  /** The causes that were observed around this time, including those that wait for their second round. */
+  /** The causes that were observed around this time, including present ones that have no record. */
   readonly causesAt: (atMicros: number) => ReadonlyArray<OutageCause>
 }
 
@@ -78,6 +78,8 @@ const overlaps = (a: OutageCause, b: OutageCause): boolean => a.components.some(
 
 export const outageRecorder = (journal: Journal): OutageRecorder => {
   let candidates = new Map<string, Candidate>()
+  /** The causes of the latest round. */
+  let current: ReadonlyArray<Pick<Candidate, 'cause' | 'earliestMicros'>> = []
   const scores = new Map<string, Readonly<{ score: number; atMicros: number }>>()
   const changes = new Map<string, number>()
   /** Since when each intermittent outage has been away. */
@@ -91,7 +93,14 @@ export const outageRecorder = (journal: Journal): OutageRecorder => {
     return nowMicros - atMicros < QUIET_MICROS ? score : 0
   }
 
-  const end = ({ components, summary, sinceMicros: fromMicros }: RecordedOutage, toMicros: number): void => {
+  const end = (outage: RecordedOutage, toMicros: number): void => {
+    const { components, sinceMicros: fromMicros } = outage
+    const lengthOf = (period: RecordedOutage): number => (period.toMicros ?? toMicros) - period.fromMicros
+    // The last cause is often a brief stage of the recovery.
+    const [{ summary } = outage] = journal
+      .history()
+      .outages.filter((each) => each.sinceMicros === fromMicros && keyOf(each) === keyOf(outage))
+      .sort((a, b) => lengthOf(b) - lengthOf(a))
     const added = toMicros - fromMicros < SHORT_OUTAGE.microsMax ? SHORT_OUTAGE.score : 1
     for (const name of components) scores.set(name, { score: scoreOf(name, fromMicros) + added, atMicros: toMicros })
     for (const map of [changes, awaySince]) map.delete(keyOf({ components }))
@@ -136,6 +145,9 @@ export const outageRecorder = (journal: Journal): OutageRecorder => {
     const [open, earlier] = [openOutages(), candidates]
     const hasNewCause = [...causes.keys()].some((key) => !open.some((outage) => keyOf(outage) === key))
     const earliestMicros = Math.max(previousMicros, startMicros - DETECTION_MICROS)
+    current = diagnosis.causes.map(
+      (cause) => current.find((each) => each.cause.text === cause.text) ?? { cause, earliestMicros },
+    )
     candidates = new Map()
     for (const [key, cause] of causes) {
       if (open.some((outage) => outage.isIntermittent && overlaps(outage, cause))) continue
@@ -177,13 +189,14 @@ export const outageRecorder = (journal: Journal): OutageRecorder => {
     },
     noteStall,
     hasCandidates: () => candidates.size > 0,
-    causesAt: (atMicros) => [
-      ...journal
+    causesAt: (atMicros) => {
+      const present = current.flatMap(({ cause, earliestMicros }) => (earliestMicros <= atMicros ? cause : []))
+      const recorded = journal
         .history()
-        .outages.filter(
-          ({ earliestMicros, toMicros = Infinity }) => earliestMicros <= atMicros && atMicros <= toMicros,
-        ),
-      ...[...candidates.values()].flatMap(({ cause, earliestMicros }) => (earliestMicros <= atMicros ? cause : [])),
-    ],
+        .outages.filter(({ earliestMicros, toMicros = Infinity }) => earliestMicros <= atMicros && atMicros <= toMicros)
+        .filter((outage) => !present.some((cause) => outage.isIntermittent || overlaps(outage, cause)))
+        .map((outage) => (outage.isIntermittent ? { ...outage, text: `Intermittently: ${outage.text}` } : outage))
+      return [...recorded, ...present]
+    },
   }
 }

@@ -123,7 +123,7 @@ const apply = (state: JournalState, { at, event }: Fact<OperatorEvent>): void =>
       return addOutage(state, { ...outage, sinceMicros, earliestMicros: event.fromMicros })
     }
     case 'OutageEnded':
-      return void endOutage(state, event, event.toMicros, 'recovered')
+      return void endOutage(state, event, event.toMicros, event.isUnobserved ? 'unobserved' : 'recovered')
     case 'RecordLost':
       return
     case 'RecordsLost':

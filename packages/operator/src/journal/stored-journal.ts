@@ -14,6 +14,7 @@ import { readStore } from '../read-store.ts'
 import type { LogOwner } from '../services.ts'
 import { operatorEventText } from './event-text.ts'
 import type { OperatorEvent } from './events.ts'
+import { unobservedEnds } from './fault-records.ts'
 import type { Journal } from './journal.ts'
 import type { OperatorLog, OperatorLogFailure } from './open-operator-log.ts'
 import { emptyState, ENTRIES_MAX, journalFold, type JournalState, reviveState } from './state.ts'
@@ -56,8 +57,10 @@ const startEvents = (stored: JournalState, toMicros: number, lastSeenMicros = 0)
   if (lastMicros === 0) return [{ type: 'ObservationBegan' }]
   const isSeen = isRunning && lastSeenMicros > lastMicros
   const fromMicros = Math.min(toMicros, isSeen ? lastSeenMicros : lastMicros)
+  const isStartUnknown = isRunning && !isSeen
   return [
-    { type: 'OperatorStarted', fromMicros, toMicros, ...(isRunning && !isSeen && { isStartUnknown: true }) },
+    ...unobservedEnds(stored, isStartUnknown ? toMicros : fromMicros),
+    { type: 'OperatorStarted', fromMicros, toMicros, ...(isStartUnknown && { isStartUnknown }) },
     ...activeFaults.map(({ id, fault }) => ({ type: 'FaultEnded', id, fault, end: 'restarted', toMicros }) as const),
   ]
 }

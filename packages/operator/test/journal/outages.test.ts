@@ -143,13 +143,19 @@ for (const [down, up] of [
   })
 }
 
-test('an outage whose cause keeps changing stops adding records', async (t) => {
-  const { clock, harms, journal } = start()
+test('an outage whose cause keeps changing stops adding records, and a call still gets its present cause', async (t) => {
+  const { clock, harms, journal, monitor } = start()
   for (let count = 0; count < 30; count += 1) {
     harms.set('region', count % 2 === 0 ? 'killed' : 'paused')
     await clock.advance(6000)
   }
   t.is(journal.count(), 8)
+  harms.set('region', 'killed')
+  await clock.advance(6000)
+  t.deepEqual(
+    monitor.causesAt(clock.wallMicros()).map(({ text }) => text),
+    ['region is down.'],
+  )
 })
 
 test('short outages that follow injected faults are all recorded', async (t) => {

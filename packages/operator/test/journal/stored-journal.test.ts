@@ -94,6 +94,7 @@ for (const hasWitness of [true, false]) {
     const beginning = hasWitness ? { fromMicros: killMicros } : { fromMicros: lastMicros, isStartUnknown: true }
     t.deepEqual(unobserved[1], { ...beginning, toMicros: clock.wallMicros() })
     t.like([...faults, ...outages], [{ end: 'restarted' }, { end: 'unobserved' }])
+    t.true((await stored(second)).includes('OutageEnded'))
   })
 }
 

@@ -121,6 +121,7 @@ const EFFECTS = [
 /** Describes the `affected` calls of an outage in whole sentences. */
 export const affectedText = (affected: ReadonlyArray<Capability>): string =>
   EFFECTS.flatMap(([effect, title]) => {
-    const names = affected.filter(({ verdict }) => verdict === effect).map(({ name }) => CALL_NAMES[name])
-    return names.length === 0 ? [] : `${title}: ${names.join(', ')}.`
+    const calls = affected.filter(({ verdict }) => verdict === effect)
+    const limits = new Set(calls.flatMap(({ limit }) => (effect === 'partly' ? (limit ?? []) : [])))
+    return calls.length === 0 ? [] : [`${title}: ${calls.map(({ name }) => CALL_NAMES[name]).join(', ')}.`, ...limits]
   }).join(' ') || 'No calls are affected.'

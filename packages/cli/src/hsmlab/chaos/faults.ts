@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
+import { type ControlClient, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import {
   ActiveFault,
   type Fault,
@@ -41,13 +41,26 @@ const healedText = ({ healed, hsmIds, notBack = [] }: HealResult): string => {
   return lines.length === 0 ? 'No HSM had to be started.' : lines.join('\n')
 }
 
+/** The outages that no fault of hsmlab explains, such as a process that the user has stopped. */
+const remainingOutages = async ({ call }: ControlClient): Promise<ReadonlyArray<string>> => {
+  const history = await call('faultHistory', {})
+  // The diagnosis takes seconds during an outage, so it is skipped if the operator knows of none.
+  if (E.isRight(history) && history.right.outages.every(({ toMicros }) => toMicros !== undefined)) return []
+  const status = await call('status', { diagnose: true })
+  if (E.isLeft(status)) return [`Remaining outages were not checked: ${status.left.message}`]
+  return (status.right.diagnosis?.causes ?? []).map(
+    ({ summary }) => `An outage remains: ${summary}. See: hsmlab status`,
+  )
+}
+
 /** Heals the faults that `what` names by id, place or kind. `undefined`: all faults. */
 export const heal = (instance: InstanceAddress, what: string | undefined): Promise<Outcome> =>
   withControl(instance, async (control): Promise<Outcome> => {
     const answer = await control.call('chaosHeal', what === undefined ? {} : { what })
     if (E.isLeft(answer)) return answer
     const { healed, ...targets } = answer.right
-    return E.right(commandResult({ healed: healed.map(ActiveFault.encode), ...targets }, healedText(answer.right)))
+    const text = [healedText(answer.right), ...(what === undefined ? await remainingOutages(control) : [])].join('\n')
+    return E.right(commandResult({ healed: healed.map(ActiveFault.encode), ...targets }, text))
   })
 
 const seconds = (micros: number): string => `${Math.max(0, Math.round(micros / 1_000_000))} s`

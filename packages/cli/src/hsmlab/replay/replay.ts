@@ -49,7 +49,9 @@ const showState = async (instance: InstanceAddress, { json: clock }: MovedClock,
   })
   const text = (): string =>
     `${moment === undefined ? '' : `${momentText(moment)}\n\n${disruptionsText(disruptions)}\n\n`}${historyText(state.right)}`
-  const isIncomplete = unknown.length > 0 || (moment !== undefined && disruptions.unknown?.reason === 'unreadable')
+  const isIncomplete =
+    unknown.length > 0 ||
+    (moment !== undefined && ['unreadable', 'records-lost'].includes(disruptions.unknown?.reason ?? ''))
   return E.right(lazyResult(json, text, isIncomplete ? EXIT.failed : exitOf(history.broken)))
 }
 
