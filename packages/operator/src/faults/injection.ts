@@ -76,9 +76,9 @@ export type InjectionDeps = Readonly<{
   clock: Clock
   places: Places
   power: Power
-  controller: Pick<ControllerHandle, 'loseFeed' | 'replaceHsm'>
-  proxies: ReadonlyArray<Pick<ProxyHandle, 'lose'>>
-  region: Pick<RegionHandle, 'expireCredentials'>
+  controller: Pick<ControllerHandle, 'clusters' | 'loseFeed' | 'replaceHsm'>
+  proxies: ReadonlyArray<Pick<ProxyHandle, 'logProblems' | 'lose'>>
+  region: Pick<RegionHandle, 'logStatus' | 'expireCredentials'>
   services: ReadonlyArray<ServiceHandle>
   runMode: RunMode
 }>

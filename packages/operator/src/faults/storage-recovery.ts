@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmDescription } from '@hsmlab/protocol'
 import { type Fault, type LogProblem, placesNamedBy } from '@hsmlab/protocol/local'
-import type { CallResult, HsmNodeHandle, ServiceApis } from '../services.ts'
-import type { Places } from './places.ts'
+import type { CallResult, HsmNodeHandle } from '../services.ts'
+import type { InjectionDeps } from './injection.ts'
 import { HSM_STOPPED, type Recovery, STOPPING } from './recoveries.ts'
 
-type Deps = Pick<ServiceApis, 'controller' | 'region' | 'proxies'> & Readonly<{ places: Places }>
+type Deps = Pick<InjectionDeps, 'places' | 'controller' | 'region' | 'proxies'>
 type ProblemReader = () => CallResult<Readonly<{ problems: ReadonlyArray<LogProblem> }>>
 
 /** A node retries a stopped HSM with a pause of many seconds, so the heal opens it at once. */
