@@ -143,6 +143,9 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
         <i class="mark fault" /> fault on purpose
       </span>
       <span>
+        <i class="mark down" /> outage
+      </span>
+      <span>
         <i class="mark key" /> key created or deleted
       </span>
       <span>

@@ -57,6 +57,7 @@ export const ANSWER_STEPS = 8
 /** The rounds are a noticeable share of an idle instance's work. A call waits at least this long for an HSM before it fails. */
 const PERIOD_MILLIS = 2000
 const FOLLOW_PERIOD_MICROS = 250_000
+const LINK_WATCH_MILLIS = 250
 const STALE_MICROS = 5_000_000
 /** A longer time between two ticks was not observed. */
 const STALL_MICROS = 6_000_000
@@ -111,6 +112,7 @@ export const startMonitor = (deps: MonitorDeps): Monitor => {
   let aliveMicros = clock.wallMicros()
   let [requests, ticksAfterRequest] = [requestCount?.(), requestCount === undefined ? 0 : 1]
   let cancelExtraRound: (() => void) | undefined
+  let cancelLinkWatch: (() => void) | undefined
 
   const checkForStall = (): void => {
     const [fromMicros, toMicros] = [aliveMicros, clock.wallMicros()]
@@ -125,6 +127,16 @@ export const startMonitor = (deps: MonitorDeps): Monitor => {
     cancelExtraRound ??= clock.after(CONFIRMATION_MILLIS + 1, () => {
       cancelExtraRound = undefined
       if (running === 0) void runRound()
+    })
+  }
+
+  /** A service that starts again opens its link. That dates the end of its outage more closely than the next tick. */
+  const watchLinks = (closed: ReadonlyArray<string>): void => {
+    cancelLinkWatch?.()
+    if (closed.length === 0) return
+    cancelLinkWatch = clock.after(LINK_WATCH_MILLIS, () => {
+      if (deps.observers().some(({ name, link }) => closed.includes(name) && link() === 'open')) void runRound()
+      else watchLinks(closed)
     })
   }
 
@@ -144,6 +156,7 @@ export const startMonitor = (deps: MonitorDeps): Monitor => {
     checkForStall()
     outages.noteRound({ startMicros, endMicros: clock.wallMicros(), diagnosis })
     if (outages.hasCandidates()) planExtraRound()
+    watchLinks(services.flatMap(({ name, link }) => (link === 'closed' ? name : [])))
     return diagnosis
   }
 
@@ -185,6 +198,7 @@ export const startMonitor = (deps: MonitorDeps): Monitor => {
       isClosed = true
       cancel()
       cancelExtraRound?.()
+      cancelLinkWatch?.()
     },
   }
 }

@@ -95,6 +95,13 @@ test('a timeout in one round is no outage, and a closed link is one at once', as
   t.like(outages(), [{ name: 'region' }])
 })
 
+test('the outage of a killed service ends as soon as its link is open again', async (t) => {
+  const { clock, during, outages } = start()
+  const { toMicros } = await during('region', 'killed', 4100)
+  await clock.advance(5000)
+  t.true(outages()[0]!.toMicros! - toMicros <= 250_000)
+})
+
 test('an outage has the affected calls, and follows them when another outage ends', async (t) => {
   const { clock, harms, journal, restore } = start()
   for (const name of ['region', 'audit-sink']) {
