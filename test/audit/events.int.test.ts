@@ -64,7 +64,7 @@ $ (set -o pipefail; hsmlab events --all | head -n 1)`,
   }
   const { hsmId = '', availabilityZone = '' } = (await hsmsOf(instance))[0] ?? {}
   const rows = [...read('docs/reference/events.md').matchAll(/^\| `.*?\|.*?\| `(\S+)` +\|/gm)]
-  t.is(rows.length, 12)
+  t.is(rows.length, 13)
   for (const [, folder = ''] of rows)
     t.true(existsSync(join(instance.data, folder.replace('ZONE', availabilityZone).replace('HSM', hsmId))), folder)
 })
