@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { setImmediate as turn, setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { memoryFolders } from '@hsmlab/adapter-leveldb'
+import { freePort } from '@hsmlab/adapter-nats/testing'
 import { nodeCertificateVerifier, opensslEngine, systemRandom } from '@hsmlab/adapter-node'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { openInstance } from '@hsmlab/instance'
@@ -95,7 +96,8 @@ export const startMemoryServices = async (t: Owner, args: ReadonlyArray<string>)
   }
   const running = new Map<Service, Readonly<{ own: OpenService; serve: Server; stop: () => Promise<unknown> }>>()
   let breaks: ReadonlyArray<Break> = []
-  let endpoint = 'http://127.0.0.1:0'
+  // The system could give an ephemeral port to another program while the region is down.
+  let endpoint = `http://127.0.0.1:${await freePort()}`
   const has = (harm: Break['harm'], service: Service) =>
     breaks.some((each) => each.harm === harm && each.target === titleOf(service))
 
