@@ -130,6 +130,7 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
       return injected
     },
     ...historyHandlers(clock, chaos.journal),
+    stoppableServices: async () => E.right({ services: chaos.stoppable() }),
     chaosList: async () => E.right({ active: chaos.active(), ended: chaos.ended() }),
     chaosHeal: async (which) => {
       const deadline = clock.monotonicMillis() + HEAL_MILLIS_MAX

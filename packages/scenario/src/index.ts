@@ -20,4 +20,6 @@ export { warningsText, listShippedScenarios, openScenario, TOPICS } from './run/
 export { type ScenarioResult, runScenarioFiles } from './run/run-files.ts'
 export type { Progress, RunIo, ScenarioOptions } from './run/run-opened.ts'
 export { exploreStepOf, type Recipe } from './file/recipe.ts'
+export { hasRandomStep } from './file/expand-random.ts'
+export { KEPT_RUNS_MAX } from './run/keep-logs.ts'
 export { runsCommands } from './file/uses.ts'

@@ -92,6 +92,7 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   reset: notHere,
   down: notHere,
   chaosList: async () => E.right({ active: served.faults, ended: [] }),
+  stoppableServices: async () => E.right({ services: [] }),
   faultHistory: async () =>
     E.right({
       faults: served.faults.map((each) => ({ ...each, source: 'command' as const })),

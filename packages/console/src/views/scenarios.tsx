@@ -80,7 +80,9 @@ const Result = ({ run }: Readonly<{ run: ScenarioRun }>): JSX.Element => {
         {report === undefined ? (
           <span class="f">{problem === undefined ? 'running …' : 'not run'}</span>
         ) : (
-          <span class={`dot ${TONES[report.verdict]}`}>{report.verdict}</span>
+          <span class={`dot ${TONES[report.warning === undefined ? report.verdict : 'not checked']}`}>
+            {report.warning === undefined ? report.verdict : `${report.verdict}, but ${report.warning}`}
+          </span>
         )}
       </div>
       {problem !== undefined && <p class="bad">{problem}</p>}

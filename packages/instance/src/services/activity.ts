@@ -36,6 +36,7 @@ const READS: ReadonlySet<string> = new Set<keyof ControlMethods>([
   'clock',
   'env',
   'faultHistory',
+  'stoppableServices',
   'followCalls',
   'hostLosses',
   'logKey',

@@ -68,6 +68,8 @@ export interface Chaos {
     ownOutage?: string,
   ) => CallResult<InjectedFault>
   readonly active: () => ReadonlyArray<ActiveFault>
+  /** The names of the services that can be killed. */
+  readonly stoppable: () => ReadonlyArray<string>
   readonly journal: Journal
   /** The last faults that have ended since the start or the last reset, the newest last. */
   readonly ended: () => ReadonlyArray<EndedFault>
@@ -304,6 +306,7 @@ export const startChaos = ({
       await inTurn(() => restoreNow(saved))
       void journal.loaded().then(() => recordRestored(clock, journal, [...active.values()]))
     },
+    stoppable: () => services.filter(({ power }) => power !== undefined).map(({ name }) => name),
     journal,
     state: () => state,
     active: () => [...active.values()].map(viewOf),

@@ -294,6 +294,8 @@ export const CONTROL_METHODS = {
    */
   dockerFaultInjected: { params: t.strict({ fault: Fault, agoMillis: t.number }), result: t.strict({ id: t.string }) },
   dockerFaultHealed: { params: t.strict({ id: t.string, agoMillis: t.number }), result: Nothing },
+  /** The services that `kill-service` and `restart-service` can stop on this instance. */
+  stoppableServices: { params: Nothing, result: t.strict({ services: t.readonlyArray(t.string) }) },
   /** The newest entries of the operator's log, from all its runs. */
   faultHistory: { params: Nothing, result: FaultHistory },
   /** `ended`: the last faults that have ended since the start or the last reset, the newest last. */

@@ -40,6 +40,7 @@ export const ownCall = (client: LoadClient, target: OwnTarget): Promise<Result> 
 export const ownClient = (client: LoadClient, index: number, target: OwnTarget): RunningClient => ({
   prepare: async () => undefined,
   disconnect: () => undefined,
+  probe: () => ownCall(client, target),
   run: async (paced) => {
     const paces = pacesOf(client, index, client.connections ?? 1)
     await Promise.all(paces.map((pace) => keepPace(pace, () => ownCall(client, target), paced)))

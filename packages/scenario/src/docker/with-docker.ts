@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult, Fault } from '@hsmlab/protocol/local'
+import { DEFAULT_HOME_REGION, homeZonesOf } from '@hsmlab/domain/cluster'
+import { type AsyncResult, type Fault, serviceNames } from '@hsmlab/protocol/local'
 import type { RunningInstance, ProgramContainer, CheckResult } from '../ports/instance.ts'
 import { type Composition, programContainer } from './composition.ts'
 import { byDocker, inspect, stopContainers } from './containers.ts'
@@ -93,6 +94,12 @@ export const withDocker = (
       : (faults.canDo(fault.right) ? faults : instance).inject(fault.right, outageOf(faults))
   },
   heal: (id) => (faults.has(id) ? faults : instance).heal(id, outageOf(faults)),
+  stoppable: async () => {
+    const status = await instance.status()
+    if (E.isLeft(status)) return status
+    const zones = homeZonesOf(status.right.region ?? DEFAULT_HOME_REGION)
+    return E.right([...serviceNames, 'nats', ...zones.map((zone) => `nats-${zone}`)])
+  },
   searchFiles: (texts) => searchVolumes(composition, texts),
   containers: {
     untilHealthy: faults.untilHealthy,

@@ -4,16 +4,25 @@ import type { Inventory } from '../file/resources.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { LedgerFacts } from '../load/ledger.ts'
 import type { MissedCalls, Sample } from '../load/samples.ts'
-import type { InjectedFault, Observation, RunEvent } from '../ports/events.ts'
+import type { InjectedFault, Observation, Outage, RunEvent, ScheduleMark } from '../ports/events.ts'
 import type { HsmContent, CheckResult } from '../ports/instance.ts'
 import type { AlarmFacts } from './alarms.ts'
+import type { Window } from './statistics.ts'
 
 /** A call that hsmlab recorded. */
 export type SeenCall = ProgramCall & Readonly<{ at: number; millis: number }>
 
+/** The test of the assertion `recovers`: its duration, the clients that still failed at its end, and the causes that the diagnosis named. */
+export type Recovery = Readonly<{
+  millis: number
+  clients: ReadonlyArray<Readonly<{ name: string; code: string }>>
+  causes: ReadonlyArray<string>
+}>
+
 /** Everything that was measured in a run. Times are in milliseconds from the start of the load. */
 export type Evidence = Readonly<{
   scenario: Scenario
+  /** The calls of each thread are in order. */
   samples: ReadonlyArray<Sample>
   missed: ReadonlyArray<MissedCalls>
   calls: ReadonlyArray<SeenCall>
@@ -26,13 +35,23 @@ export type Evidence = Readonly<{
   isInterrupted?: boolean
   /** When the load ended. */
   endedAt: number
+  schedule: ReadonlyArray<ScheduleMark>
+  /** The times in which a step held the clients back. */
+  loadPauses: ReadonlyArray<Window>
+  /** The HSM user of the built-in clients. */
+  loadUser: string
   observations: ReadonlyArray<Observation>
   spans: ReadonlyArray<InjectedFault>
+  /** `undefined`: the operator's log could not be read. */
+  outages: ReadonlyArray<Outage> | undefined
+  recovery?: Recovery | undefined
   events: ReadonlyArray<RunEvent>
   alarms: AlarmFacts
   ledger: LedgerFacts
   labelOf: (key: string) => string
   contents: ReadonlyArray<HsmContent>
+  /** Why `contents` may lack HSMs of the cluster. */
+  unread?: string | undefined
   /** Counted only for the assertion `leaves`. */
   inventory?: Inventory | undefined
   /**
@@ -47,5 +66,6 @@ export type Evidence = Readonly<{
   /** How many passwords this run created. */
   passwords: number
   pidBefore: number
-  pidAfter: number
+  /** `undefined`: the operator did not answer. */
+  pidAfter: number | undefined
 }>

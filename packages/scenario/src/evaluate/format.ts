@@ -32,6 +32,13 @@ export const unitOf = (kind: string | undefined): string => (kind === 'command' 
 /** The result of a failed call or run: `CKR_DEVICE_ERROR`, `exit code 1`. */
 export const codeText = (code: string): string => code.replace(/^exit (?=\d)/, 'exit code ')
 
+const LISTED_NAMES_MAX = 5
+
+export const listText = (names: ReadonlyArray<string>): string =>
+  names.length <= LISTED_NAMES_MAX
+    ? names.join(', ')
+    : `${names.slice(0, LISTED_NAMES_MAX).join(', ')} and ${names.length - LISTED_NAMES_MAX} more`
+
 export const timesText = (count: number): string => (count === 1 ? 'once' : `${count} times`)
 
 /** Lists errors with their counts: `CKR_DEVICE_ERROR (3 times), exit code 1 (once)`. */

@@ -3,21 +3,30 @@ import { type MissedCalls, OK, type Sample } from '../load/samples.ts'
 /** Milliseconds from the start of the load. `from` is included, `to` is not. */
 export type Window = Readonly<{ from: number; to: number }>
 
+/** The calls that were in progress at some time of the window. */
 export const inWindow = (samples: ReadonlyArray<Sample>, { from, to }: Window): ReadonlyArray<Sample> =>
-  samples.filter(({ at }) => at >= from && at < to)
+  samples.filter(({ at, millis }) => (at >= from || at + millis > from) && at < to)
 
 const isOk = ({ code }: Sample): boolean => code === OK
 
 /** Scheduled calls that were never sent. Calls that were due while the client was failing count as failed. */
 export type MissedCounts = Readonly<{ whileFailing: number; behind: number }>
 
+/** The number of these calls that were due before `time`. */
+const dueBefore = ({ first, every, count }: MissedCalls, time: number): number =>
+  Math.min(count, Math.max(0, Math.ceil((time - first) / every)))
+
 export const missedIn = (missed: ReadonlyArray<MissedCalls>, { from, to }: Window): MissedCounts => {
   const counts = { whileFailing: 0, behind: 0 }
-  for (const { first, every, count, whileFailing } of missed) {
-    const before = (time: number): number => Math.min(count, Math.max(0, Math.ceil((time - first) / every)))
-    counts[whileFailing ? 'whileFailing' : 'behind'] += before(to) - before(from)
-  }
+  for (const calls of missed)
+    counts[calls.whileFailing ? 'whileFailing' : 'behind'] += Math.max(0, dueBefore(calls, to) - dueBefore(calls, from))
   return counts
+}
+
+/** The times in a window at which these calls were due. */
+export const dueTimes = (calls: MissedCalls, { from, to }: Window): ReadonlyArray<number> => {
+  const skipped = dueBefore(calls, from)
+  return Array.from({ length: dueBefore(calls, to) - skipped }, (_, i) => calls.first + (skipped + i) * calls.every)
 }
 
 /** The share of successful calls, from 0 to 1. `failedUnmade` unsent calls also count as failed. `undefined`: there were no calls. */
@@ -41,35 +50,48 @@ export const latencies = (samples: ReadonlyArray<Sample>): Latencies | undefined
   return p50 === undefined || p99 === undefined || max === undefined ? undefined : { p50, p99, max }
 }
 
-type Edge = Readonly<{ time: number; kind: 'begin' | 'ok' | 'failed' }>
+type Edge = Readonly<{ time: number; kind: 'begin' | 'ok' | 'end' }>
 
-const edgesOf = (samples: ReadonlyArray<Sample>): ReadonlyArray<Edge> =>
-  samples
-    .flatMap((sample): Edge[] => [
+const edgesOf = (samples: ReadonlyArray<Sample>, holds: ReadonlyArray<Window>): ReadonlyArray<Edge> =>
+  [
+    ...holds.flatMap(({ from, to }): Edge[] => [
+      { time: from, kind: 'begin' },
+      { time: to, kind: 'end' },
+    ]),
+    ...samples.flatMap((sample): Edge[] => [
       { time: sample.at, kind: 'begin' },
-      { time: sample.at + sample.millis, kind: isOk(sample) ? 'ok' : 'failed' },
-    ])
-    .sort((a, b) => a.time - b.time)
+      { time: sample.at + sample.millis, kind: isOk(sample) ? 'ok' : 'end' },
+    ]),
+  ].sort((a, b) => a.time - b.time)
 
 /**
- * The longest time in which calls were waiting and none succeeded. After a failed call the pause goes on until a call
- * succeeds or `to` is reached. Time without open calls does not count.
+ * The longest time within `window` in which one client waited, and none of its calls succeeded. The client waits during its calls, after a
+ * failed one, and during `loadPauses`. It does not wait between two scheduled calls, or outside the time in which it is `active`.
  */
-export const longestPause = (samples: ReadonlyArray<Sample>, to: number): number => {
+export const longestPause = (
+  samples: ReadonlyArray<Sample>,
+  active: Window,
+  loadPauses: ReadonlyArray<Window> = [],
+  window: Window = { from: 0, to: Infinity },
+): number => {
+  const holds = loadPauses
+    .map(({ from, to }) => ({ from: Math.max(from, active.from), to: Math.min(to, active.to) }))
+    .filter(({ from, to }) => from < to)
+  const edges = edgesOf(samples, holds)
   let open = 0
   let since: number | undefined
   let longest = 0
   const settle = (time: number): void => {
-    if (since !== undefined) longest = Math.max(longest, time - since)
+    if (since !== undefined) longest = Math.max(longest, Math.min(time, window.to) - Math.max(since, window.from))
   }
-  for (const { time, kind } of edgesOf(samples)) {
+  for (const { time, kind } of edges) {
     open += kind === 'begin' ? 1 : -1
     if (kind === 'begin') since ??= time
     if (kind !== 'ok') continue
     settle(time)
     since = open > 0 ? time : undefined
   }
-  settle(to)
+  settle(Math.max(active.to, edges.at(-1)?.time ?? 0))
   return longest
 }
 

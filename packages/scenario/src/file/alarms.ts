@@ -53,15 +53,13 @@ export const checkFires = (scenario: Scenario, fires: Fires, path: Mistake['path
   ]
 }
 
-/** Warns about timing: steps wait for the alarms, but the times of clients and of other assertions do not shift. */
+/** Warns about timing: steps wait for the alarms, but `start` and `stop` of the clients do not shift. */
 export const paceWarnings = (scenario: Scenario): Mistake[] => {
-  const { timeline = [], load = [], assertions = [] } = scenario
-  const hasTimes =
-    load.some(({ start, stop }) => (start ?? stop) !== undefined) ||
-    assertions.some(({ params }) => typeof params === 'object' && ('from' in params || 'to' in params))
+  const { timeline = [], load = [] } = scenario
+  const hasTimes = load.some(({ start, stop }) => (start ?? stop) !== undefined)
   if (!hasTimes || !assertsAlarms(scenario)) return []
   const needed = SETTLE_MILLIS + 1000
-  const message = `the alarms need ${needed / 1000}s after this step, and after its healing; what follows sooner will be late for from, to, start and stop`
+  const message = `the alarms need ${needed / 1000}s after this step, and after its healing; what follows sooner will be late for start and stop`
   return timeline.flatMap((step, i) => {
     if (step._tag !== 'heal' && !isWatched(scenario, step)) return []
     const lasts = step._tag === 'fault' ? step.for : undefined

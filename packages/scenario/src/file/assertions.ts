@@ -48,6 +48,7 @@ export const ASSERTIONS = {
   successRate: object('successRate', { atLeast: share }, { ...of, ...window }),
   longestPause: object('longestPause', { atMost: duration }, { ...of, ...window }),
   slowestCall: object('slowestCall', { atMost: duration }, { ...of, ...window }),
+  p99: object('p99', { atMost: duration }, { ...of, ...window }),
   errors: object('errors', {}, { ...of, ...window, only: listOf('codes', text, 50), atLeast: count(1, 1_000_000) }),
   key: object('key', { key: name, on: onHsms }, {}),
   user: object('user', { user: username, is: word('state', ['everywhere', 'inconsistent', 'nowhere']) }, {}),
@@ -56,6 +57,7 @@ export const ASSERTIONS = {
   audit: fixed('complete'),
   replay: fixed('verifies'),
   converges: object('converges', { within: duration }, {}),
+  recovers: object('recovers', { within: duration }, {}),
   /** The two alarm assertions measure time on the Region's clock. `after` and `healedBy` name steps. */
   alarmFires: object(
     'alarmFires',
@@ -70,6 +72,14 @@ export type Assertion = {
 }[AssertionName]
 
 export type ParamsOf<N extends AssertionName> = t.TypeOf<(typeof ASSERTIONS)[N]>
+
+const OF_CALLS = ['successRate', 'longestPause', 'slowestCall', 'p99', 'errors'] as const
+
+/** Whether an assertion is about single calls. Its limits and return codes then do not apply to a whole program. */
+export const isAboutCalls = (
+  each: Assertion,
+): each is Extract<Assertion, Readonly<{ _tag: (typeof OF_CALLS)[number] }>> =>
+  OF_CALLS.some((tag) => tag === each._tag)
 
 const NAMES = Object.keys(ASSERTIONS) as ReadonlyArray<AssertionName>
 

@@ -4,6 +4,7 @@ import type { Assertion } from './assertions.ts'
 import { type Mistake, mistakeIf, twice, unknown } from './mistake.ts'
 import { PORT, REQUEST } from './own-programs.ts'
 import { placesIn, type SymbolicPlace } from './places.ts'
+import { EVERY_MILLIS, STEPS_MAX } from './random-step.ts'
 import type { LoadClient, LoadKind, Scenario } from './scenario.ts'
 import type { KeyType, Step } from './steps.ts'
 import { actionsOf, isOwnClient, needsFresh, needsRows } from './uses.ts'
@@ -79,6 +80,23 @@ const checkStep = (scenario: Scenario, step: Step, i: number): Mistake[] => {
       placesIn(value).flatMap((place) => checkPlace(scenario, i, [...path, key], place)),
     )
   if (step._tag === 'fault') return checkPlaces(step.fault)
+  if (step._tag === 'random') {
+    const faults = (Math.min(step.for ?? Infinity, scenario.duration - step.at) * 1.2) / (step.every ?? EVERY_MILLIS)
+    return [
+      ...mistakeIf(!(faults > 0), path, 'this step has no time for a fault; start it before the end of the scenario'),
+      ...mistakeIf(faults > STEPS_MAX, path, `this step could make more than ${STEPS_MAX} faults; raise every`),
+      ...mistakeIf(
+        step.name !== undefined,
+        [...path, 'name'],
+        'a random step has no name, because it heals its own faults',
+      ),
+      ...mistakeIf(
+        scenario.setup?.product === 'empty',
+        path,
+        'random faults need a cluster, and the instance is empty',
+      ),
+    ]
+  }
   if (step._tag === 'heal') {
     const names = (scenario.timeline ?? []).flatMap(({ name }) => name ?? [])
     return step.what === 'all' ? [] : unknown([...path, 'heal'], 'step named', step.what, names)
@@ -155,7 +173,7 @@ const checkClient = (scenario: Scenario, client: LoadClient, i: number): Mistake
   if (isOwnClient(client)) return [...checkOwnClient(scenario, client, path), ...ofAll]
   const keys = keysOf(scenario, 0)
   const type = keys.find(({ name }) => name === key)?.type
-  const usesKms = kind === 'encrypt-kms' || kind === 'write-rows'
+  const usesKms = (kind === 'encrypt-kms' && key !== undefined) || kind === 'write-rows'
   const isOtherPair = (kind === 'sign-rsa' && type === 'ec') || (kind === 'sign-p256' && type === 'rsa')
   const needsCluster = scenario.setup?.product === 'empty' && kind !== 'login' && kind !== 'create-users'
   return [
@@ -223,6 +241,7 @@ const checkAssertion = (scenario: Scenario, { _tag, params }: Assertion, i: numb
     case 'successRate':
     case 'longestPause':
     case 'slowestCall':
+    case 'p99':
     case 'errors':
       return checkCalls(scenario, params, path)
     case 'key':
@@ -245,6 +264,7 @@ const checkAssertion = (scenario: Scenario, { _tag, params }: Assertion, i: numb
     case 'alarmFires':
       return checkFires(scenario, params, path)
     case 'alarmQuiet':
+    case 'recovers':
     case 'audit':
     case 'replay':
       return []

@@ -3,6 +3,7 @@ import { assertion } from './assertions.ts'
 import { count, duration, field, flag, listOf, name, object, rate, text, username, word } from './codecs.ts'
 import { incident } from './incident.ts'
 import { command, DEPLOYMENT, program, REQUEST } from './own-programs.ts'
+import { STEPS_MAX } from './random-step.ts'
 import { KEY_TYPES, ROLES, step } from './steps.ts'
 
 /** The kinds of calls that a client can repeat. */
@@ -88,7 +89,7 @@ export const Scenario = object(
     check: command,
     steadyState: object('steadyState', {}, { within: duration }),
     load: listOf('clients', loadClient, 50),
-    timeline: listOf('steps', step, 1000),
+    timeline: listOf('steps', step, STEPS_MAX),
     /**
      * How long the HSMs may take to hold the same keys after all faults are healed. `none`: they are not expected to.
      */

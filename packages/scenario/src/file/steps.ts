@@ -8,6 +8,7 @@ import { at, duration, type Field, field, flag, type JsonSchema, name, object, t
 import { exploreStep } from './explore-step.ts'
 import { command } from './own-programs.ts'
 import { withExamplePlaces } from './places.ts'
+import { type RandomFaults, randomFaults } from './random-step.ts'
 
 /** `kms`: a KMS key in the cluster's custom key store. */
 export const KEY_TYPES = ['aes', 'ec', 'rsa', 'kms'] as const
@@ -84,6 +85,7 @@ export type Step =
   | (StepTiming & Readonly<{ _tag: 'fault'; fault: Readonly<Record<string, unknown>>; for?: number }>)
   | (StepTiming & Readonly<{ _tag: 'heal'; what: string }>)
   | (StepTiming & Readonly<{ _tag: 'action'; action: Action }>)
+  | (StepTiming & RandomFaults & Readonly<{ _tag: 'random'; for?: number }>)
 
 const timed = object('step', { at: duration }, { name, for: duration })
 
@@ -128,12 +130,12 @@ const readAction = (rest: Readonly<Record<string, unknown>>, context: t.Context)
   return E.isLeft(read) ? read : E.right({ do: action, ...read.right } as Action)
 }
 
-const KINDS = ['fault', 'heal', 'do'] as const
+const KINDS = ['fault', 'heal', 'do', 'random'] as const
 
 const readStep = (value: unknown, context: t.Context): DecodeResult<Step> => {
-  if (!isObject(value)) return wrong(value, context, 'must be a step: at, and one of fault, heal or do')
+  if (!isObject(value)) return wrong(value, context, 'must be a step: at, and one of fault, heal, do or random')
   const kinds = KINDS.filter((kind) => value[kind] !== undefined)
-  if (kinds.length !== 1) return wrong(value, context, 'a step has one of fault, heal or do')
+  if (kinds.length !== 1) return wrong(value, context, 'a step has one of fault, heal, do or random')
   const { at: atText, name: ownName, for: forText, ...rest } = value
   const time = timed.validate({ at: atText, name: ownName, for: forText }, context)
   if (E.isLeft(time)) return time
@@ -143,6 +145,10 @@ const readStep = (value: unknown, context: t.Context): DecodeResult<Step> => {
     const read = readFaultStep(fault, context)
     if (E.isLeft(read)) return read
     return E.right({ _tag: 'fault', ...when, fault, ...(forMillis === undefined ? {} : { for: forMillis }) })
+  }
+  if (kinds[0] === 'random') {
+    const read = randomFaults.validate(rest, context)
+    return E.isLeft(read) ? read : E.right({ _tag: 'random', ...time.right, ...read.right })
   }
   if (forMillis !== undefined) return wrong(forText, at(context, 'for', forText), 'only a fault lasts for a time')
   if (kinds[0] === 'heal') {
@@ -214,6 +220,7 @@ export const step: Field<Step> = field(codec, {
     fault: { anyOf: faultNames.map(described) },
     heal: { ...name.schema, description: 'the name of a step, or all' },
     do: { enum: ACTION_NAMES },
+    random: { description: 'all, or a list of faults' },
   },
   required: ['at'],
   oneOf: KINDS.map((kind) => ({ required: [kind] })),
@@ -224,6 +231,14 @@ export const step: Field<Step> = field(codec, {
       if: { required: ['heal'] },
       // oxlint-disable-next-line unicorn/no-thenable -- a schema has members of this name
       then: { properties: { at: true, name: true, heal: true }, additionalProperties: false },
+    },
+    {
+      if: { required: ['random'] },
+      // oxlint-disable-next-line unicorn/no-thenable -- a schema has members of this name
+      then: {
+        properties: { at: true, for: true, ...(randomFaults.schema['properties'] as JsonSchema) },
+        additionalProperties: false,
+      },
     },
   ],
 })

@@ -39,6 +39,33 @@ export const usesPort = ({ program, load = [] }: Scenario): boolean =>
 /** Whether a scenario needs an instance in strict mode. */
 export const wantsStrict = (scenario: Scenario): boolean => scenario.strict ?? testsOwnProgram(scenario)
 
+/** These actions leave the key store of `alias/hsmlab` as it is. */
+const SPARES_STORE: ReadonlySet<Action['do']> = new Set([
+  'create-key',
+  'sign',
+  'decrypt',
+  'pause-load',
+  'resume-load',
+  'restart',
+  'run',
+  'wait-until-agreed',
+] as const)
+
+const needsOwnStore = (scenario: Scenario): boolean => {
+  const { setup, load = [] } = scenario
+  const actions = actionsOf(scenario)
+  if (actions.some((action) => action.do === 'connect-key-store')) return true
+  const hasKmsKey = [...(setup?.keys ?? []), ...actions].some((one) => 'type' in one && one.type === 'kms')
+  const hasMore = setup?.users !== undefined || load.some(({ kind }) => kind === 'write-rows')
+  return hasKmsKey && (hasMore || actions.some((action) => !SPARES_STORE.has(action.do)))
+}
+
+/** Whether the KMS keys of a scenario are those of `alias/hsmlab` and its key store. */
+export const usesAlias = (scenario: Scenario, isFresh: boolean): boolean =>
+  !isFresh ||
+  (!needsOwnStore(scenario) &&
+    (scenario.load ?? []).some(({ kind, key }) => kind === 'encrypt-kms' && key === undefined))
+
 /** Returns why a scenario needs a new instance, or `undefined` if any instance works. `hasDocker`: docker injects the faults. */
 export const needsFresh = (scenario: Scenario, hasDocker = false): string | undefined => {
   const { requires, setup } = scenario
@@ -49,9 +76,7 @@ export const needsFresh = (scenario: Scenario, hasDocker = false): string | unde
   const actions = actionsOf(scenario)
   if (actions.some((action) => action.do === 'delete-cluster')) return 'it deletes the cluster'
   if (actions.some((action) => action.do === 'explore')) return 'it runs a program on copies of its state'
-  const hasKmsKey = [...(setup?.keys ?? []), ...actions].some((one) => 'type' in one && one.type === 'kms')
-  if (hasKmsKey || actions.some((action) => action.do === 'connect-key-store'))
-    return 'it makes a key store, and a cluster takes only one'
+  if (needsOwnStore(scenario)) return 'it changes a key store, and a cluster takes only one'
   return setup?.availabilityCheck === 'off' ? 'it changes the client settings' : undefined
 }
 

@@ -41,7 +41,7 @@ const lasts = (step: Step): boolean =>
 
 const stepWarnings = (scenario: Scenario, step: Step, i: number, known: CheckContext): Mistake[] => {
   const path = ['timeline', String(i)]
-  const before = (scenario.timeline ?? []).slice(0, i)
+  if (step._tag === 'random') return []
   if (step._tag === 'fault') {
     return [
       ...faultWarnings(step.fault, path, known),
@@ -52,8 +52,11 @@ const stepWarnings = (scenario: Scenario, step: Step, i: number, known: CheckCon
       ),
     ]
   }
+  const before = (scenario.timeline ?? []).slice(0, i)
   if (step._tag === 'heal') {
-    const isThere = before.some((each) => lasts(each) && (step.what === 'all' || each.name === step.what))
+    const isThere = before.some(
+      (each) => (lasts(each) || each._tag === 'random') && (step.what === 'all' || each.name === step.what),
+    )
     return mistakeIf(!isThere, [...path, 'heal'], 'no earlier step has begun a fault that this one could heal')
   }
   const { action } = step

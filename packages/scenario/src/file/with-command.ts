@@ -1,4 +1,5 @@
-import type { Assertion } from './assertions.ts'
+import { type Assertion, isAboutCalls } from './assertions.ts'
+import { hasRandomStep } from './expand-random.ts'
 import type { Subject } from './explore-step.ts'
 import { placesIn } from './places.ts'
 import type { LoadClient, Scenario } from './scenario.ts'
@@ -10,25 +11,19 @@ const HSMS_FOR_OUTAGE = 3
 
 type Rate = Extract<Assertion, Readonly<{ _tag: 'successRate' }>>
 
-/** The highest success rate that the scenario requires in each time window. By default, every run must succeed. */
-const ratesOf = (assertions: ReadonlyArray<Assertion>, of: string): ReadonlyArray<Rate> => {
+/** The highest success rate that the scenario requires in each time window. By default, every run must succeed, unless the scenario asks only for a recovery. */
+const ratesOf = (scenario: Scenario, of: string): ReadonlyArray<Rate> => {
+  const { assertions = [] } = scenario
   const byWindow = new Map<string, Rate['params']>()
   for (const { _tag, params } of assertions) {
     if (_tag !== 'successRate') continue
     const window = `${params.from} ${params.to}`
     if (params.atLeast >= (byWindow.get(window)?.atLeast ?? 0)) byWindow.set(window, params)
   }
-  const rates = byWindow.size === 0 ? [{ atLeast: 1 }] : [...byWindow.values()]
+  const mayFail = hasRandomStep(scenario) || assertions.some(({ _tag }) => _tag === 'recovers')
+  const rates = byWindow.size === 0 && !mayFail ? [{ atLeast: 1 }] : [...byWindow.values()]
   return rates.map((params) => ({ _tag: 'successRate', params: { ...params, of } }))
 }
-
-/** These assertions are about single calls, so their limits and return codes do not apply to a whole program. */
-export const OF_CALLS: ReadonlySet<Assertion['_tag']> = new Set([
-  'successRate',
-  'longestPause',
-  'slowestCall',
-  'errors',
-])
 
 const clientOf = ({ command, request, timeout }: Subject): LoadClient => {
   const limit = timeout === undefined ? {} : { timeout }
@@ -56,7 +51,7 @@ export const withCommand = (scenario: Scenario, subject: Subject, service?: stri
       program: { ...(service === undefined ? { command } : { service }), ...(ready !== undefined && { ready }) },
     }),
     load: [client, ...kept],
-    assertions: [...ratesOf(assertions, client.name), ...assertions.filter(({ _tag }) => !OF_CALLS.has(_tag))],
+    assertions: [...ratesOf(scenario, client.name), ...assertions.filter((each) => !isAboutCalls(each))],
   }
 }
 

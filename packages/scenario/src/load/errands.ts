@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { connectProgram } from '../program/connect-program.ts'
+import { READY_MADE_ALIAS } from './key-store.ts'
 import { OK } from './samples.ts'
 import { openUserTool, type UserTool } from './user-tool.ts'
 import type { Work } from './work.ts'
@@ -45,8 +46,11 @@ export const rowsErrand = async ({ database }: LoadTarget, arn: string, label: s
   return database.writes(label)
 }
 
-/** Encrypts and decrypts through KMS, with a key in the cluster's custom key store. */
-export const kmsErrand =
-  ({ keyStore }: LoadTarget, arn: string): Work =>
-  () =>
-    keyStore.encryptAndDecrypt(arn)
+/** Encrypts and decrypts through KMS, with a key in the cluster's custom key store. The default is `alias/hsmlab`. */
+export const kmsErrand = async ({ keyStore, ledger }: LoadTarget, arn: string | undefined): Promise<Work> => {
+  if (arn !== undefined) return () => keyStore.encryptAndDecrypt(arn)
+  const key = await keyStore.readyMadeKey()
+  if (E.isLeft(key)) throw new Error(`${READY_MADE_ALIAS} cannot be used: ${key.left.message}`)
+  if (key.right.storeId !== undefined) ledger.keyMade(key.right.arn)
+  return () => keyStore.encryptAndDecrypt(key.right.arn)
+}

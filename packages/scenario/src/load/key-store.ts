@@ -1,11 +1,14 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { RunningInstance } from '../ports/instance.ts'
 import { NO_ANSWER, OK, WRONG_RESULT } from './samples.ts'
 
 /** The HSM user that KMS logs in as. */
 export const KMS_USER = 'kmsuser'
+
+export const READY_MADE_ALIAS = 'alias/hsmlab'
 
 /** A KMS key, and a ciphertext that was encrypted when the key was created. */
 export type KmsKey = Readonly<{ arn: string; plaintext: string; sealed: string }>
@@ -15,8 +18,10 @@ export interface KeyStore {
   /** Creates the key store if needed, and connects it. `password`: a new password of `kmsuser` that KMS does not know yet. */
   readonly connect: (password: string | undefined) => Promise<string>
   readonly disconnect: () => Promise<string>
-  /** Left: the error code. */
-  readonly createKey: () => Promise<E.Either<string, KmsKey>>
+  /** Creates a key in the store that `connect` has created, or in the given one. Left: the error code. */
+  readonly createKey: (storeId?: string) => Promise<E.Either<string, KmsKey>>
+  /** Uses `alias/hsmlab`, which creates its key and connects its store if needed. */
+  readonly readyMadeKey: () => AsyncResult<KmsKey & Readonly<{ storeId: string | undefined }>>
   /** Decrypts the first ciphertext of the key. */
   readonly decrypt: (key: KmsKey) => Promise<string>
   /** Encrypts a new plaintext, and decrypts the result. */
@@ -97,8 +102,19 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
       const begun = await ask('DisconnectCustomKeyStore', { CustomKeyStoreId: store?.id ?? '' })
       return store === undefined || E.isLeft(begun) ? codeOf(begun) : settled(store.id, 'DISCONNECTING')
     },
-    createKey: async () => {
-      const created = await ask('CreateKey', { Origin: 'AWS_CLOUDHSM', CustomKeyStoreId: store?.id ?? '' })
+    readyMadeKey: async () => {
+      const plaintext = randomBytes(32).toString('base64')
+      const sealed = await aws('kms', 'Encrypt', { KeyId: READY_MADE_ALIAS, Plaintext: plaintext })
+      if (E.isLeft(sealed)) return sealed
+      const described = await aws('kms', 'DescribeKey', { KeyId: READY_MADE_ALIAS })
+      if (E.isLeft(described)) return described
+      const { Arn: arn = '', CustomKeyStoreId: storeId } = described.right['KeyMetadata'] as Readonly<
+        Record<string, string>
+      >
+      return E.right({ arn, storeId, plaintext, sealed: String(sealed.right['CiphertextBlob']) })
+    },
+    createKey: async (storeId = store?.id ?? '') => {
+      const created = await ask('CreateKey', { Origin: 'AWS_CLOUDHSM', CustomKeyStoreId: storeId })
       if (E.isLeft(created)) return created
       return encrypt(String((created.right['KeyMetadata'] as Readonly<Record<string, unknown>>)['Arn']))
     },

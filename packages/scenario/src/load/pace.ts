@@ -9,6 +9,7 @@ const AFTER_FAILURE_MILLIS = 20
 /** When the calls of one thread are due, in milliseconds from the start of the load. */
 export type Pace = Readonly<{
   client: number
+  thread: number
   first: number
   /** The interval between calls. 0: each call starts when the previous call returns. */
   every: number
@@ -22,7 +23,13 @@ const RATE_DEFAULT = 20
 export const pacesOf = (own: LoadClient, client: number, threads: number): ReadonlyArray<Pace> => {
   const { kind, rate = kind === 'command' ? 'closed' : RATE_DEFAULT, start = 0, stop = Infinity } = own
   const gap = rate === 'closed' ? 0 : 1000 / rate
-  return Array.from({ length: threads }, (_, i) => ({ client, first: start + i * gap, every: threads * gap, stop }))
+  return Array.from({ length: threads }, (_, thread) => ({
+    client,
+    thread,
+    first: start + thread * gap,
+    every: threads * gap,
+    stop,
+  }))
 }
 
 export type PaceContext = Readonly<{
@@ -39,7 +46,7 @@ export type PaceContext = Readonly<{
  * previous call was late. Every scheduled call is recorded as sent or as missed. No call is scheduled while the load is paused.
  */
 export const keepPace = async (
-  { client, first, every, stop }: Pace,
+  { client, thread, first, every, stop }: Pace,
   call: () => Promise<Result>,
   { now, ended, endedAt, recorder, gate }: PaceContext,
 ): Promise<void> => {
@@ -61,7 +68,7 @@ export const keepPace = async (
     if (ended.aborted || begin >= stop) break
     const result = await gate.track(call())
     if (result.code === INTERRUPTED) return
-    recorder.record({ client, at: begin, millis: now() - begin, ...result })
+    recorder.record({ client, thread, at: begin, millis: now() - begin, ...result })
     due += every
     if (result.code === OK) continue
     if (every === 0) due = now() + AFTER_FAILURE_MILLIS

@@ -3,8 +3,8 @@ import type { LoadClient } from '../file/scenario.ts'
 import { type Connection, codeOfError, connection } from './connection.ts'
 import { createUsersErrand, kmsErrand, loginErrand, rowsErrand } from './errands.ts'
 import { keepPace, type PaceContext, pacesOf } from './pace.ts'
-import { NO_ANSWER, type Result } from './samples.ts'
-import { type Work, workIn } from './work.ts'
+import { NO_ANSWER, OK, type Result } from './samples.ts'
+import { type ThreadLabels, threadLabels, type Work, workIn } from './work.ts'
 import type { LoadTarget } from './target.ts'
 
 /** The proxy responds to each call within ten seconds, and a login takes four calls. After this time the response is considered lost. */
@@ -15,24 +15,25 @@ export type RunningClient = Readonly<{
   prepare: () => Promise<void>
   /** Closes the connections, so that the next calls come from new programs. */
   disconnect: () => void
+  /** Makes one more call in each thread, on the connections of the load. Resolves to the first failure. */
+  probe: () => Promise<Result>
   /** Runs until the load ends. */
   run: (paced: PaceContext) => Promise<void>
 }>
 
-/** One thread. Its label changes at a restart, so that it generates a new key. */
-type Loop = { readonly connection: Connection; label: string }
+type Loop = Readonly<{ connection: Connection; labels: ThreadLabels }>
 
 const workOf = async (
   { kind, key }: LoadClient,
-  { connection: own, label }: Loop,
+  { connection: own, labels }: Loop,
   target: LoadTarget,
 ): Promise<Readonly<{ work: Work; isLost: () => boolean }>> => {
   if (kind === 'login') return { work: loginErrand(target), isLost: () => false }
-  if (kind === 'create-users') return { work: createUsersErrand(target, label), isLost: () => false }
-  if (kind === 'encrypt-kms') return { work: kmsErrand(target, key ?? ''), isLost: () => false }
-  if (kind === 'write-rows') return { work: await rowsErrand(target, key ?? '', label), isLost: () => false }
+  if (kind === 'create-users') return { work: createUsersErrand(target, labels.next()), isLost: () => false }
+  if (kind === 'encrypt-kms') return { work: await kmsErrand(target, key), isLost: () => false }
+  if (kind === 'write-rows') return { work: await rowsErrand(target, key ?? '', labels.next()), isLost: () => false }
   const program = await own.program()
-  const thread = { program, session: await program.openSession(), label, key }
+  const thread = { program, session: await program.openSession(), labels, key }
   const work = await workIn(kind, thread, target)
   return { work: work ?? loginErrand(target), isLost: program.isClosed }
 }
@@ -57,7 +58,7 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
   const loops = programs.flatMap((own, c) =>
     Array.from({ length: sessions }, (_, s): Loop => {
       const number = c * sessions + s
-      return { connection: own, label: `${prefix}-${client.name}-${number}` }
+      return { connection: own, labels: threadLabels(`${prefix}-${client.name}.${number}`) }
     }),
   )
   const prepared = new Map<Loop, Awaited<ReturnType<typeof workOf>>>()
@@ -72,11 +73,10 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
     return { code }
   }
 
-  let restarts = 0
   const disconnect = (): void => {
     for (const program of programs) program.close()
-    restarts += 1
-    for (const loop of loops) loop.label = loop.label.replace(/(\+\d+)?$/, `+${restarts}`)
+    // A new program generates a new key.
+    for (const { labels } of loops) delete labels.own
     prepared.clear()
   }
 
@@ -92,7 +92,8 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
     run: async (paced) => {
       const paces = pacesOf(client, index, loops.length)
       await Promise.all(paces.map((pace, i) => keepPace(pace, () => call(loops[i] as Loop), paced)))
-      disconnect()
+      if (!paced.ended.aborted) disconnect()
     },
+    probe: async () => (await Promise.all(loops.map(call))).find(({ code }) => code !== OK) ?? { code: OK },
   }
 }

@@ -7,7 +7,7 @@ export type Result = Readonly<{
 }>
 
 /** One call, as the client measured it. Times are in milliseconds; `at` counts from the start of the load. */
-export type Sample = Result & Readonly<{ client: number; at: number; millis: number }>
+export type Sample = Result & Readonly<{ client: number; thread?: number; at: number; millis: number }>
 
 /**
  * Scheduled calls that were never sent: `count` calls at intervals of `every` milliseconds, starting at `first`. `whileFailing`: they were
@@ -30,6 +30,10 @@ export const WRONG_RESULT = 'wrong result'
 export const NO_ANSWER = 'no answer'
 /** The run was interrupted during the call. Such a call is not counted. */
 export const INTERRUPTED = 'interrupted'
+
+/** Whether a command could not be started. A shell then exits with 126 or 127, and cmd with 9009. */
+export const isNotStarted = (code: string): boolean =>
+  /^(?:not started|docker failed|exit (?:126|127|9009))(?::|$)/.test(code)
 
 /** The time at which a report shows a call. A failure is dated by its end, because the fault may have begun during the call. */
 export const reportedAt = ({ code, at, millis }: Sample): number => (code === OK ? at : at + millis)

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKO, type CkrName } from '@hsmlab/pkcs11'
 import type { LoadKind } from '../file/scenario.ts'
-import type { Program } from '../program/program.ts'
+import { CallFailed, type Program } from '../program/program.ts'
 import { attributes, mechanism } from '../program/template.ts'
 import { p256PublicKey, rsaPublicKey } from './public-key.ts'
 import { OK, WRONG_RESULT } from './samples.ts'
@@ -12,11 +12,19 @@ import type { LoadTarget } from './target.ts'
 /** Makes one call, or the few calls that belong together. Resolves to the first error code, or CKR_OK. */
 export type Work = () => Promise<string>
 
-/** One thread of a program: its logged-in session, and a label that no other thread uses. */
+/** The labels of one thread, which outlast its connections. No label is given to two keys, so that the ledger can tell them apart. */
+export type ThreadLabels = { readonly next: () => string; own?: string }
+
+export const threadLabels = (prefix: string): ThreadLabels => {
+  let count = 0
+  return { next: () => `${prefix}.${(count += 1)}` }
+}
+
+/** One thread of a program, with its logged-in session. */
 export type Thread = Readonly<{
   program: Program
   session: number
-  label: string
+  labels: ThreadLabels
   /** Label of a key that the scenario created. `undefined`: the thread creates its own key. */
   key: string | undefined
 }>
@@ -33,27 +41,51 @@ const labelled = (label: string) => ({ CKA_LABEL: utf8Bytes(label) })
 
 const codeOf = (answer: E.Either<CkrName, unknown>): string => (E.isLeft(answer) ? answer.left : OK)
 
-/** Finds the key pair of the thread, which may exist from before a reconnect, or creates it. */
-const pairOf = async (
-  { program, session, label, key }: Thread,
-  target: LoadTarget,
-  make: Program['generateEc'],
-): Promise<readonly [number, number]> => {
-  const wanted = labelled(key ?? label)
-  const [publicKey] = await program.find(session, { ...wanted, CKA_CLASS: CKO.CKO_PUBLIC_KEY })
-  const [privateKey] = await program.find(session, { ...wanted, CKA_CLASS: CKO.CKO_PRIVATE_KEY })
-  if (publicKey !== undefined && privateKey !== undefined) return [publicKey, privateKey]
-  const created = await make(session, { ...labelled(label), CKA_TOKEN: true })
-  target.ledger.keyMade(label)
+/**
+ * Finds the scenario's key, or the thread's own key from before a reconnect. The thread creates a key only if it never had one, because a new
+ * key would hide the loss of the old one.
+ */
+const keyOf = async <A>(
+  { key, labels }: Thread,
+  { ledger }: LoadTarget,
+  find: (label: string) => Promise<A | undefined>,
+  create: (label: string) => Promise<A>,
+): Promise<A> => {
+  const known = labels.own ?? key
+  const found = known === undefined ? undefined : await find(known)
+  if (found !== undefined) return found
+  if (labels.own !== undefined && ledger.facts().keys.has(labels.own))
+    throw new CallFailed('C_FindObjects', 'CKR_KEY_HANDLE_INVALID')
+  const label = labels.next()
+  ledger.keyUnsure(label)
+  const created = await create(label)
+  ledger.keyMade(label)
+  labels.own = label
   return created
 }
 
-const aesOf = async ({ program, session, label, key }: Thread, target: LoadTarget): Promise<number> => {
-  const [found] = await program.find(session, { ...labelled(key ?? label), CKA_CLASS: CKO.CKO_SECRET_KEY })
-  if (found !== undefined) return found
-  const created = await program.generateAes(session, { ...labelled(label), CKA_TOKEN: true, CKA_ENCRYPT: true })
-  target.ledger.keyMade(label)
-  return created
+const pairOf = (
+  thread: Thread,
+  target: LoadTarget,
+  make: Program['generateEc'],
+): Promise<readonly [number, number]> => {
+  const { program, session } = thread
+  const find = async (label: string): Promise<readonly [number, number] | undefined> => {
+    const [publicKey] = await program.find(session, { ...labelled(label), CKA_CLASS: CKO.CKO_PUBLIC_KEY })
+    const [privateKey] = await program.find(session, { ...labelled(label), CKA_CLASS: CKO.CKO_PRIVATE_KEY })
+    return publicKey === undefined || privateKey === undefined ? undefined : [publicKey, privateKey]
+  }
+  return keyOf(thread, target, find, (label) => make(session, { ...labelled(label), CKA_TOKEN: true }))
+}
+
+const aesOf = (thread: Thread, target: LoadTarget): Promise<number> => {
+  const { program, session } = thread
+  return keyOf(
+    thread,
+    target,
+    async (label) => (await program.find(session, { ...labelled(label), CKA_CLASS: CKO.CKO_SECRET_KEY }))[0],
+    (label) => program.generateAes(session, { ...labelled(label), CKA_TOKEN: true, CKA_ENCRYPT: true }),
+  )
 }
 
 const signP256 = async (thread: Thread, target: LoadTarget): Promise<Work> => {
@@ -112,16 +144,15 @@ const generateKey = async ({ program, session }: Thread, target: LoadTarget, lab
   return created
 }
 
-const generateKeys = (thread: Thread, target: LoadTarget): Work => {
-  let made = 0
-  return async () => codeOf(await generateKey(thread, target, `${thread.label}-${(made += 1)}`))
-}
+const generateKeys =
+  (thread: Thread, target: LoadTarget): Work =>
+  async () =>
+    codeOf(await generateKey(thread, target, thread.labels.next()))
 
 const createAndDeleteKeys = (thread: Thread, target: LoadTarget): Work => {
   const { program, session } = thread
-  let made = 0
   return async () => {
-    const label = `${thread.label}-${(made += 1)}`
+    const label = thread.labels.next()
     const key = await generateKey(thread, target, label)
     if (E.isLeft(key)) return key.left
     target.ledger.keyUnsure(label)
@@ -132,16 +163,17 @@ const createAndDeleteKeys = (thread: Thread, target: LoadTarget): Work => {
 }
 
 const find = async (thread: Thread, target: LoadTarget): Promise<Work> => {
-  const { program, session, label, key } = thread
+  const { program, session, labels, key } = thread
   await aesOf(thread, target)
   return async () => {
-    const found = await program.find(session, labelled(key ?? label))
+    const found = await program.find(session, labelled(key ?? labels.own ?? ''))
     return found.length > 0 ? OK : WRONG_RESULT
   }
 }
 
 const sessionKeys = (thread: Thread): Work => {
-  const { program, session, label } = thread
+  const { program, session } = thread
+  const label = thread.labels.next()
   return async () => {
     const name = 'CKM_AES_KEY_GEN'
     const created = await program.call('C_GenerateKey', session, mechanism(name), aesTemplate(label, false))

@@ -1,4 +1,4 @@
-import type { Fault, HsmTraffic } from '@hsmlab/protocol/local'
+import type { Fault, FaultName, HsmTraffic } from '@hsmlab/protocol/local'
 
 /** A human-readable event of a run. `at` counts milliseconds from the start of the load. */
 export type RunEvent = Readonly<{
@@ -11,8 +11,8 @@ export type RunEvent = Readonly<{
   isUnexpected?: boolean
   /** For the kind `problem`: the user's program has exited. */
   isExit?: boolean
-  /** For the kind `action`: when the step began, whether it ran a command of the user, its `do`, and its result. */
-  step?: Readonly<{ from: number; isCommand: boolean; action?: string; code?: string }>
+  /** For the kind `action`: when the step began, whether it ran a command of the user, its `do`, its key or user, and its result. */
+  step?: Readonly<{ from: number; isCommand: boolean; action?: string; subject?: string; code?: string }>
 }>
 
 /** The duration of a fault. `to` is missing while the fault is active. */
@@ -29,12 +29,35 @@ export type FaultSpan = {
 export type InjectedFault = FaultSpan & Readonly<{ fault: Fault }>
 
 /**
+ * An entry of the operator's log: an outage, a time without the operator, or with `fault` a fault of another source. `services` are named as
+ * in faults. `isOutside`: no fault of the run explains it.
+ */
+export type Outage = Readonly<
+  Omit<FaultSpan, 'hasHeldCall'> & { services: ReadonlyArray<string>; isOutside: boolean; fault?: FaultName }
+>
+
+/** When a step or the end of a fault happened. `planned` and `faultAt` are times of the scenario file, and the others are times of the run. */
+export type ScheduleMark = Readonly<{
+  planned: number
+  /** The start of a fault or an action. A heal has none. */
+  begun?: number
+  /** When the fault or heal had taken effect, or the action began. */
+  reached: number
+  /** How far the run was behind the scenario from then on. */
+  delay: number
+  /** For the end of a fault with `for`: the `at` of that fault. */
+  faultAt?: number
+}>
+
+/**
  * The state of all HSMs at one moment. `served`: the client requests that an HSM answered since its start. `traffic`:
  * the requests that the client proxy sent to it.
  */
 export type Observation = Readonly<{
   at: number
   pid: number
+  /** The HSMs are unknown. */
+  isControllerAway?: boolean
   hsms: ReadonlyArray<
     Readonly<{
       hsmId: string

@@ -1,4 +1,4 @@
-import type { AsyncResult, Fault, InstanceStatus, Recording, AlarmView } from '@hsmlab/protocol/local'
+import type { AsyncResult, Fault, FaultHistory, InstanceStatus, Recording, AlarmView } from '@hsmlab/protocol/local'
 import type { ExploreStep } from '../file/explore-step.ts'
 import type { Inventory } from '../file/resources.ts'
 
@@ -14,8 +14,17 @@ export type HsmContent = Readonly<{
   made: ReadonlySet<string>
 }>
 
-/** The result of a check, with its reason. */
-export type CheckResult = Readonly<{ holds: boolean; found: string }>
+/** `unread`: why HSMs of the cluster may be missing. */
+export type ClusterContents = Readonly<{ hsms: ReadonlyArray<HsmContent>; unread?: string }>
+
+/** The result of a check, with its reason. `isUnchecked`: it does not hold only because evidence was out of reach. */
+export type CheckResult = Readonly<{ holds: boolean; found: string; isUnchecked?: true }>
+
+/** The checks of the logs. They ignore damage that existed when they were created. */
+export interface LogChecks {
+  readonly replay: () => Promise<CheckResult>
+  readonly audit: () => Promise<CheckResult>
+}
 
 /** The user's container that serves as the program of a run. */
 export type ProgramContainer = Readonly<{
@@ -43,6 +52,11 @@ export interface RunningInstance {
   readonly pkcs11Socket: string
   readonly clientSocket: string
   readonly status: () => AsyncResult<InstanceStatus>
+  /** The status with a new diagnosis. */
+  readonly diagnose: () => AsyncResult<InstanceStatus>
+  readonly faultHistory: () => AsyncResult<FaultHistory>
+  /** The services that `kill-service` can stop, such as `proxy`, `nats` or `nats-us-east-1a`. */
+  readonly stoppable: () => AsyncResult<ReadonlyArray<string>>
   /** `ownOutage`: an active fault that the run has injected without hsmlab. A restart or a heal does not wait for a target that it keeps down. */
   readonly inject: (fault: Fault, ownOutage?: string) => AsyncResult<Readonly<{ id: string | undefined; text: string }>>
   /** Heals the fault with this id. Left: its target is not back in time. `notBack`: the targets that another fault keeps down. */
@@ -84,10 +98,9 @@ export interface RunningInstance {
   /** Initializes and activates the cluster, and creates its users and one HSM in each zone. */
   readonly finishCluster: () => AsyncResult<unknown>
   readonly setKeyAvailabilityCheck: (on: boolean) => AsyncResult<unknown>
-  readonly contents: () => AsyncResult<ReadonlyArray<HsmContent>>
+  readonly contents: () => AsyncResult<ClusterContents>
   readonly inventory: () => AsyncResult<Inventory>
-  readonly verifyReplay: () => Promise<CheckResult>
-  readonly verifyAudit: () => Promise<CheckResult>
+  readonly logChecks: () => Promise<LogChecks>
   /** Checks that no file of the instance contains any of the texts. `undefined`: the files are not accessible. */
   readonly searchFiles: (texts: ReadonlyArray<string>) => Promise<CheckResult | undefined>
   readonly containers?: Containers

@@ -13,6 +13,7 @@ import {
   stacks,
 } from '@hsmlab/html-report'
 import type { ClientReport, HsmReport, Report } from './report.ts'
+import { periodText } from './text.ts'
 
 const CALLS_HEIGHT = 130
 const LATENCY_HEIGHT = 170
@@ -26,22 +27,51 @@ const colour = (n: number): string => `c${n % COLOURS}`
 const ERROR_COLOURS = [3, 1, 5, 6, 0, 7]
 const errorColour = (n: number): string => colour(ERROR_COLOURS[n % ERROR_COLOURS.length] ?? 0)
 
-/** The time axis, from the start of the load to the last event. */
-export const frameOf = ({ loadMillis, events, hsms, faults }: Report): Frame => ({
+/** The time axis, from the start of the load to the last event. It shades the run's faults, and the outages that they do not explain. */
+export const frameOf = ({ loadMillis, events, hsms, faults, outages = [] }: Report): Frame => ({
   toMillis: Math.max(loadMillis, ...events.map(({ at }) => at), ...hsms.map(({ series }) => series.at(-1)?.at ?? 0)),
-  faults,
+  faults: [...faults, ...outages.filter(({ isOutside }) => isOutside)],
 })
 
-export const faultChart = ({ faults }: Report, frame: Frame): Markup =>
-  rows(
-    'Faults over time',
-    frame,
-    faults.map(({ text, from, to = frame.toMillis }, i) => ({
-      name: `fault ${i + 1}`,
-      caption: `${text}, ${seconds(from)} to ${seconds(to)}`,
-      bars: [{ from, to, style: 'fault', title: text }],
+/** With more periods than this, those of one kind share a row. */
+const SINGLE_ROWS_MAX = 12
+
+/** `kindOf` names the row of a period, if there are many. */
+const periodRows = <Period extends Report['faults'][number]>(
+  label: string,
+  noun: string,
+  periods: ReadonlyArray<Period>,
+  kindOf: (period: Period) => string,
+  frame: Frame,
+): Markup => {
+  const captionOf = (period: Period): string => `${period.text}, ${periodText(period)}`
+  const groups = new Map<string, Period[]>()
+  for (const period of periods) {
+    const key = periods.length > SINGLE_ROWS_MAX ? kindOf(period) : captionOf(period)
+    groups.set(key, [...(groups.get(key) ?? []), period])
+  }
+  const all = [...groups].map(([caption, own], i) => ({
+    name: `${noun} ${i + 1}`,
+    caption: own.length > 1 ? `${caption} (${own.length} times)` : caption,
+    bars: own.map((each) => ({
+      from: each.from,
+      to: each.to ?? frame.toMillis,
+      style: 'fault',
+      title: captionOf(each),
     })),
-  )
+  }))
+  return rows(label, frame, all)
+}
+
+export const faultChart = ({ faults }: Report, frame: Frame): Markup =>
+  periodRows('Faults over time', 'fault', faults, ({ text }) => text.split(' ')[0] ?? '', frame)
+
+export const outageChart = ({ outages = [] }: Report, frame: Frame): Markup => {
+  const named = outages.map((each) => ({ ...each, text: each.isOutside ? `from outside: ${each.text}` : each.text }))
+  const placeOf = ({ zones, services, isOutside }: (typeof outages)[number]): string =>
+    `${isOutside ? 'from outside: ' : ''}${[...zones, ...services][0] ?? 'other faults'}`
+  return periodRows('Outages over time', 'outage', named, placeOf, frame)
+}
 
 /** Draws a row for each alarm that fired, with a bar for each period in ALARM. */
 export const alarmChart = ({ events }: Report, frame: Frame): Markup => {

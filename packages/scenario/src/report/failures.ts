@@ -65,7 +65,8 @@ type Group = { first: Sample; count: number; during: Set<string> }
 
 /** The failed calls by client, code and reason, with the faults that were active. The most frequent come first. */
 export const failuresOf = (evidence: Evidence, fixOfCall?: FixOfCall): ReadonlyArray<Failure> => {
-  const { scenario, samples, spans, calls } = evidence
+  const { scenario, samples, calls, outages = [] } = evidence
+  const spans = [...evidence.spans, ...outages.filter(({ isOutside }) => isOutside)].toSorted((a, b) => a.from - b.from)
   const groups = new Map<string, Group>()
   for (const sample of samples) {
     const { client, code, why, at, millis } = sample

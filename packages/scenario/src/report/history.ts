@@ -31,10 +31,15 @@ const eventEntry = ({ at, kind, text, step, isUnexpected = false }: Report['even
   isBad: isUnexpected,
 })
 
-/** Merges faults, steps, HSM state changes, calls and command output in chronological order. */
-export const historyOf = ({ events, calls, output }: Report): ReadonlyArray<HistoryEntry> =>
+/** Merges faults, outages, steps, HSM state changes, calls and command output in chronological order. */
+export const historyOf = ({ events, calls, output, outages = [] }: Report): ReadonlyArray<HistoryEntry> =>
   [
     ...output.lines.map(({ at, of, text }) => ({ at, kind: `output of ${of}`, text, isBad: false })),
     ...events.map(eventEntry),
+    ...outages.flatMap(({ from, to, text, fault }) => {
+      const kind = fault === undefined ? 'outage' : 'fault'
+      const end = to === undefined ? [] : [{ at: to, kind, text: `ended: ${text}`, isBad: false }]
+      return [{ at: from, kind, text, isBad: false }, ...end]
+    }),
     ...calls.listed.map(callEntry),
   ].toSorted((a, b) => a.at - b.at)

@@ -18,7 +18,7 @@ type Suite = Readonly<{ name: string; cases: ReadonlyArray<JunitCase>; millis: n
 
 const casesOf = ({ report, problem }: JunitRun, isHitRequired: boolean): ReadonlyArray<JunitCase> => {
   if (report === undefined) return [{ name: 'the scenario runs', outcome: 'error', message: problem?.message ?? '' }]
-  const { verdict, assertions, promises, events, hits, incident } = aboutSubject(report)
+  const { verdict, warning, assertions, promises, events, hits, incident } = aboutSubject(report)
   const unexpected = events.filter(({ isUnexpected }) => isUnexpected === true).map(({ text }) => text)
   const checked = (name: string, holds: boolean, message: string): JunitCase => ({
     name,
@@ -27,7 +27,13 @@ const casesOf = ({ report, problem }: JunitRun, isHitRequired: boolean): Readonl
   })
   return [
     ...(verdict === 'interrupted' ? [{ name: 'the scenario runs', outcome: 'error', message: verdict } as const] : []),
-    ...assertions.map(({ text, holds, found }) => checked(text, holds, found)),
+    ...(warning === undefined || hits?.calls === 0
+      ? []
+      : [{ name: 'the run has no warning', outcome: 'skipped', message: warning } as const]),
+    ...assertions.map(({ text, holds, isUnchecked, found }): JunitCase => ({
+      ...checked(text, holds, found),
+      ...(isUnchecked && { outcome: 'error' }),
+    })),
     ...(hits === undefined
       ? []
       : [

@@ -1,11 +1,13 @@
 import { evaluateAssertion } from '../evaluate/assertions.ts'
+import { wrongResults } from '../evaluate/call-promises.ts'
+import { clientCalls } from '../evaluate/client-calls.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
 import { hitsOf } from '../evaluate/hits.ts'
 import { evaluatePromises } from '../evaluate/promises.ts'
-import { errorCounts, latencies, longestPause, missedIn } from '../evaluate/statistics.ts'
-import type { Assertion } from '../file/assertions.ts'
+import { errorCounts, latencies } from '../evaluate/statistics.ts'
+import { warningsOf } from '../evaluate/warnings.ts'
+import { type Assertion, isAboutCalls } from '../file/assertions.ts'
 import { isAboutProgram } from '../file/uses.ts'
-import { OF_CALLS } from '../file/with-command.ts'
 import { isProgramFailure } from '../ports/events.ts'
 import type { KeyStatus } from '../load/ledger.ts'
 import { OK, reportedAt, type Sample } from '../load/samples.ts'
@@ -26,10 +28,12 @@ const OF_HSMLAB: ReadonlySet<Assertion['_tag']> = new Set(['key', 'user', 'hsms'
 export type ReportFacts = Readonly<{
   file: string
   source: string
+  expanded?: string | undefined
   seed: number
   startedAt: string
   environment: Readonly<Record<string, string>>
   isInterrupted: boolean
+  isFresh?: boolean
   /** A command replaced the scenario's clients. */
   hasCommand?: boolean
   /** Given if the scenario is an incident, and its subject is the user's program. */
@@ -62,27 +66,18 @@ export const bucketsOf = (
   }))
 }
 
-const clientReports = (
-  { scenario, samples, missed, endedAt }: Evidence,
-  bucketMillis: number,
-): ReadonlyArray<ClientReport> =>
-  (scenario.load ?? []).map(({ name, kind }, index) => {
-    const own = samples.filter(({ client }) => client === index)
-    return {
-      name,
-      kind,
-      calls: own.length,
-      failed: own.filter(({ code }) => code !== OK).length,
-      missed: missedIn(
-        missed.filter(({ client }) => client === index),
-        { from: 0, to: endedAt },
-      ),
-      longestPauseMillis: longestPause(own, endedAt),
-      errors: errorCounts(own),
-      series: bucketsOf(own, endedAt, bucketMillis),
-      ...latencies(own),
-    }
-  })
+const clientReports = (evidence: Evidence, bucketMillis: number): ReadonlyArray<ClientReport> =>
+  clientCalls({}, evidence).map(({ client: { name, kind }, samples, missed, pauseMillis }) => ({
+    name,
+    kind,
+    calls: samples.length,
+    failed: samples.filter(({ code }) => code !== OK).length,
+    missed,
+    longestPauseMillis: pauseMillis(),
+    errors: errorCounts(samples),
+    series: bucketsOf(samples, evidence.endedAt, bucketMillis),
+    ...latencies(samples),
+  }))
 
 const hsmReports = ({ observations, contents, endedAt }: Evidence, bucketMillis: number): ReadonlyArray<HsmReport> => {
   const zones = new Map(
@@ -195,11 +190,11 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
   const promises = evaluatePromises(evidence)
   const { incident, hits } = incidentOf(evidence, promises, facts)
   const mayFail = isWaived(incident)
-  const events = evidence.events.map((event) =>
+  const events = [...evidence.events, ...wrongResults(evidence)].map((event) =>
     mayFail && isProgramFailure(event) ? { ...event, isUnexpected: false } : event,
   )
   const assertions = (scenario.assertions ?? [])
-    .filter(({ _tag }) => !(mayFail && OF_CALLS.has(_tag)))
+    .filter((each) => !(mayFail && isAboutCalls(each)))
     .map((each) => ({
       ...evaluateAssertion(each, evidence),
       ...(facts.hasCommand === true && OF_HSMLAB.has(each._tag) && { isAboutHsmlab: true }),
@@ -210,17 +205,25 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     assertions.every(({ holds }) => holds) &&
     promises.every(({ verdict }) => verdict !== 'broken') &&
     events.every(({ isUnexpected }) => isUnexpected !== true)
-  const { file, source, seed, startedAt, environment, isInterrupted } = facts
+  const warning = hasPassed ? warningsOf(evidence, promises, hits).join('; ') : ''
+  const { file, source, expanded, seed, startedAt, environment, isInterrupted } = facts
   return {
     version: 1,
     verdict: isInterrupted ? 'interrupted' : hasPassed ? 'passed' : 'failed',
-    ...(!isInterrupted && hasPassed && hits?.calls === 0 && { warning: 'no call was hit by a fault' }),
+    ...(!isInterrupted && warning !== '' && { warning }),
     subject: isAboutProgram(scenario) ? 'program' : 'hsmlab',
     ...(hits !== undefined && { hits }),
     ...(incident !== undefined && { incident }),
-    scenario: { name: scenario.name, description: scenario.description ?? '', file, source },
+    scenario: {
+      name: scenario.name,
+      description: scenario.description ?? '',
+      file,
+      source,
+      ...(expanded !== undefined && { expanded }),
+    },
     seed,
     isStrict: evidence.isStrict,
+    isFresh: facts.isFresh === true,
     hsmsAtStart: evidence.observations[0]?.hsms.length ?? 0,
     startedAt,
     loadMillis: Math.round(endedAt),
@@ -234,6 +237,7 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     output: evidence.output,
     hsms: hsmReports(evidence, bucketMillis),
     faults: spans.map(({ fault: _fault, ...span }) => span),
+    ...(evidence.outages !== undefined && { outages: evidence.outages }),
     events: events.toSorted((a, b) => a.at - b.at).map((event) => withStepOutput(event, evidence)),
     keys: keyTally(evidence),
     users: userTally(evidence),

@@ -9,13 +9,18 @@ import { recordingFailureLines, whenText } from './text.ts'
 const outputBlock = (output: ReadonlyArray<string> = []): Markup =>
   output.length === 0 ? NOTHING : html`<pre>${multiline(output.join('\n'))}</pre>`
 
+export const withBreaks = (text: string): Markup =>
+  html`${text.split('\n').map((line, i) => html`${i === 0 ? NOTHING : html`<br />`}${line}`)}`
+
 /** The assertions, steps and promises that failed the run. */
 export const brokenTable = ({ assertions, events, promises }: Report): Markup => {
   const rows: ReadonlyArray<Readonly<{ text: string; found: string; output?: ReadonlyArray<string> | undefined }>> = [
     ...events
       .filter(({ isUnexpected }) => isUnexpected === true)
       .map(({ at, text, output }) => ({ text: `unexpected result at ${seconds(at)}`, found: text, output })),
-    ...assertions.filter(({ holds }) => !holds),
+    ...assertions
+      .filter(({ holds }) => !holds)
+      .map((one) => (one.isUnchecked ? { ...one, text: `not checked: ${one.text}` } : one)),
     ...promises
       .filter(({ verdict }) => verdict === 'broken')
       .map((one) => ({ ...one, text: `${one.id}: ${one.text}` })),
@@ -25,7 +30,7 @@ export const brokenTable = ({ assertions, events, promises }: Report): Markup =>
       ({ text, found, output }) =>
         html`<tr>
           <td class="broken">${text}</td>
-          <td class="reason">${found}${outputBlock(output)}</td>
+          <td class="reason">${withBreaks(found)}${outputBlock(output)}</td>
         </tr>`,
     )}
   </table>`
@@ -59,8 +64,8 @@ const entryRow = ({ at, kind, text, isBad }: HistoryEntry): Markup =>
   html`<tr>
     <td>${seconds(at)}</td>
     <td class="faint">${kind}</td>
-    <td class="${isBad ? 'broken' : kind === 'fault' ? 'fault' : ''}">
-      ${kind.startsWith('output') ? html`<code>${text}</code>` : text}
+    <td class="${isBad ? 'broken' : kind === 'fault' || kind === 'outage' ? 'fault' : ''}">
+      ${kind.startsWith('output') ? html`<code>${text}</code>` : withBreaks(text)}
     </td>
   </tr>`
 

@@ -8,13 +8,14 @@ import {
   faultChart,
   frameOf,
   latencyChart,
+  outageChart,
   servedChart,
   stateChart,
 } from './charts.ts'
-import { brokenTable, callTable, failureTable, historyTable } from './page-findings.ts'
+import { brokenTable, callTable, withBreaks, failureTable, historyTable } from './page-findings.ts'
 import { incidentLines } from './incident.ts'
 import type { ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
-import { aboutSubject, succeeded, verdictText } from './text.ts'
+import { aboutSubject, assertionVerdict, succeeded, verdictText } from './text.ts'
 
 const card = (title: string, content: Markup): Markup =>
   html`<h2>${title}</h2>
@@ -79,11 +80,11 @@ const assertionTable = ({ assertions: rows }: Report): Markup => {
       <th>Result</th>
     </tr>
     ${rows.map(
-      ({ text, holds, found }) =>
+      (row) =>
         html`<tr>
-          <td class="${holds ? 'held' : 'broken'}">${holds ? 'passed' : 'failed'}</td>
-          <td>${text}</td>
-          <td class="reason">${found}</td>
+          <td class="${row.holds ? 'held' : 'broken'}">${assertionVerdict(row)}</td>
+          <td>${row.text}</td>
+          <td class="reason">${withBreaks(row.found)}</td>
         </tr>`,
     )}
   </table>`
@@ -103,7 +104,7 @@ const promiseTable = ({ promises }: Report): Markup =>
           <td>${id}</td>
           <td class="${verdict === 'not checked' ? 'unchecked' : verdict}">${verdict}</td>
           <td>${text}</td>
-          <td class="reason">${found}</td>
+          <td class="reason">${withBreaks(found)}</td>
         </tr>`,
     )}
   </table>`
@@ -185,6 +186,7 @@ export const reportSections = (whole: Report): Markup => {
   ${isAboutProgram ? programFigures(report) : figures(report)}
   ${isAboutProgram && verdict !== 'interrupted' && !report.assertions.some(({ holds }) => holds) ? NOTHING : card('Assertions', assertionTable(report))}
   ${card(report.events.some(({ alarm }) => alarm?.state === 'ALARM') ? 'Faults and alarms' : 'Faults', html`${faults.length === 0 ? html`<p class="faint">None.</p>` : faultChart(report, frame)}${alarmChart(report, frame)}`)}
+  ${report.outages?.[0] === undefined ? NOTHING : card('Outages that the operator saw', outageChart(report, frame))}
   ${clients.length === 0 ? NOTHING : card('Clients', html`${clients.map((client) => clientSection(client, report, frame))}`)}
   ${hasErrors ? card('Failed calls by return code', errorChart(report, frame)) : NOTHING}
   ${card('Faults, calls and output', historyTable(report))}
@@ -200,7 +202,8 @@ export const reportSections = (whole: Report): Markup => {
   ${folded('Keys on each HSM', matrix('key', report.keys, report))}
   ${folded('Users on each HSM', matrix('user', report.users, report))}
   ${folded('Environment', environmentTable(report))}
-  ${folded('Scenario', html`<pre>${multiline(scenario.source)}</pre>`)}`
+  ${folded('Scenario', html`<pre>${multiline(scenario.source)}</pre>`)}
+  ${scenario.expanded === undefined ? NOTHING : folded('Scenario with the chosen faults', html`<pre>${multiline(scenario.expanded)}</pre>`)}`
 }
 
 export const reportPage = (report: Report): string => {
@@ -208,8 +211,11 @@ export const reportPage = (report: Report): string => {
   const body = html`<header>
       <h1>
         ${scenario.name}
-        <span class="badge ${warning === undefined ? verdict : ''}">${verdictText(report)}</span>
+        <span class="badge ${warning === undefined ? verdict : ''}"
+          >${verdict}${warning === undefined ? '' : ', with a warning'}</span
+        >
       </h1>
+      ${warning === undefined ? NOTHING : html`<p class="lead">The run ${verdictText(report)}.</p>`}
       ${(incident === undefined ? [] : incidentLines(incident)).map((line) => html`<p class="lead">${line}</p>`)}
     </header>
     ${reportSections(report)}`

@@ -4,7 +4,7 @@ import type { SeenCall } from '../evaluate/evidence.ts'
 import type { Hits } from '../evaluate/hits.ts'
 import type { PromiseResult } from '../evaluate/promises.ts'
 import type { Latencies, MissedCounts } from '../evaluate/statistics.ts'
-import type { FaultSpan, RunEvent } from '../ports/events.ts'
+import type { FaultSpan, Outage, RunEvent } from '../ports/events.ts'
 import type { Fix, IncidentResult } from './incident.ts'
 
 /** `interrupted`: the run was stopped early. */
@@ -49,7 +49,7 @@ export type Placement = Readonly<{
 /** `shown`: the listed keys or users. `onAll` and `onNone` count the unlisted ones that are on all HSMs or on none. */
 export type Tally = Readonly<{ shown: ReadonlyArray<Placement>; onAll: number; onNone: number }>
 
-/** Failed calls of the client `of` with one code and reason. `during`: the faults that were active. */
+/** Failed calls of the client `of` with one code and reason. `during`: the faults and outside outages of that time. */
 export type Failure = Readonly<{
   of: string
   code: string
@@ -85,16 +85,19 @@ export type CallsReport = Readonly<{
 export type Report = Readonly<{
   version: 1
   verdict: Verdict
-  /** Given if the run passed, but no fault hit a call of the user's program. */
+  /** Given if the run passed, but has shown less than that suggests: a client never worked, or a fault hit nothing. */
   warning?: string
   /** What the scenario tests. For `program`, the text, page and JUnit file show hsmlab's own checks only if they fail. */
   subject: 'hsmlab' | 'program'
   hits?: Hits
   /** Given if the scenario is an incident, and its subject is the user's program. */
   incident?: IncidentResult
-  scenario: Readonly<{ name: string; description: string; file: string; source: string }>
+  /** `expanded`: the source with the faults that its random steps have chosen. */
+  scenario: Readonly<{ name: string; description: string; file: string; source: string; expanded?: string }>
   seed: number
   isStrict: boolean
+  /** The instance was started for this run. */
+  isFresh: boolean
   hsmsAtStart: number
   /** ISO 8601. */
   startedAt: string
@@ -110,9 +113,13 @@ export type Report = Readonly<{
   output: Output
   hsms: ReadonlyArray<HsmReport>
   faults: ReadonlyArray<FaultSpan>
+  /** From the operator's log. Missing if that could not be read. */
+  outages?: ReadonlyArray<Outage>
   /** `output`: the lines that the command of a failed step printed. */
   events: ReadonlyArray<RunEvent & Readonly<{ output?: ReadonlyArray<string> }>>
   keys: Tally
   users: Tally
   convergedMillis?: number
+  /** The data folder of a failed run whose instance was temporary. */
+  keptLogs?: string
 }>

@@ -1,6 +1,16 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
-import { clientName, codeText, errorsText, missedText, percent, timesText, unitOf } from '../evaluate/format.ts'
+import {
+  clientName,
+  codeText,
+  errorsText,
+  listText,
+  missedText,
+  percent,
+  timesText,
+  unitOf,
+} from '../evaluate/format.ts'
+import { NO_HIT } from '../evaluate/warnings.ts'
 import { historyOf } from './history.ts'
 import { fixLine, incidentLines } from './incident.ts'
 import type { ClientReport, Failure, Report } from './report.ts'
@@ -25,8 +35,8 @@ const clientText = (client: ClientReport): string => {
 
 /** Describes when a kind of failure first occurred, and which faults were active. */
 export const whenText = ({ count, firstAt, during, after }: Failure): string => {
-  const without = after === undefined ? 'with no fault active' : `after ${after}`
-  return `${count === 1 ? '' : 'first '}at ${seconds(firstAt)}, ${during.length === 0 ? without : `during ${during.join(' and ')}`}`
+  const without = after === undefined ? 'with no known fault or outage' : `after ${after}`
+  return `${count === 1 ? '' : 'first '}at ${seconds(firstAt)}, ${during.length === 0 ? without : `during ${during.length > 2 ? listText(during) : during.join(' and ')}`}`
 }
 
 /** The verdict, with its warning if the run tested less than it seems. */
@@ -62,10 +72,39 @@ export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
 export const recordingFailureLines = ({ calls: { recordingFailure } }: Report): ReadonlyArray<string> =>
   recordingFailure === undefined ? [] : [`The PKCS#11 and AWS calls could not be recorded: ${recordingFailure}`]
 
+export const periodText = ({ from, to }: Readonly<{ from: number; to?: number }>): string =>
+  `${seconds(from)} to ${to === undefined ? 'the end' : seconds(to)}`
+
+const OUTSIDE_LINES_MAX = 10
+
+/** One line for each outage and fault that the run has not caused. */
+const outsideLines = ({ outages }: Report): ReadonlyArray<string> => {
+  if (outages === undefined) return ["The operator's log could not be read, so outages are unknown."]
+  const all = outages
+    .filter(({ isOutside }) => isOutside)
+    .map(
+      (each) =>
+        `${each.fault === undefined ? 'Outage' : 'Fault'} from outside the scenario, ${periodText(each)}: ${each.text}`,
+    )
+  const more = all.length - OUTSIDE_LINES_MAX
+  return more > 0 ? [...all.slice(0, OUTSIDE_LINES_MAX), `The report has ${more} more.`] : all
+}
+
+export const assertionVerdict = ({ holds, isUnchecked }: Report['assertions'][number]): string => {
+  if (isUnchecked === true) return 'not checked'
+  return holds ? 'passed' : 'failed'
+}
+
+const indented = (text: string): string => text.replaceAll('\n', '\n      ')
+
 export const historyLines = (report: Report): ReadonlyArray<string> => [
   ...historyOf(report).map(({ at, kind, text }) => `${seconds(at).padStart(9)}  ${kind}: ${text}`),
   ...recordingFailureLines(report),
 ]
+
+/** Other warnings have names, whose case matters. */
+const headline = ({ verdict, warning }: Report): string =>
+  verdict.toUpperCase() + (warning === undefined ? '' : `, BUT ${warning.replace(NO_HIT, NO_HIT.toUpperCase())}`)
 
 /** The report for a terminal: the verdict, what broke and why, then each client, and the assertions and promises that held. */
 export const reportText = (report: Report): string => {
@@ -74,24 +113,27 @@ export const reportText = (report: Report): string => {
   const asserted = (holding: boolean): ReadonlyArray<string> =>
     assertions
       .filter(({ holds }) => holds === holding)
-      .map(({ text, found }) => `  Assertion ${holding ? 'passed' : 'FAILED'}: ${text}\n    Result: ${found}`)
+      .map(
+        (each) =>
+          `  Assertion ${holding ? 'passed' : assertionVerdict(each).toUpperCase()}: ${each.text}\n    Result: ${indented(each.found)}`,
+      )
   const promised = (holding: boolean): ReadonlyArray<string> =>
     promises
       .filter(({ verdict: each }) => (each !== 'broken') === holding)
       .map(({ id, text, verdict: each, found }) =>
         each === 'not checked'
-          ? `  Promise ${id} not checked: ${found}`
-          : `  Promise ${id} ${holding ? 'held' : 'BROKEN'}: ${text}\n    Result: ${found}`,
+          ? `  Promise ${id} not checked: ${indented(found)}`
+          : `  Promise ${id} ${holding ? 'held' : 'BROKEN'}: ${text}\n    Result: ${indented(found)}`,
       )
   return [
-    `${scenario.name}: ${verdictText(report).toUpperCase()} (seed ${seed}${isStrict ? ', strict' : ''})`,
+    `${scenario.name}: ${headline(report)} (seed ${seed}${isStrict ? ', strict' : ''})`,
     ...unexpected.flatMap(({ at, text, output }) => [
       `  Unexpected result at ${seconds(at)}: ${text}`,
       ...quoted(output).map((line) => `  ${line}`),
     ]),
     ...asserted(false),
     ...promised(false),
-    ...[...failureLines(report), ...recordingFailureLines(report)].map((line) => `  ${line}`),
+    ...[...outsideLines(report), ...failureLines(report), ...recordingFailureLines(report)].map((line) => `  ${line}`),
     ...(incident === undefined
       ? [hits?.text ?? []].flat()
       : incidentLines(incident).filter((line) => !failureLines(report).includes(`  ${line}`))

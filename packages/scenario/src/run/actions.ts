@@ -9,7 +9,7 @@ import type { Action, KeyType, LoadStep } from '../file/steps.ts'
 import { codeOfError, type Connection, connection } from '../load/connection.ts'
 import { INTERRUPTED, OK } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
-import { type Thread, type Work, workIn } from '../load/work.ts'
+import { type Thread, threadLabels, type Work, workIn } from '../load/work.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Program, Template } from '../program/index.ts'
 import { untilAgreed } from './agreement.ts'
@@ -23,6 +23,8 @@ export type Actor = Readonly<{
   target: LoadTarget
   commands: Commands
   labelOf: (key: string) => string
+  /** KMS keys are those of `alias/hsmlab` and its key store. */
+  usesAlias?: boolean
   /** Missing if the actions only prepare a state, without a load. */
   onLoad?: (step: LoadStep) => Promise<string> | undefined
   signal: AbortSignal
@@ -53,7 +55,7 @@ const withSession = async (own: Connection, use: (thread: Thread) => Promise<str
     const program = await own.program()
     const session = await program.openSession()
     try {
-      return await use({ program, session, label: '', key: undefined })
+      return await use({ program, session, labels: threadLabels('step'), key: undefined })
     } finally {
       // A fault may have closed the session already.
       void (await program.call('C_CloseSession', session))
@@ -97,7 +99,7 @@ export const actions = (actor: Actor): Actions => {
   const { instance, places, target, commands, labelOf, signal } = actor
   const own = connection(target)
   const users = userActions(target)
-  const kms = kmsActions(target, users)
+  const kms = kmsActions(target, users, actor.usesAlias === true)
   const nameOf = (key: string): string => kms.key(key)?.arn ?? labelOf(key)
   let runs = 0
 

@@ -18,8 +18,8 @@ export type ClusterPlaces = Readonly<{
   /** Returns a fault for each HSM that `all-hsms` or `all-hsms-but-one` names now. Any other fault is returned as it is. */
   expand: (symbolic: SymbolicFault) => ReadonlyArray<SymbolicFault>
   fault: (symbolic: SymbolicFault) => AsyncResult<Fault>
-  /** The zones that a fault affects. */
-  zonesOf: (fault: Fault) => ReadonlyArray<string>
+  /** The zones that these places are in: zones, HSMs, and services of one zone. */
+  zonesAt: (places: ReadonlyArray<string>) => ReadonlyArray<string>
 }>
 
 const refused = (message: string) => E.left({ code: 'NoSuchPlace', message })
@@ -45,8 +45,10 @@ export const clusterPlaces = (
   const creatorOf = async (key: string): AsyncResult<string> => {
     const contents = await instance.contents()
     if (E.isLeft(contents)) return contents
-    const creator = contents.right.find(({ made }) => made.has(labelOf(key)))
-    return creator === undefined ? refused(`No HSM created the key ${key}.`) : E.right(creator.hsmId)
+    const creator = contents.right.hsms.find(({ made }) => made.has(labelOf(key)))
+    return creator === undefined
+      ? refused(contents.right.unread ?? `No HSM created the key ${key}.`)
+      : E.right(creator.hsmId)
   }
 
   const resolve = async (place: SymbolicPlace): AsyncResult<string> => {
@@ -74,7 +76,8 @@ export const clusterPlaces = (
   }
 
   return {
-    number: ({ clusters, region }) => {
+    number: ({ clusters, region, controllerAway }) => {
+      if (controllerAway === true && zones.length > 0) return
       const [cluster] = clusters
       zones = [...(cluster?.availabilityZones ?? (region === undefined ? [] : homeZonesOf(region)))].sort(byText)
       const sorted = [...(cluster?.hsms ?? [])].sort((a, b) => byText(a.availabilityZone, b.availabilityZone))
@@ -118,14 +121,7 @@ export const clusterPlaces = (
       const fault = Fault.decode(real)
       return E.isRight(fault) ? fault : refused(fault.left[0]?.message ?? 'This cluster does not have this fault.')
     },
-    zonesOf: (fault) => {
-      const words = Object.values(fault).flatMap((value) => (Array.isArray(value) ? value : [value])) as unknown[]
-      const own = words.flatMap((word) => {
-        if (typeof word !== 'string') return []
-        const zone = zoneOfHsm.get(word) ?? word.replace(/^nats-/, '')
-        return zones.includes(zone) ? [zone] : []
-      })
-      return [...new Set(own)]
-    },
+    zonesAt: (places) =>
+      zones.filter((zone) => places.some((place) => place.endsWith(zone) || zoneOfHsm.get(place) === zone)),
   }
 }

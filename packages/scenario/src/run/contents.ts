@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { historyAt, type ReplayedHsm } from '@hsmlab/audit'
 import { handleText } from '@hsmlab/domain'
 import type { AsyncResult } from '@hsmlab/protocol/local'
-import type { HsmContent } from '../ports/instance.ts'
+import type { ClusterContents, HsmContent } from '../ports/instance.ts'
 
 const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMember: boolean): HsmContent => ({
   hsmId,
@@ -15,14 +15,20 @@ const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMemb
 })
 
 /** Reads the keys and users of each HSM from its log. HSMs that are stopped or have left the cluster are included. */
-export const contents = async (
-  address: InstanceAddress,
-  control: ControlClient,
-): AsyncResult<ReadonlyArray<HsmContent>> => {
-  const status = await control.call('status', {})
-  if (E.isLeft(status)) return status
-  const members = new Set<string>(status.right.clusters.flatMap(({ hsms }) => hsms.map(({ hsmId }) => hsmId)))
+export const contents = async (address: InstanceAddress): AsyncResult<ClusterContents> => {
   const history = await historyAt(address)
   if (E.isLeft(history)) return history
-  return E.right(history.right.hsms.map((hsm) => contentOf(hsm, members.has(hsm.hsmId))))
+  const { clusters, hsms, broken } = history.right
+  const members = clusters.flatMap((cluster) => cluster.hsms)
+  const all = hsms.map((hsm) =>
+    contentOf(
+      hsm,
+      members.some(({ hsmId }) => hsmId === hsm.hsmId),
+    ),
+  )
+  const lacking = members.filter(({ hsmId }) => !hsms.some((hsm) => hsm.hsmId === hsmId))
+  // An HSM without a log may not have been created yet.
+  const needed = ['controller', ...lacking.flatMap(({ hsmId, availabilityZone }) => [hsmId, availabilityZone])]
+  const problem = broken.find(({ log }) => needed.includes(log))
+  return E.right({ hsms: all, ...(problem && { unread: `the log ${problem.log} cannot be read: ${problem.message}` }) })
 }

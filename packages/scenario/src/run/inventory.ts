@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
-import { historyAt } from '@hsmlab/audit'
+import { historyAt, isAway } from '@hsmlab/audit'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Inventory } from '../file/resources.ts'
 
@@ -11,6 +11,8 @@ export const inventoryOf = async (
 ): AsyncResult<Inventory> => {
   const history = await historyAt(address)
   if (E.isLeft(history)) return history
+  const unread = history.right.broken.find((each) => isAway(each) && each.log !== 'audit')
+  if (unread !== undefined) return E.left(unread)
   const { clusters, kms, s3, ebs, databases } = history.right
   const members = new Set<string>(clusters.flatMap(({ hsms }) => hsms.map(({ hsmId }) => hsmId)))
   const hsms = history.right.hsms.filter(

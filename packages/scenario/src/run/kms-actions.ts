@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { KMS_USER, type KmsKey } from '../load/key-store.ts'
+import { KMS_USER, type KmsKey, READY_MADE_ALIAS } from '../load/key-store.ts'
 import { OK } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
 import type { UserActions } from './user-actions.ts'
@@ -7,7 +7,7 @@ import type { UserActions } from './user-actions.ts'
 /** The scenario actions on KMS keys in the cluster. Each resolves to CKR_OK or an error code of KMS. */
 export type KmsActions = Readonly<{
   connect: () => Promise<string>
-  /** The first call also creates `kmsuser` and the key store, unless the scenario has created them. */
+  /** With a key store of the run's own, the first call also creates `kmsuser` and that store, unless the scenario has created them. */
   createKey: (name: string) => Promise<string>
   /** Deletes the backing key directly in the HSMs, without notifying KMS. */
   deleteBackingKey: (key: KmsKey) => Promise<string>
@@ -16,7 +16,12 @@ export type KmsActions = Readonly<{
   createdAt: (name: string) => Date | undefined
 }>
 
-export const kmsActions = ({ keyStore, passwords, ledger }: LoadTarget, users: UserActions): KmsActions => {
+/** `usesAlias`: the instance is the user's, and its cluster takes only one key store. The first key is then that of `alias/hsmlab`. */
+export const kmsActions = (
+  { keyStore, passwords, ledger }: LoadTarget,
+  users: UserActions,
+  usesAlias: boolean,
+): KmsActions => {
   const keys = new Map<string, Readonly<{ key: KmsKey; at: Date }>>()
   let lastSentPassword: string | undefined
   let isConnected = false
@@ -37,13 +42,22 @@ export const kmsActions = ({ keyStore, passwords, ledger }: LoadTarget, users: U
     return created === OK ? connect() : created
   }
 
+  let aliasStoreId: string | undefined
+  const inAliasStore = async (): Promise<E.Either<string, KmsKey>> => {
+    if (aliasStoreId !== undefined) return keyStore.createKey(aliasStoreId)
+    const key = await keyStore.readyMadeKey()
+    if (E.isLeft(key)) return E.left(`${key.left.code}: ${key.left.message}`)
+    aliasStoreId = key.right.storeId
+    return aliasStoreId === undefined ? E.left(`${READY_MADE_ALIAS} names a key outside the HSMs`) : key
+  }
+
   return {
     connect,
     createKey: async (name) => {
-      const connected = await firstConnection()
+      const connected = usesAlias ? OK : await firstConnection()
       if (connected !== OK) return connected
       const at = new Date()
-      const key = await keyStore.createKey()
+      const key = await (usesAlias ? inAliasStore() : keyStore.createKey())
       if (E.isLeft(key)) return key.left
       keys.set(name, { key: key.right, at })
       ledger.keyMade(key.right.arn)

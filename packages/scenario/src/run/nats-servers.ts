@@ -44,6 +44,11 @@ const around =
     const outage = (): string | undefined => (servers.every(isDown) ? 'a fault of NATS' : undefined)
     return {
       ...instance,
+      stoppable: async () => {
+        const others = await instance.stoppable()
+        const own = ['nats', ...homeZonesOf(region).map((zone) => `nats-${zone}`)]
+        return E.isLeft(others) ? others : E.right([...others.right, ...own])
+      },
       inject: async (fault): AsyncResult<Readonly<{ id: string | undefined; text: string }>> => {
         if (!isNatsFault(fault)) return instance.inject(fault, outage())
         const reached = named(servers, fault.service, region)
@@ -59,8 +64,14 @@ const around =
         const own = active.get(id)
         if (own === undefined) return instance.heal(id, outage())
         active.delete(id)
-        return giveBack(own.fault.fault, own.reached).then(
-          () => E.right({}),
+        const isKept = (server: NatsServer): boolean =>
+          [...active.values()].some(({ fault, reached }) => fault.fault === own.fault.fault && reached.includes(server))
+        const notBack = own.reached.some(isKept) ? [{ target: own.fault.service }] : []
+        return giveBack(
+          own.fault.fault,
+          own.reached.filter((server) => !isKept(server)),
+        ).then(
+          () => E.right({ notBack }),
           (cause: unknown) => E.left({ code: 'NotBack', message: String(cause) }),
         )
       },

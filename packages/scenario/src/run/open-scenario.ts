@@ -50,11 +50,20 @@ export const warningsText = async ({ file, source, scenario }: ScenarioFile): Pr
   return warnings.length === 0 ? undefined : problemText(file, warnings)
 }
 
-export const TOPICS = ['Incidents', 'Zones and HSMs', 'Network', 'Disks and clocks', 'KMS key stores', 'NATS'] as const
+export const TOPICS = [
+  'Incidents',
+  'Random faults',
+  'Zones and HSMs',
+  'Network',
+  'Disks and clocks',
+  'KMS key stores',
+  'NATS',
+] as const
 
 /** A shipped scenario's topic is the service in its name. If the name has no service, the first fault decides. */
 const topicOf = ({ name, incident, timeline = [] }: Scenario): (typeof TOPICS)[number] => {
   if (incident !== undefined) return 'Incidents'
+  if (timeline.some(({ _tag }) => _tag === 'random')) return 'Random faults'
   if (/^(kms|rds)-/.test(name)) return 'KMS key stores'
   if (name.startsWith('nats-')) return 'NATS'
   const first = String(timeline.find((step) => step._tag === 'fault')?.fault['fault'])

@@ -1,4 +1,4 @@
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
@@ -15,16 +15,24 @@ export type ScenarioResult = Readonly<{
   file: string
   html?: string
   json?: string
+  /** The file with the faults that random steps have chosen. */
+  expanded?: string
   report?: Report
   problem?: Problem
 }>
 
-const keep = async (report: Report, options: ScenarioOptions): AsyncResult<Pick<ScenarioResult, 'html' | 'json'>> => {
+const keep = async (
+  report: Report,
+  options: ScenarioOptions,
+): AsyncResult<Pick<ScenarioResult, 'html' | 'json' | 'expanded'>> => {
   const inFolder = (ending: string): string => join(options.reportFolder, `${report.scenario.name}.${ending}`)
   const { html = inFolder('html'), jsonReport: json = inFolder('json') } = options
   const page = await writeReport(html, reportPage(report))
   const written = E.isLeft(page) ? page : await writeReport(json, `${JSON.stringify(report, undefined, 2)}\n`)
-  return E.isLeft(written) ? written : E.right({ html, json })
+  if (E.isLeft(written)) return written
+  if (report.scenario.expanded === undefined) return E.right({ html, json })
+  const expanded = join(dirname(html), `${report.scenario.name}.expanded.yaml`)
+  return E.map(() => ({ html, json, expanded }))(await writeReport(expanded, report.scenario.expanded))
 }
 
 /** Returns a name that no earlier scenario of the run has, and adds it to `taken`. Some file systems ignore case. */
@@ -48,7 +56,12 @@ const runOne = async (
     io.log(`warning: an earlier scenario is also named ${scenario.name}, so ${word} is reported as ${name}`)
   const warnings = await warningsText(opened)
   if (warnings !== undefined) io.log(warnings.replaceAll(/^/gm, 'warning: '))
-  const result = await runOpened({ ...opened, scenario: { ...scenario, name } }, options, io, signal)
+  const result = await runOpened(
+    { ...opened, scenario: { ...scenario, name } },
+    { ...options, keepsLogs: true },
+    io,
+    signal,
+  )
   if (E.isLeft(result)) return E.right({ file: word, problem: result.left })
   const kept = await keep(result.right, options)
   return E.isLeft(kept) ? kept : E.right({ file: word, report: result.right, ...kept.right })

@@ -1,9 +1,12 @@
+import { randomInt } from 'node:crypto'
 import { cpus, release, type } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
+import { crossCheck } from '../file/cross-check.ts'
+import { hasRandomStep } from '../file/expand-random.ts'
 import { type Command, commandText } from '../file/own-programs.ts'
 import type { Recipe } from '../file/recipe.ts'
 import type { Scenario } from '../file/scenario.ts'
@@ -13,6 +16,7 @@ import type { RunEvent } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Report } from '../report/report.ts'
 import { type ParseUpArguments, withFreshInstance } from './fresh-instance.ts'
+import { keepLogs } from './keep-logs.ts'
 import { isShipped, type ScenarioFile } from './open-scenario.ts'
 import { notRun } from './prepare.ts'
 import { type InstanceConnection, withReached } from './reach.ts'
@@ -50,7 +54,12 @@ export type ScenarioOptions = Readonly<{
   upArguments: ReadonlyArray<string>
   /** Whoever reaches the console must not be able to start commands or ask URLs with it. */
   isFromConsole: boolean
-  seed: number
+  /** By default 1, or a new seed for a scenario with random faults. */
+  seed: number | undefined
+  /** In milliseconds. Replaces that of a scenario with random faults. */
+  duration?: number | undefined
+  /** Keeps the logs of a failed run whose instance is removed. */
+  keepsLogs?: boolean
   /** Folder for the reports. Each is named after its scenario. */
   reportFolder: string
   /** Paths for the reports of a single scenario, instead of `reportFolder`. */
@@ -88,7 +97,8 @@ const environmentOf = (options: ScenarioOptions): Readonly<Record<string, string
 })
 
 const onInstance = async (
-  { file, source, scenario }: ScenarioFile,
+  { file, source, scenario: own }: ScenarioFile,
+  scenario: Scenario,
   options: ScenarioOptions,
   reached: InstanceConnection,
   around: (instance: RunningInstance) => RunningInstance,
@@ -103,7 +113,8 @@ const onInstance = async (
     return await runScenario(scenario, around(instance.right), {
       file,
       source,
-      seed: options.seed,
+      own,
+      seed: options.seed ?? 1,
       subject: options.recipe?.subject,
       isShipped: isShipped(file),
       observeIncident: (stage) => io.search.observeIncident(stage, reached.address),
@@ -137,8 +148,18 @@ const withCommandLineOptions = ({ scenario: opened, file }: ScenarioFile, option
     ...(configure !== undefined && { configure }),
     ...(reconfigure !== undefined && { reconfigure }),
   }
-  return { ...scenario, setup, ...(check !== undefined && { check }), ...(strict !== undefined && { strict }) }
+  const { duration = scenario.duration } = options
+  return {
+    ...scenario,
+    duration,
+    setup,
+    ...(check !== undefined && { check }),
+    ...(strict !== undefined && { strict }),
+  }
 }
+
+/** A new seed is short enough to type. */
+const NEW_SEED_MAX = 1_000_000
 
 /** The code of the problem that an incident needs a server, and has got a command. */
 export const NEEDS_SERVER = 'NeedsServer'
@@ -149,6 +170,11 @@ const whyNotRun = (own: ScenarioFile, scenario: Scenario, options: ScenarioOptio
   const { service } = scenario.program ?? {}
   const { product: initialState, options: upArguments } = own.scenario.setup ?? {}
   const run = `hsmlab chaos run ${own.word}`
+  if (options.duration !== undefined) {
+    if (!hasRandomStep(scenario)) return '--duration is for a scenario with random faults. Change duration in its file'
+    const [mistake] = crossCheck({ ...own.scenario, duration: options.duration })
+    if (mistake !== undefined) return `With this --duration, ${mistake.path.join(' ')} is wrong: ${mistake.message}`
+  }
   if (isFromConsole && testsOwnProgram(scenario))
     return `A scenario that runs commands or asks URLs does not start from the console. Use: ${run}`
   if (service !== undefined && docker === undefined)
@@ -175,7 +201,8 @@ export const runOpened = async (
   const scenario = withCommandLineOptions(opened, asked)
   // The console has no way to add --fresh.
   const isApart = asked.isFromConsole && needsFresh(scenario) !== undefined
-  const options = { ...asked, fresh: isApart || (asked.fresh ?? runsCommands(scenario)) }
+  const seed = asked.seed ?? (hasRandomStep(scenario) ? randomInt(1, NEW_SEED_MAX) : 1)
+  const options = { ...asked, seed, fresh: isApart || (asked.fresh ?? runsCommands(scenario)) }
   const why = whyNotRun(opened, scenario, options)
   if (why !== undefined) return notRun(why)
   if (scenario.incident?.needs === 'server' && asked.recipe !== undefined && scenario.program === undefined) {
@@ -184,11 +211,18 @@ export const runOpened = async (
   }
   const { onComposition, instance, startingState } = asked
   const use = (address: InstanceAddress, around: (instance: RunningInstance) => RunningInstance = (same) => same) =>
-    withReached(address, (reached) => onInstance({ ...opened, scenario }, options, reached, around, io, signal))
+    withReached(address, (reached) => onInstance(opened, scenario, options, reached, around, io, signal))
+  const useFresh = async (folder: string, around: Parameters<typeof use>[1]): AsyncResult<Report> => {
+    const result = await use(folder, around)
+    if (E.isLeft(result) || result.right.verdict !== 'failed' || asked.keepsLogs !== true) return result
+    const kept = await keepLogs(folder, io.environment)
+    if (E.isLeft(kept)) io.log(`warning: ${kept.left}`)
+    return E.isLeft(kept) ? result : E.right({ ...result.right, keptLogs: kept.right })
+  }
   if (!options.fresh && onComposition === undefined) return use(instance)
   const run = () =>
     options.fresh || onComposition === undefined
-      ? withFreshInstance(scenario, startingState, io, use)
+      ? withFreshInstance(scenario, startingState, io, useFresh)
       : onComposition(scenario, use)
   const first = await run()
   // The steps of the user's own incident may not be repeatable on one cluster.

@@ -1,31 +1,36 @@
 import { randomBytes } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
+import { countText } from '@hsmlab/event-sourcing'
 import type { AsyncResult, Problem, Recording } from '@hsmlab/protocol/local'
 import { commands as commandsOf } from '../command/commands.ts'
 import { secretsIn } from '../command/output.ts'
 import { LONG_TIMEOUT_MILLIS, setClusterVariables } from '../command/user-commands.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
 import { countsHits } from '../evaluate/hits.ts'
+import { expandedSource } from '../file/expanded-source.ts'
 import type { Subject } from '../file/explore-step.ts'
 import type { Scenario } from '../file/scenario.ts'
-import { actionsOf, isAboutProgram, isOwnClient } from '../file/uses.ts'
+import { actionsOf, isAboutProgram, isOwnClient, usesAlias } from '../file/uses.ts'
 import { database } from '../load/database.ts'
 import { keyStore } from '../load/key-store.ts'
 import { ledger } from '../load/ledger.ts'
 import { OK, recorder } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
-import { poll, type RunClock, runClock } from '../ports/clock.ts'
+import { type RunClock, runClock } from '../ports/clock.ts'
 import type { RunEvent } from '../ports/events.ts'
-import type { RunningInstance, CheckResult } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import { makeReport } from '../report/make-report.ts'
 import type { Report } from '../report/report.ts'
 import { actions } from './actions.ts'
 import { untilAgreed } from './agreement.ts'
 import { alarmWatch } from './alarm-watch.ts'
+import { chooseFaults } from './choose-faults.ts'
 import { clusterPlaces } from './cluster-places.ts'
+import { finalState } from './final-state.ts'
 import { holdCall } from './hold-call.ts'
-import { notRun, prepareInstance, requireOwnSettings, runSetup, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
+import { notRun, prepareInstance, requireOwnSettings, runSetup, STEADY_MILLIS_MAX } from './prepare.ts'
+import { testRecovery, untilServicesWork } from './recovery.ts'
 import type { IncidentObserver, IncidentStage, SearchPort } from './search-port.ts'
 import { type Stage, stageOf } from './stage.ts'
 import { type Load, startLoad } from './start-load.ts'
@@ -35,6 +40,8 @@ import { watch } from './watch.ts'
 export type RunOptions = Readonly<{
   file: string
   source: string
+  /** The scenario as `source` has it. */
+  own: Scenario
   seed: number
   /** The program from the command line, which has replaced the scenario's clients. */
   subject?: Subject | undefined
@@ -53,8 +60,8 @@ export type RunOptions = Readonly<{
   signal: AbortSignal
 }>
 
-/** The audit sink collects records twice per second. */
-const AUDIT_MILLIS_MAX = 10_000
+/** The wait for services that still restart or reconnect when the HSMs have converged. */
+const SERVICES_MILLIS_MAX = 15_000
 
 /** Converts the times of a recording to milliseconds since the load began. */
 const recordedCalls = (
@@ -70,36 +77,6 @@ const recordedCalls = (
   return { calls, unrecorded: recording.right.dropped }
 }
 
-/** Collects the state of the instance after the load, for the promises and assertions. */
-const finalState = async (
-  scenario: Scenario,
-  instance: RunningInstance,
-  passwords: ReadonlyArray<string>,
-): AsyncResult<Pick<Evidence, 'contents' | 'inventory' | 'audit' | 'replay' | 'files' | 'passwords' | 'pidAfter'>> => {
-  const healthy = await instance.containers?.untilHealthy()
-  if (healthy !== undefined && E.isLeft(healthy)) return healthy
-  const contents = await instance.contents()
-  if (E.isLeft(contents)) return contents
-  const isCounted = scenario.assertions?.some(({ _tag }) => _tag === 'leaves') === true
-  const inventory = isCounted ? await instance.inventory() : E.right(undefined)
-  if (E.isLeft(inventory)) return inventory
-  let audit: CheckResult = { holds: false, found: 'not verified' }
-  await poll(AUDIT_MILLIS_MAX, new AbortController().signal, async () => {
-    audit = await instance.verifyAudit()
-    return audit.holds ? true : undefined
-  })
-  return E.right({
-    contents: contents.right,
-    inventory: inventory.right,
-    audit,
-    replay: await instance.verifyReplay(),
-    files: await instance.searchFiles(passwords),
-    passwords: passwords.length,
-    // A failed status call counts as a different process, which breaks promise P7.
-    pidAfter: (await statusOf(instance))?.pid ?? 0,
-  })
-}
-
 /** Runs the user's check as a last step, while the program is still up. */
 const checkAfterHealing = async (stage: Stage, emit: RunOptions['emit']): Promise<void> => {
   await stage.heal()
@@ -108,6 +85,20 @@ const checkAfterHealing = async (stage: Stage, emit: RunOptions['emit']): Promis
   if (result === undefined) return
   const text = `check: ${result.code === OK ? 'done' : [result.code, result.why ?? []].flat().join(': ')}`
   emit({ at: stage.now(), kind: 'action', text, step, ...(result.code !== OK && { isUnexpected: true }) })
+}
+
+/** Heals the faults, and tests the recovery if the scenario asserts it. The clients keep the connections of the load until then. */
+const recoveryOf = async (stage: Stage, instance: RunningInstance, load: Load): Promise<Evidence['recovery']> => {
+  const limits = (stage.scenario.assertions ?? []).flatMap(({ _tag, params }) =>
+    _tag === 'recovers' ? params.within : [],
+  )
+  if (limits.length === 0) return undefined
+  await stage.healFaults()
+  const [recovery] = await Promise.all([
+    testRecovery(instance, load.probes, Math.max(...limits), stage.signal),
+    stage.heal(),
+  ])
+  return recovery
 }
 
 /** Creates the state that clients and actions share. New passwords are added to `drawn`. */
@@ -138,13 +129,13 @@ export const loadTarget = (
 
 /** Runs a scenario on an instance. Left: why the scenario could not run. */
 export const runScenario = async (
-  scenario: Scenario,
+  asked: Scenario,
   instance: RunningInstance,
   options: RunOptions,
 ): AsyncResult<Report> => {
   const { signal, emit: onEvent, seed, isFresh, subject } = options
   const startedAt = new Date().toISOString()
-  const prepared = await prepareInstance(scenario, instance, isFresh)
+  const prepared = await prepareInstance(asked, instance, isFresh)
   if (E.isLeft(prepared)) return prepared
 
   const events: RunEvent[] = []
@@ -160,26 +151,47 @@ export const runScenario = async (
   }
   const phase = (text: string): void => emit({ at: clock.now(), kind: 'phase', text })
   const run = Date.now().toString(36)
-  const labelOf = (key: string): string => `${scenario.name}-${run}-${key}`
+  const labelOf = (key: string): string => `${asked.name}-${run}-${key}`
   const loadEnd = new AbortController()
   // Every thread of every client listens to these signals.
   for (const each of [loadEnd.signal, signal]) setMaxListeners(0, each)
   const target = loadTarget(instance, options, drawn, loadEnd.signal)
-  const { setup, duration } = scenario
+  const { setup, duration } = asked
   const isEmpty = setup?.product === 'empty'
 
   phase('steady state')
-  const steady = isEmpty ? 0 : await untilAgreed(instance, scenario.steadyState?.within ?? STEADY_MILLIS_MAX, signal)
+  const steady = isEmpty ? 0 : await untilAgreed(instance, asked.steadyState?.within ?? STEADY_MILLIS_MAX, signal)
   if (steady === undefined)
     return notRun('the cluster is not in a steady state: not all HSMs are ACTIVE and hold the same keys')
   const first = await instance.status()
   if (E.isLeft(first)) return first
+  const chosen = await chooseFaults(asked, instance, first.right, seed)
+  if (E.isLeft(chosen)) return chosen
+  const scenario = chosen.right
+  const expanded = scenario === asked ? undefined : expandedSource(options.source, options.own, scenario, seed)
+  if (expanded !== undefined) {
+    const faults = countText(
+      (scenario.timeline ?? []).filter((step) => asked.timeline?.includes(step) !== true).length,
+      'fault',
+    )
+    emit({ at: 0, kind: 'clock', text: `seed ${seed} has chosen ${faults}` })
+  }
+  const checks = await instance.logChecks()
 
   const places = clusterPlaces(instance, seed, (key) => actor.labelOf(key))
   places.number(first.right)
   setClusterVariables(commands, first.right)
   let load: Load | undefined
-  const actor = actions({ instance, places, target, commands, labelOf, onLoad: (step) => load?.take(step), signal })
+  const actor = actions({
+    instance,
+    places,
+    target,
+    commands,
+    labelOf,
+    usesAlias: usesAlias(scenario, isFresh),
+    onLoad: (step) => load?.take(step),
+    signal,
+  })
   const stopAll = async <A>(outcome: A): Promise<A> => {
     loadEnd.abort()
     actor.close()
@@ -212,6 +224,7 @@ export const runScenario = async (
     around: observer?.around,
     prefix: `${scenario.name}-${run}`,
     labelOf: actor.labelOf,
+    now: clock.now,
     onPhase: phase,
     onEnd: (text) => emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true, isExit: true }),
     onDockerFailure: (text) => emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true }),
@@ -235,7 +248,7 @@ export const runScenario = async (
   clock.begin()
   phase('load')
   const watchEnd = new AbortController()
-  const watching = watch(instance, clock.now, emit, places.number, watchEnd.signal)
+  const watching = watch(instance, clock.now, emit, places.number, watchEnd.signal, duration)
   const alarms = alarmWatch({ scenario, instance, now: clock.now, emit, signal })
   const hsms = () => watching.observations().at(-1)?.hsms ?? first.right.clusters.flatMap((cluster) => cluster.hsms)
   const runMillis = (): number =>
@@ -267,22 +280,32 @@ export const runScenario = async (
   endedAt = clock.now()
   loadEnd.abort()
   await loads
-  const recovery = (await observer?.afterLoad()) ?? E.right(undefined)
+  const observedEnd = (await observer?.afterLoad()) ?? E.right(undefined)
   if (observer !== undefined && subject !== undefined) endedAt = clock.now()
   const recording = await stopRecording()
+  const recovery = await recoveryOf(stage, instance, load)
   if (observer === undefined && scenario.check !== undefined) await checkAfterHealing(stage, emit)
   await stopAll(undefined)
   await stage.heal()
+  // A service that stays down is no error here. The checks that need it say so.
+  void (await untilServicesWork(
+    instance,
+    recovery !== undefined || stage.convergedMillis() === undefined ? 0 : SERVICES_MILLIS_MAX,
+    signal,
+  ))
   const alarmFacts = await alarms.finish()
   watchEnd.abort()
   await watching.done
-  if (E.isLeft(recovery) && !signal.aborted) return recovery
+  if (E.isLeft(observedEnd) && !signal.aborted) return observedEnd
   const dockerProblem = commands.dockerProblem()
   if (dockerProblem !== undefined) return E.left(dockerProblem)
 
   phase('promises')
-  const state = await finalState(scenario, instance, drawn)
-  if (E.isLeft(state)) return state
+  const state = await finalState(scenario, instance, checks, drawn, {
+    spans: line.spans(),
+    fromWall: clock.fromWall,
+    zonesAt: places.zonesAt,
+  })
   const evidence: Evidence = {
     scenario,
     samples: record.samples(),
@@ -292,6 +315,10 @@ export const runScenario = async (
     isStrict: first.right.strict === true,
     isInterrupted: signal.aborted,
     endedAt,
+    schedule: line.schedule(),
+    loadPauses: gate.pauses(),
+    loadUser: options.pin.slice(0, options.pin.indexOf(':')),
+    recovery,
     observations: watching.observations(),
     spans: line.spans(),
     events,
@@ -300,14 +327,24 @@ export const runScenario = async (
     labelOf: actor.labelOf,
     convergedMillis: stage.convergedMillis(),
     pidBefore: first.right.pid,
-    ...state.right,
+    ...state,
   }
   const { file, fixOfCall } = options
   const environment = Object.fromEntries(
     Object.entries(options.environment).map(([key, text]) => [key, commands.masked(text)]),
   )
   const source = commands.masked(options.source)
-  const facts = { file, source, seed, startedAt, environment, fixOfCall, hasCommand: subject !== undefined }
+  const facts = {
+    file,
+    source,
+    expanded: expanded && commands.masked(expanded),
+    seed,
+    startedAt,
+    environment,
+    isFresh,
+    fixOfCall,
+    hasCommand: subject !== undefined,
+  }
   return E.right(
     makeReport(evidence, { ...facts, evaluateIncident: observer?.evaluate, isInterrupted: signal.aborted }),
   )

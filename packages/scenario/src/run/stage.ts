@@ -21,8 +21,9 @@ type StageDeps = Pick<IncidentStage, 'scenario' | 'subject' | 'events' | 'now' |
     onPhase: (text: string) => void
   }>
 
-/** Gives access to the user's program outside the load. `convergedMillis`: how long the HSMs took after `heal`, if they converged. */
-export type Stage = IncidentStage & Readonly<{ convergedMillis: () => number | undefined }>
+/** Gives access to the user's program outside the load. `convergedMillis`: how long the HSMs took after `heal`, if they converged. `healFaults` does not wait for them. */
+export type Stage = IncidentStage &
+  Readonly<{ convergedMillis: () => number | undefined; healFaults: () => Promise<void> }>
 
 export const stageOf = ({
   instance,
@@ -38,15 +39,20 @@ export const stageOf = ({
   const { check, convergence = AGREEMENT_MILLIS_MAX } = scenario
   let healed: Promise<void> | undefined
   let convergedMillis: number | undefined
+  let faultsHealed: Promise<void> | undefined
+  const healFaults = (): Promise<void> => {
+    if (faultsHealed === undefined) onPhase('heal')
+    return (faultsHealed ??= timeline().healOwn())
+  }
   const heal = async (): Promise<void> => {
-    onPhase('heal')
-    await timeline().healOwn()
+    await healFaults()
     onPhase('convergence')
     if (convergence !== 'none')
       convergedMillis = await untilAgreed(instance, signal.aborted ? 0 : convergence, new AbortController().signal)
   }
   return {
     ...facts,
+    healFaults,
     heal: () => (healed ??= heal()),
     convergedMillis: () => convergedMillis,
     call: async () => {

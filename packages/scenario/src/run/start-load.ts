@@ -26,6 +26,8 @@ export type Load = Readonly<{
   run: (paced: Omit<PaceContext, 'gate'>) => Promise<void>
   /** Makes one more call of the first client of the kind `command` or `http`, if there is one. */
   call: () => Promise<Result>
+  /** One function for each client that runs until the end. It makes one more call in each thread. */
+  probes: ReadonlyArray<Readonly<{ name: string; probe: () => Promise<Result> }>>
   /** Resolves to CKR_OK, or to the reason why the program did not start again. */
   take: (step: LoadStep) => Promise<string>
   stop: () => Promise<void>
@@ -41,6 +43,7 @@ export type LoadDeps = Readonly<{
   /** The prefix of the labels that clients choose, and the label of a key in `setup`. */
   prefix: string
   labelOf: (key: string) => string
+  now: () => number
   onPhase: (text: string) => void
   /** Called if the program exits by itself. */
   onEnd: (text: string) => void
@@ -56,7 +59,7 @@ export const reconfigure = (commands: Commands, { setup }: Scenario): Promise<Re
 export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult<Load> => {
   const { instance, target, commands, subject, around, signal } = deps
   const { load = [] } = scenario
-  const gate = loadGate()
+  const gate = loadGate(deps.now)
   const beforeStart = (): Promise<Result> => reconfigure(commands, scenario)
 
   let program: RunningProgram | undefined
@@ -119,7 +122,14 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
   return E.right({
     gate,
     cleanMillis,
-    stop,
+    stop: async () => {
+      for (const client of clients) client.disconnect()
+      await stop()
+    },
+    probes: clients.flatMap(({ probe }, i) => {
+      const { name = '', stop: end = Infinity } = load[i] ?? {}
+      return end < scenario.duration ? [] : { name, probe }
+    }),
     call: async () => {
       const client = load.find(isOwnClient)
       return client === undefined ? { code: OK } : ownCall(client, ownTarget)

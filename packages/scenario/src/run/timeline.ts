@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { faultArguments } from '@hsmlab/protocol/local'
+import { faultArguments, placesNamedBy } from '@hsmlab/protocol/local'
 import { commandText } from '../file/own-programs.ts'
 import type { Action, ExpectedResult, Step } from '../file/steps.ts'
 import { startsCommand } from '../file/uses.ts'
-import { INTERRUPTED, OK } from '../load/samples.ts'
+import { INTERRUPTED, isNotStarted, NO_ANSWER, OK, WRONG_RESULT } from '../load/samples.ts'
 import { pause } from '../ports/clock.ts'
-import type { InjectedFault, RunEvent } from '../ports/events.ts'
+import type { InjectedFault, RunEvent, ScheduleMark } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Actions } from './actions.ts'
 import type { AlarmWatch } from './alarm-watch.ts'
@@ -21,6 +21,7 @@ export type Timeline = Readonly<{
   /** Heals the faults of this run. */
   healOwn: () => Promise<void>
   spans: () => ReadonlyArray<InjectedFault>
+  schedule: () => ReadonlyArray<ScheduleMark>
 }>
 
 export type TimelineDeps = Readonly<{
@@ -41,16 +42,23 @@ type FaultStep = Step & Readonly<{ _tag: 'fault' }>
 type Active = Readonly<{ id: string; span: InjectedFault; step: Step }>
 
 /** The scheduled healing of a fault with `for`. `planned`: the time in the scenario. `done` resolves to the actual time. */
-type PlannedHeal = Readonly<{ planned: number; done: Promise<number> }>
+type PlannedHeal = Readonly<{ faultAt: number; planned: number; done: Promise<number> }>
 
 /** Smaller delays do not shift the timeline, so that the usual few milliseconds of each step do not add up. */
 const LATE_MILLIS = 250
 
-/** A colon and an explanation may follow the code. */
-const meets = (expected: ExpectedResult, code: string): boolean => {
+/** A colon and an explanation may follow the code. A step that has tested nothing, or got a wrong result, meets no expectation. */
+const meets = (expected: ExpectedResult, result: string): boolean => {
+  const [code = ''] = result.split(': ')
+  if (isNotStarted(code) || code === WRONG_RESULT) return false
   if (expected === 'anything') return true
-  if (expected === 'failure') return code !== OK
-  return expected === 'ok' ? code === OK : code.split(': ')[0] === expected
+  if (expected === 'failure') return code !== OK && code !== NO_ANSWER
+  return code === (expected === 'ok' ? OK : expected)
+}
+
+const subjectOf = (action: Action): Readonly<{ subject?: string }> => {
+  if ('key' in action) return { subject: action.key }
+  return 'user' in action ? { subject: action.user } : {}
 }
 
 const expectedOf = (action: Action): ExpectedResult => ('expect' in action ? (action.expect ?? 'ok') : 'ok')
@@ -66,16 +74,22 @@ export const timeline = (deps: TimelineDeps): Timeline => {
   const { instance, places, actions, alarms, holdCall, now, emit, signal } = deps
   const spans: InjectedFault[] = []
   let active: ReadonlyArray<Active> = []
-  const healings: PlannedHeal[] = []
+  /** The heals that the timeline has not passed yet, in the order of their times. */
+  let healings: ReadonlyArray<PlannedHeal> = []
+  const schedule: ScheduleMark[] = []
+  /** A heal and an injection of equal faults must not run at once, because the heal would end both. */
+  const inTurn = new Map<string, Promise<unknown>>()
   /** How many milliseconds the run is behind the scenario. */
   let delay = 0
   /** Faults with the same time are one outage, and only the first of them waits for a call. */
   let lastFaultAt: number | undefined
 
-  /** Records that an event scheduled for `planned` happened at `actual`, and shifts the timeline if it was late. */
-  const reached = (planned: number, actual: number): void => {
-    if (actual - planned < delay + LATE_MILLIS) return
-    delay = actual - planned
+  /** Records when an event happened, and shifts the timeline if it was late. */
+  const mark = (event: Omit<ScheduleMark, 'delay'>): void => {
+    const isLate = event.reached - event.planned >= delay + LATE_MILLIS
+    if (isLate) delay = event.reached - event.planned
+    schedule.push({ ...event, delay })
+    if (!isLate) return
     emit({
       at: now(),
       kind: 'clock',
@@ -85,7 +99,9 @@ export const timeline = (deps: TimelineDeps): Timeline => {
 
   /** Waits for all healings that are scheduled up to `planned`, and then for that time. */
   const until = async (planned: number): Promise<void> => {
-    for (const healing of healings) if (healing.planned <= planned) reached(healing.planned, await healing.done)
+    for (const { done, ...times } of healings.filter((each) => each.planned <= planned))
+      mark({ ...times, reached: await done })
+    healings = healings.filter((each) => each.planned > planned)
     await pause(planned + delay - now(), signal)
   }
 
@@ -99,7 +115,18 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     if (!active.includes(one)) return
     active = active.filter((each) => each !== one)
     await alarms.end(one.step, async () => {
-      const healed = await instance.heal(one.id)
+      // hsmlab has one id for equal faults, so the last of them heals it.
+      if (active.some(({ id }) => id === one.id)) {
+        one.span.to = now()
+        return emit({
+          at: now(),
+          kind: 'heal',
+          text: `ended: ${one.span.text}, but the same fault of another step goes on`,
+        })
+      }
+      const healing = instance.heal(one.id)
+      inTurn.set(one.span.text, healing)
+      const healed = await healing
       one.span.to = now()
       if (E.isLeft(healed)) return problem(`${one.span.text} cannot be healed: ${healed.left.message}`)
       const down = healed.right.notBack?.map(({ target }) => target).join(', ')
@@ -110,6 +137,7 @@ export const timeline = (deps: TimelineDeps): Timeline => {
 
   const healLater = async (one: Active, millis: number): Promise<number> => {
     await pause(millis, signal)
+    await inTurn.get(one.span.text)
     await heal(one)
     void alarms.look()
     return now()
@@ -128,8 +156,11 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     const release = isLast && step.at !== lastFaultAt ? await holdCall?.(fault.right) : undefined
     if (isLast) lastFaultAt = step.at
     await deps.beforeFault?.()
-    const [zones, from] = [places.zonesOf(fault.right), now()]
-    const injected = await instance.inject(fault.right)
+    await inTurn.get(text)
+    const [zones, from] = [places.zonesAt(placesNamedBy(fault.right)), now()]
+    const injecting = instance.inject(fault.right)
+    inTurn.set(text, injecting)
+    const injected = await injecting
     const to = now()
     const span: InjectedFault = {
       fault: fault.right,
@@ -152,7 +183,9 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     const one = { id, span, step }
     active = [...active, one]
     const { for: lasts } = step
-    if (lasts !== undefined) healings.push({ planned: step.at + lasts, done: healLater(one, lasts) })
+    if (lasts === undefined) return true
+    const healing = { faultAt: step.at, planned: step.at + lasts, done: healLater(one, lasts) }
+    healings = [...healings, healing].toSorted((a, b) => a.planned - b.planned)
     return true
   }
 
@@ -166,7 +199,7 @@ export const timeline = (deps: TimelineDeps): Timeline => {
       at: now(),
       kind: 'action',
       text,
-      step: { ...step, action: action.do, code },
+      step: { ...step, action: action.do, ...subjectOf(action), code },
       ...(isExpected ? {} : { isUnexpected: true }),
     })
   }
@@ -185,11 +218,14 @@ export const timeline = (deps: TimelineDeps): Timeline => {
       case 'heal':
         for (const one of active) if (step.what === 'all' || one.step.name === step.what) await heal(one)
         return false
+      case 'random':
+        return problem('a step with random faults was not expanded')
     }
   }
 
   return {
     spans: () => spans,
+    schedule: () => schedule,
     run: async (steps, durationMillis) => {
       for (const [i, step] of steps.entries()) {
         // The alarms treat steps with the same time as one change.
@@ -201,7 +237,11 @@ export const timeline = (deps: TimelineDeps): Timeline => {
         const begun = now()
         await alarms.begin(step, () => take(step))
         // A fault or a healing is timed when it takes effect. An action is timed at its start, so it may run until the next step is due.
-        reached(step.at, step._tag === 'action' ? begun : now())
+        mark({
+          planned: step.at,
+          reached: step._tag === 'action' ? begun : now(),
+          ...(step._tag !== 'heal' && { begun }),
+        })
       }
       void alarms.look()
       await Promise.all([until(durationMillis), allHealed(), alarms.lookAtCauses()])

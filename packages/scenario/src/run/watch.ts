@@ -5,10 +5,13 @@ import type { Observation, RunEvent } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 
 const POLL_MILLIS = 200
+/** A run keeps about this many observations, and those next to a change. */
+const OBSERVATIONS_KEPT = 600
 
-const observationOf = (at: number, { pid, clusters }: InstanceStatus): Observation => ({
+const observationOf = (at: number, { pid, clusters, controllerAway }: InstanceStatus): Observation => ({
   at,
   pid,
+  ...(controllerAway === true && { isControllerAway: true }),
   hsms: clusters.flatMap(({ hsms }) =>
     hsms.map((hsm: HsmStatus) => ({
       hsmId: hsm.hsmId,
@@ -40,6 +43,9 @@ export const changes = (before: Observation | undefined, { at, hsms }: Observati
   ]
 }
 
+const isSameState = (a: Observation, b: Observation): boolean =>
+  a.isControllerAway === b.isControllerAway && changes(a, b).length === 0
+
 export type Watch = Readonly<{ observations: () => ReadonlyArray<Observation>; done: Promise<void> }>
 
 /** Polls the instance's status until the signal is aborted. A final poll follows, because assertions evaluate the last observation. */
@@ -49,6 +55,7 @@ export const watch = (
   emit: (event: RunEvent) => void,
   seen: (status: InstanceStatus) => void,
   signal: AbortSignal,
+  durationMillis = 0,
 ): Watch => {
   const observations: Observation[] = []
   let lastComplete: Observation | undefined
@@ -57,6 +64,10 @@ export const watch = (
     if (E.isLeft(status)) return
     seen(status.right)
     const observation = observationOf(now(), status.right)
+    const [before, last] = [observations.at(-2), observations.at(-1)]
+    const isClose =
+      before !== undefined && last !== undefined && last.at - before.at < durationMillis / OBSERVATIONS_KEPT
+    if (isClose && isSameState(before, last) && isSameState(last, observation)) observations.pop()
     observations.push(observation)
     // Without the controller, the status lists no HSMs. That does not mean that they have left.
     if (status.right.controllerAway === true) return

@@ -1,9 +1,10 @@
 import { statSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
-import { canStart, system } from '@hsmlab/adapter-node/local'
+import { canStart, isRemote, NOT_RUNNING, system, withControl } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { type Report, searchPort, SYMPTOM_KINDS } from '@hsmlab/explore'
 import {
+  hasRandomStep,
   openScenario,
   type ScenarioResult,
   reportText,
@@ -17,18 +18,21 @@ import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { findSettings } from '../program/find-settings.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
+import { followUpLines } from './follow-up.ts'
 import { incidentsResult } from './incidents.ts'
 import { progressOn } from './progress.ts'
 import { readRecipe, type TypedProgram } from './read-recipe.ts'
 import { writeText } from '../write-text.ts'
 
-const textOf = ({ file, html, report, problem }: ScenarioResult): string =>
-  report === undefined
+const textOf = (result: ScenarioResult, options: ScenarioOptions, args: ReadonlyArray<string>): string => {
+  const { file, html, report, problem } = result
+  return report === undefined
     ? `${file}: NOT RUN\n${problem?.message ?? ''}`
-    : `${reportText(report)}\n  report: ${html ?? ''}`
+    : [reportText(report), `  report: ${html ?? ''}`, ...followUpLines(result, options, args)].join('\n')
+}
 
 /** Nothing broke, but no fault hit a call of the user's program. */
-const isInconclusive = ({ report }: ScenarioResult): boolean => report?.warning !== undefined
+const isInconclusive = ({ report }: ScenarioResult): boolean => report?.verdict === 'passed' && report.hits?.calls === 0
 
 const exitOf = (all: ReadonlyArray<ScenarioResult>, { requireHit = false }: ScenarioOptions): ExitCode => {
   const verdicts = all.map(({ report }) => report?.verdict)
@@ -43,7 +47,9 @@ const summary = (all: ReadonlyArray<ScenarioResult>): ReadonlyArray<string> => {
   const count = (wanted: string | undefined): number => all.filter(({ report }) => report?.verdict === wanted).length
   const missed = all.filter(isInconclusive).length
   const counts = `${count('passed') - missed} passed, ${count('failed')} failed, ${count(undefined)} not run`
-  return [`${all.length} scenarios: ${counts}${missed === 0 ? '' : `, ${missed} inconclusive`}.`]
+  const warned = all.filter(({ report }) => report?.warning !== undefined).length - missed
+  const warnings = warned === 0 ? '' : ` ${warned} passed only with a warning.`
+  return [`${all.length} scenarios: ${counts}${missed === 0 ? '' : `, ${missed} inconclusive`}.${warnings}`]
 }
 
 const inconclusiveLines = (
@@ -97,6 +103,8 @@ const mistakeIn = (
     return '--html and --json-report work with one scenario only. For several, use --report DIR'
   if (docker !== undefined && recipe?.service === undefined && files.some(isIncidents))
     return 'With --docker, the incidents test a container. Name it with --service NAME, or remove --docker to test a command.'
+  if (options.duration !== undefined && files.some(isIncidents))
+    return '--duration is for a scenario with random faults.'
   if (recipe === undefined && files.some(isIncidents))
     return 'Name your program after --. For example: hsmlab chaos run incidents -- python3 sign.py'
   if (fresh === false && docker === undefined && files.some(isIncidents))
@@ -129,12 +137,24 @@ const whyNotRunnable = ({ command }: TypedProgram): string | undefined => {
   return `There is no program ${program} here. ${hint}. For shell syntax, use: -- ${system.shellLine}`
 }
 
-/** `config`: the value of `--config`, or false for no settings file. */
-type ChosenOptions = ScenarioOptions & Readonly<{ config: string | boolean | undefined }>
+/** `config`: the value of `--config`, or false for no settings file. `args`: the whole command line. */
+type ChosenOptions = ScenarioOptions & Readonly<{ config: string | boolean | undefined; args: ReadonlyArray<string> }>
 
 const configArguments = ({ config = true }: ChosenOptions): ReadonlyArray<string> => {
   if (typeof config === 'string') return [`--config=${config}`]
   return config ? [] : ['--no-config']
+}
+
+/** Random faults need no preparation, so they get a temporary instance if none is running. */
+const freshFor = async (
+  files: ReadonlyArray<string>,
+  { fresh, instance }: ScenarioOptions,
+): Promise<boolean | undefined> => {
+  if (fresh !== undefined || isRemote(instance)) return fresh
+  const opened = await Promise.all(files.map(openScenario))
+  if (!opened.every(E.exists(({ scenario }) => hasRandomStep(scenario)))) return undefined
+  const reached = await withControl(instance, async () => E.right(undefined))
+  return (E.isLeft(reached) && reached.left.code === NOT_RUNNING) || undefined
 }
 
 /** Adds the settings that concern the run itself, and not only its instances. */
@@ -183,7 +203,11 @@ export const runScenarios = async (
   if (E.isLeft(read)) return notRun(read.left)
   const strict = read.right?.strict === false ? (chosen.strict ?? false) : chosen.strict
   const upArguments = read.right?.setup.options ?? chosen.upArguments
-  const settled = await withFileSettings(files, { ...chosen, recipe: read.right, strict, upArguments }, io)
+  const settled = await withFileSettings(
+    files,
+    { ...chosen, fresh: await freshFor(files, chosen), recipe: read.right, strict, upArguments },
+    io,
+  )
   if (E.isLeft(settled)) return notRun(settled.left)
   const options = settled.right
   const { recipe } = options
@@ -213,6 +237,10 @@ export const runScenarios = async (
   const ran = await runScenarioFiles(files, options, runIo, stopping.signal)
   if (E.isLeft(ran)) return notRun(ran.left)
   const all = ran.right
-  const text = [...all.map(textOf), ...summary(all), ...inconclusiveLines(all, options)].join('\n\n')
+  const text = [
+    ...all.map((each) => textOf(each, options, chosen.args)),
+    ...summary(all),
+    ...inconclusiveLines(all, options),
+  ].join('\n\n')
   return E.right(commandResult({ runs: all }, text, exitOf(all, options)))
 }

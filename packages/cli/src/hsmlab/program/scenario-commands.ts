@@ -37,7 +37,8 @@ type RunCommandOptions = Common &
     configure?: string
     reconfigure?: true
     config?: string | boolean
-    seed: number
+    seed?: number
+    duration?: number
     report: string
     html?: string
     jsonReport?: string
@@ -49,6 +50,11 @@ export const REPORTS = 'hsmlab-reports'
 export const SEED_MAX = 2 ** 32 - 1
 
 const RUN_HELP = `
+"random" injects recoverable faults at random. It passes if nothing acknowledged
+is lost, no result is wrong, and every client and service works again at the end.
+It uses the running instance, or else a temporary one. "random-nats --fresh"
+starts three NATS servers, and kills them and the services too.
+
 "incidents" in the place of a scenario runs COMMAND through all shipped incidents,
 and prints one table: the result, the effect on your program, and the fix. Its
 findings have the ranks of "hsmlab chaos explore". A lost request has rank 5, an
@@ -61,13 +67,15 @@ With --docker, the program can be one of your containers. Name it with
 
 Exit codes:
   0  all scenarios passed
-  1  an assertion or an incident failed, or one of hsmlab's promises was broken
+  1  an assertion or an incident failed, an assertion could not be checked, or
+     one of hsmlab's promises was broken
   2  a scenario could not run
   5  with --require-hit: no fault hit a call
 
 Examples:
   hsmlab chaos run az-outage --fresh
   hsmlab chaos run az-outage -- ./your-app
+  hsmlab chaos run random --duration 5m --seed 7
   hsmlab chaos run incidents --hsms 2 -- ./your-app
   hsmlab chaos run incidents --scenario app.yaml --fail-on 4
   hsmlab chaos run incidents --request 'http://127.0.0.1:$PORT/sign' -- node server.js
@@ -117,7 +125,12 @@ export const addScenarioCommands = (
     .option('--service <NAME>', 'with --docker: test the container of this compose service in the place of COMMAND')
     .option('--require-hit', 'exit with 5 if no fault hit a call of your program')
     .addOption(new Option('--no-require-hit').hideHelp())
-    .option('--seed <N>', "seed that chooses a scenario's any-zone and any-hsm", wholeNumber(0, SEED_MAX), 1)
+    .option(
+      '--seed <N>',
+      'seed for random faults [a new one], and for any-zone and any-hsm [1]',
+      wholeNumber(0, SEED_MAX),
+    )
+    .option('--duration <TIME>', 'how long a scenario with random faults runs, up to 1h [as in the scenario]', time)
   addDeploymentOptions(addServerOptions(run, 'when the request succeeds'))
   addGateOptions(run.optionsGroup('Incidents:'))
     .option('--skip <NAME>', 'leave these out of "incidents"; repeatable', listArgument)
@@ -155,9 +168,10 @@ export const addScenarioCommands = (
     const [program, ...rest] = behind.length < all.length ? behind : []
     const command = program === undefined ? undefined : ([program, ...rest] as const)
     const { fresh, docker = false, report, fromConsole = false, configure, reconfigure, check } = options
-    const { strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit } = options
+    const { strict, seed, duration, html, jsonReport, junit, hsms, moveTime, requireHit } = options
     const isChosen = docker || options.data !== undefined || isRemote(instance(options))
     const chosen = {
+      args,
       upArguments,
       config: options.config,
       instance: instance(options),
@@ -168,10 +182,26 @@ export const addScenarioCommands = (
     }
     const notice = routingNotice(io.environment)
     if (notice !== undefined) warn(notice)
+    if (fresh === true && options.data !== undefined)
+      warn('--fresh starts a temporary instance, so --data is not used. The logs of a failed run are kept anyway.')
     const outcome = await runScenarios(
       all.slice(0, all.length - (command?.length ?? 0)),
       { command, file: options.scenario, upArguments, flags: options, acceptsService: true },
-      { ...chosen, strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit, configure, reconfigure, check },
+      {
+        ...chosen,
+        strict,
+        seed,
+        duration,
+        html,
+        jsonReport,
+        junit,
+        hsms,
+        moveTime,
+        requireHit,
+        configure,
+        reconfigure,
+        check,
+      },
       options,
       io,
     )

@@ -1,0 +1,18 @@
+# yaml-language-server: $schema=scenario.schema.json
+name: random-nats
+description: |
+  Random faults on services over three NATS servers, which fail too. The load and the verdict are those of the scenario random.
+requires: nats
+duration: 30s
+
+load:
+  - { name: signers, kind: sign-p256, connections: 2, rate: 10/s }
+  - { name: makers, kind: generate-keys, rate: 0.5/s }
+  - { name: churn, kind: create-and-delete-keys, rate: 1/s }
+  - { name: kms, kind: encrypt-kms, rate: 2/s }
+
+timeline:
+  - { at: 500ms, random: all, every: 3s, overlap: 2 }
+
+assertions:
+  - recovers: { within: 60s }

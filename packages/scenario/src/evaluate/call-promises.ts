@@ -1,0 +1,136 @@
+import { countText } from '@hsmlab/event-sourcing'
+import { seconds } from '@hsmlab/html-report'
+import type { FaultName } from '@hsmlab/protocol/local'
+import { isOwnClient } from '../file/uses.ts'
+import { NO_ANSWER, NO_CONNECTION, OK, type Sample, WRONG_RESULT } from '../load/samples.ts'
+import { TOKEN_KEY_KINDS } from '../load/work.ts'
+import type { RunEvent } from '../ports/events.ts'
+import { type Disturbance, disturbancesIn, type FailureSeries, failureSeries, isCausedByStep } from './disturbances.ts'
+import type { Evidence } from './evidence.ts'
+import { blocked, broken, type Finding, held, notChecked } from './finding.ts'
+import { clientName, listText } from './format.ts'
+
+/** These faults make calls fail on purpose. */
+const OF_CALLS: ReadonlySet<FaultName | undefined> = new Set([
+  'call',
+  'backup',
+  'throttle',
+  'key-sync-delay',
+  'mass-start',
+  'lose-sessions',
+  'lose-login',
+  'lose-handles',
+] as const)
+
+/** Every PKCS#11 call needs these services. Without the operator, outages are unknown, and a remote load has no connection. */
+const ON_EVERY_PATH: ReadonlySet<string> = new Set(['proxy', 'nats', 'operator'])
+
+const LOG_UNREAD = "the operator's log of outages could not be read"
+
+/** `other`: more was broken than P2 covers. */
+const scopeOf = (causes: ReadonlyArray<Disturbance>): 'none' | 'one zone' | 'other' => {
+  const zones = new Set(causes.flatMap((each) => each.zones)).size
+  const isWider = causes.some(
+    ({ fault, services }) => OF_CALLS.has(fault) || services.some((s) => ON_EVERY_PATH.has(s)),
+  )
+  if (isWider || zones > 1) return 'other'
+  return zones === 1 ? 'one zone' : 'none'
+}
+
+const tokenFailures = (evidence: Evidence, scope: ReturnType<typeof scopeOf>): ReadonlyArray<Sample> =>
+  failureSeries(evidence)
+    .filter(({ client }) => TOKEN_KEY_KINDS.has(client.kind))
+    .filter((series) => (isCausedByStep(series, evidence) ? 'other' : scopeOf(series.causes)) === scope)
+    .flatMap(({ samples }) => samples)
+
+/** The calls with token keys that failed although no fault, outage or step explains it. */
+export const unexplainedFailures = (evidence: Evidence): ReadonlyArray<Sample> => tokenFailures(evidence, 'none')
+
+/** With HSMs in three zones, single-part operations on token keys do not fail when one zone is lost. */
+export const p2 = (evidence: Evidence): Finding => {
+  const { scenario, samples, observations, outages } = evidence
+  const isCovered = (scenario.load ?? []).map(({ kind }) => TOKEN_KEY_KINDS.has(kind))
+  const own = samples.filter(({ client }) => isCovered[client] === true)
+  const first = observations.find(({ isControllerAway }) => isControllerAway !== true)
+  const zones = new Set(first?.hsms.map(({ availabilityZone }) => availabilityZone))
+  if (own.length === 0) return notChecked('no client used a token key')
+  if (first === undefined) return blocked('the controller did not list the HSMs')
+  if (zones.size < 3) return notChecked(`it needs HSMs in three zones; this cluster had them in ${zones.size}`)
+  if (evidence.isStrict) return notChecked('in a strict run, calls under way on a lost HSM fail, as on AWS')
+  const failed = tokenFailures(evidence, 'one zone')
+  if (failed[0] !== undefined) {
+    const codes = listText([...new Set(failed.map(({ code }) => code))])
+    const found = `${countText(failed.length, 'call')} failed with ${codes}, the first at ${seconds(failed[0].at)}`
+    return outages === undefined ? blocked(`${found}, but ${LOG_UNREAD}`) : broken(found)
+  }
+  const during = disturbancesIn(evidence)
+  const succeeded = own.filter(({ code }) => code === OK)
+  const covered = succeeded.filter(({ at, millis }) => scopeOf(during({ from: at, to: at + millis })) === 'one zone')
+  if (covered.length === 0) return notChecked('no call was made while one zone, and nothing else, was disturbed')
+  const others = own.length - succeeded.length
+  const outside = others === 0 ? '' : `; ${countText(others, 'call')} failed for other causes`
+  return held(`${countText(covered.length, 'call')} with token keys succeeded while one zone was disturbed${outside}`)
+}
+
+/** `NoAnswer` is the code of the KMS client for a request without a response. */
+const hasNoConnection = ({ code }: Sample): boolean => code === NO_CONNECTION || code === 'NoAnswer'
+
+const isInjected = ({ causes }: FailureSeries): boolean =>
+  causes.some(({ fault }) => fault === 'call' || fault === 'aws')
+
+const hasNoReceiver = ({ client, causes }: FailureSeries): boolean => {
+  const receiver = client.kind === 'encrypt-kms' ? 'region' : 'proxy'
+  return causes.some(({ services }) => services.includes(receiver) || services.includes('operator'))
+}
+
+/** Every call gets a return code, also with bad input and during faults. Nothing crashes or hangs. */
+export const p7 = (evidence: Evidence): Finding => {
+  const { scenario, calls, outages, pidBefore, pidAfter } = evidence
+  const isCovered = (scenario.load ?? []).map((client) => !isOwnClient(client) && client.kind !== 'write-rows')
+  const samples = evidence.samples.filter(({ client }) => isCovered[client] === true)
+  const during = disturbancesIn(evidence)
+  // The receiver may also be lost in the middle of a series.
+  const unexcused = failureSeries(evidence)
+    .filter((series) => !isInjected(series) && !hasNoReceiver(series))
+    .flatMap((series) =>
+      series.samples.filter(({ client, at, millis }, i) => {
+        const later = { ...series, causes: during({ from: series.samples[i - 1]?.at ?? at, to: at + millis }) }
+        return isCovered[client] === true && !isInjected(later) && !hasNoReceiver(later)
+      }),
+    )
+  const count = (wanted: string): number => unexcused.filter(({ code }) => code === wanted).length
+  // A program that the cluster does not admit gets this code on AWS too, and hsmlab then has a reason.
+  const isStartRefused = calls.some(({ name, reason }) => name === 'C_Initialize' && reason !== undefined)
+  const [unanswered, nameless] = [count(NO_ANSWER), isStartRefused ? 0 : count('CKR_GENERAL_ERROR')]
+  if (unanswered + nameless > 0) {
+    const found =
+      unanswered > 0
+        ? `${countText(unanswered, 'call')} got no answer`
+        : `${countText(nameless, 'call')} got CKR_GENERAL_ERROR, which gives no reason`
+    return outages === undefined ? blocked(`${found}, but ${LOG_UNREAD}`) : broken(found)
+  }
+  if (pidAfter !== pidBefore)
+    return blocked(`the operator ${pidAfter === undefined ? 'does not answer' : 'was restarted'}`)
+  const lost = unexcused.filter(hasNoConnection).length
+  if (lost > 0) return blocked(`${countText(lost, 'call')} had no connection, and no recorded outage explains that`)
+  const answered = samples.filter((sample) => !hasNoConnection(sample) && sample.code !== NO_ANSWER).length
+  if (answered === 0) return notChecked(`no client of hsmlab's own reached a service`)
+  const away = samples.length - answered
+  const rest =
+    away === 0 ? '' : `; ${countText(away, 'call')} got none during a fault or outage of the receiving service`
+  return held(`${countText(answered, 'call')} got a return code${rest}`)
+}
+
+/** One problem for each client that got a wrong result. No fault excuses that, but a search is right not to find a deleted key. */
+export const wrongResults = (evidence: Evidence): ReadonlyArray<RunEvent> => {
+  const all = failureSeries(evidence).filter(
+    (series) => series.client.kind !== 'find' || !isCausedByStep(series, evidence),
+  )
+  return (evidence.scenario.load ?? []).flatMap((client): ReadonlyArray<RunEvent> => {
+    const samples = all.flatMap((series) => (series.client === client ? series.samples : []))
+    const [first, ...more] = samples.filter(({ code }) => code === WRONG_RESULT)
+    if (first === undefined) return []
+    const text = `${countText(more.length + 1, 'call')} of ${clientName(client.name)} succeeded with a wrong result`
+    return [{ at: first.at + first.millis, kind: 'problem', text, isUnexpected: true }]
+  })
+}

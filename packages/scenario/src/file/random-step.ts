@@ -1,0 +1,62 @@
+import * as E from 'fp-ts/lib/Either.js'
+import * as t from 'io-ts'
+import { count, duration, type Field, field, listOf, object, word } from './codecs.ts'
+
+/**
+ * The faults that a random step can choose. hsmlab recovers from each by itself, without a new HSM. Faults of single calls are left to the
+ * search, which tries them all.
+ */
+export const RANDOM_FAULTS = [
+  'kill-az',
+  'pause-az',
+  'restart-az',
+  'kill-hsm',
+  'pause-hsm',
+  'restart-hsm',
+  'kill-service',
+  'pause-service',
+  'restart-service',
+  'cut',
+  'flap',
+  'latency',
+  'loss',
+  'duplicate',
+  'reorder',
+  'alter',
+  'bandwidth',
+  'clock-skew',
+  'clock-freeze',
+  'disk-full',
+  'disk-error',
+  'disk-slow',
+  'slow-hsm',
+  'feed-down',
+] as const
+export type RandomFault = (typeof RANDOM_FAULTS)[number]
+
+export const EVERY_MILLIS = 3000
+export const OVERLAP = 2
+export const STEPS_MAX = 5000
+
+const kinds = listOf('faults', word('recoverable fault', RANDOM_FAULTS), RANDOM_FAULTS.length)
+const KINDS = 'all, or a list of faults'
+
+const random: Field<'all' | ReadonlyArray<RandomFault>> = field(
+  new t.Type<'all' | ReadonlyArray<RandomFault>, unknown>(
+    KINDS,
+    (value): value is 'all' => value !== undefined,
+    (value, context) => {
+      if (value === 'all') return E.right('all')
+      const list: unknown = typeof value === 'string' ? value.split(',').map((each) => each.trim()) : value
+      return Array.isArray(list) && list.length > 0
+        ? kinds.validate(list, context)
+        : t.failure(value, context, `must be ${KINDS}`)
+    },
+    (value) => value,
+  ),
+  { anyOf: [{ type: 'string' }, { ...kinds.schema, minItems: 1 }], description: KINDS },
+)
+
+/** `every`: the mean time between two faults. `overlap`: how many of them may be active at once. */
+export const randomFaults = object('random', { random }, { every: duration, overlap: count(1, 10) })
+export type RandomFaults = t.TypeOf<typeof randomFaults>

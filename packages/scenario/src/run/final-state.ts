@@ -1,0 +1,46 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Evidence } from '../evaluate/evidence.ts'
+import type { Scenario } from '../file/scenario.ts'
+import { poll } from '../ports/clock.ts'
+import type { CheckResult, LogChecks, RunningInstance } from '../ports/instance.ts'
+import { type OutageContext, outagesIn } from './outages.ts'
+import { statusOf } from './prepare.ts'
+
+/** The audit sink collects records twice per second. */
+const AUDIT_MILLIS_MAX = 10_000
+
+type FinalState = Pick<
+  Evidence,
+  'contents' | 'unread' | 'inventory' | 'audit' | 'replay' | 'files' | 'passwords' | 'pidAfter' | 'outages'
+>
+
+/** Collects the state of the instance after the load, for the promises and assertions. A service that does not answer leaves a gap. */
+export const finalState = async (
+  scenario: Scenario,
+  instance: RunningInstance,
+  checks: LogChecks,
+  passwords: ReadonlyArray<string>,
+  context: OutageContext,
+): Promise<FinalState> => {
+  const contents = await instance.contents()
+  const { hsms, unread } = E.isRight(contents) ? contents.right : { hsms: [], unread: contents.left.message }
+  const isCounted = scenario.assertions?.some(({ _tag }) => _tag === 'leaves') === true
+  const inventory = isCounted ? await instance.inventory() : undefined
+  let audit: CheckResult = { holds: false, found: 'not verified' }
+  await poll(AUDIT_MILLIS_MAX, new AbortController().signal, async () => {
+    audit = await checks.audit()
+    return audit.holds ? true : undefined
+  })
+  const history = await instance.faultHistory()
+  return {
+    contents: hsms,
+    unread,
+    inventory: inventory !== undefined && E.isRight(inventory) ? inventory.right : undefined,
+    audit,
+    replay: await checks.replay(),
+    files: await instance.searchFiles(passwords),
+    passwords: passwords.length,
+    pidAfter: (await statusOf(instance))?.pid,
+    outages: E.isRight(history) ? outagesIn(history.right, context) : undefined,
+  }
+}
