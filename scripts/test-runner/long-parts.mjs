@@ -41,7 +41,7 @@ export const LONG_PARTS = [
     return part(`${source.split('/')[1]}/${basename(source, '.long.ts')}`, source, { group })
   }),
   ...sourcesIn('chaos').flatMap((source) => {
-    const args = [HSMLAB, 'chaos', 'run', source, '--fresh', '--report', `${OUTPUT}/reports`]
+    const args = [HSMLAB, 'chaos', 'run', source, '--fresh', '--seed', '1', '--report', `${OUTPUT}/reports`]
     return /^chaos\/[^/]+\.yaml$/.test(source)
       ? part(source.replace('.yaml', ''), source, { args, group: 'scenario' })
       : []

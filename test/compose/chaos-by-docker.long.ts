@@ -124,7 +124,7 @@ test('Docker injects the faults of scenarios, and they are removed on Ctrl-C or 
   const servers = await chaos('nats-restart', 'control-plane-outage')
   t.is(servers.status, 0, servers.text)
 
-  const refused = await chaos('kms-az-outage', '--', 'true')
+  const refused = await chaos('kms-key-deleted', '--', 'true')
   t.is(refused.status, 2)
   t.regex(refused.text, /--fresh instead of --docker/)
   t.regex((await chaos('az-outage', '--', 'true')).text, /HSMLAB_STRICT=true docker compose up/)
