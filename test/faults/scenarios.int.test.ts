@@ -1,6 +1,8 @@
-import { readdir, readFile, writeFile } from 'node:fs/promises'
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import test from 'ava'
-import { makeHome, PIN, startInstance } from '../support/instance.ts'
+import { NODE } from '@hsmlab/ports/programs'
+import { bin, makeHome, PIN, startInstance } from '../support/instance.ts'
+import { run } from '../support/run.ts'
 import { promiseOf, runScenario } from './scenarios-setup.ts'
 
 const AZ_OUTAGE = `name: short-outage
@@ -72,6 +74,10 @@ test.serial('a scenario with a false assertion fails, and reports the measured v
   )
   t.regex(text, /Assertion FAILED: all calls of client signers succeed\n {4}Result: \d+ of \d+ calls succeeded/)
   t.true((report.clients[0]?.errors['CKR_FUNCTION_FAILED'] ?? 0) > 0)
+  const { keptLogs = '' } = report
+  t.teardown(() => rm(keptLogs, { recursive: true, force: true }))
+  t.true(text.includes(`Events:  hsmlab events --data ${keptLogs}\n`))
+  t.regex((await run(NODE, [bin('hsmlab'), 'events', '--data', keptLogs])).text, /FaultInjected .*kill-az us-east-1b/)
 })
 
 test.serial('an invalid scenario, or one that needs --fresh, is not run', async (t) => {
@@ -130,4 +136,38 @@ test.serial('a step logs in as a ready-made user, and says when the run has no p
   const { status, text } = await runScenario(t, await makeHome(t), LOGINS, '--fresh')
   t.is(status, 0, text)
   t.regex(text, /log-in nobody: CKR_PIN_INCORRECT: the run has no password for this user/)
+})
+
+const RANDOM = `name: mine
+duration: 5m
+load:
+  - { name: signers, kind: sign-p256, rate: 10/s }
+  - { name: kms, kind: encrypt-kms, rate: 2/s }
+timeline:
+  - { at: 0s, random: [latency, slow-hsm, kill-service], every: 300ms }
+  - { at: 0s, do: create-key, key: mine, type: kms }
+assertions:
+  - p99: { atMost: 60s }
+`
+
+test.serial('random faults run on a running instance, and their file repeats them', async (t) => {
+  const instance = await startInstance(t)
+  const { status, report, text } = await runScenario(t, instance, RANDOM, '--duration', '1s')
+  t.is(status, 0)
+  t.regex(text, new RegExp(`Repeat: +hsmlab chaos run .* --seed ${report.seed}\\b`))
+  t.true(report.faults.length > 0 && report.clients.every(({ calls, failed }) => calls > failed))
+  const again = await runScenario(t, instance, await readFile(instance.file('mine.expanded.yaml'), 'utf8'))
+  t.deepEqual(
+    again.report.faults.map((fault) => fault.text),
+    report.faults.map((fault) => fault.text),
+  )
+  t.is(again.report.assertions.length, 2)
+
+  await writeFile(
+    instance.file('kill.yaml'),
+    'name: kill\nduration: 1h\ntimeline: [{ at: 59m, fault: kill-service, service: audit }]',
+  )
+  const refused = await instance.hsmlab('chaos', 'run', instance.file('kill.yaml'), '--report', instance.folder)
+  t.is(refused.status, 2)
+  t.regex(refused.text, /this instance can stop no single service/)
 })

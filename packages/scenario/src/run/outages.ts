@@ -18,9 +18,12 @@ const serviceOf = (component: string): string =>
 /** The operator may see an outage this long after its fault was injected, if it has to wait for timeouts. */
 const DETECTION_MILLIS = 2 * RECOVERY_MILLIS
 
-const explains = ({ fault, zones, from, to = Infinity }: InjectedFault, outage: Omit<Outage, 'isOutside'>): boolean => {
-  if (outage.from < from - DETECTION_MILLIS || outage.from > to + DETECTION_MILLIS || (outage.to ?? Infinity) < from)
-    return false
+const isNear = ({ from, to = Infinity }: InjectedFault, time: number): boolean =>
+  time >= from - DETECTION_MILLIS && time <= to + DETECTION_MILLIS
+
+const explains = (span: InjectedFault, outage: Omit<Outage, 'isOutside'>): boolean => {
+  const { fault, zones, from } = span
+  if (!isNear(span, outage.from) || (outage.to ?? Infinity) < from) return false
   const places = placesNamedBy(fault)
   // Every service depends on NATS, and the diagnosis may blame either end of a link.
   if (places.length === 0 || 'places' in fault || places.some((place) => place.startsWith('nats'))) return true
@@ -44,7 +47,9 @@ export const outagesIn = (
       services: servicesOf(fault),
       fault: fault.fault,
       isOutside: true,
-      isOwn: (source === 'scenario' || source === 'docker') && spans.some((span) => span.fault.fault === fault.fault),
+      isOwn:
+        (source === 'scenario' || source === 'docker') &&
+        spans.some((span) => span.fault.fault === fault.fault && isNear(span, fromWall(sinceMicros / 1000))),
       ...period(sinceMicros, endedMicros),
     }))
     .flatMap(({ isOwn, ...fault }) => (isOwn ? [] : fault))

@@ -5,7 +5,7 @@ import { keepPace } from '../../src/load/pace.ts'
 import { recorder } from '../../src/load/samples.ts'
 
 test('a pause waits for the call in progress, and the calls that were due meanwhile are neither sent nor missed', async (t) => {
-  const [gate, record, ended] = [loadGate(), recorder(), new AbortController()]
+  const [gate, record, ended] = [loadGate(() => 0), recorder(), new AbortController()]
   const calls: Array<() => void> = []
   let now = 0
   const call = () => new Promise<{ code: string }>((resolve) => calls.push(() => resolve({ code: 'CKR_OK' })))

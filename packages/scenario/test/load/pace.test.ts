@@ -24,7 +24,7 @@ const paced = async (call: (turn: number) => readonly [millis: number, code: str
     ended: ended.signal,
     endedAt,
     recorder: record,
-    gate: loadGate(),
+    gate: loadGate(() => 0),
   })
   return { made: record.samples().length, ...missedIn(record.missed(), { from: 0, to: END }), missed: record.missed() }
 }
