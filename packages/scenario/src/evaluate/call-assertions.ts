@@ -48,9 +48,14 @@ const worst = (
     })
     .toSorted((a, b) => b.millis - a.millis)[0]
 
-/** One failed call does not show that a client is dead. */
-const isDead = ({ samples, missed }: ClientCalls): boolean =>
-  samples.length + missed.whileFailing > 1 && samples.every(({ code }) => code !== OK)
+/** One failed call does not show that a client is dead, unless it took most of the client's time in the window. */
+const isDead = ({ client, samples, missed, window }: ClientCalls, { endedAt }: Evidence): boolean => {
+  const [from, to] = [Math.max(window.from, client.start ?? 0), Math.min(window.to, client.stop ?? Infinity, endedAt)]
+  const hasHung = samples.some(
+    ({ at, millis }) => Math.min(at + millis, to) - Math.max(at, from) > Math.abs(to - from) / 2,
+  )
+  return (hasHung || samples.length + missed.whileFailing > 1) && samples.every(({ code }) => code !== OK)
+}
 
 export const evaluateSuccessRate = (params: ParamsOf<'successRate'>, evidence: Evidence): AssertionResult => {
   const clients = clientCalls(params, evidence)
@@ -60,7 +65,7 @@ export const evaluateSuccessRate = (params: ParamsOf<'successRate'>, evidence: E
   const rate = successRate(samples, missed.whileFailing)
   const unit = unitOf(params.of === undefined ? undefined : clients[0]?.client.kind)
   const counts = `${samples.filter(({ code }) => code === OK).length} of ${countText(samples.length + missed.whileFailing, unit)}`
-  const dead = params.atLeast > 0 && clients.length > 1 ? clients.filter(isDead) : []
+  const dead = params.atLeast > 0 && clients.length > 1 ? clients.filter((calls) => isDead(calls, evidence)) : []
   const deadText = dead.map(({ client }) => `, but none of ${clientName(client.name)}`).join('')
   const found =
     rate === undefined

@@ -65,7 +65,11 @@ export const p2 = (evidence: Evidence): Finding => {
   }
   const during = disturbancesIn(evidence)
   const succeeded = own.filter(({ code }) => code === OK)
-  const covered = succeeded.filter(({ at, millis }) => scopeOf(during({ from: at, to: at + millis })) === 'one zone')
+  const covered = succeeded.filter(({ at, millis }) => {
+    const causes = during({ from: at, to: at + millis })
+    // A call proves nothing if the zone may have been back already.
+    return scopeOf(causes) === 'one zone' && causes.some((each) => each.zones.length > 0 && each.isPossible !== true)
+  })
   if (covered.length === 0) return notChecked('no call was made while one zone, and nothing else, was disturbed')
   const others = own.length - succeeded.length
   const outside = others === 0 ? '' : `; ${countText(others, 'call')} failed for other causes`
@@ -75,8 +79,9 @@ export const p2 = (evidence: Evidence): Finding => {
 /** `NoAnswer` is the code of the KMS client for a request without a response. */
 const hasNoConnection = ({ code }: Sample): boolean => code === NO_CONNECTION || code === 'NoAnswer'
 
-const isInjected = ({ causes }: FailureSeries): boolean =>
-  causes.some(({ fault }) => fault === 'call' || fault === 'aws')
+/** The fault `aws` reaches only the KMS client, and the fault `call` only the others. */
+const isInjected = ({ client, causes }: FailureSeries): boolean =>
+  causes.some(({ fault }) => fault === (client.kind === 'encrypt-kms' ? 'aws' : 'call'))
 
 const hasNoReceiver = ({ client, causes }: FailureSeries): boolean => {
   const receiver = client.kind === 'encrypt-kms' ? 'region' : 'proxy'

@@ -13,13 +13,14 @@ import type { Observation, RunEvent } from '../ports/events.ts'
 import type { Evidence } from './evidence.ts'
 import type { Window } from './statistics.ts'
 
-/** `services`: their names in faults, or `operator`. `step`: an action of the scenario. */
+/** `services`: their names in faults, or `operator`. `step`: an action of the scenario. `isPossible`: it may not have lasted that long. */
 export type Disturbance = Window &
   Readonly<{
     zones: ReadonlyArray<string>
     services: ReadonlyArray<string>
     fault?: FaultName | undefined
     step?: RunEvent['step']
+    isPossible?: boolean
   }>
 
 /** Consecutive failures of one thread, and the disturbances that can have caused the first of them. */
@@ -43,17 +44,23 @@ export const servicesOf = (fault: Fault): ReadonlyArray<string> => {
   return isToZones && fault.from !== undefined ? [] : placesNamedBy(fault).filter(isService)
 }
 
-/** The zones whose HSMs were silent or deleted, from the previous observation to the next one. */
+/** The zones whose HSMs were silent or deleted. A loss is certain between two observations that show it, and possible around each. */
 const observedLosses = (all: ReadonlyArray<Observation>): ReadonlyArray<Disturbance> => {
   const observations = all.filter(({ isControllerAway }) => isControllerAway !== true)
   const known = [...new Set(observations[0]?.hsms.map(({ availabilityZone }) => availabilityZone))]
-  return observations.flatMap(({ at, hsms }, i) => {
-    const zones = known.filter((zone) => {
+  const lost = observations.map(({ hsms }) =>
+    known.filter((zone) => {
       const own = hsms.filter(({ availabilityZone }) => availabilityZone === zone)
       return own.length === 0 || own.some(({ answers }) => !answers)
-    })
+    }),
+  )
+  return observations.flatMap(({ at }, i) => {
+    const zones = lost[i] ?? []
     const [from, to] = [observations[i - 1]?.at ?? at, observations[i + 1]?.at ?? Infinity]
-    return zones.length === 0 ? [] : { from, to, zones, services: [] }
+    return [
+      { from, to, zones, services: [], isPossible: true },
+      { from: at, to, zones: zones.filter((zone) => lost[i + 1]?.includes(zone)), services: [] },
+    ].filter((each) => each.zones.length > 0)
   })
 }
 
@@ -107,7 +114,7 @@ export const failureSeries = (evidence: Evidence): ReadonlyArray<FailureSeries> 
 /** Whether a step has taken away the key or the user of a client. A command of the user may have deleted any key. */
 export const isCausedByStep = ({ client, samples, causes }: FailureSeries, { loadUser }: Evidence): boolean =>
   causes.some(({ step }) => {
-    if (step?.isCommand === true) return /HANDLE_INVALID$/.test(samples[0]?.code ?? '')
+    if (step?.isCommand === true) return samples[0]?.code.endsWith('HANDLE_INVALID') === true
     if (step?.action === 'delete-key') return step.subject === client.key
     return step?.action === 'delete-cluster' || (OF_USERS.has(step?.action) && step?.subject === loadUser)
   })

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type { Assertion } from '../../src/file/assertions.ts'
 import { evaluateAssertion } from '../../src/evaluate/assertions.ts'
-import { calls, content, evidence, observation } from '../support/evidence.ts'
+import { calls, content, evidence, observation, SCENARIO } from '../support/evidence.ts'
 
 const failing = evidence({ samples: calls(10, (at) => (at >= 4000 && at < 6000 ? 'CKR_DEVICE_ERROR' : 'CKR_OK')) })
 
@@ -91,4 +91,39 @@ test('calls missed during a failure count as failed, and calls missed by a slow 
     found,
     /^100 of 200 calls succeeded \(50 %\); no errors; 100 could not be sent during a failure.*; 7 more were not sent/,
   )
+})
+
+test('a healthy client hides a single failed call of another client, but not one that hangs for the whole run', (t) => {
+  const load = [...(SCENARIO.load ?? []), { name: 'job', kind: 'command', command: 'sign' } as const]
+  const withJob = (millis: number) =>
+    evaluateAssertion(
+      { _tag: 'successRate', params: { atLeast: 0.9 } },
+      evidence({
+        scenario: { ...SCENARIO, load },
+        samples: [...calls(10), { client: 1, at: 0, millis, code: 'no answer' }],
+      }),
+    )
+  t.true(withJob(100).holds)
+  t.false(withJob(30_000).holds)
+  t.regex(withJob(30_000).found, /but none of client job/)
+})
+
+test('p99 includes the calls that a stall at the end of the run has kept from being sent', (t) => {
+  const samples = [...calls(20), { client: 0, at: 20_000, millis: 5000, code: 'CKR_OK' }]
+  const missed = [{ client: 0, first: 20_100, every: 100, count: 49, whileFailing: false }]
+  const holds = (atMost: number) =>
+    evaluateAssertion({ _tag: 'p99', params: { atMost } }, evidence({ samples, missed, endedAt: 25_000 })).holds
+  t.deepEqual([holds(4800), holds(4799)], [true, false])
+})
+
+test('a window that starts within a fault still does when another step is late', (t) => {
+  // The fault lasts from 4 s to 6 s, and a second fault that is due at 4.5 s takes until 8.5 s.
+  const schedule = [
+    { planned: 4000, begun: 4000, reached: 4000, delay: 0 },
+    { planned: 4500, begun: 4500, reached: 8500, delay: 4000 },
+    { planned: 6000, faultAt: 4000, reached: 6000, delay: 4000 },
+  ]
+  const result = evaluateAssertion({ _tag: 'errors', params: { from: 5000, atLeast: 1 } }, { ...failing, schedule })
+  t.true(result.holds)
+  t.regex(result.found, /^errors: CKR_DEVICE_ERROR \(10 times\)/)
 })

@@ -24,17 +24,25 @@ testProp(
   },
 )
 
+const ACTIVE = { from: 0, to: 5000 }
 const call = (at: number, millis: number, code = 'CKR_OK') => ({ client: 0, at, millis, code })
 
 test('a pause lasts while calls are waiting and none succeeds', (t) => {
-  t.is(longestPause([], 5000), 0)
-  t.is(longestPause([call(0, 10), call(4000, 30)], 10_000), 30, 'who has nothing to do does not wait')
-  t.is(longestPause([call(0, 700), call(100, 200)], 10_000), 400, 'another call succeeded meanwhile')
-  t.is(longestPause([call(0, 10, 'CKR_DEVICE_ERROR'), call(500, 10, 'CKR_DEVICE_ERROR'), call(900, 10)], 5000), 910)
-  t.is(longestPause([call(1000, 10, 'CKR_DEVICE_ERROR')], 5000), 4000, 'nothing succeeded any more')
+  t.is(longestPause([], ACTIVE), 0)
+  t.is(longestPause([call(0, 10), call(4000, 30)], ACTIVE), 30, 'an idle client does not wait')
+  t.is(longestPause([call(0, 700), call(100, 200)], ACTIVE), 400, 'another call succeeded meanwhile')
+  t.is(longestPause([call(0, 10, 'CKR_DEVICE_ERROR'), call(500, 10, 'CKR_DEVICE_ERROR'), call(900, 10)], ACTIVE), 910)
+  t.is(longestPause([call(1000, 10, 'CKR_DEVICE_ERROR')], ACTIVE), 4000, 'nothing succeeded any more')
 })
 
 test('the success rate is undefined without calls', (t) => {
   t.is(successRate([]), undefined)
   t.is(successRate(calls(1)), 1)
+})
+
+test('a pause of the load counts only while the client is active', (t) => {
+  const paused = [{ from: 1000, to: Infinity }]
+  t.is(longestPause([call(0, 10)], ACTIVE, paused), 4000)
+  t.is(longestPause([call(0, 10)], { from: 0, to: 900 }, paused), 10)
+  t.is(longestPause([], { from: 3000, to: 5000 }, paused), 2000)
 })

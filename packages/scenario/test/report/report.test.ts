@@ -36,7 +36,7 @@ const failing = reported({
 test('a run passes only if all assertions hold, no promise is broken and every step has its expected result', (t) => {
   t.is(reported().verdict, 'passed')
   t.is(failing.verdict, 'failed')
-  t.is(reported({ pidAfter: 8 }).verdict, 'failed', 'a promise')
+  t.is(reported({ convergedMillis: undefined }).verdict, 'failed', 'a promise')
   t.is(reported({ events: [{ at: 1, kind: 'action', text: 'x', isUnexpected: true }] }).verdict, 'failed', 'a step')
   t.is(reported({}, true).verdict, 'interrupted')
 })
@@ -186,11 +186,37 @@ test("the verdict on a user's program says whether a fault hit a call, and omits
   }
   const spans = (OF_COMMAND.spans ?? []).map((span) => ({ ...span, hasHeldCall: true }))
   t.like(reported({ ...OF_COMMAND, spans, calls: [call] }), { warning: undefined, hits: { calls: 1 } })
-  t.regex(reportText(reported({ ...OF_COMMAND, pidAfter: 8 })), /P7 BROKEN/)
+  t.regex(reportText(reported({ ...OF_COMMAND, convergedMillis: undefined })), /P3 BROKEN/)
 })
 
 test('a failure that began before any fault is not attributed to one, and has its output', (t) => {
   const output = { lines: [{ at: 2, of: 'command', text: 'no such file' }], leftOut: 0 }
   const { failures } = reported({ ...OF_COMMAND, samples: calls(10, () => 'exit 2'), output })
   t.like(failures[0], { count: 100, during: [], output: ['no such file'] })
+})
+
+test('a wrong result fails the run, except that of a search for a key that a step has deleted', (t) => {
+  const step = { from: 4900, isCommand: false, action: 'delete-key', subject: 'k2' }
+  const verdictOf = (kind: 'find' | 'sign-p256') =>
+    reported({
+      scenario: { ...SCENARIO, load: [{ name: 'one', kind, key: 'k2' }] },
+      samples: calls(10, (at) => (at < 5000 ? 'CKR_OK' : 'wrong result')),
+      events: [{ at: 4950, kind: 'action', text: 'delete-key k2: done', step }],
+    }).verdict
+  t.deepEqual([verdictOf('find'), verdictOf('sign-p256')], ['passed', 'failed'])
+})
+
+test("the verdict says when most calls in an assertion's window were never sent", (t) => {
+  const missed = [{ client: 0, first: 9000, every: 20, count: 50, whileFailing: false }]
+  const assertions = [{ _tag: 'successRate', params: { atLeast: 1, from: 9000 } } as const]
+  t.is(reported({ missed }).warning, undefined)
+  t.regex(
+    reported({ missed, scenario: { ...SCENARIO, assertions } }).warning ?? '',
+    /^50 of 60 planned calls of client signers from 9.* were never sent$/,
+  )
+})
+
+test('the verdict says that a client never recovered if one of its threads still fails', (t) => {
+  const other = calls(9, (at) => (at < 5000 ? 'CKR_OK' : 'CKR_SESSION_CLOSED')).map((each) => ({ ...each, thread: 1 }))
+  t.regex(reported({ samples: [...other, ...calls(10)] }).warning ?? '', /client signers never recovered/)
 })
