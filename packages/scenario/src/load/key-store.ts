@@ -104,7 +104,12 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
     },
     readyMadeKey: async () => {
       const plaintext = randomBytes(32).toString('base64')
-      const sealed = await aws('kms', 'Encrypt', { KeyId: READY_MADE_ALIAS, Plaintext: plaintext })
+      const use = () => aws('kms', 'Encrypt', { KeyId: READY_MADE_ALIAS, Plaintext: plaintext })
+      const end = performance.now() + SETTLED_MILLIS_MAX
+      let sealed = await use()
+      // The first use connects the key store, which can outlast the timeout of one request.
+      while (E.isLeft(sealed) && sealed.left.code === 'NoAnswer' && performance.now() < end)
+        sealed = await after(POLL_MILLIS).then(use)
       if (E.isLeft(sealed)) return sealed
       const described = await aws('kms', 'DescribeKey', { KeyId: READY_MADE_ALIAS })
       if (E.isLeft(described)) return described
