@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import type { AsyncResult } from '@hsmlab/protocol/local'
-import { type Docker, DockerFailure } from './docker.ts'
+import { ContainerNotBack, type Docker, DockerFailure } from './docker.ts'
 
 /** Containers and networks are found by label, because their names differ between versions of compose. */
 const LABEL = 'com.docker.compose'
@@ -138,6 +138,7 @@ export const byDocker = async <A>(run: () => Promise<A>): AsyncResult<A> => {
   try {
     return E.right(await run())
   } catch (error) {
+    if (error instanceof ContainerNotBack) return E.left({ code: 'NotBack', message: error.message })
     if (error instanceof DockerFailure) return E.left({ code: 'DockerFailed', message: error.message })
     throw error
   }

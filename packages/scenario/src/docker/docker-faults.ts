@@ -8,7 +8,7 @@ import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Composition } from './composition.ts'
 import { byDocker, type Container, inspect } from './containers.ts'
-import { DockerFailure } from './docker.ts'
+import { ContainerNotBack, DockerFailure } from './docker.ts'
 
 type Harm = 'killed' | 'paused' | 'disconnected'
 type Strike = Readonly<{ harm: Harm; services: ReadonlyArray<string> }>
@@ -165,7 +165,7 @@ export const dockerFaults = (
     // A health check may hang as long as docker's own timeout.
     if ((await Promise.race([isBack, once(timeout, 'abort')])) === true) return down
     const late = down.filter((service) => !isKeptDown(service))
-    throw new DockerFailure(
+    throw new ContainerNotBack(
       `Not back after ${backMillis / 1000} s: ${late.join(', ')}. See: docker compose logs ${late.join(' ')}`,
     )
   }

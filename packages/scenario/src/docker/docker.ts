@@ -4,6 +4,9 @@ import { system, systemReason } from '@hsmlab/adapter-node/local'
 /** A docker command failed. `message` has the reason. */
 export class DockerFailure extends Error {}
 
+/** Docker has started a container, but it does not work yet. */
+export class ContainerNotBack extends DockerFailure {}
+
 const ANSWER_MILLIS_MAX = 60_000
 
 /** Runs the docker client with `input` on standard input, and resolves to its output. Rejects with a `DockerFailure`. */

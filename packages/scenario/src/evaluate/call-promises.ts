@@ -2,7 +2,7 @@ import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
 import type { FaultName } from '@hsmlab/protocol/local'
 import { isOwnClient } from '../file/uses.ts'
-import { NO_ANSWER, NO_CONNECTION, OK, type Sample, WRONG_RESULT } from '../load/samples.ts'
+import { inFlight, NO_ANSWER, NO_CONNECTION, OK, type Sample, WRONG_RESULT } from '../load/samples.ts'
 import { TOKEN_KEY_KINDS } from '../load/work.ts'
 import type { RunEvent } from '../ports/events.ts'
 import { type Disturbance, disturbancesIn, type FailureSeries, failureSeries, isCausedByStep } from './disturbances.ts'
@@ -65,8 +65,8 @@ export const p2 = (evidence: Evidence): Finding => {
   }
   const during = disturbancesIn(evidence)
   const succeeded = own.filter(({ code }) => code === OK)
-  const covered = succeeded.filter(({ at, millis }) => {
-    const causes = during({ from: at, to: at + millis })
+  const covered = succeeded.filter((sample) => {
+    const causes = during(inFlight(sample))
     // A call proves nothing if the zone may have been back already.
     return scopeOf(causes) === 'one zone' && causes.some((each) => each.zones.length > 0 && each.isPossible !== true)
   })
@@ -98,9 +98,10 @@ export const p7 = (evidence: Evidence): Finding => {
   const unexcused = failureSeries(evidence)
     .filter((series) => !isInjected(series) && !hasNoReceiver(series))
     .flatMap((series) =>
-      series.samples.filter(({ client, at, millis }, i) => {
-        const later = { ...series, causes: during({ from: series.samples[i - 1]?.at ?? at, to: at + millis }) }
-        return isCovered[client] === true && !isInjected(later) && !hasNoReceiver(later)
+      series.samples.filter((sample, i) => {
+        const { from } = inFlight(series.samples[i - 1] ?? sample)
+        const later = { ...series, causes: during({ ...inFlight(sample), from }) }
+        return isCovered[sample.client] === true && !isInjected(later) && !hasNoReceiver(later)
       }),
     )
   const count = (wanted: string): number => unexcused.filter(({ code }) => code === wanted).length

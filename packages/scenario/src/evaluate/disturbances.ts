@@ -8,7 +8,7 @@
 
 import { type Fault, type FaultName, isServiceName, placesNamedBy } from '@hsmlab/protocol/local'
 import type { LoadClient } from '../file/scenario.ts'
-import { OK, type Sample } from '../load/samples.ts'
+import { inFlight, OK, type Sample } from '../load/samples.ts'
 import type { Observation, RunEvent } from '../ports/events.ts'
 import type { Evidence } from './evidence.ts'
 import type { Window } from './statistics.ts'
@@ -100,12 +100,12 @@ export const failureSeries = (evidence: Evidence): ReadonlyArray<FailureSeries> 
   const all: FailureSeries[] = []
   const threads = new Map<string, Readonly<{ succeededAt: number; failures?: Sample[] }>>()
   for (const sample of evidence.samples) {
-    const { at, millis, code, thread = 0 } = sample
+    const [{ code, thread = 0 }, { from, to }] = [sample, inFlight(sample)]
     const [key, client] = [`${sample.client} ${thread}`, evidence.scenario.load?.[sample.client]]
     const { succeededAt = 0, failures = [] } = threads.get(key) ?? {}
-    threads.set(key, code === OK ? { succeededAt: at } : { succeededAt, failures })
+    threads.set(key, code === OK ? { succeededAt: from } : { succeededAt, failures })
     if (code === OK || client === undefined || failures.push(sample) > 1) continue
-    const causes = during({ from: Math.min(succeededAt, at - RECOVERY_MILLIS), to: at + millis })
+    const causes = during({ from: Math.min(succeededAt, from - RECOVERY_MILLIS), to })
     all.push({ client, samples: failures, causes })
   }
   return all

@@ -79,6 +79,9 @@ export const warningsOf = (
   const selections = (evidence.scenario.assertions ?? []).filter(isAboutCalls).map(({ params }) => params)
   const unsent = new Map([...selections, {}].flatMap((selection) => unsentText(selection, evidence)))
   const unexplained = unexplainedFailures(evidence).length
+  const late = evidence.events.filter(
+    ({ kind, isUnexpected }) => kind === 'problem' && isUnexpected === undefined,
+  ).length
   const unasked = promises.filter(({ isBlocked }) => isBlocked === true).map(({ id }) => id)
   // An incident of the user's program has its own test of the recovery, and its own result.
   const isEvaluated = evidence.scenario.incident !== undefined && hits !== undefined
@@ -90,6 +93,7 @@ export const warningsOf = (
     ...idleFaultsText(evidence, hits),
     ...(isEvaluated ? [] : ofClients),
     ...(unexplained === 0 ? [] : [`${countText(unexplained, 'call')} failed without a known cause`]),
+    ...(late === 0 ? [] : [`the target of ${countText(late, 'fault')} came back late`]),
     ...(unasked.length === 0 ? [] : [`${unasked.join(', ')} could not be checked`]),
   ]
 }

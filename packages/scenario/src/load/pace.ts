@@ -66,9 +66,10 @@ export const keepPace = async (
     }
     const begin = every === 0 ? now() : due
     if (ended.aborted || begin >= stop) break
+    const late = Math.max(0, Math.floor(now() - begin))
     const result = await gate.track(call())
     if (result.code === INTERRUPTED) return
-    recorder.record({ client, thread, at: begin, millis: now() - begin, ...result })
+    recorder.record({ client, thread, at: begin, millis: now() - begin, late, ...result })
     due += every
     if (result.code === OK) continue
     if (every === 0) due = now() + AFTER_FAILURE_MILLIS

@@ -6,8 +6,8 @@ export type Result = Readonly<{
   why?: string
 }>
 
-/** One call, as the client measured it. Times are in milliseconds; `at` counts from the start of the load. */
-export type Sample = Result & Readonly<{ client: number; thread?: number; at: number; millis: number }>
+/** One call, as the client measured it. Times are in milliseconds; `at` is its scheduled time, and `late` the wait for earlier calls. */
+export type Sample = Result & Readonly<{ client: number; thread?: number; at: number; millis: number; late?: number }>
 
 /**
  * Scheduled calls that were never sent: `count` calls at intervals of `every` milliseconds, starting at `first`. `whileFailing`: they were
@@ -30,6 +30,12 @@ export const WRONG_RESULT = 'wrong result'
 export const NO_ANSWER = 'no answer'
 /** The run was interrupted during the call. Such a call is not counted. */
 export const INTERRUPTED = 'interrupted'
+
+/** The time in which a call was really under way. */
+export const inFlight = ({ at, millis, late = 0 }: Sample): Readonly<{ from: number; to: number }> => ({
+  from: at + late,
+  to: at + millis,
+})
 
 /** Whether a command could not be started. A shell then exits with 126 or 127, and cmd with 9009. */
 export const isNotStarted = (code: string): boolean =>

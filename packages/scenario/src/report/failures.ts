@@ -2,7 +2,7 @@ import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
 import { callText, INJECTED } from '../evaluate/format.ts'
 import { harmedCalls } from '../evaluate/hits.ts'
 import { isOwnClient } from '../file/uses.ts'
-import { OK, reportedAt, type Sample } from '../load/samples.ts'
+import { inFlight, OK, reportedAt, type Sample } from '../load/samples.ts'
 import type { RunEvent } from '../ports/events.ts'
 import type { FixOfCall } from './incident.ts'
 import { isFailure } from './program-calls.ts'
@@ -21,13 +21,10 @@ const SLACK_MILLIS = 5
  * Finds hsmlab's reason for a client's failed call. For a command or a request, this is the last call that failed during it, which may
  * belong to another program.
  */
-const causeOf = (
-  { code, at, millis }: Sample,
-  isOwn: boolean,
-  failed: ReadonlyArray<SeenCall>,
-): SeenCall | undefined => {
-  const meanwhile = failed.filter((call) => call.at >= at - SLACK_MILLIS && call.at <= at + millis + SLACK_MILLIS)
-  return isOwn ? meanwhile.at(-1) : meanwhile.find(({ result }) => result === code)
+const causeOf = (sample: Sample, isOwn: boolean, failed: ReadonlyArray<SeenCall>): SeenCall | undefined => {
+  const { from, to } = inFlight(sample)
+  const meanwhile = failed.filter((call) => call.at >= from - SLACK_MILLIS && call.at <= to + SLACK_MILLIS)
+  return isOwn ? meanwhile.at(-1) : meanwhile.find(({ result }) => result === sample.code)
 }
 
 /** The maximum number of output lines for one failure. The last ones are kept. */
@@ -69,7 +66,7 @@ export const failuresOf = (evidence: Evidence, fixOfCall?: FixOfCall): ReadonlyA
   const spans = [...evidence.spans, ...outages.filter(({ isOutside }) => isOutside)].toSorted((a, b) => a.from - b.from)
   const groups = new Map<string, Group>()
   for (const sample of samples) {
-    const { client, code, why, at, millis } = sample
+    const [{ client, code, why }, sent] = [sample, inFlight(sample)]
     if (code === OK) continue
     const key = `${client} ${code} ${kindOf(why)}`
     const group = groups.get(key) ?? { first: sample, count: 0, during: new Set() }
@@ -77,7 +74,7 @@ export const failuresOf = (evidence: Evidence, fixOfCall?: FixOfCall): ReadonlyA
     group.count += 1
     // A failure that first occurred before any fault is not attributed to the faults that overlap its repetitions.
     if (spans.every(({ from }) => from > group.first.at + group.first.millis)) continue
-    for (const { from, to = Infinity, text } of spans) if (from <= at + millis && to >= at) group.during.add(text)
+    for (const { from, to = Infinity, text } of spans) if (from <= sent.to && to >= sent.from) group.during.add(text)
   }
   const needsMoreHsms = scenario.program === undefined && (evidence.observations[0]?.hsms.length ?? 0) < 3
   const harmed = new Set(harmedCalls(evidence))
@@ -86,16 +83,16 @@ export const failuresOf = (evidence: Evidence, fixOfCall?: FixOfCall): ReadonlyA
     .toSorted((a, b) => b.count - a.count)
     .slice(0, FAILURES_MAX)
     .map(({ first, count, during }) => {
-      const { code, at, millis } = first
+      const [{ code }, sent] = [first, inFlight(first)]
       const client = scenario.load?.[first.client]
       const isOwn = client !== undefined && isOwnClient(client)
       const sources = [client?.name, ...(isOwn ? ['program'] : [])]
-      const output = printed(evidence, at, at + millis, (of) => sources.includes(of))
+      const output = printed(evidence, sent.from, sent.to, (of) => sources.includes(of))
       const why = ownReason(first.why, output)
       const call = causeOf(first, isOwn, failed)
       const fix = isOwn && call !== undefined && harmed.has(call) ? fixOfCall?.(call, needsMoreHsms) : undefined
       const reasons = { ...(why !== undefined && { why }), ...(call && { cause: callText(call) }), ...(fix && { fix }) }
-      const earlier = during.size === 0 ? spans.findLast(({ from }) => from <= at) : undefined
+      const earlier = during.size === 0 ? spans.findLast(({ from }) => from <= sent.from) : undefined
       return {
         of: client?.name ?? '',
         code,

@@ -128,7 +128,7 @@ export const reportText = (report: Report): string => {
   return [
     `${scenario.name}: ${headline(report)} (seed ${seed}${isStrict ? ', strict' : ''})`,
     ...unexpected.flatMap(({ at, text, output }) => [
-      `  Unexpected result at ${seconds(at)}: ${text}`,
+      `  Unexpected result at ${seconds(at)}: ${indented(text)}`,
       ...quoted(output).map((line) => `  ${line}`),
     ]),
     ...asserted(false),

@@ -268,6 +268,7 @@ export const runScenario = async (
     actions: actor,
     alarms,
     holdCall: hold,
+    toleratesLateTargets: scenario.assertions?.some(({ _tag }) => _tag === 'recovers') === true,
     beforeFault,
     now: clock.now,
     emit,

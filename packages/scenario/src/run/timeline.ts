@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { faultArguments, placesNamedBy } from '@hsmlab/protocol/local'
+import { faultArguments, placesNamedBy, type Problem } from '@hsmlab/protocol/local'
 import { commandText } from '../file/own-programs.ts'
 import type { Action, ExpectedResult, Step } from '../file/steps.ts'
 import { startsCommand } from '../file/uses.ts'
@@ -31,6 +31,8 @@ export type TimelineDeps = Readonly<{
   alarms: AlarmWatch
   /** Given if faults wait for a call of the user's program. */
   holdCall?: HoldCall | undefined
+  /** The assertion `recovers` decides whether a target is back in time, so a late one is only reported. */
+  toleratesLateTargets?: boolean
   /** Runs just before each fault. */
   beforeFault?: (() => Promise<void>) | undefined
   now: () => number
@@ -111,6 +113,13 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     emit({ at: now(), kind: 'problem', text, isUnexpected: true })
   }
 
+  const failure = (text: string, { code, message }: Problem): undefined => {
+    const isTolerated = code === 'NotBack' && deps.toleratesLateTargets === true
+    return isTolerated
+      ? void emit({ at: now(), kind: 'problem', text: `${text}: ${message}` })
+      : problem(`${text}: ${message}`)
+  }
+
   const heal = async (one: Active): Promise<void> => {
     if (!active.includes(one)) return
     active = active.filter((each) => each !== one)
@@ -128,7 +137,7 @@ export const timeline = (deps: TimelineDeps): Timeline => {
       inTurn.set(one.span.text, healing)
       const healed = await healing
       one.span.to = now()
-      if (E.isLeft(healed)) return problem(`${one.span.text} cannot be healed: ${healed.left.message}`)
+      if (E.isLeft(healed)) return failure(`${one.span.text} cannot be healed`, healed.left)
       const down = healed.right.notBack?.map(({ target }) => target).join(', ')
       const text = down ? `ended: ${one.span.text}, but another fault keeps ${down} down` : `healed: ${one.span.text}`
       return emit({ at: now(), kind: 'heal', text })
@@ -170,8 +179,11 @@ export const timeline = (deps: TimelineDeps): Timeline => {
       ...(release && { hasHeldCall: await release() }),
     }
     if (E.isLeft(injected)) {
-      const { code, message } = injected.left
-      return problem(`${text} ${code === 'NotBack' ? 'has failed' : 'was refused'}: ${message}`)
+      if (injected.left.code !== 'NotBack') return failure(`${text} was refused`, injected.left)
+      // The target of a restart was stopped, and is not back yet.
+      spans.push({ ...span, to })
+      emit({ at: from, kind: 'fault', text })
+      return failure(`${text} has failed`, injected.left)
     }
     spans.push(span)
     emit({ at: span.from, kind: 'fault', text: span.text })

@@ -63,7 +63,7 @@ test('a heal fails if a container exits again, and names the containers that ano
   const exiting: typeof docker = async (args) => (args.join(' ') === 'start a/client-proxy' ? '' : docker(args))
   const faults = dockerFaults({ ...composition, docker: exiting }, undefined, 50)
   t.like(await faults.heal(await inject(faults, { fault: 'kill-service', service: 'proxy' })), {
-    left: { message: 'Not back after 0.05 s: client-proxy. See: docker compose logs client-proxy' },
+    left: { code: 'NotBack', message: 'Not back after 0.05 s: client-proxy. See: docker compose logs client-proxy' },
   })
   const zone = await inject(faults, { fault: 'kill-az', zone: ZONE })
   await inject(faults, { fault: 'kill-service', service: 'nats' })

@@ -159,3 +159,12 @@ test('P7 accepts CKR_GENERAL_ERROR for a start that was refused with a reason', 
   t.is(verdict('P7', { samples, calls: [start] }), 'broken')
   t.is(verdict('P7', { samples, calls: [{ ...start, reason: 'No HSM of the cluster can be reached.' }] }), 'held')
 })
+
+test('P2 does not excuse a call for the faults of the time in which it waited to be sent', (t) => {
+  const spans = [span('us-east-1a'), injected({ fault: 'kill-service', service: 'nats' }, [], 100, 200)]
+  const samples = [
+    { client: 0, at: 0, millis: 4500, late: 4400, code: 'CKR_OK' },
+    { client: 0, at: 100, millis: 4500, late: 4400, code: 'CKR_DEVICE_ERROR' },
+  ]
+  t.is(verdict('P2', { samples, spans }), 'broken')
+})

@@ -15,7 +15,13 @@ const kill = (zone: string, at: number, lasts: number) =>
   ({ _tag: 'fault', at, for: lasts, fault: { fault: 'kill-az', zone } }) as unknown as Step
 
 /** Runs steps against a system in which one operation is slow. Resolves to the operations in the order of their start and end. */
-const run = async (steps: ReadonlyArray<Step>, durationMillis: number, slow: string, result = 'CKR_OK') => {
+const run = async (
+  steps: ReadonlyArray<Step>,
+  durationMillis: number,
+  slow: string,
+  result = 'CKR_OK',
+  more: object = {},
+) => {
   const clock = runClock()
   const times = new Map<string, number>()
   const texts: string[] = []
@@ -46,12 +52,12 @@ const run = async (steps: ReadonlyArray<Step>, durationMillis: number, slow: str
     signal: new AbortController().signal,
   }
   clock.begin()
-  const line = timeline(parts as unknown as TimelineDeps)
+  const line = timeline({ ...parts, ...more } as unknown as TimelineDeps)
   await line.run(steps, durationMillis)
   times.set('the run ends', clock.now())
   const between = (first: string, second: string): number =>
     (times.get(second) ?? NaN) - (times.get(first) ?? NaN) + SLACK_MILLIS
-  return { between, texts, unexpected, operations, times, schedule: line.schedule() }
+  return { between, texts, unexpected, operations, times, schedule: line.schedule(), spans: line.spans() }
 }
 
 const ONE_AFTER_THE_OTHER = [kill('a', 0, 100), kill('b', 200, 100), kill('c', 400, 100)]
@@ -111,3 +117,11 @@ for (const [expect, result, isMet] of [
     t.is((await run([step], 0, '', result)).unexpected.length, isMet ? 0 : 1)
   })
 }
+
+test('a restart whose target is late is a fault of the run, and fails it unless the scenario asserts the recovery', async (t) => {
+  const instance = { inject: async () => E.left({ code: 'NotBack', message: 'It is still starting.' }) }
+  for (const toleratesLateTargets of [false, true]) {
+    const { unexpected, spans } = await run([kill('a', 0, 0)], 0, '', '', { instance, toleratesLateTargets })
+    t.deepEqual([spans.length, unexpected.length], [1, toleratesLateTargets ? 0 : 1])
+  }
+})
