@@ -76,6 +76,8 @@ test.serial('the promises, the verdict and its warnings match the planted truth'
       run,
       holding.filter((_, i) => i % 10 === 0),
     )
+    const hasProblem = report.events.some(({ isUnexpected }) => isUnexpected === true)
+    t.is(hasProblem, hasWrongResult(world), described(world))
     t.deepEqual(
       { promises: promisesOf(report), verdict: report.verdict, warnings: warningsOf(report) },
       {
