@@ -20,7 +20,12 @@ export const OFFLINE = ['hints/hints', 'aws-api/backups']
 export const RUNS_ALONE = 'compose/busy-machine'
 
 /** These scenarios expect real servers to recover within seconds, so they run together after the parts that compute. */
-export const RUN_LAST = ['chaos/nats-restart', 'chaos/nats-leader-loss', 'chaos/random-nats', 'chaos/rds-key-store-disconnected']
+export const RUN_LAST = [
+  'chaos/nats-restart',
+  'chaos/nats-leader-loss',
+  'chaos/random-nats',
+  'chaos/rds-key-store-disconnected',
+]
 
 /** The files of test/ that `npm test` runs: the main job with real clients, and the checks of the repository. */
 export const MAIN_END_TO_END = [
@@ -73,6 +78,7 @@ export const SLOW_PACKAGE_TESTS = [
   'packages/explore/test/planted-bugs.test.ts',
   'packages/profile/test/habits.test.ts',
   'packages/profile/test/profile.test.ts',
+  'packages/scenario/test/oracle/oracle.test.ts',
   'packages/scenario/test/run/timeline.test.ts',
   'packages/simulation/test/disk/crash.property.test.ts',
   'packages/simulation/test/simulate.test.ts',

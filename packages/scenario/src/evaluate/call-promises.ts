@@ -10,6 +10,9 @@ import type { Evidence } from './evidence.ts'
 import { blocked, broken, type Finding, held, notChecked } from './finding.ts'
 import { clientName, listText } from './format.ts'
 
+/** Threads share the start of their program, and the run's clock may differ from hsmlab's. */
+const SLACK_MILLIS = 1000
+
 /** These faults make calls fail on purpose. */
 const OF_CALLS: ReadonlySet<FaultName | undefined> = new Set([
   'call',
@@ -104,10 +107,14 @@ export const p7 = (evidence: Evidence): Finding => {
         return isCovered[sample.client] === true && !isInjected(later) && !hasNoReceiver(later)
       }),
     )
-  const count = (wanted: string): number => unexcused.filter(({ code }) => code === wanted).length
   // A program that the cluster does not admit gets this code on AWS too, and hsmlab then has a reason.
-  const isStartRefused = calls.some(({ name, reason }) => name === 'C_Initialize' && reason !== undefined)
-  const [unanswered, nameless] = [count(NO_ANSWER), isStartRefused ? 0 : count('CKR_GENERAL_ERROR')]
+  const refusals = calls.filter(({ name, reason }) => name === 'C_Initialize' && reason !== undefined)
+  const isRefusedStart = (sample: Sample): boolean => {
+    const { from, to } = inFlight(sample)
+    return refusals.some(({ at }) => evidence.unrecorded > 0 || (at >= from - SLACK_MILLIS && at <= to + SLACK_MILLIS))
+  }
+  const unanswered = unexcused.filter(({ code }) => code === NO_ANSWER).length
+  const nameless = unexcused.filter((sample) => sample.code === 'CKR_GENERAL_ERROR' && !isRefusedStart(sample)).length
   if (unanswered + nameless > 0) {
     const found =
       unanswered > 0

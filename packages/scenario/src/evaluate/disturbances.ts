@@ -114,7 +114,7 @@ export const failureSeries = (evidence: Evidence): ReadonlyArray<FailureSeries> 
 /** Whether a step has taken away the key or the user of a client. A command of the user may have deleted any key. */
 export const isCausedByStep = ({ client, samples, causes }: FailureSeries, { loadUser }: Evidence): boolean =>
   causes.some(({ step }) => {
-    if (step?.isCommand === true) return samples[0]?.code.endsWith('HANDLE_INVALID') === true
+    if (step?.isCommand === true) return client.kind === 'find' || samples[0]?.code.endsWith('HANDLE_INVALID') === true
     if (step?.action === 'delete-key') return step.subject === client.key
     return step?.action === 'delete-cluster' || (OF_USERS.has(step?.action) && step?.subject === loadUser)
   })

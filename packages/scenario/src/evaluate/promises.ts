@@ -62,7 +62,7 @@ const p3 = (evidence: Evidence): Finding => {
   const back = withState(ledger.keys, 'deleted').filter((label) => there.has(label))
   const cause = convergedMillis === undefined ? outsideCause(evidence) : undefined
   // An HSM that has missed a deletion keeps the key until its next synchronization.
-  if (cause !== undefined) return blocked(cause)
+  if (cause !== undefined) return scenario.convergence === 'none' ? notChecked(cause) : blocked(cause)
   if (convergedMillis === undefined && evidence.isInterrupted === true) return notChecked('the run was interrupted')
   if (back.length > 0) return broken(`deleted keys came back: ${listText(back)}`)
   const { convergence: limit = AGREEMENT_MILLIS_MAX } = scenario

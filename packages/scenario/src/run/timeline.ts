@@ -256,7 +256,8 @@ export const timeline = (deps: TimelineDeps): Timeline => {
         })
       }
       void alarms.look()
-      await Promise.all([until(durationMillis), allHealed(), alarms.lookAtCauses()])
+      const end = until(durationMillis).then(() => schedule.push({ planned: durationMillis, reached: now(), delay }))
+      await Promise.all([end, allHealed(), alarms.lookAtCauses()])
     },
     healOwn: async () => {
       await allHealed()

@@ -158,6 +158,7 @@ test('P7 accepts CKR_GENERAL_ERROR for a start that was refused with a reason', 
   }
   t.is(verdict('P7', { samples, calls: [start] }), 'broken')
   t.is(verdict('P7', { samples, calls: [{ ...start, reason: 'No HSM of the cluster can be reached.' }] }), 'held')
+  t.is(verdict('P7', { samples, calls: [{ ...start, at: 5000, reason: 'It was another program.' }] }), 'broken')
 })
 
 test('P2 does not excuse a call for the faults of the time in which it waited to be sent', (t) => {
