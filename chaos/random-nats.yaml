@@ -8,7 +8,7 @@ duration: 30s
 load:
   - { name: signers, kind: sign-p256, connections: 2, sessions: 3, rate: 10/s }
   - { name: makers, kind: generate-keys, rate: 0.5/s }
-  - { name: churn, kind: create-and-delete-keys, sessions: 3, rate: 1/s }
+  - { name: churn, kind: create-and-delete-keys, sessions: 3, keep: 1, rate: 1/s }
   - { name: kms, kind: encrypt-kms, connections: 3, rate: 2/s }
 
 timeline:

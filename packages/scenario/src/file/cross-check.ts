@@ -145,6 +145,7 @@ const checkTimeline = (scenario: Scenario): Mistake[] => {
 const ONLY_FOR: Readonly<Record<string, ReadonlyArray<LoadKind>>> = {
   command: ['command'],
   timeout: ['command', 'http'],
+  keep: ['create-and-delete-keys'],
   ...Object.fromEntries(Object.keys(REQUEST).map((key) => [key, ['http']])),
 }
 

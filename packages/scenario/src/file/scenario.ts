@@ -44,6 +44,8 @@ const loadClient = object(
     stop: duration,
     /** Name of a key in `setup.keys`. Without it each thread creates its own key. */
     key: name,
+    /** The number of keys that each thread of `create-and-delete-keys` keeps, so that an HSM can miss their deletion. */
+    keep: count(0, 100),
     command,
     ...REQUEST,
     /** The time limit of a command or a request. */

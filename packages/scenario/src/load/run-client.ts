@@ -24,7 +24,7 @@ export type RunningClient = Readonly<{
 type Loop = Readonly<{ connection: Connection; labels: ThreadLabels }>
 
 const workOf = async (
-  { kind, key }: LoadClient,
+  { kind, key, keep }: LoadClient,
   { connection: own, labels }: Loop,
   target: LoadTarget,
 ): Promise<Readonly<{ work: Work; isLost: () => boolean }>> => {
@@ -33,7 +33,7 @@ const workOf = async (
   if (kind === 'encrypt-kms') return { work: await kmsErrand(target, key), isLost: () => false }
   if (kind === 'write-rows') return { work: await rowsErrand(target, key ?? '', labels.next()), isLost: () => false }
   const program = await own.program()
-  const thread = { program, session: await program.openSession(), labels, key }
+  const thread = { program, session: await program.openSession(), labels, key, keep }
   const work = await workIn(kind, thread, target)
   return { work: work ?? loginErrand(target), isLost: program.isClosed }
 }

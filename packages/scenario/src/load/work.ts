@@ -13,11 +13,11 @@ import type { LoadTarget } from './target.ts'
 export type Work = () => Promise<string>
 
 /** The labels of one thread, which outlast its connections. No label is given to two keys, so that the ledger can tell them apart. */
-export type ThreadLabels = { readonly next: () => string; own?: string }
+export type ThreadLabels = { readonly next: () => string; readonly kept: string[]; own?: string }
 
 export const threadLabels = (prefix: string): ThreadLabels => {
   let count = 0
-  return { next: () => `${prefix}.${(count += 1)}` }
+  return { next: () => `${prefix}.${(count += 1)}`, kept: [] }
 }
 
 /** One thread of a program, with its logged-in session. */
@@ -27,6 +27,8 @@ export type Thread = Readonly<{
   labels: ThreadLabels
   /** Label of a key that the scenario created. `undefined`: the thread creates its own key. */
   key: string | undefined
+  /** See `keep` of a client. */
+  keep?: number | undefined
 }>
 
 const RSA_SIGNATURE_SIZE = 256
@@ -150,15 +152,23 @@ const generateKeys =
     codeOf(await generateKey(thread, target, thread.labels.next()))
 
 const createAndDeleteKeys = (thread: Thread, target: LoadTarget): Work => {
-  const { program, session } = thread
-  return async () => {
-    const label = thread.labels.next()
-    const key = await generateKey(thread, target, label)
-    if (E.isLeft(key)) return key.left
+  const { program, session, labels, keep = 0 } = thread
+  const remove = async (label: string, key: number): Promise<string> => {
     target.ledger.keyUnsure(label)
-    const deleted = await program.call('C_DestroyObject', session, key.right)
+    const deleted = await program.call('C_DestroyObject', session, key)
     if (E.isRight(deleted)) target.ledger.keyDeleted(label)
     return codeOf(deleted)
+  }
+  return async () => {
+    const label = labels.next()
+    const key = await generateKey(thread, target, label)
+    if (E.isLeft(key)) return key.left
+    if (keep === 0) return remove(label, key.right)
+    const oldest = labels.kept.push(label) > keep ? labels.kept.shift() : undefined
+    if (oldest === undefined) return OK
+    // A handle would not outlast a reconnect. A key that is not found stays acknowledged, so that P1 looks for it.
+    const [found] = await program.find(session, labelled(oldest))
+    return found === undefined ? 'CKR_KEY_HANDLE_INVALID' : remove(oldest, found)
   }
 }
 

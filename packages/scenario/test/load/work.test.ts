@@ -30,3 +30,16 @@ test('a thread does not replace its lost key', async (t) => {
   await t.throwsAsync(workIn('encrypt-aes-gcm', thread, target), { code: 'CKR_KEY_HANDLE_INVALID' })
   t.deepEqual([...target.ledger.facts().keys], [['finder.0.1', 'made']])
 })
+
+test('a thread that keeps a key deletes its oldest one, and leaves a missing one to P1', async (t) => {
+  const target = { ledger: ledger() } as LoadTarget
+  const searches = [[7], []]
+  const program = { call: async () => E.right(7), find: async () => searches.shift() }
+  const work = await workIn(
+    'create-and-delete-keys',
+    { ...threadOn(program, threadLabels('churn.0')), keep: 1 },
+    target,
+  )
+  t.deepEqual([await work?.(), await work?.(), await work?.()], ['CKR_OK', 'CKR_OK', 'CKR_KEY_HANDLE_INVALID'])
+  t.deepEqual([...target.ledger.facts().keys.values()], ['deleted', 'made', 'made'])
+})
