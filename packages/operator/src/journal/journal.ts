@@ -1,6 +1,7 @@
 import type { Clock } from '@hsmlab/ports'
+import { HISTORY_ENTRIES_MAX } from '@hsmlab/protocol/local'
 import type { OperatorEvent } from './events.ts'
-import { emptyState, ENTRIES_MAX, journalFold, type JournalState } from './state.ts'
+import { emptyState, journalFold, type JournalState } from './state.ts'
 
 /** The operator's access to its own log. The log is a record and no input, so no method waits for a disk or fails. */
 export interface Journal {
@@ -16,7 +17,7 @@ export interface Journal {
 
 /** A journal without storage, for the playground. */
 export const memoryJournal = (clock: Clock): Journal => {
-  const [state, { evolve }] = [emptyState(), journalFold(ENTRIES_MAX)]
+  const [state, { evolve }] = [emptyState(), journalFold(HISTORY_ENTRIES_MAX)]
   let count = 0
   return {
     record: (event, at = clock.wallMicros()) => {

@@ -18,9 +18,9 @@ import {
   writeLog,
 } from '@hsmlab/event-store'
 import type { DiskReplacement, HasClock, HasLogger } from '@hsmlab/ports'
-import { type ControllerKeys, OPERATOR_LOG } from '@hsmlab/protocol/local'
+import { HISTORY_ENTRIES_MAX, type ControllerKeys, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { type OperatorEvent, operatorFacts } from './events.ts'
-import { ENTRIES_MAX, journalFold, type JournalState } from './state.ts'
+import { journalFold, type JournalState } from './state.ts'
 
 export type OperatorLog = StateLog<JournalState, OperatorEvent>
 export type OperatorLogEnv = HasSha256 & HasClock & HasLogger & LogStorage
@@ -76,7 +76,7 @@ export const openOperatorLog = async (
 ): Promise<E.Either<OperatorLogFailure, OperatorLog>> => {
   const { clock, logger, replacement } = env
   const owner = { identity: OPERATOR_LOG, macKey }
-  const fold = { ...journalFold(ENTRIES_MAX), ...(readsAll && { snapshots: undefined }) }
+  const fold = { ...journalFold(HISTORY_ENTRIES_MAX), ...(readsAll && { snapshots: undefined }) }
   const options = { ...owner, fold, now: clock.wallMicros }
   const opened = await openStateLog(env, options)
   if (E.isRight(opened) || replacement === undefined || !isDamage(opened.left)) return opened

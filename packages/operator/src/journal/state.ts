@@ -24,9 +24,6 @@ export type JournalState = {
   lastMicros: number
 }
 
-/** The running operator keeps this many ended entries of each kind in memory. The log has all of them. */
-export const ENTRIES_MAX = 1000
-
 const isActive = ({ endedMicros }: RecordedFault): boolean => endedMicros === undefined
 const isOpen = ({ toMicros }: RecordedOutage): boolean => toMicros === undefined
 

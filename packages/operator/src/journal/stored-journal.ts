@@ -9,7 +9,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { countText, type Fact, mutex } from '@hsmlab/event-sourcing'
 import { describeOpenFailure, type LogTrouble, mayPass } from '@hsmlab/event-store'
 import { type HasClock, type HasLogger, inTime } from '@hsmlab/ports'
-import { type LogProblem, OPERATOR_LOG } from '@hsmlab/protocol/local'
+import { HISTORY_ENTRIES_MAX, type LogProblem, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { readStore } from '../read-store.ts'
 import type { LogOwner } from '../services.ts'
 import { operatorEventText } from './event-text.ts'
@@ -17,7 +17,7 @@ import type { OperatorEvent } from './events.ts'
 import { unobservedEnds } from './fault-records.ts'
 import type { Journal } from './journal.ts'
 import type { OperatorLog, OperatorLogFailure } from './open-operator-log.ts'
-import { emptyState, ENTRIES_MAX, journalFold, type JournalState, reviveState } from './state.ts'
+import { emptyState, journalFold, type JournalState, reviveState } from './state.ts'
 
 export type StoredJournal = Journal &
   Readonly<{
@@ -49,7 +49,7 @@ const UNWRITTEN = E.left({
   message: 'The newest faults and outages cannot be written, and wait in memory. For the cause, see: hsmlab status',
 })
 
-const { evolve } = journalFold(ENTRIES_MAX)
+const { evolve } = journalFold(HISTORY_ENTRIES_MAX)
 
 /** The events that separate this run from the one in `stored`. */
 const startEvents = (stored: JournalState, toMicros: number, lastSeenMicros = 0): ReadonlyArray<OperatorEvent> => {

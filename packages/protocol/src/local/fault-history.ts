@@ -7,6 +7,9 @@ import type { Fault } from './faults.ts'
 /** The operator's event log, which records faults and outages. */
 export const OPERATOR_LOG = 'operator'
 
+/** The running operator keeps this many ended entries of each kind in memory. The log has all of them. */
+export const HISTORY_ENTRIES_MAX = 1000
+
 /** The origin of an injection or a heal. `docker`: a scenario that uses Docker's commands. */
 export const FaultSource = oneOf('command', 'console', 'api', 'kit', 'scenario', 'docker', 'search', 'bench')
 export type FaultSource = t.TypeOf<typeof FaultSource>

@@ -47,6 +47,7 @@ export {
   FaultHistory,
   FaultSource,
   faultViewOf,
+  HISTORY_ENTRIES_MAX,
   historyAt,
   injectorOf,
   OPERATOR_LOG,

@@ -36,7 +36,10 @@ const clientText = (client: ClientReport): string => {
 /** Describes when a kind of failure first occurred, and which faults were active. */
 export const whenText = ({ count, firstAt, during, after }: Failure): string => {
   const without = after === undefined ? 'with no known fault or outage' : `after ${after}`
-  return `${count === 1 ? '' : 'first '}at ${seconds(firstAt)}, ${during.length === 0 ? without : `during ${during.length > 2 ? listText(during) : during.join(' and ')}`}`
+  const when = `${count === 1 ? '' : 'first '}at ${seconds(firstAt)}`
+  if (during.length > 2)
+    return `${when}; the faults of ${count === 1 ? 'that time' : 'all these times'}: ${listText(during)}`
+  return `${when}, ${during.length === 0 ? without : `during ${during.join(' and ')}`}`
 }
 
 /** The verdict, with its warning if the run tested less than it seems. */

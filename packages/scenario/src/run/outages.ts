@@ -1,4 +1,4 @@
-import { type FaultHistory, placesNamedBy, SOURCE_LABELS } from '@hsmlab/protocol/local'
+import { type FaultHistory, HISTORY_ENTRIES_MAX, placesNamedBy, SOURCE_LABELS } from '@hsmlab/protocol/local'
 import { RECOVERY_MILLIS, servicesOf } from '../evaluate/disturbances.ts'
 import type { InjectedFault, Outage } from '../ports/events.ts'
 
@@ -72,5 +72,9 @@ export const outagesIn = (
     isOutside: true,
     ...period(fromMicros, toMicros),
   }))
-  return [...faults, ...outages, ...unobserved].filter(isInRun).toSorted((a, b) => a.from - b.from)
+  const oldest = history.outages.length < HISTORY_ENTRIES_MAX ? undefined : outages.find(({ to }) => to !== undefined)
+  const text = 'there were too many outages to list these. See: hsmlab events --log operator'
+  const omitted =
+    oldest === undefined ? [] : [{ text, zones: [], services: ['operator'], isOutside: true, from: 0, to: oldest.from }]
+  return [...faults, ...outages, ...unobserved, ...omitted].filter(isInRun).toSorted((a, b) => a.from - b.from)
 }

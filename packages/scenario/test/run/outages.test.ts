@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { Fault, FaultHistory } from '@hsmlab/protocol/local'
+import { type Fault, type FaultHistory, HISTORY_ENTRIES_MAX } from '@hsmlab/protocol/local'
 import { outagesIn } from '../../src/run/outages.ts'
 import { injected } from '../support/evidence.ts'
 
@@ -67,4 +67,10 @@ test('faults of other sources and times without the operator are listed, and the
       [30_000, 'the operator did not run, so outages were not observed', 'operator'],
     ],
   )
+})
+
+test('the time before the oldest outage of a full history counts as not observed', (t) => {
+  const outages = Array.from({ length: HISTORY_ENTRIES_MAX }, (_, i) => outage('region', 50_000 + i, 60_000))
+  t.like(read({ outages })[0], { from: 0, to: 49_000, services: ['operator'] })
+  t.like(read({ outages: outages.slice(1) })[0], { services: ['region'] })
 })
