@@ -15,7 +15,10 @@ const KEPT = [
   // The id of a rule about inconsistent users.
   { name: /users-out-of-step/g },
   // The defects of an alarm or of stored files.
-  { name: /\bflaws\b/g, files: /alarm|verif|evidence-items|named-file|stored-methods|busy\.long|remote\.int/ },
+  {
+    name: /\bflaws\b/g,
+    files: /alarm|oracle\/ending|verif|evidence-items|named-file|stored-methods|busy\.long|remote\.int/,
+  },
   // The older name of the start timeout of `hsmlab/testing`.
   { name: /\bpatience\b/g, files: /packages\/testing/ },
 ]

@@ -54,7 +54,9 @@ test('a composition passes random faults, and a scenario sees the outages that D
   const { outages = [], failures } = JSON.parse(await readFile(join(folder, 'only-load.json'), 'utf8')) as Report
   t.true(outages.some(({ services, isOutside }) => isOutside && services.includes('proxy')))
   t.true(outages.some(({ zones, isOutside }) => isOutside && zones.includes('us-east-1b')))
-  t.true(failures.length > 0 && failures.every(({ during, after: earlier }) => during.length > 0 || earlier !== undefined))
+  t.true(
+    failures.length > 0 && failures.every(({ during, after: earlier }) => during.length > 0 || earlier !== undefined),
+  )
 
   const kms = await chaos('kms-az-outage')
   t.is(kms.status, 0, kms.text)

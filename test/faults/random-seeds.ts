@@ -9,7 +9,12 @@ export const seeds = (count: number): ReadonlyArray<string> =>
   Array.from({ length: count }, (_, i) => String((SEED + i) % 2 ** 32))
 
 /** Asserts that a random run has passed with evidence, and returns its report. */
-export const passedRun = async (t: ExecutionContext, result: CommandResult, folder: string, name = 'random'): Promise<Report> => {
+export const passedRun = async (
+  t: ExecutionContext,
+  result: CommandResult,
+  folder: string,
+  name = 'random',
+): Promise<Report> => {
   t.is(result.status, 0, result.text)
   const report = JSON.parse(await readFile(join(folder, `${name}.json`), 'utf8')) as Report
   t.log(`seed ${report.seed}: ${report.verdict}, ${report.faults.length} faults. ${report.warning ?? ''}`)

@@ -55,7 +55,7 @@ export { type KeyEventText, keyEventText, supersededText } from './key-life/key-
 export type { KeyEvent } from './key-life/key-event.ts'
 export type { KeyLife, KeyStep } from './key-life/key-life.ts'
 export { type HistoryPoint, pointText } from './replay/history-point.ts'
-export { compareReplay, historyAt, keyLife, keyNamed, kmsKeyLife, verifyReplay } from './replay.ts'
+export { compareReplay, deletedKeyLabels, historyAt, keyLife, keyNamed, kmsKeyLife, verifyReplay } from './replay.ts'
 export { replayReportText, replaySummary } from './replay/verify-text.ts'
 export type { ReplayedState, ReplayReport, ReplayVerdict } from './replay/verify.ts'
 export { instanceClock } from './replay/instance-clock.ts'

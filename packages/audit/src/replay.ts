@@ -5,6 +5,7 @@ import type { AsyncResult } from '@hsmlab/protocol/local'
 import { type KeyLife, keyLifeIn } from './key-life/key-life.ts'
 import { type KmsKeyLife, kmsKeyLifeIn } from './key-life/kms-key-life.ts'
 import { findKey } from './keys/find-key.ts'
+import { labelOf } from './keys/hsm-key.ts'
 import { keyIndexIn } from './keys/key-index.ts'
 import { withLogs } from './open/with-logs.ts'
 import { checkEvidence } from './records/check-evidence.ts'
@@ -33,6 +34,13 @@ export const keyNamed = (
     if (E.isLeft(found)) return found
     const { kms, hsm } = found.right
     return E.right(kms === undefined ? { handle: hsm[0]?.handle as KeyHandle } : { arn: kms.key.arn })
+  })
+
+/** The labels of the keys that were deleted from the HSMs. */
+export const deletedKeyLabels = (instance: InstanceAddress): AsyncResult<ReadonlySet<string>> =>
+  withLogs(instance, async (logs) => {
+    const { hsmKeys } = await keyIndexIn(logs)
+    return E.right(new Set(hsmKeys.filter(({ deletedAtMicros }) => deletedAtMicros !== undefined).map(labelOf)))
   })
 
 /** The events of one KMS key, by its ARN, its id or an alias. */

@@ -40,14 +40,20 @@ const scopeOf = (causes: ReadonlyArray<Disturbance>): 'none' | 'one zone' | 'oth
   return zones === 1 ? 'one zone' : 'none'
 }
 
-const tokenFailures = (evidence: Evidence, scope: ReturnType<typeof scopeOf>): ReadonlyArray<Sample> =>
-  failureSeries(evidence)
-    .filter(({ client }) => TOKEN_KEY_KINDS.has(client.kind))
-    .filter((series) => (isCausedByStep(series, evidence) ? 'other' : scopeOf(series.causes)) === scope)
+/** The calls that failed although no fault, outage or step explains it, and no assertion `errors` expects it. */
+export const unexplainedFailures = (evidence: Evidence): ReadonlyArray<Sample> => {
+  const expected = (evidence.scenario.assertions ?? []).flatMap(({ _tag, params }) =>
+    _tag === 'errors' ? [params.of] : [],
+  )
+  const isExplained = (series: FailureSeries): boolean => {
+    if (isCausedByStep(series, evidence)) return true
+    if (TOKEN_KEY_KINDS.has(series.client.kind)) return scopeOf(series.causes) !== 'none'
+    return series.causes.some(({ step }) => step?.isCommand !== true)
+  }
+  return failureSeries(evidence)
+    .filter((series) => !isExplained(series) && !expected.some((of) => of === undefined || of === series.client.name))
     .flatMap(({ samples }) => samples)
-
-/** The calls with token keys that failed although no fault, outage or step explains it. */
-export const unexplainedFailures = (evidence: Evidence): ReadonlyArray<Sample> => tokenFailures(evidence, 'none')
+}
 
 /** With HSMs in three zones, single-part operations on token keys do not fail when one zone is lost. */
 export const p2 = (evidence: Evidence): Finding => {
@@ -60,7 +66,9 @@ export const p2 = (evidence: Evidence): Finding => {
   if (first === undefined) return blocked('the controller did not list the HSMs')
   if (zones.size < 3) return notChecked(`it needs HSMs in three zones; this cluster had them in ${zones.size}`)
   if (evidence.isStrict) return notChecked('in a strict run, calls under way on a lost HSM fail, as on AWS')
-  const failed = tokenFailures(evidence, 'one zone')
+  const failed = failureSeries(evidence)
+    .filter((series) => TOKEN_KEY_KINDS.has(series.client.kind) && !isCausedByStep(series, evidence))
+    .flatMap((series) => (scopeOf(series.causes) === 'one zone' ? series.samples : []))
   if (failed[0] !== undefined) {
     const codes = listText([...new Set(failed.map(({ code }) => code))])
     const found = `${countText(failed.length, 'call')} failed with ${codes}, the first at ${seconds(failed[0].at)}`

@@ -8,7 +8,7 @@
 
 import { type Fault, type FaultName, isServiceName, placesNamedBy } from '@hsmlab/protocol/local'
 import type { LoadClient } from '../file/scenario.ts'
-import { inFlight, OK, type Sample } from '../load/samples.ts'
+import { inFlight, OK, type Sample, WRONG_RESULT } from '../load/samples.ts'
 import type { Observation, RunEvent } from '../ports/events.ts'
 import type { Evidence } from './evidence.ts'
 import type { Window } from './statistics.ts'
@@ -72,7 +72,10 @@ const disturbancesOf = ({ spans, outages = [], observations, events }: Evidence)
     services: servicesOf(fault),
     fault: fault.fault,
   })),
-  ...outages.map(({ from, to = Infinity, zones, services, fault }) => ({ from, to, zones, services, fault })),
+  ...outages.flatMap(({ from, earliest = from, to = Infinity, zones, services, fault }) => [
+    { from: earliest, to: from, zones, services, fault, isPossible: true },
+    { from, to, zones, services, fault },
+  ]),
   ...observedLosses(observations),
   ...events.flatMap(({ at, step }) =>
     step === undefined
@@ -111,10 +114,13 @@ export const failureSeries = (evidence: Evidence): ReadonlyArray<FailureSeries> 
   return all
 }
 
+const isKeyMissing = ({ kind }: LoadClient, code: string): boolean =>
+  code.endsWith('HANDLE_INVALID') || (kind === 'find' && code === WRONG_RESULT)
+
 /** Whether a step has taken away the key or the user of a client. A command of the user may have deleted any key. */
 export const isCausedByStep = ({ client, samples, causes }: FailureSeries, { loadUser }: Evidence): boolean =>
   causes.some(({ step }) => {
-    if (step?.isCommand === true) return client.kind === 'find' || samples[0]?.code.endsWith('HANDLE_INVALID') === true
+    if (step?.isCommand === true) return isKeyMissing(client, samples[0]?.code ?? '')
     if (step?.action === 'delete-key') return step.subject === client.key
     return step?.action === 'delete-cluster' || (OF_USERS.has(step?.action) && step?.subject === loadUser)
   })

@@ -48,6 +48,8 @@ export type Evidence = Readonly<{
   events: ReadonlyArray<RunEvent>
   alarms: AlarmFacts
   ledger: LedgerFacts
+  /** The labels of the scenario's keys that a command of the user has deleted. */
+  deletedByCommands?: ReadonlySet<string> | undefined
   labelOf: (key: string) => string
   contents: ReadonlyArray<HsmContent>
   /** Why `contents` may lack HSMs of the cluster. */

@@ -35,12 +35,16 @@ const DESTRUCTIVE: ReadonlyArray<FaultName> = ['tamper', 'lose-storage', 'roll-b
 /** An acknowledged change survives kill -9 of any process, and power loss of all of them. */
 const p1 = (evidence: Evidence): Finding => {
   const { ledger, scenario, spans, contents } = evidence
-  const created = withState(ledger.keys, 'made')
+  const created = withState(ledger.keys, 'made').filter((label) => evidence.deletedByCommands?.has(label) !== true)
   const users = withState(ledger.users, 'made')
   if (created.length + users.length === 0) return notChecked('this run created no keys and no users')
-  const there = labelsOnHsms(evidence)
+  const references = new Map<string, Set<string>>()
+  for (const { label, reference } of contents.filter(({ isMember }) => isMember).flatMap(({ keys }) => keys))
+    references.set(label, (references.get(label) ?? new Set<string>()).add(reference))
+  const isWhole = (label: string): boolean =>
+    (references.get(label)?.size ?? 0) >= (ledger.pairs?.has(label) === true ? 2 : 1)
   const known = new Set(contents.filter(({ isMember }) => isMember).flatMap((hsm) => hsm.users))
-  const lost = [...created.filter((label) => !there.has(label)), ...users.filter((user) => !known.has(user))]
+  const lost = [...created.filter((label) => !isWhole(label)), ...users.filter((user) => !known.has(user))]
   const acknowledged = `${countText(created.length, 'key')} and ${countText(users.length, 'user')} were acknowledged`
   if (lost.length === 0) return held(`${acknowledged}, and all still exist`)
   if (evidence.unread !== undefined) return blocked(evidence.unread)

@@ -92,7 +92,7 @@ export const warningsOf = (
   return [
     ...idleFaultsText(evidence, hits),
     ...(isEvaluated ? [] : ofClients),
-    ...(unexplained === 0 ? [] : [`${countText(unexplained, 'call')} failed without a known cause`]),
+    ...(unexplained === 0 || isEvaluated ? [] : [`${countText(unexplained, 'call')} failed without a known cause`]),
     ...(late === 0 ? [] : [`the target of ${countText(late, 'fault')} came back late`]),
     ...(unasked.length === 0 ? [] : [`${unasked.join(', ')} could not be checked`]),
   ]

@@ -5,6 +5,12 @@ import type { Action, Step } from './steps.ts'
 export const actionsOf = ({ timeline = [] }: Scenario): ReadonlyArray<Action> =>
   timeline.flatMap((step) => (step._tag === 'action' ? [step.action] : []))
 
+/** The keys that the setup and the steps name. */
+export const keyNamesOf = (scenario: Scenario): ReadonlyArray<string> => [
+  ...(scenario.setup?.keys ?? []).map(({ name }) => name),
+  ...actionsOf(scenario).flatMap((action) => ('key' in action ? action.key : [])),
+]
+
 /** Whether a client calls the user's program instead of a built-in load generator. */
 export const isOwnClient = ({ kind }: Pick<LoadClient, 'kind'>): boolean => kind === 'command' || kind === 'http'
 

@@ -1,6 +1,7 @@
 /** The keys and users that hsmlab acknowledged and must not lose. Keys are listed by label. */
 export type Ledger = Readonly<{
-  keyMade: (label: string) => void
+  /** Both halves of a pair have the label. */
+  keyMade: (label: string, isPair?: boolean) => void
   keyDeleted: (label: string) => void
   /** The outcome of a call is unknown, so the key may or may not exist. */
   keyUnsure: (label: string) => void
@@ -16,14 +17,19 @@ export type KeyStatus = 'made' | 'deleted' | 'unsure'
 export type LedgerFacts = Readonly<{
   keys: ReadonlyMap<string, KeyStatus>
   users: ReadonlyMap<string, KeyStatus>
+  pairs?: ReadonlySet<string>
 }>
 
 export const ledger = (): Ledger => {
   const keys = new Map<string, KeyStatus>()
   const users = new Map<string, KeyStatus>()
+  const pairs = new Set<string>()
   const into = (map: Map<string, KeyStatus>, state: KeyStatus) => (name: string) => void map.set(name, state)
   return {
-    keyMade: into(keys, 'made'),
+    keyMade: (label, isPair = false) => {
+      keys.set(label, 'made')
+      pairs[isPair ? 'add' : 'delete'](label)
+    },
     keyDeleted: into(keys, 'deleted'),
     keyUnsure: into(keys, 'unsure'),
     userMade: into(users, 'made'),
@@ -33,6 +39,6 @@ export const ledger = (): Ledger => {
       keys.clear()
       users.clear()
     },
-    facts: () => ({ keys, users }),
+    facts: () => ({ keys, users, pairs }),
   }
 }

@@ -61,7 +61,7 @@ const keyOf = async <A>(
   const label = labels.next()
   ledger.keyUnsure(label)
   const created = await create(label)
-  ledger.keyMade(label)
+  ledger.keyMade(label, Array.isArray(created))
   labels.own = label
   return created
 }

@@ -30,10 +30,15 @@ export type InjectedFault = FaultSpan & Readonly<{ fault: Fault }>
 
 /**
  * An entry of the operator's log: an outage, a time without the operator, or with `fault` a fault of another source. `services` are named as
- * in faults. `isOutside`: no fault of the run explains it.
+ * in faults. `isOutside`: no fault of the run explains it. An outage was first seen at `from`, and began after `earliest`.
  */
 export type Outage = Readonly<
-  Omit<FaultSpan, 'hasHeldCall'> & { services: ReadonlyArray<string>; isOutside: boolean; fault?: FaultName }
+  Omit<FaultSpan, 'hasHeldCall'> & {
+    services: ReadonlyArray<string>
+    isOutside: boolean
+    earliest?: number
+    fault?: FaultName
+  }
 >
 
 /** When a step or the end of a fault happened. `planned` and `faultAt` are times of the scenario file, and the others are times of the run. */

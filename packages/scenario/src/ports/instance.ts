@@ -99,6 +99,8 @@ export interface RunningInstance {
   readonly finishCluster: () => AsyncResult<unknown>
   readonly setKeyAvailabilityCheck: (on: boolean) => AsyncResult<unknown>
   readonly contents: () => AsyncResult<ClusterContents>
+  /** The labels of the keys whose deletion an HSM has recorded. */
+  readonly deletedLabels: () => AsyncResult<ReadonlySet<string>>
   readonly inventory: () => AsyncResult<Inventory>
   readonly logChecks: () => Promise<LogChecks>
   /** Checks that no file of the instance contains any of the texts. `undefined`: the files are not accessible. */

@@ -8,6 +8,9 @@ import type { FixOfCall } from './incident.ts'
 import { isFailure } from './program-calls.ts'
 import type { Failure, Report } from './report.ts'
 
+/** The run has ended its faults by the time that the report is read. */
+const HEAL_HINT = ' End it with: hsmlab chaos heal'
+
 /** The maximum number of failure kinds in a report. */
 const FAILURES_MAX = 20
 
@@ -63,7 +66,10 @@ type Group = { first: Sample; count: number; during: Set<string> }
 /** The failed calls by client, code and reason, with the faults that were active. The most frequent come first. */
 export const failuresOf = (evidence: Evidence, fixOfCall?: FixOfCall): ReadonlyArray<Failure> => {
   const { scenario, samples, calls, outages = [] } = evidence
-  const spans = [...evidence.spans, ...outages.filter(({ isOutside }) => isOutside)].toSorted((a, b) => a.from - b.from)
+  const spans = [
+    ...evidence.spans,
+    ...outages.filter(({ isOutside }) => isOutside).map((each) => ({ ...each, from: each.earliest ?? each.from })),
+  ].toSorted((a, b) => a.from - b.from)
   const groups = new Map<string, Group>()
   for (const sample of samples) {
     const [{ client, code, why }, sent] = [sample, inFlight(sample)]
@@ -91,7 +97,11 @@ export const failuresOf = (evidence: Evidence, fixOfCall?: FixOfCall): ReadonlyA
       const why = ownReason(first.why, output)
       const call = causeOf(first, isOwn, failed)
       const fix = isOwn && call !== undefined && harmed.has(call) ? fixOfCall?.(call, needsMoreHsms) : undefined
-      const reasons = { ...(why !== undefined && { why }), ...(call && { cause: callText(call) }), ...(fix && { fix }) }
+      const reasons = {
+        ...(why !== undefined && { why }),
+        ...(call && { cause: callText(call).replace(HEAL_HINT, '') }),
+        ...(fix && { fix }),
+      }
       const earlier = during.size === 0 ? spans.findLast(({ from }) => from <= sent.from) : undefined
       return {
         of: client?.name ?? '',

@@ -1,4 +1,4 @@
-import { type Markup, NOTHING, html as xml } from '@hsmlab/html-report'
+import { type Markup, multiline, NOTHING, html as xml } from '@hsmlab/html-report'
 import { incidentLines, isHarmful } from './incident.ts'
 import type { Report } from './report.ts'
 import { aboutSubject, failureLines, historyLines, quoted } from './text.ts'
@@ -64,7 +64,10 @@ const suiteOfRun = (run: JunitRun, isHitRequired: boolean): Suite => {
 
 const caseMarkup = (suite: string, { name, outcome, message, details }: JunitCase): Markup => {
   const text = details === undefined ? message : `${message}\n${details}`
-  const inner = outcome === undefined ? NOTHING : xml`<${outcome} message="${message}">${text}</${outcome}>`
+  const inner =
+    outcome === undefined
+      ? NOTHING
+      : xml`<${outcome} message="${message.replaceAll(/\s*\n\s*/g, ' ')}">${multiline(text)}</${outcome}>`
   return xml`    <testcase classname="${suite}" name="${name}">${inner}</testcase>\n`
 }
 
@@ -72,7 +75,7 @@ const suiteMarkup = ({ name, cases, millis, output }: Suite): Markup => {
   const count = (wanted: JunitCase['outcome']): number => cases.filter(({ outcome }) => outcome === wanted).length
   const counts = xml`tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`
   return xml`  <testsuite name="${name}" ${counts} time="${millis / 1000}">
-${cases.map((one) => caseMarkup(name, one))}    <system-out>${output}</system-out>
+${cases.map((one) => caseMarkup(name, one))}    <system-out>${multiline(output)}</system-out>
   </testsuite>\n`
 }
 

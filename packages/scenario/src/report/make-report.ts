@@ -7,7 +7,7 @@ import { evaluatePromises } from '../evaluate/promises.ts'
 import { errorCounts, latencies } from '../evaluate/statistics.ts'
 import { warningsOf } from '../evaluate/warnings.ts'
 import { type Assertion, isAboutCalls } from '../file/assertions.ts'
-import { isAboutProgram } from '../file/uses.ts'
+import { isAboutProgram, keyNamesOf } from '../file/uses.ts'
 import { isProgramFailure } from '../ports/events.ts'
 import type { KeyStatus } from '../load/ledger.ts'
 import { OK, reportedAt, type Sample } from '../load/samples.ts'
@@ -134,11 +134,7 @@ const placements = (
 
 const keyTally = ({ contents, ledger, scenario, labelOf }: Evidence): Tally => {
   const members = contents.filter(({ isMember }) => isMember)
-  const steps = (scenario.timeline ?? []).flatMap((step) =>
-    step._tag === 'action' && 'key' in step.action ? [step.action.key] : [],
-  )
-  const keys = [...(scenario.setup?.keys ?? []).map((key) => key.name), ...steps]
-  const nameOf = new Map(keys.map((key) => [labelOf(key), key]))
+  const nameOf = new Map(keyNamesOf(scenario).map((key) => [labelOf(key), key]))
   const references = new Map<string, string>()
   for (const { label, reference } of members.flatMap((hsm) => hsm.keys)) {
     if (!references.has(label)) references.set(label, reference)

@@ -87,7 +87,7 @@ const outsideLines = ({ outages }: Report): ReadonlyArray<string> => {
     .filter(({ isOutside }) => isOutside)
     .map(
       (each) =>
-        `${each.fault === undefined ? 'Outage' : 'Fault'} from outside the scenario, ${periodText(each)}: ${each.text}`,
+        `${each.fault === undefined ? 'Outage' : 'Fault'} from outside the scenario, seen from ${periodText(each)}: ${each.text}`,
     )
   const more = all.length - OUTSIDE_LINES_MAX
   return more > 0 ? [...all.slice(0, OUTSIDE_LINES_MAX), `The report has ${more} more.`] : all

@@ -109,7 +109,7 @@ export const actions = (actor: Actor): Actions => {
     target.ledger.keyUnsure(label)
     return withSession(own, async ({ program, session }) => {
       await generate(program, session, type, label)
-      target.ledger.keyMade(label)
+      target.ledger.keyMade(label, type !== 'aes')
       return OK
     })
   }

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { InstanceStatus } from '@hsmlab/protocol/local'
+import { type InstanceStatus, LOCAL_ERROR } from '@hsmlab/protocol/local'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 
@@ -20,8 +20,10 @@ export const untilAgreed = async (
   signal: AbortSignal,
 ): Promise<number | undefined> => {
   const begin = performance.now()
-  return poll(withinMillis, signal, async () => {
+  const stopped = new AbortController()
+  return poll(withinMillis, stopped.signal, async () => {
     const status = await instance.status()
+    if (signal.aborted || (E.isLeft(status) && status.left.code === LOCAL_ERROR.connectionClosed)) stopped.abort()
     return E.isRight(status) && isAgreed(status.right) ? performance.now() - begin : undefined
   })
 }

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Evidence } from '../evaluate/evidence.ts'
 import type { Scenario } from '../file/scenario.ts'
+import { keyNamesOf, runsCommands } from '../file/uses.ts'
 import { poll } from '../ports/clock.ts'
 import type { CheckResult, LogChecks, RunningInstance } from '../ports/instance.ts'
 import { type OutageContext, outagesIn } from './outages.ts'
@@ -11,7 +12,16 @@ const AUDIT_MILLIS_MAX = 10_000
 
 type FinalState = Pick<
   Evidence,
-  'contents' | 'unread' | 'inventory' | 'audit' | 'replay' | 'files' | 'passwords' | 'pidAfter' | 'outages'
+  | 'contents'
+  | 'unread'
+  | 'inventory'
+  | 'audit'
+  | 'replay'
+  | 'files'
+  | 'passwords'
+  | 'pidAfter'
+  | 'outages'
+  | 'deletedByCommands'
 >
 
 /** Collects the state of the instance after the load, for the promises and assertions. A service that does not answer leaves a gap. */
@@ -20,7 +30,7 @@ export const finalState = async (
   instance: RunningInstance,
   checks: LogChecks,
   passwords: ReadonlyArray<string>,
-  context: OutageContext,
+  context: OutageContext & Pick<Evidence, 'labelOf'>,
 ): Promise<FinalState> => {
   const contents = await instance.contents()
   const { hsms, unread } = E.isRight(contents) ? contents.right : { hsms: [], unread: contents.left.message }
@@ -31,6 +41,9 @@ export const finalState = async (
     audit = await checks.audit()
     return audit.holds ? true : undefined
   })
+  // Commands know the labels of the keys that the scenario names, and may delete them on purpose.
+  const named = runsCommands(scenario) ? keyNamesOf(scenario).map(context.labelOf) : []
+  const deleted = named.length === 0 ? undefined : await instance.deletedLabels()
   const history = await instance.faultHistory()
   return {
     contents: hsms,
@@ -41,6 +54,9 @@ export const finalState = async (
     files: await instance.searchFiles(passwords),
     passwords: passwords.length,
     pidAfter: (await statusOf(instance))?.pid,
+    deletedByCommands: new Set(
+      named.filter((label) => deleted !== undefined && E.isRight(deleted) && deleted.right.has(label)),
+    ),
     outages: E.isRight(history) ? outagesIn(history.right, context) : undefined,
   }
 }

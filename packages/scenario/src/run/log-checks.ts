@@ -4,7 +4,6 @@ import {
   type AuditReport,
   compareReplay,
   evidenceItems,
-  isAway,
   isDamage,
   type ReplayReport,
   replayReportText,
@@ -60,7 +59,7 @@ export const auditResult = (report: AuditReport, before: Items): CheckResult => 
 }
 
 const brokenLogs = ({ logs }: ReplayReport): ReadonlyArray<string> =>
-  logs.flatMap((verdict) => (verdict.state === 'broken' && !isAway(verdict) ? verdict.log : []))
+  logs.flatMap((verdict) => (verdict.state === 'broken' && isDamage(verdict) ? verdict.log : []))
 
 /** Evaluates the comparison of replay and live state. `before`: the logs that were broken at the start of the run. */
 export const replayResult = (report: ReplayReport, before: ReadonlyArray<string>): CheckResult => {

@@ -59,7 +59,8 @@ export const outagesIn = (
       zones: zonesAt(components),
       services: components.filter((name) => zonesAt([name]).length === 0).map(serviceOf),
       since: fromWall(sinceMicros / 1000),
-      ...period(sinceMicros === fromMicros ? earliestMicros : fromMicros, toMicros),
+      ...period(fromMicros, toMicros),
+      earliest: fromWall((sinceMicros === fromMicros ? earliestMicros : fromMicros) / 1000),
     }))
     .map(({ since, ...outage }) => ({
       ...outage,

@@ -173,7 +173,7 @@ const whyNotRun = (own: ScenarioFile, scenario: Scenario, options: ScenarioOptio
   if (options.duration !== undefined) {
     if (!hasRandomStep(scenario)) return '--duration is for a scenario with random faults. Change duration in its file'
     const [mistake] = crossCheck({ ...own.scenario, duration: options.duration })
-    if (mistake !== undefined) return `With this --duration, ${mistake.path.join(' ')} is wrong: ${mistake.message}`
+    if (mistake !== undefined) return `This --duration does not fit the times in ${own.word}: ${mistake.message}`
   }
   if (isFromConsole && testsOwnProgram(scenario))
     return `A scenario that runs commands or asks URLs does not start from the console. Use: ${run}`

@@ -271,6 +271,7 @@ export const runScenario = async (
     toleratesLateTargets: scenario.assertions?.some(({ _tag }) => _tag === 'recovers') === true,
     beforeFault,
     now: clock.now,
+    fromWall: clock.fromWall,
     emit,
     signal,
   })
@@ -306,7 +307,10 @@ export const runScenario = async (
     spans: line.spans(),
     fromWall: clock.fromWall,
     zonesAt: places.zonesAt,
+    labelOf: actor.labelOf,
   })
+  if (state.pidAfter === undefined && !signal.aborted)
+    return notRun('hsmlab has stopped during the run, or its operator does not answer. See: hsmlab logs')
   const evidence: Evidence = {
     scenario,
     samples: record.samples(),

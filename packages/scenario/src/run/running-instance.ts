@@ -2,6 +2,7 @@ import { Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { isRemote, NOT_RUNNING, readInstanceFile } from '@hsmlab/adapter-node/local'
+import { deletedKeyLabels } from '@hsmlab/audit'
 import { runConfigure } from '@hsmlab/cloudhsm-cli'
 import { awsApiClient, finishCluster } from '@hsmlab/instance'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
@@ -64,6 +65,7 @@ export const runningInstance = async ({
       return code === 0 ? E.right(undefined) : E.left(refused('NotConfigured')('The availability check cannot be set'))
     },
     contents: () => contents(address),
+    deletedLabels: () => deletedKeyLabels(address),
     inventory: () => inventoryOf(address),
     logChecks: () => logChecks(address),
     searchFiles: async (texts) => (isRemote(address) ? undefined : searchFiles(address, texts)),

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { seconds } from '@hsmlab/html-report'
 import { faultArguments, placesNamedBy, type Problem } from '@hsmlab/protocol/local'
 import { commandText } from '../file/own-programs.ts'
 import type { Action, ExpectedResult, Step } from '../file/steps.ts'
@@ -36,6 +37,7 @@ export type TimelineDeps = Readonly<{
   /** Runs just before each fault. */
   beforeFault?: (() => Promise<void>) | undefined
   now: () => number
+  fromWall: (wallMillis: number) => number
   emit: (event: RunEvent) => void
   signal: AbortSignal
 }>
@@ -120,6 +122,16 @@ export const timeline = (deps: TimelineDeps): Timeline => {
       : problem(`${text}: ${message}`)
   }
 
+  /** The fault was shorter than the scenario says, so the run has not tested it. */
+  const endedElsewhere = async ({ id, span }: Active): Promise<undefined> => {
+    const history = await instance.faultHistory()
+    const ended = E.isRight(history) ? history.right.faults.findLast((each) => each.id === id)?.endedMicros : undefined
+    span.to = ended === undefined ? span.from : deps.fromWall(ended / 1000)
+    return problem(
+      `${span.text} was ended from outside the scenario${ended === undefined ? '' : `, at ${seconds(span.to)}`}`,
+    )
+  }
+
   const heal = async (one: Active): Promise<void> => {
     if (!active.includes(one)) return
     active = active.filter((each) => each !== one)
@@ -137,6 +149,7 @@ export const timeline = (deps: TimelineDeps): Timeline => {
       inTurn.set(one.span.text, healing)
       const healed = await healing
       one.span.to = now()
+      if (E.isLeft(healed) && healed.left.code === 'NothingToHeal') return endedElsewhere(one)
       if (E.isLeft(healed)) return failure(`${one.span.text} cannot be healed`, healed.left)
       const down = healed.right.notBack?.map(({ target }) => target).join(', ')
       const text = down ? `ended: ${one.span.text}, but another fault keeps ${down} down` : `healed: ${one.span.text}`

@@ -169,3 +169,10 @@ test('P2 does not excuse a call for the faults of the time in which it waited to
   ]
   t.is(verdict('P2', { samples, spans }), 'broken')
 })
+
+test('P1 needs both halves of a pair, and leaves out a key that a command has deleted', (t) => {
+  const ledger = { keys: new Map([['k1', 'made' as const]]), users: new Map(), pairs: new Set(['k1']) }
+  t.is(verdict('P1', { ledger }), 'broken')
+  t.is(verdict('P1', { ledger, contents: [content(0, ['k1', 'k1'])] }), 'held')
+  t.is(verdict('P1', { ledger, deletedByCommands: new Set(['k1']) }), 'not checked')
+})

@@ -13,7 +13,7 @@ test('a pause waits for the call in progress, and the calls that were due meanwh
     while (calls.length < count) await turn()
   }
   const paced = { now: () => now, ended: ended.signal, endedAt: () => now, recorder: record, gate }
-  const thread = keepPace({ client: 0, first: 0, every: 10, stop: Infinity }, call, paced)
+  const thread = keepPace({ client: 0, thread: 0, first: 0, every: 10, stop: Infinity }, call, paced)
   await untilCall(1)
 
   const closed = gate.close().then(() => 'paused')

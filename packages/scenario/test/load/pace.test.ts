@@ -19,7 +19,7 @@ const paced = async (call: (turn: number) => readonly [millis: number, code: str
     return { code }
   }
   const endedAt = () => (ended.signal.aborted ? END : Infinity)
-  await keepPace({ client: 0, first: 0, every: 10, stop: Infinity }, make, {
+  await keepPace({ client: 0, thread: 0, first: 0, every: 10, stop: Infinity }, make, {
     now: () => now,
     ended: ended.signal,
     endedAt,

@@ -80,7 +80,11 @@ export const expectedWarnings = (world: World): ReadonlyArray<string> => {
     neverWorked: fate === 'dead' || fate === 'not started',
     neverRecovered: fate === 'dies' && ending.recovery === 'not tested',
     unsent: fate === 'overloaded',
-    unexplained: episodes.some((episode) => episode.cause === 'nothing' && failsTokenKey(episode)),
+    unexplained:
+      fate === 'dead' ||
+      fate === 'not started' ||
+      fate === 'dies' ||
+      episodes.some((episode) => episode.cause === 'nothing' && codeOf(episode) !== undefined),
     blocked: Object.values(expectedPromises(world)).includes('blocked'),
   }
   return Object.entries(isDue).flatMap(([name, due]) => (due ? name : []))

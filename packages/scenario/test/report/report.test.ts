@@ -220,3 +220,15 @@ test('the verdict says that a client never recovered if one of its threads still
   const other = calls(9, (at) => (at < 5000 ? 'CKR_OK' : 'CKR_SESSION_CLOSED')).map((each) => ({ ...each, thread: 1 }))
   t.regex(reported({ samples: [...other, ...calls(10)] }).warning ?? '', /client signers never recovered/)
 })
+
+test('the verdict says when a command has failed outside all faults', (t) => {
+  const scenario = { ...SCENARIO, load: [{ name: 'job', kind: 'command', command: 'sign' } as const] }
+  const samples = calls(10, (at) => (at === 500 ? 'exit 3' : 'CKR_OK'))
+  t.is(reported({ scenario, samples }).warning, '1 call failed without a known cause')
+})
+
+test('the JUnit file and the page keep the line breaks of a result', (t) => {
+  const report = reported({ audit: { holds: false, found: 'first\nsecond' } })
+  for (const text of [junitXml([{ file: 'x', report }]), reportPage(report)]) t.false(text.includes('u{a}'))
+  t.true(junitXml([{ file: 'x', report }]).includes('first\nsecond'))
+})

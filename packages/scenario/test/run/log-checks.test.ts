@@ -42,10 +42,11 @@ test('replay is broken by a difference or new damage, and unchecked without a se
     replayResult(unreadable('LogDamaged'), []),
     replayResult(unreadable('LogDamaged'), ['kms']),
     replayResult(unreadable('ServiceAway'), []),
+    replayResult(unreadable('LogLocked'), []),
     replayResult({ ...replay({ ...state, state: 'unchecked' }), readFromFolder: ['kms'] }, []),
   ]
   t.deepEqual(
     results.map(({ holds, isUnchecked }) => (isUnchecked ? 'unchecked' : holds)),
-    [true, false, false, 'unchecked', 'unchecked', 'unchecked'],
+    [true, false, false, 'unchecked', 'unchecked', 'unchecked', 'unchecked'],
   )
 })

@@ -41,10 +41,10 @@ test('an outage is from outside unless a fault of the run has its place and time
   t.deepEqual(
     read({ outages }).map(({ from, to, zones, services, isOutside }) => [from, to, ...zones, ...services, isOutside]),
     [
-      [4000, 8000, 'us-east-1a', true],
-      [20_000, 26_000, 'us-east-1a', false],
-      [21_000, 23_000, 'us-east-1b', true],
-      [23_000, undefined, 'proxy', true],
+      [5000, 8000, 'us-east-1a', true],
+      [21_000, 26_000, 'us-east-1a', false],
+      [22_000, 23_000, 'us-east-1b', true],
+      [24_000, undefined, 'proxy', true],
     ],
   )
 })
@@ -71,6 +71,6 @@ test('faults of other sources and times without the operator are listed, and the
 
 test('the time before the oldest outage of a full history counts as not observed', (t) => {
   const outages = Array.from({ length: HISTORY_ENTRIES_MAX }, (_, i) => outage('region', 50_000 + i, 60_000))
-  t.like(read({ outages })[0], { from: 0, to: 49_000, services: ['operator'] })
+  t.like(read({ outages })[0], { from: 0, to: 50_000, services: ['operator'] })
   t.like(read({ outages: outages.slice(1) })[0], { services: ['region'] })
 })

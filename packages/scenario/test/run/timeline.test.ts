@@ -125,3 +125,13 @@ test('a restart whose target is late is a fault of the run, and fails it unless 
     t.deepEqual([spans.length, unexpected.length], [1, toleratesLateTargets ? 0 : 1])
   }
 })
+
+test('a fault that another command has healed fails the run, and ends at its real time', async (t) => {
+  const instance = {
+    inject: async () => E.right({ id: 'f1', text: 'kill-az a' }),
+    heal: async () => E.left({ code: 'NothingToHeal', message: '' }),
+    faultHistory: async () => E.right({ faults: [{ id: 'f1', endedMicros: 7000 }] }),
+  }
+  const { unexpected, spans } = await run([kill('a', 0, 10)], 0, '', '', { instance, fromWall: Number })
+  t.deepEqual([unexpected, spans[0]?.to], [['kill-az a was ended from outside the scenario, at 7 ms'], 7])
+})

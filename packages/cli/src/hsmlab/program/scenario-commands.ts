@@ -70,7 +70,7 @@ Exit codes:
   1  an assertion or an incident failed, an assertion could not be checked, or
      one of hsmlab's promises was broken
   2  a scenario could not run
-  5  with --require-hit: no fault hit a call
+  5  with --require-hit: no fault hit a call of your program
 
 Examples:
   hsmlab chaos run az-outage --fresh
