@@ -40,19 +40,14 @@ const scopeOf = (causes: ReadonlyArray<Disturbance>): 'none' | 'one zone' | 'oth
   return zones === 1 ? 'one zone' : 'none'
 }
 
-/** The calls that failed although no fault, outage or step explains it, and no assertion `errors` expects it. */
+/** The calls that failed although no fault, outage or step explains it. */
 export const unexplainedFailures = (evidence: Evidence): ReadonlyArray<Sample> => {
-  const expected = (evidence.scenario.assertions ?? []).flatMap(({ _tag, params }) =>
-    _tag === 'errors' ? [params.of] : [],
-  )
   const isExplained = (series: FailureSeries): boolean => {
     if (isCausedByStep(series, evidence)) return true
     if (TOKEN_KEY_KINDS.has(series.client.kind)) return scopeOf(series.causes) !== 'none'
     return series.causes.some(({ step }) => step?.isCommand !== true)
   }
-  return failureSeries(evidence)
-    .filter((series) => !isExplained(series) && !expected.some((of) => of === undefined || of === series.client.name))
-    .flatMap(({ samples }) => samples)
+  return failureSeries(evidence).flatMap((series) => (isExplained(series) ? [] : series.samples))
 }
 
 /** With HSMs in three zones, single-part operations on token keys do not fail when one zone is lost. */

@@ -37,6 +37,9 @@ const INDEX_MILLIS = 10_000
 /** A change of a user shows only at the next login, which may be much later. */
 const OF_USERS: ReadonlySet<string | undefined> = new Set(['delete-user', 'set-password', 'lock-out'])
 
+/** A database stops some time after its key store was disconnected. */
+const isLasting = (action: string | undefined): boolean => OF_USERS.has(action) || action === 'disconnect-key-store'
+
 /** The services that a fault breaks. A fault of the link between a service and some zones breaks only those zones for it. */
 export const servicesOf = (fault: Fault): ReadonlyArray<string> => {
   const isService = (place: string): boolean => place === 'nats' || isServiceName(place)
@@ -80,7 +83,7 @@ const disturbancesOf = ({ spans, outages = [], observations, events }: Evidence)
   ...events.flatMap(({ at, step }) =>
     step === undefined
       ? []
-      : { from: step.from, to: OF_USERS.has(step.action) ? Infinity : at, zones: [], services: [], step },
+      : { from: step.from, to: isLasting(step.action) ? Infinity : at, zones: [], services: [], step },
   ),
 ]
 
