@@ -28,6 +28,8 @@ const OF_CALLS: ReadonlySet<FaultName | undefined> = new Set([
 /** Every PKCS#11 call needs these services. Without the operator, outages are unknown, and a remote load has no connection. */
 const ON_EVERY_PATH: ReadonlySet<string> = new Set(['proxy', 'nats', 'operator'])
 
+const HARMFUL_ACTION = /^(?:delete-|disconnect-|lock-out|set-password|restart)/
+
 const LOG_UNREAD = "the operator's log of outages could not be read"
 
 /** `other`: more was broken than P2 covers. */
@@ -45,7 +47,7 @@ export const unexplainedFailures = (evidence: Evidence): ReadonlyArray<Sample> =
   const isExplained = (series: FailureSeries): boolean => {
     if (isCausedByStep(series, evidence)) return true
     if (TOKEN_KEY_KINDS.has(series.client.kind)) return scopeOf(series.causes) !== 'none'
-    return series.causes.some(({ step }) => step?.isCommand !== true)
+    return series.causes.some(({ step }) => step === undefined || HARMFUL_ACTION.test(step.action ?? ''))
   }
   return failureSeries(evidence).flatMap((series) => (isExplained(series) ? [] : series.samples))
 }

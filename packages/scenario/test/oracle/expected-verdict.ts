@@ -80,10 +80,9 @@ export const expectedWarnings = (world: World): ReadonlyArray<string> => {
     neverWorked: fate === 'dead' || fate === 'not started',
     neverRecovered: fate === 'dies' && ending.recovery === 'not tested',
     unsent: fate === 'overloaded',
+    // The idle fault ends less than three seconds before the third client fails.
     unexplained:
-      fate === 'dead' ||
-      fate === 'not started' ||
-      fate === 'dies' ||
+      ((fate === 'dead' || fate === 'not started' || fate === 'dies') && !world.hasIdleFault) ||
       episodes.some((episode) => episode.cause === 'nothing' && codeOf(episode) !== undefined),
     blocked: Object.values(expectedPromises(world)).includes('blocked'),
   }
