@@ -1,6 +1,6 @@
 import { cp, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import test from 'ava'
+import test, { type ExecutionContext } from 'ava'
 import type { Report } from '@hsmlab/scenario'
 import { withoutCounts } from '../own-program/incidents.ts'
 import { makeDebianImage } from '../support/compose/debian-image.ts'
@@ -25,10 +25,11 @@ ${command.replace('incidents', 'stale-addresses')} > run.log 2>&1 &
 until grep -q 'replace-hsm' run.log; do kill -0 $!; sleep 0.2; done
 kill -${signal} $!; wait $! || echo "exit $?"`
 
-test('in examples/compose, the signer outlasts lost zones, and the incidents give the same tables as without Docker', async (t) => {
-  if (!hasTools(t, 'curl', 'pytest with PyKCS11')) return
+/** Opens a terminal in a copy of the example. */
+const openExample = async (t: ExecutionContext) => {
+  if (!hasTools(t, 'curl', 'pytest with PyKCS11')) return undefined
   const terminal = await openTerminal(t, { NODE_IMAGE, BASE_IMAGE: DEBIAN_IMAGE })
-  if (terminal === undefined) return
+  if (terminal === undefined) return undefined
   await makeNodeImage(terminal.dockerd, toolOf(t, 'busybox'))
   await makeDebianImage(t, terminal.dockerd, { image: DEBIAN_IMAGE, packages: ['python3-pykcs11', 'curl'] })
   const clone = builtContext()
@@ -38,6 +39,13 @@ test('in examples/compose, the signer outlasts lost zones, and the incidents giv
   withStrictModes(folder)
 
   const type = (...lines: ReadonlyArray<string>): Promise<string> => terminal.type(folder, lines.join('\n'))
+  return { terminal, folder, type }
+}
+
+test('in examples/compose, the signer outlasts lost zones, and the incidents give the same tables as without Docker', async (t) => {
+  const example = await openExample(t)
+  if (example === undefined) return
+  const { terminal, folder, type } = example
   const first = commandsUnder(PAGE, 'An application that signs while zones fail')
   const text = await type(first.replace(/^docker compose down.*/m, ''))
   t.regex(text, /[\da-f]{128}\n/, 'curl gets a signature')
@@ -66,4 +74,13 @@ test('in examples/compose, the signer outlasts lost zones, and the incidents giv
   t.is(await type(STATE), before)
   t.regex(await type('docker compose exec -T operator hsmlab audit verify', down), /complete and unaltered/)
   t.is(await terminal.proxied(), '')
+})
+
+test('the container of examples/compose works again after random faults', async (t) => {
+  const example = await openExample(t)
+  if (example === undefined) return
+  const random = 'random --scenario zones.yaml --seed 2'
+  const commands = commandsUnder(PAGE, 'An application that signs while zones fail')
+  const text = await example.type(commands.replace('zones.yaml', () => random))
+  t.regex(text, /random: PASSED[^]*Assertion passed: every client and service works/)
 })

@@ -116,10 +116,8 @@ export const timeline = (deps: TimelineDeps): Timeline => {
   }
 
   const failure = (text: string, { code, message }: Problem): undefined => {
-    const isTolerated = code === 'NotBack' && deps.toleratesLateTargets === true
-    return isTolerated
-      ? void emit({ at: now(), kind: 'problem', text: `${text}: ${message}` })
-      : problem(`${text}: ${message}`)
+    const isUnexpected = code !== 'NotBack' || deps.toleratesLateTargets !== true
+    emit({ at: now(), kind: 'problem', text: `${text}: ${message}`, ...(isUnexpected && { isUnexpected }) })
   }
 
   /** The fault was shorter than the scenario says, so the run has not tested it. */
