@@ -2,11 +2,10 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { ledger } from '../../src/load/ledger.ts'
 import type { LoadTarget } from '../../src/load/target.ts'
-import { threadLabels, workIn } from '../../src/load/work.ts'
-import type { Program } from '../../src/program/program.ts'
+import { type Thread, threadLabels, workIn } from '../../src/load/work.ts'
 
 const threadOn = (program: object, labels: ReturnType<typeof threadLabels>) => ({
-  program: program as Program,
+  program: program as Thread['program'],
   session: 1,
   labels,
   key: undefined,
