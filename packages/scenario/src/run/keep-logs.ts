@@ -1,4 +1,4 @@
-import { cp, mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promises'
+import { cp, lstat, mkdir, mkdtemp, readdir, rm } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
@@ -22,8 +22,8 @@ export const copyFailedRun = async (dataDirectory: string, environment: Environm
   for (const name of older.slice(0, 1 - KEPT_RUNS_MAX)) await rm(join(parent, name), { recursive: true, force: true })
   const folder = await mkdtemp(join(parent, `${new Date().toISOString().replaceAll(/[-:.]/g, '')}-`))
   const isCopied = async (path: string): Promise<boolean> => {
-    const found = await stat(path).catch(() => undefined)
-    return found !== undefined && (found.isFile() || found.isDirectory())
+    const found = await lstat(path)
+    return found.isFile() || found.isDirectory()
   }
   await cp(dataDirectory, folder, { recursive: true, filter: isCopied })
   return folder
