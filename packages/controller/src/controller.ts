@@ -1,5 +1,5 @@
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
-import type { AvailabilityZone, ClusterId, HsmId } from '@hsmlab/domain'
+import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '@hsmlab/domain'
 import type {
   BackupReference,
   Cluster,
@@ -21,6 +21,7 @@ import type { HsmDescription, SignedMembership } from '@hsmlab/protocol'
 import type { EventStore } from '@hsmlab/event-store'
 import type { Fault, AsyncResult, BackupCheck, LogProblem } from '@hsmlab/protocol/local'
 import type { BackupRequests } from './backup-requests.ts'
+import type { ControllerSettings } from './controller-env.ts'
 import type { ControllerRefusal, ControllerUnavailable } from './refusal.ts'
 
 export type CreateClusterRequest = Readonly<{
@@ -89,6 +90,7 @@ export interface Controller extends BackupRequests {
   /** Clusters of a Region as DescribeClusters lists them, oldest first. Deleted ones are included for a while. */
   readonly clusters: (accountRegion: AccountRegion) => ReadonlyArray<Cluster>
   readonly showsTransitions: boolean
+  readonly settings: ControllerSettings
   /** Regions that have hsm-nodes now. */
   readonly regions: () => ReadonlyArray<string>
   /** The default VPC of a Region. */
@@ -107,6 +109,8 @@ export interface Controller extends BackupRequests {
   readonly causes: () => ReadonlyArray<Cause>
   /** Compares the stored backups with their recorded digests. Fails if their store is unavailable. */
   readonly verifyBackups: () => AsyncResult<BackupCheck>
+  /** Takes a backup that begins after this call. Resolves to `undefined` if no HSM of an active cluster delivers one in time. */
+  readonly backUp: (clusterId: ClusterId) => Promise<BackupId | undefined>
   /** The current problems of the controller's log. */
   readonly problems: () => ReadonlyArray<LogProblem>
 

@@ -12,6 +12,7 @@ import type { ControllerSettings } from './controller-env.ts'
 import type { ControllerLog } from './controller-log.ts'
 import type { Step } from './plan.ts'
 import { backupDates } from './plan-backups.ts'
+import { until } from './until.ts'
 
 const LOG_UNREADABLE = "This list may be incomplete: the controller's log could not be read."
 
@@ -63,20 +64,7 @@ export const controllerDueWork = (
   const dayMicros = settings.backupDayMillis * 1000
 
   /** Resolves when `holds` is true, or after the command timeout, because an hsm-node may be down. */
-  const settled = (holds: () => boolean): Promise<void> =>
-    new Promise((resolve) => {
-      const end = (): void => {
-        stopListening()
-        cancel()
-        resolve()
-      }
-      const check = (): void => {
-        if (holds()) end()
-      }
-      const stopListening = onChange(check)
-      const cancel = clock.after(settings.commandMillis, end)
-      check()
-    })
+  const settled = (holds: () => boolean): Promise<void> => until(clock, onChange, settings.commandMillis, holds)
 
   const started = (): ReadonlyArray<readonly [key: string, step: Step]> =>
     [...plan()].filter(([, { waitMillis }]) => waitMillis === 0)

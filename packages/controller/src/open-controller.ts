@@ -10,6 +10,7 @@ import {
   hasContent,
   hsmSubnets,
   neededBackups,
+  newestBackup,
   storedBackups,
 } from '@hsmlab/domain/cluster'
 import { logProblem } from '@hsmlab/event-store'
@@ -34,11 +35,15 @@ import { sightings } from './sightings.ts'
 import { signedMembership, signedTrustAnchors } from './signed-membership.ts'
 import { stepExecutor } from './steps.ts'
 import { stepRunner } from './step-runner.ts'
+import { until } from './until.ts'
 import { openVault, type Vault, vaultProblem } from './vault.ts'
 import { watchHsmNodes } from './watch.ts'
 
 /** Clients can connect to the cluster: its HSMs have a cluster certificate. */
 const isReachable = ({ phase }: Cluster): boolean => phase === 'INITIALIZED' || phase === 'ACTIVE'
+
+/** Long enough for the command to one HSM to time out, and for another HSM to take over. */
+const BACKUP_COMMANDS_MAX = 3
 
 const runController = (
   env: ControllerEnv,
@@ -117,6 +122,22 @@ const runController = (
     return () => void listeners.delete(listener)
   }
 
+  const backUp: Controller['backUp'] = async (clusterId) => {
+    const cluster = (): Cluster | undefined => log.durable().plane.clusters[clusterId]
+    // A backup in progress may lack the newest keys, so it does not count.
+    const isBusy = [...planNow().values()].some((step) => step.kind === 'takeBackup' && step.clusterId === clusterId)
+    const wanted = (cluster()?.backupsTaken ?? 0) + (isBusy ? 2 : 1)
+    const isDone = (): boolean => (cluster()?.backupsTaken ?? 0) >= wanted
+    const want = (count: number): void => {
+      pace = { ...pace, backupsWanted: new Map(pace.backupsWanted).set(clusterId, count) }
+      runner.follow(planNow())
+    }
+    want(wanted)
+    await until(clock, onChange, BACKUP_COMMANDS_MAX * settings.commandMillis, isDone)
+    if (pace.backupsWanted.get(clusterId) === wanted) want(0)
+    return isDone() ? newestBackup(cluster() ?? { backups: [] })?.backupId : undefined
+  }
+
   const requestsTo = (to: ControllerLog) => ({
     ...controllerRequests(env, to, vault, networks, seen, hsmNodes),
     ...backupRequests(env, identity, to, networks.sharedThroughRam),
@@ -140,6 +161,8 @@ const runController = (
     viewOf,
     refreshJoining: watch.refreshJoining,
     showsTransitions: settings.showsTransitions,
+    settings,
+    backUp,
     dueWork: controllerDueWork(env, { log, settings, plan: planNow, planAgain: runner.planAgain, onChange }),
     setFaults: (faults) => {
       pace = paceWith(pace, faults, log.durable().plane)

@@ -10,6 +10,8 @@ export type Pace = Readonly<{
   holdsActivation: boolean
   /** `backup`: the number of backups that each cluster had when the fault began. Each cluster takes one more. */
   backupsBefore: ReadonlyMap<ClusterId, number> | undefined
+  /** `hsmlab backup create`: the number of backups that each cluster must reach. */
+  backupsWanted: ReadonlyMap<ClusterId, number>
   /** A cluster's transitions that began at or before this time have no minimum duration. */
   hurriedMicros: ReadonlyMap<ClusterId, number>
   /** The new HSMs to which the delay `join` applies. */
@@ -20,6 +22,7 @@ export const NORMAL_PACE: Pace = {
   holdsJoins: false,
   holdsActivation: false,
   backupsBefore: undefined,
+  backupsWanted: new Map(),
   hurriedMicros: new Map(),
   delayedJoins: [],
 }
@@ -47,5 +50,6 @@ export const paceWithJoin = (pace: Pace, added: HsmId, plane: ControlPlane): Pac
     .map(({ hsmId }) => hsmId),
 })
 
-export const isBackupRequested = ({ backupsBefore }: Pace, { clusterId, phase, backupsTaken }: Cluster): boolean =>
-  phase === 'ACTIVE' && backupsBefore?.get(clusterId) === backupsTaken
+export const isBackupRequested = (pace: Pace, { clusterId, phase, backupsTaken }: Cluster): boolean =>
+  phase === 'ACTIVE' &&
+  (pace.backupsBefore?.get(clusterId) === backupsTaken || backupsTaken < (pace.backupsWanted.get(clusterId) ?? 0))

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { inTime, type MetricSource } from '@hsmlab/ports'
 import {
+  BACKUP_METHODS,
   type ControlMethods,
   FORWARDED_REGION_METHODS,
   HEAL_MILLIS_MAX,
@@ -22,12 +23,14 @@ import { joinedProfile } from './profile.ts'
 import { followCalls } from './follow-calls.ts'
 import { joinedRecorder } from './recording.ts'
 import { joinedRefusals } from './refusals.ts'
+import { type RestoreDeps, restoreHandlers } from './restore-handlers.ts'
 import type { HistoryReader, ScenarioRunner } from './services.ts'
 import { type StatusDeps, statusHandler, withTimeouts } from './status-handler.ts'
 import { watchHandler } from './watch-handler.ts'
 
 export type OperatorDeps = StatusDeps &
   EveryLogDeps &
+  RestoreDeps &
   Readonly<{
     history: HistoryReader
     sign: LocalHandlers<ControlMethods>['sign']
@@ -82,6 +85,8 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
   ]
   return {
     ...pickApi(FORWARDED_REGION_METHODS, region),
+    ...pickApi(BACKUP_METHODS, controller),
+    ...restoreHandlers(deps),
     audit: audit.audit,
     auditHeads: (params) => withTimeouts(deps).audit.auditHeads(params),
     auditRepairs: audit.auditRepairs,

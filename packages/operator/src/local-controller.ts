@@ -46,6 +46,15 @@ export const localController = (
   ...dueWorkHandlers(controller.dueWork),
   ...replacementHandlers(controller),
   verifyBackups: controller.verifyBackups,
+  backUp: async ({ clusterId }) => {
+    const backupId = await controller.backUp(clusterId)
+    const message = `No HSM of ${clusterId} has delivered a backup in time. See: hsmlab status`
+    return backupId === undefined ? E.left({ code: 'BackupFailed', message }) : E.right({ backupId })
+  },
+  backupSettings: async () => {
+    const { limits, backupDayMillis: dayMillis } = controller.settings
+    return E.right({ clustersMax: limits.clustersPerRegion, hsmsMax: limits.hsmsPerRegion, dayMillis })
+  },
   hurry: async ({ clusterId }) => {
     controller.hurry(clusterId)
     return E.right({})

@@ -34,6 +34,7 @@ import {
 import { awsModels } from '@hsmlab/region'
 import { instanceVariables } from '../data-folder/instance-variables.ts'
 import { READY_MADE_LOGINS } from '../ready-made/facts.ts'
+import { followReadyMade } from '../restore/follow-cluster.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { handlerSwitch } from './handler-switch.ts'
 import { historyReader } from './history-reader.ts'
@@ -75,6 +76,8 @@ export type OperatorServerOptions = Readonly<{
   hasIam: boolean
   /** Under Compose: the variables of docker-compose.yml, as lines of `NAME=value`. */
   composeVariables?: string | undefined
+  /** Under Compose: the file in which users' containers find the id of the ready-made cluster. */
+  clusterIdFile?: string | undefined
   /** Begins to stop the instance. If this process cannot do that, this is a message that explains how to stop it. */
   stop: (() => void) | string
   /** Set if all services are in this process. */
@@ -181,6 +184,7 @@ const openOperator = async (
       return E.isLeft(read) ? read : E.right(read.right === undefined ? {} : { record: read.right })
     },
     readyMadeLogins: READY_MADE_LOGINS,
+    followReadyMade: followReadyMade(options.root, options.clusterIdFile),
     stop: options.stop,
     checkpointHint: runMode === 'compose' ? COMPOSE_CHECKPOINT_HINT : undefined,
     holdWrites: runMode === 'compose' ? undefined : (pid) => holdWrites(options.root, pid),

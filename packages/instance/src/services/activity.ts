@@ -31,6 +31,7 @@ export interface Activity {
 
 /** The reads of the test kits, and of the reset itself. */
 const READS: ReadonlySet<string> = new Set<keyof ControlMethods>([
+  'backupSettings',
   'chaosList',
   'clientSettings',
   'clock',

@@ -13,6 +13,7 @@ import { ClientProxyKeys, type FaultState, faultMillisOf, PROXY_METHODS } from '
 import { forgetRoutesExcept, placedBus, readPlaceVariables } from '@hsmlab/reachability'
 import { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../addresses/listen-address.ts'
 import { abandon, closeAll, type Closers } from '../closers.ts'
+import { followCluster } from '../restore/follow-cluster.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
 import { keyUsesLog, withLogName } from './key-uses-log.ts'
@@ -102,6 +103,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     ...recorder,
     ...profiler.api,
     clientSettings: async () => E.right(await clientSettingsIn(paths.root)),
+    followCluster: (succession) => followCluster(paths.root, succession),
     disconnectedHsms: async () => E.right({ hsmIds: proxy.disconnectedHsms() }),
     traffic: async ({ isFollowing }) => E.right(await proxy.traffic(isFollowing)),
     logProblems: async () => E.right({ problems: uses.problems() }),

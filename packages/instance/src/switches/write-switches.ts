@@ -1,16 +1,11 @@
-import { isDeepStrictEqual } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
-import { clientConfigurationPath, readNamedFileIfAny, systemReason, writeSecretFile } from '@hsmlab/adapter-node/local'
-import { ClientConfiguration, type ClientOptions, readClientConfiguration, unnamedCluster } from '@hsmlab/client'
+import { type ClientConfiguration, type ClientOptions, unnamedCluster } from '@hsmlab/client'
 import type { ClientTool } from '@hsmlab/ports'
-import { problemText } from '@hsmlab/user-files'
+import { changeSettings, HSM_CA_FILE } from './change-settings.ts'
 import { CLIENT_SWITCHES, type ClientSwitches } from './client-switches.ts'
 
 /** The settings file of a client cannot be read or written. */
 export type SwitchesFailed = Readonly<{ _tag: 'SwitchesFailed'; why: string }>
-
-/** Relative, so that a saved state works in another data folder. */
-const HSM_CA_FILE = 'customerCA.crt'
 
 const optionsFor = (tool: ClientTool, switches: ClientSwitches): ClientOptions =>
   Object.fromEntries(
@@ -28,23 +23,6 @@ const withOptions = (configuration: ClientConfiguration, options: ClientOptions)
   })),
 })
 
-/** Left: why the file could not be changed. */
-const writeOptions = async (path: string, options: ClientOptions): Promise<E.Either<string, void>> => {
-  const text = await readNamedFileIfAny(path)
-  if (E.isLeft(text)) return text
-  const read = readClientConfiguration(text.right ?? '{}', HSM_CA_FILE)
-  if (E.isLeft(read)) return E.left(`${problemText(path, [read.left])}. Correct the file, or remove it.`)
-  const changed = withOptions(read.right.configuration, options)
-  if (isDeepStrictEqual(changed, read.right.configuration)) return E.right(undefined)
-  try {
-    return E.right(
-      await writeSecretFile(path, `${JSON.stringify(ClientConfiguration.encode(changed), undefined, 2)}\n`),
-    )
-  } catch (cause) {
-    return E.left(`Cannot write ${path}: ${systemReason(cause)}.`)
-  }
-}
-
 /** Sets switches in the clients' settings of a data folder, as the configure tools do. All other settings stay. */
 export const writeSwitches = async (
   dataDirectory: string,
@@ -52,7 +30,9 @@ export const writeSwitches = async (
 ): Promise<E.Either<SwitchesFailed, void>> => {
   const given = CLIENT_SWITCHES.filter(({ name }) => switches[name] !== undefined)
   for (const tool of new Set(given.flatMap(({ tools }) => tools))) {
-    const written = await writeOptions(clientConfigurationPath(dataDirectory, tool), optionsFor(tool, switches))
+    const written = await changeSettings(dataDirectory, tool, (before) =>
+      withOptions(before, optionsFor(tool, switches)),
+    )
     if (E.isLeft(written)) return E.left({ _tag: 'SwitchesFailed', why: written.left })
   }
   return E.right(undefined)

@@ -148,6 +148,7 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
       disconnectedHsms: async () => E.right({ hsmIds: [...disconnected] }),
       logProblems: async () => E.right({ problems: [] }),
       logs: async () => E.right({ logs: [{ log, length: 0 }] }),
+      followCluster: async () => E.right({ tools: [] }),
       clientSettings: async () => E.right({ waived: [], unread: [], mistakes: [] }),
       lose: async () => E.right({ programs: 1 }),
       ...noRefusals,

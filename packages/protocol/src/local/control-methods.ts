@@ -4,6 +4,7 @@ import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec, UsernameCodec } from
 import { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { TokenView } from '../session/quorum-bodies.ts'
 import { ALARM_METHODS } from './alarm-methods.ts'
+import { BACKUP_METHODS, RESTORE_METHODS } from './backup-methods.ts'
 import { CHART_METHODS } from './chart-methods.ts'
 import { FaultHistory, FaultSource } from './fault-history.ts'
 import { AWS_CALL_METHODS } from './aws-call-methods.ts'
@@ -409,6 +410,8 @@ export const CONTROL_METHODS = {
   sign: { params: t.strict({ question: t.UnknownRecord }), event: t.strict({ text: t.string }), result: Nothing },
   ...STORED_LOG_METHODS,
   ...EVIDENCE_METHODS,
+  ...BACKUP_METHODS,
+  ...RESTORE_METHODS,
   ...FILE_METHODS,
   ...AWS_CALL_METHODS,
   ...ALARM_METHODS,

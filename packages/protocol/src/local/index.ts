@@ -250,3 +250,4 @@ export {
   VERDICT_LABELS,
 } from './diagnosis.ts'
 export type { ExpectedHsm, FeedProblem, NatsConnection, Observation, ObserveMethods, Probe } from './observation.ts'
+export { BACKUP_METHODS, type ClusterSuccession } from './backup-methods.ts'

@@ -5,6 +5,7 @@ import { HsmDescription } from '../control/commands.ts'
 import { Role } from '../session/views.ts'
 import { ALARM_METHODS } from './alarm-methods.ts'
 import { AWS_CALL_METHODS } from './aws-call-methods.ts'
+import { BACKUP_METHODS } from './backup-methods.ts'
 import { CHART_METHODS, FIGURE_METHODS } from './chart-methods.ts'
 import { ProgramLoss } from './call-fault-params.ts'
 import { CALL_METHODS } from './call-methods.ts'
@@ -148,6 +149,7 @@ export const PROXY_METHODS = {
   ...HOLD_METHODS,
   ...LOG_METHODS,
   ...CLIENT_SETTINGS_METHODS,
+  followCluster: CONTROL_METHODS.followCluster,
   /** `isFollowing`: the caller polls, and accepts checks of programs that are a second old. */
   traffic: { params: t.partial({ isFollowing: t.boolean }), result: ProxyTraffic },
   /** The HSMs to which the proxy has no working connection. */
@@ -183,8 +185,7 @@ export const CONTROLLER_METHODS = {
   /** Starts to replace an HSM, unless its replacement has already begun. */
   replaceHsm: { params: OneHsm, result: HsmReplacement },
   hsmReplacement: { params: OneHsm, result: HsmReplacement },
-  /** Removes the minimum time from the transitions of a cluster that have already begun. */
-  hurry: { params: t.strict({ clusterId: ClusterIdCodec }), result: Nothing },
+  ...BACKUP_METHODS,
   /** Discards all feed messages of all HSMs. */
   loseFeed: { params: Nothing, result: Nothing },
 } as const
