@@ -72,13 +72,18 @@ export type BackupEnd = Readonly<{
 }>
 
 /** The end of a backup under today's settings. An expired backup can still be recovered for seven days. */
-export const endOf = (cluster: Cluster, backup: ClusterBackup, nowMicros: number): BackupEnd => {
+export const endOf = (
+  cluster: Cluster,
+  backup: ClusterBackup,
+  nowMicros: number,
+  dayMicros = DAY_MICROS,
+): BackupEnd => {
   if (backup.deletesAt !== undefined) return { untilMicros: backup.deletesAt }
   // The newest backup does not expire, but a cluster with HSMs gets a newer one within a day.
   const isNewest = newestBackup(cluster) === backup
   const next = isNewest && hsmsOf(cluster).length > 0 ? [{ ...backup, hsmType: cluster.hsmType }] : []
-  const expiry = expiryOf({ ...cluster, backups: [...cluster.backups, ...next] }, backup, DAY_MICROS)
-  if (expiry !== undefined) return { untilMicros: Math.max(expiry, nowMicros) + RECOVERY_DAYS * DAY_MICROS }
+  const expiry = expiryOf({ ...cluster, backups: [...cluster.backups, ...next] }, backup, dayMicros)
+  if (expiry !== undefined) return { untilMicros: Math.max(expiry, nowMicros) + RECOVERY_DAYS * dayMicros }
   if (backup.copy !== undefined) return { keptAs: 'copy' }
   if (backup.neverExpires) return { keptAs: 'never-expires' }
   return { keptAs: isNewest && next.length === 0 ? 'last-backup' : 'before-migration' }

@@ -1,0 +1,93 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
+import { foldOf } from '@hsmlab/aws-kit'
+import { KMS } from '@hsmlab/aws-kms'
+import { type Cluster, type ControlPlane, hsmsOf, newestBackup, servingHsmIds } from '@hsmlab/domain/cluster'
+import type { HsmState } from '@hsmlab/domain/hsm'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import { clusterContents } from '../diff/cluster-contents.ts'
+import { membersOf } from '../diff/cluster-items.ts'
+import type { Item } from '../diff/item.ts'
+import { withLogs } from '../open/with-logs.ts'
+import { foldLog } from '../replay/fold.ts'
+import { contentItems, replayHsms } from './backup-contents.ts'
+import { chooseBackup, chooseOriginal } from './choose-backup.ts'
+import { catalogueIn, countsOf, type ListedBackup } from './list-backups.ts'
+import { restoreEffects, type RestoreEffects } from './restore-effects.ts'
+
+/** A backup beside the cluster that a restore would change. */
+export type BackupComparison = Readonly<{
+  backup: ListedBackup
+  plane: ControlPlane
+  original: Cluster | undefined
+  /** The items of the backup and of the cluster. They are missing if their logs cannot be read. */
+  saved: ReadonlyArray<Item> | undefined
+  now: ReadonlyArray<Item> | undefined
+  /** A cluster without HSMs has the content of this backup. */
+  lastBackupId: string | undefined
+  hsmsDisagree: boolean
+  effects: RestoreEffects | undefined
+  /** Sentences about the evidence that is missing. */
+  unchecked: ReadonlyArray<string>
+}>
+
+/** Compares a backup, or `latest`, with its cluster. The instance may be stopped. Fails if either cannot be chosen. */
+export const compareBackup = (
+  instance: InstanceAddress,
+  name: string,
+  clusterId?: string,
+): AsyncResult<BackupComparison> =>
+  withLogs(instance, async (logs, control) => {
+    const catalogue = await catalogueIn(logs, control)
+    if (E.isLeft(catalogue)) return catalogue
+    const { plane, digestOf } = catalogue.right
+    const chosen = chooseBackup(catalogue.right, name, clusterId)
+    if (E.isLeft(chosen)) return chosen
+    const found = chooseOriginal(catalogue.right, chosen.right, clusterId)
+    if (E.isLeft(found)) return found
+    const [{ backupId }, original] = [chosen.right, found.right]
+    const hsmIds: ReadonlyArray<string> = original === undefined ? [] : servingHsmIds(original)
+    const last =
+      original !== undefined && hsmsOf(original).length === 0 ? (newestBackup(original) ?? original.source) : undefined
+
+    const [contents, states] = [new Map<string | undefined, ReadonlyArray<Item>>(), new Map<string, HsmState>()]
+    let backup = chosen.right
+    const onBackup = (id: string, state: HsmState): void => {
+      const digest = digestOf.get(id)
+      if (digest === undefined || contents.has(digest)) return
+      if (digest === digestOf.get(backupId)) backup = { ...backup, ...countsOf(state) }
+      if (digest === digestOf.get(backupId) || digest === last?.digest) contents.set(digest, contentItems([state]))
+    }
+    await replayHsms(logs, onBackup, (hsmId, state) => hsmIds.includes(hsmId) && states.set(hsmId, state))
+    const members = original === undefined ? [] : membersOf(original, states)
+    const saved = contents.get(digestOf.get(backupId))
+    const now = members.length > 0 ? contentItems(members) : contents.get(last?.digest)
+
+    const kmsLog = logs.sources.find(({ log }) => log === KMS.name)
+    const kms = kmsLog && (await foldLog(foldOf(KMS), kmsLog))
+    const kmsState = kms !== undefined && E.isRight(kms) ? kms.right.state : undefined
+    const unread = [...hsmIds.filter((hsmId) => !states.has(hsmId)), ...(kmsState === undefined ? ['KMS'] : [])]
+    const unchecked = [
+      ...(catalogue.right.unchecked === undefined
+        ? []
+        : [`The backup was not checked for damage. ${catalogue.right.unchecked}`]),
+      ...(saved === undefined
+        ? [`The backup's content is unknown, because the log of ${backup.hsmId} cannot be read.`]
+        : []),
+      ...(original !== undefined && now === undefined ? [`The content of ${original.clusterId} is unknown.`] : []),
+      ...unread.map((owner) => `The log of ${owner} cannot be read, so its state is left out.`),
+    ]
+    return E.right({
+      backup,
+      plane,
+      original,
+      saved,
+      now,
+      lastBackupId: last?.backupId,
+      hsmsDisagree: clusterContents('', members).differences.some(
+        ({ difference, fields }) => difference !== 'different' || Object.keys(fields).join() !== 'failed-logins',
+      ),
+      effects: saved && now && restoreEffects(now, saved, kmsState ?? KMS.empty(), original?.clusterId),
+      unchecked,
+    })
+  })

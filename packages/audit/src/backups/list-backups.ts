@@ -1,0 +1,113 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
+import { controllerFold } from '@hsmlab/controller'
+import { allClusters, type Cluster, type ClusterBackup, type ControlPlane, RECOVERY_DAYS } from '@hsmlab/domain/cluster'
+import type { HsmState } from '@hsmlab/domain/hsm'
+import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import { type BackupEnd, endOf } from '../keys/backups.ts'
+import type { Logs } from '../logs/log-source.ts'
+import { withLogs } from '../open/with-logs.ts'
+import { foldLog } from '../replay/fold.ts'
+import { timeMovesIn } from '../replay/moment.ts'
+import { regionNow } from '../replay/when.ts'
+import { replayHsms } from './backup-contents.ts'
+
+/** A cluster has this tag from its creation by `hsmlab backup restore` until it has replaced the original. */
+export const RESTORE_TAG = 'hsmlab:restore'
+
+export const isClone = ({ tags }: Cluster): boolean => tags.some(({ key }) => key === RESTORE_TAG)
+
+/** Times are microseconds of the Region's time. The counts are missing if no readable log has the backup's content. */
+export type ListedBackup = Pick<ClusterBackup, 'backupId' | 'clusterId' | 'hsmId' | 'account' | 'region' | 'state'> &
+  Pick<BackupEnd, 'keptAs'> &
+  Readonly<{
+    takenAtMicros: number
+    expiresAtMicros?: number
+    /** In PENDING_DELETION: the time of the permanent deletion. */
+    deletesAtMicros?: number
+    integrity: 'intact' | 'damaged' | 'unchecked'
+    /** The backup is a by-product of a restore. */
+    isOfClone: boolean
+    keys?: number
+    users?: number
+  }>
+
+/** The backups are listed oldest first. `unchecked` says why their integrity is unknown. */
+export type BackupList = Readonly<{ backups: ReadonlyArray<ListedBackup>; unchecked?: string }>
+
+/** `digestOf` identifies the content of a backup, which its copies share. */
+export type Catalogue = BackupList & Readonly<{ plane: ControlPlane; digestOf: ReadonlyMap<string, string> }>
+
+export const countsOf = ({ keys, users }: HsmState): Pick<ListedBackup, 'keys' | 'users'> => ({
+  keys: keys.size,
+  users: users.size,
+})
+
+const foldController = async (logs: Logs): AsyncResult<Pick<Catalogue, 'plane' | 'digestOf'>> => {
+  const digestOf = new Map<string, string>()
+  const evolve: typeof controllerFold.evolve = (plane, fact) => {
+    const { event } = fact
+    if (event.type === 'BackupTaken') digestOf.set(event.backupId, event.digest)
+    if (event.type === 'BackupCopyStarted') digestOf.set(event.backupId, digestOf.get(event.sourceBackup) ?? '')
+    return controllerFold.evolve(plane, fact)
+  }
+  const source = logs.sources.find(({ log }) => log === 'controller')
+  if (source === undefined)
+    return E.left({ code: 'LogUnavailable', message: "The controller's log is missing. See: hsmlab audit verify" })
+  const folded = await foldLog({ ...controllerFold, evolve }, source)
+  return E.isLeft(folded) ? folded : E.right({ plane: folded.right.state, digestOf })
+}
+
+/** Reads the controller's log and checks the stored bytes. Fails if that log cannot be read. */
+export const catalogueIn = async (logs: Logs, control: ControlClient | undefined): AsyncResult<Catalogue> => {
+  const folded = await foldController(logs)
+  if (E.isLeft(folded)) return folded
+  const { plane, digestOf } = folded.right
+  const check = (await logs.verifyBackups?.()) ?? E.left({ message: 'The backups cannot be read.' })
+  const settings = await control?.call('backupSettings', {})
+  const dayMicros = settings !== undefined && E.isRight(settings) ? settings.right.dayMillis * 1000 : DAY_MICROS
+  const now = regionNow(await timeMovesIn(logs))
+  const listed = (cluster: Cluster, backup: ClusterBackup): ListedBackup => {
+    const { backupId, clusterId, hsmId, account, region, state, takenAt: takenAtMicros, deletesAt } = backup
+    const { untilMicros = 0, keptAs } = endOf(cluster, backup, now, dayMicros)
+    const expiry = keptAs === undefined ? { expiresAtMicros: untilMicros - RECOVERY_DAYS * dayMicros } : { keptAs }
+    const isUnchecked = E.isLeft(check) || state === 'CREATE_IN_PROGRESS'
+    const integrity = isUnchecked ? 'unchecked' : check.right.damaged.includes(backupId) ? 'damaged' : 'intact'
+    const end = deletesAt === undefined ? expiry : { deletesAtMicros: deletesAt }
+    return {
+      backupId,
+      clusterId,
+      hsmId,
+      account,
+      region,
+      state,
+      takenAtMicros,
+      ...end,
+      integrity,
+      isOfClone: isClone(cluster),
+    }
+  }
+  const backups = allClusters(plane)
+    .flatMap((cluster) => cluster.backups.flatMap((each) => (each.state === 'DELETED' ? [] : listed(cluster, each))))
+    .toSorted((a, b) => a.takenAtMicros - b.takenAtMicros)
+  return E.right({ plane, digestOf, backups, ...(E.isLeft(check) && { unchecked: check.left.message }) })
+}
+
+/** The state of all clusters. Fails if the controller's log cannot be read. */
+export const controlPlaneOf = (instance: InstanceAddress): AsyncResult<ControlPlane> =>
+  withLogs(instance, async (logs) => E.map(({ plane }: Pick<Catalogue, 'plane'>) => plane)(await foldController(logs)))
+
+/** Lists the backups of a running or stopped instance. Fails if the controller's log cannot be read. */
+export const listBackups = (instance: InstanceAddress): AsyncResult<BackupList> =>
+  withLogs(instance, async (logs, control) => {
+    const catalogue = await catalogueIn(logs, control)
+    if (E.isLeft(catalogue)) return catalogue
+    const { plane: _plane, digestOf, backups, ...rest } = catalogue.right
+    const counts = new Map<string | undefined, ReturnType<typeof countsOf>>()
+    await replayHsms(logs, (backupId, state) => counts.set(digestOf.get(backupId), countsOf(state)))
+    return E.right({
+      ...rest,
+      backups: backups.map((each) => ({ ...each, ...counts.get(digestOf.get(each.backupId)) })),
+    })
+  })
