@@ -47,7 +47,7 @@ const containersRun = async (dataDirectory: string): Promise<boolean> => {
 
 /** Asks `question` at the terminal, unless `--yes` was given. `refusal` is the error message if there is no terminal. */
 export const confirmed = async (
-  { yes, ask }: ChangeOptions,
+  { yes, ask }: Pick<ChangeOptions, 'yes' | 'ask'>,
   texts: Readonly<{ question: string; refusal: string; declined: string }>,
 ): Promise<E.Either<Problem, void>> => {
   if (yes) return E.right(undefined)

@@ -12,10 +12,13 @@ const ANSWER_MILLIS_MAX = 10_000
 const TARGETS = { cloudhsm: 'BaldrApiService', kms: 'TrentService' } as const
 export type AwsServiceName = keyof typeof TARGETS
 
+/** By default, calls are made in the ready-made cluster's account, and count as hsmlab's own. */
+type RegionalEndpoint = Readonly<{ endpoint: string; region: string; account?: string; userAgent?: string }>
+
 /** The credential scope determines a request's Region and account. Without IAM the signature itself is not checked. */
-const authorization = (service: AwsServiceName, region: string): string =>
+const authorization = (service: AwsServiceName, { region, account = READY_MADE.account }: RegionalEndpoint): string =>
   [
-    `AWS4-HMAC-SHA256 Credential=${READY_MADE.account}/20260101/${region}/${service}/aws4_request`,
+    `AWS4-HMAC-SHA256 Credential=${account}/20260101/${region}/${service}/aws4_request`,
     'SignedHeaders=host;x-amz-date',
     `Signature=${'0'.repeat(64)}`,
   ].join(', ')
@@ -60,19 +63,18 @@ export interface AwsApiClient {
   ) => Promise<E.Either<string, unknown>>
 }
 
-type RegionalEndpoint = Readonly<{ endpoint: string; region: string }>
-
 const headersOf = async (
-  { endpoint: url, region }: RegionalEndpoint,
+  scope: RegionalEndpoint,
   service: AwsServiceName,
   operation: string,
   body: string,
   key: InternalAccessKey | undefined,
 ): Promise<Readonly<Record<string, string>>> => {
+  const { endpoint: url, region } = scope
   const target = `${TARGETS[service]}.${operation}`
   if (key === undefined) {
     const type = 'application/x-amz-json-1.1'
-    return { 'content-type': type, 'x-amz-target': target, authorization: authorization(service, region) }
+    return { 'content-type': type, 'x-amz-target': target, authorization: authorization(service, scope) }
   }
   // Imported lazily, so that a start without IAM is not delayed.
   const { signedHeaders } = await import('@hsmlab/adapter-node/aws')
@@ -88,7 +90,8 @@ const post = async (
   key: InternalAccessKey | undefined,
 ): Promise<Readonly<{ status: number; body: unknown }>> => {
   const body = JSON.stringify(input)
-  const headers = { ...(await headersOf(target, service, operation, body, key)), 'user-agent': OWN_USER_AGENT }
+  const { userAgent = OWN_USER_AGENT } = target
+  const headers = { ...(await headersOf(target, service, operation, body, key)), 'user-agent': userAgent }
   const { status, text } = await postDirectly(target.endpoint, headers, body, ANSWER_MILLIS_MAX)
   return { status, body: text === '' ? {} : (JSON.parse(text) as unknown) }
 }

@@ -9,6 +9,7 @@ import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'
 import { watchSilence } from '../silent-instance.ts'
 import { writeText } from '../write-text.ts'
+import { addBackupCommands } from './backup-commands.ts'
 import { addBenchCommand } from './bench-command.ts'
 import { addCallsCommand } from './calls-command.ts'
 import { addChaosCommands } from './chaos-commands.ts'
@@ -39,7 +40,7 @@ const GROUPS: CommandGroups = {
   'Test your program:': ['init', 'run', 'temporary', 'chaos', 'clock'],
   'Debug:': ['why', 'calls', 'logs', 'metrics'],
   'Audit:': ['events', 'replay', 'audit'],
-  'Manage the data:': ['save', 'checkpoint', 'reset', 'repair', 'volume'],
+  'Manage the data:': ['backup', 'save', 'checkpoint', 'reset', 'repair', 'volume'],
   'Run on several hosts:': ['invite', 'join', 'forget'],
   'Learn and set up:': ['learn', 'install-client', 'completion'],
   'Test hsmlab itself:': ['simulate', 'bench'],
@@ -105,6 +106,7 @@ export const programOf = (context: Context): Command => {
   addHostCommands(program, context)
   addClientCommands(program, context)
   addDataCommands(program, context)
+  addBackupCommands(program, context)
   addClockCommands(program, context)
   addChaosCommands(program, context)
   addVolumeCommands(program, context)

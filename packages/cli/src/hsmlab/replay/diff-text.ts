@@ -31,7 +31,7 @@ export const valueText = (value: FieldChange['to']): string => {
   return typeof value === 'object' ? `[${value.join(', ')}]` : String(value)
 }
 
-const fieldText = ({ name, from, to }: FieldChange): string =>
+export const fieldText = ({ name, from, to }: FieldChange): string =>
   from === undefined && to === undefined ? `${name}: changed` : `${name}: ${valueText(from)} → ${valueText(to)}`
 
 /** Lists the fields of an added or removed item. Empty fields, and values that the heading already shows, are omitted. */

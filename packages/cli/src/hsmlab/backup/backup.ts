@@ -1,0 +1,141 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
+import {
+  activeClusters,
+  type BackupComparison,
+  compareBackup,
+  controlPlaneOf,
+  listBackups,
+  obstacleOf,
+} from '@hsmlab/audit'
+import { hsmsOf } from '@hsmlab/domain/cluster'
+import { INTERRUPTED, restoreBackup, type RestoreStep } from '@hsmlab/instance'
+import type { Colour } from '../colour.ts'
+import { commandResult, EXIT, type Outcome } from '../outcome.ts'
+import type { Common, Context } from '../program/context.ts'
+import { wrapped } from '../table.ts'
+import { confirmed, refuse } from '../while-stopped.ts'
+import { writeText } from '../write-text.ts'
+import { changesTable, comparisonText, listText, restoredText } from './backup-text.ts'
+
+export type BackupOptions = Common & Readonly<{ cluster?: string; key?: string; replace?: true; yes?: true }>
+
+/** The longest name of a step, with a gap. */
+const STEP_WIDTH = 28
+
+/** Why a new backup may not have the state of its cluster. */
+const warningsOf = ({ backup, effects, hsmsDisagree, unchecked }: BackupComparison): ReadonlyArray<string> => {
+  const changes = effects?.changes ?? []
+  const cause = hsmsDisagree
+    ? `The HSMs disagree, and the backup has only the state of ${backup.hsmId}.`
+    : 'The cluster has changed during the backup.'
+  const differences = changes.length === 0 ? '' : ` It differs from the cluster in:\n${changesTable(changes)}`
+  return [
+    ...(hsmsDisagree || changes.length > 0 ? [`${cause}${differences}`] : []),
+    ...unchecked.map((text) => `The backup could not be compared with all HSMs. ${text}`),
+  ]
+}
+
+/** Implements `hsmlab backup create`. Standard output has only the id, for scripts. */
+export const createBackup = (
+  instance: InstanceAddress,
+  { cluster: named, json }: BackupOptions,
+  warn: Context['warn'],
+): Promise<Outcome> =>
+  withControl(instance, async ({ call }): Promise<Outcome> => {
+    const plane = await controlPlaneOf(instance)
+    if (E.isLeft(plane)) return plane
+    const active = activeClusters(plane.right)
+    const [cluster, other] = active.filter(({ clusterId }) => named === undefined || clusterId === named)
+    const ids = active.map(({ clusterId }) => clusterId).join(', ')
+    if (active.length === 0) return refuse('NoCluster', 'There is no active cluster. See: hsmlab status')
+    if (cluster === undefined || other !== undefined)
+      return refuse('NoSingleCluster', `The active clusters are: ${ids}. Name one with --cluster.`)
+    const { clusterId } = cluster
+    if (hsmsOf(cluster).length === 0)
+      return refuse('NoHsm', `${clusterId} has no HSM, so its last backup is current. See: hsmlab backup list`)
+    const taken = await call('backUp', { clusterId })
+    if (E.isLeft(taken)) return taken
+    const { backupId } = taken.right
+    const compared = await compareBackup(instance, backupId)
+    const warnings = E.isRight(compared)
+      ? warningsOf(compared.right)
+      : [`The backup could not be compared with the HSMs. ${compared.left.message}`]
+    if (json !== true) for (const warning of warnings) warn(warning)
+    return E.right(
+      commandResult({ backupId, clusterId, ...(E.isRight(compared) && compared.right.backup), warnings }, backupId),
+    )
+  })
+
+/** Implements `hsmlab backup list`. */
+export const showBackups = async (instance: InstanceAddress, colour: Colour): Promise<Outcome> => {
+  const list = await listBackups(instance)
+  if (E.isLeft(list)) return list
+  return E.right(
+    commandResult(
+      list.right,
+      listText(list.right, colour),
+      list.right.unchecked === undefined ? EXIT.done : EXIT.failed,
+    ),
+  )
+}
+
+/** Implements `hsmlab backup show`. It fails if the backup cannot be restored, or if the comparison is incomplete. */
+export const showBackup = async (
+  instance: InstanceAddress,
+  name: string,
+  { cluster }: BackupOptions,
+  colour: Colour,
+): Promise<Outcome> => {
+  const compared = await compareBackup(instance, name, cluster)
+  if (E.isLeft(compared)) return compared
+  const { backup, original, effects, hsmsDisagree, unchecked } = compared.right
+  const obstacle = obstacleOf(backup)
+  const restore = `hsmlab backup restore ${backup.backupId}${cluster === undefined ? '' : ` --cluster ${cluster}`}`
+  const next =
+    obstacle?.message ?? `To bring one key back: ${restore} --key LABEL\nTo replace the cluster: ${restore} --replace`
+  const json = { backup, clusterId: original?.clusterId, ...effects, hsmsDisagree, unchecked, obstacle }
+  const exit = obstacle === undefined && unchecked.length === 0 ? EXIT.done : EXIT.failed
+  return E.right(commandResult(json, `${comparisonText(compared.right, colour)}\n\n${next}`, exit))
+}
+
+/** Implements `hsmlab backup restore` with `--key` or `--replace`. With `--json`, the progress goes to standard error. */
+export const restore = async (context: Context, name: string, options: BackupOptions): Promise<void> => {
+  const { io, colour } = context
+  const say = (text: string): void => writeText(options.json === true ? io.errors : io.output, `${text}\n`)
+  const stopping = new AbortController()
+  const steps: RestoreStep[] = []
+  io.onStopSignal(() => {
+    if (stopping.signal.aborted) {
+      context.warn('Stopped. Run the same command again, to finish or clean up.')
+      process.exit(EXIT.interrupted)
+    }
+    stopping.abort()
+    context.warn('The restore ends as soon as that is safe. Press Ctrl-C again to leave it unfinished.')
+  })
+  const restored = await restoreBackup({
+    instance: context.instance(options),
+    backup: name,
+    clusterId: options.cluster,
+    key: options.key,
+    environment: io.environment,
+    signal: stopping.signal,
+    confirm: (comparison) => {
+      say(`${comparisonText(comparison, colour)}\n`)
+      const what = comparison.original === undefined ? 'Create a cluster' : `Replace ${comparison.original.clusterId}`
+      const texts = { question: `${what}?`, refusal: 'Nothing was changed.', declined: 'Nothing was changed.' }
+      return confirmed({ yes: options.yes === true, ask: io.ask }, texts)
+    },
+    onStep: (step) => {
+      steps.push(step)
+      say(`${colour.strong(step.name.padEnd(STEP_WIDTH))}${step.detail}`)
+    },
+    onNote: (text) => say(wrapped(text)),
+  })
+  if (E.isRight(restored)) {
+    const text = `${steps.length === 0 ? '' : '\n'}${restoredText(restored.right)}`
+    return context.printOutcome(E.right(commandResult({ ...restored.right, steps }, text)), options)
+  }
+  context.fail(restored.left, options)
+  if (restored.left.code === INTERRUPTED) context.end(E.right(EXIT.interrupted), options)
+}

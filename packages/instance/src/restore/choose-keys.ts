@@ -1,0 +1,43 @@
+import type { Item } from '@hsmlab/audit'
+import { visible } from '@hsmlab/user-files'
+import { RestoreFailure } from './session.ts'
+
+const OTHER_HALF: Readonly<Record<string, string>> = { 'private-key': 'public-key', 'public-key': 'private-key' }
+const NAMED_MAX = 10
+
+export const keyName = ({ id, name = '' }: Item): string => `"${visible(name)}" (${id})`
+
+const distance = (a: Item, b: Item): number => Math.abs(Number(a.id) - Number(b.id))
+
+/** A key with the other half of its pair, the private key first. An imported copy of a public key has a more distant handle. */
+const withOtherHalf = (keys: ReadonlyArray<Item>, key: Item): ReadonlyArray<Item> => {
+  const { class: own, owner } = key.fields
+  const [other] = keys
+    .filter(
+      ({ material, fields }) =>
+        material === key.material && fields['owner'] === owner && fields['class'] === OTHER_HALF[String(own)],
+    )
+    .toSorted((a, b) => distance(a, key) - distance(b, key))
+  return other === undefined ? [key] : own === 'private-key' ? [key, other] : [other, key]
+}
+
+/** The key of a backup with this label or key reference, or both halves of its pair. Throws if there is none, or several. */
+export const chooseKeys = (saved: ReadonlyArray<Item>, backupId: string, name: string): ReadonlyArray<Item> => {
+  const keys = saved.filter(({ material }) => material !== undefined)
+  const referenced = /^0x[\da-f]{1,16}$/i.test(name)
+    ? keys.filter(({ id }) => BigInt(id) === BigInt(name.toLowerCase()))
+    : []
+  const matches = referenced.length > 0 ? referenced : keys.filter((key) => key.name === name)
+  const [first] = matches
+  if (first === undefined) {
+    const message = `${backupId} has no key with the label or reference "${visible(name)}". To see the keys that can return: hsmlab backup show ${backupId}`
+    throw new RestoreFailure('NoKey', message)
+  }
+  const chosen = withOtherHalf(keys, first)
+  if (matches.every((key) => chosen.includes(key))) return chosen
+  const lines = matches
+    .slice(0, NAMED_MAX)
+    .map(({ id, fields }) => `\n  ${id}  ${fields['algorithm']} ${fields['class']} of ${fields['owner']}`)
+  const message = `${matches.length} keys in ${backupId} have the label "${visible(name)}". Give a key reference to --key:${lines.join('')}`
+  throw new RestoreFailure('AmbiguousKey', message)
+}

@@ -1,0 +1,137 @@
+import { type BackupComparison, isLiving, type Item, namesIn } from '@hsmlab/audit'
+import type { ClusterId, KeyHandle, Username } from '@hsmlab/domain'
+import { chooseKeys, keyName } from './choose-keys.ts'
+import { addHsms, createClone, deleteCluster, freeHsms } from './clusters.ts'
+import { checkLogin, type Client, type Login, loginOf, pinsHint, withLogins } from './hsm-login.ts'
+import { orFail, RestoreFailure, type Session, stopIfInterrupted } from './session.ts'
+
+/** `sharedWith`: the shares that have returned. `droppedShares`: those of deleted users. `namesakes`: other keys with its label. */
+export type RestoredKey = Readonly<{
+  reference: string
+  label: string
+  class: string
+  owner: string
+  /** False if the cluster had the key already. It is unchanged then. */
+  isRestored: boolean
+  sharedWith: ReadonlyArray<string>
+  droppedShares: ReadonlyArray<string>
+  namesakes: ReadonlyArray<string>
+}>
+
+export type KeyRestore = Readonly<{ backupId: string; clusterId: string; keys: ReadonlyArray<RestoredKey> }>
+
+const refuse = (code: string, message: string): never => {
+  throw new RestoreFailure(code, message)
+}
+
+/** Applies the rules of `key replicate` before anything changes. */
+const planKeys = (
+  { backup, saved = [], now = [] }: BackupComparison,
+  name: string,
+  login: Login,
+): ReadonlyArray<RestoredKey> => {
+  const isUser = (username: string): boolean =>
+    now.some(({ id, fields }) => id === username && fields['role'] === 'crypto-user')
+  const chosen = chooseKeys(saved, backup.backupId, name)
+  return chosen.map((key: Item) => {
+    const [owner, shares] = [String(key.fields['owner']), namesIn(key.fields['shared-users'])]
+    const isRestored = !now.some(({ id }) => id === key.id)
+    const droppedShares = isRestored ? shares.filter((user) => !isUser(user)) : []
+    if (isRestored && !isUser(owner))
+      refuse(
+        'OwnerDeleted',
+        `The owner ${owner} of ${keyName(key)} was deleted. Create that crypto user again, or use --replace.`,
+      )
+    if (isRestored && login.username !== owner && login.role !== 'admin')
+      refuse(
+        'NotOwner',
+        `Only its owner ${owner} or an admin may replicate ${keyName(key)}. ${pinsHint('crypto-user', owner)}`,
+      )
+    if (droppedShares.length > 0 && login.username !== owner)
+      refuse(
+        'NotOwner',
+        `${keyName(key)} is shared with the deleted user ${droppedShares.join(', ')}, and only its owner can end that share. ${pinsHint('crypto-user', owner)}`,
+      )
+    return {
+      reference: key.id,
+      label: key.name ?? '',
+      class: String(key.fields['class']),
+      owner,
+      isRestored,
+      sharedWith: isRestored ? shares.filter(isUser) : [],
+      droppedShares,
+      namesakes: now.flatMap(({ id, name: label }) =>
+        label === key.name && !chosen.some((each) => each.id === id) ? id : [],
+      ),
+    }
+  })
+}
+
+const replicate = async (
+  session: Session,
+  { call }: Client,
+  clone: ClusterId,
+  clusterId: ClusterId,
+  key: RestoredKey,
+): Promise<void> => {
+  const [handle, name] = [
+    Number(key.reference) as KeyHandle,
+    keyName({ kind: 'key', id: key.reference, name: key.label, fields: {} }),
+  ]
+  for (const user of key.droppedShares) {
+    const change = { share: { username: user as Username, shared: false } }
+    orFail(await call('changeKey', { clusterId: clone, handle, change }), 'key unshare')
+    session.onStep('key unshare', `${name}, from ${user}, in ${clone}`)
+  }
+  orFail(await call('replicateKey', { clusterId: clone, destinationClusterId: clusterId, handle }), 'key replicate')
+  session.onStep('key replicate', `${name}, to ${clusterId}`)
+}
+
+/**
+ * Brings a key back through a clone with one HSM. If no log has the backup's content, the clone's own log has it, which `compareAgain` reads.
+ * The caller removes the clone after a failure.
+ */
+export const restoreKey = async (
+  session: Session,
+  comparison: BackupComparison,
+  name: string,
+  compareAgain: () => Promise<BackupComparison>,
+): Promise<KeyRestore> => {
+  const {
+    backup: { backupId },
+    original,
+  } = comparison
+  if (original === undefined || !isLiving(original) || comparison.lastBackupId !== undefined)
+    return refuse(
+      'NoCluster',
+      `No cluster with HSMs can take the key. Restore all keys with: hsmlab backup restore ${backupId} --replace`,
+    )
+  const { clusterId } = original
+  const [source, destination] = [loginOf(session.environment, 'backup'), loginOf(session.environment, 'running')]
+  if (source === undefined || destination === undefined)
+    return refuse(
+      'LoginMissing',
+      `This command logs in as the key's owner, or as an admin. ${pinsHint('crypto-user', 'USER')}`,
+    )
+  const { clusters } = orFail(await session.control.call('status', {}))
+  const hsm = clusters.find((each) => each.clusterId === clusterId)?.hsms.find(({ digest }) => digest !== undefined)
+  if (hsm === undefined || comparison.now === undefined)
+    return refuse('NoCluster', `No HSM of ${clusterId} answers. See: hsmlab status`)
+  const planned = comparison.saved && planKeys(comparison, name, source)
+  if (planned?.every(({ isRestored }) => !isRestored)) return { backupId, clusterId, keys: planned }
+  checkLogin(session, comparison, source)
+  await freeHsms(session, comparison, 1)
+  const running = { clusterId, side: 'running', login: destination } as const
+  await withLogins(session, [running], async () => undefined)
+
+  const clone = await createClone(session, comparison, 'key')
+  await addHsms(session, clone, [hsm.availabilityZone])
+  const keys = planned ?? planKeys(await compareAgain(), name, source)
+  await withLogins(session, [{ clusterId: clone, side: 'backup', login: source }, running], async (client) => {
+    stopIfInterrupted(session)
+    for (const key of keys.filter(({ isRestored }) => isRestored))
+      await replicate(session, client, clone, clusterId, key)
+  })
+  await deleteCluster({ ...session, signal: undefined }, clone, 'delete')
+  return { backupId, clusterId, keys }
+}

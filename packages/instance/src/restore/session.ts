@@ -1,0 +1,74 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import * as E from 'fp-ts/lib/Either.js'
+import type { ControlClient, Environment } from '@hsmlab/adapter-node/local'
+import type { AccountRegion } from '@hsmlab/domain/cluster'
+import type { Problem } from '@hsmlab/protocol/local'
+import type { AwsApiClient, AwsServiceName } from '../ready-made/aws-api-client.ts'
+
+/** A change that a restore has made. `name` is that of AWS's operation or command. */
+export type RestoreStep = Readonly<{ name: string; detail: string }>
+
+/** The connections of one restore. Without `signal`, the work cannot be interrupted. */
+export type Session = AccountRegion &
+  Readonly<{
+    /** The folder with the instance's sockets. */
+    folder: string
+    control: ControlClient
+    api: AwsApiClient
+    environment: Environment
+    signal: AbortSignal | undefined
+    onStep: (name: string, detail: string) => void
+  }>
+
+/** The steps of a restore throw this, so that one place cleans up after all of them. */
+export class RestoreFailure extends Error {
+  readonly code: string
+  constructor(code: string, message: string) {
+    super(message)
+    this.code = code
+  }
+}
+
+export const INTERRUPTED = 'Interrupted'
+
+/** A step takes a second or less. The limit allows for a heavily loaded machine. */
+const STEP_MILLIS_MAX = 60_000
+/** The interval doubles, because CloudTrail records each poll. */
+const POLL_MILLIS = { min: 20, max: 1000 }
+
+export const orFail = <A>(result: E.Either<Problem, A>, step?: string): A => {
+  if (E.isRight(result)) return result.right
+  const { code, message } = result.left
+  throw new RestoreFailure(code, step === undefined ? message : `${step} failed: ${message || code}`)
+}
+
+export const stopIfInterrupted = ({ signal }: Session): void => {
+  if (signal?.aborted === true) throw new RestoreFailure(INTERRUPTED, 'The restore was interrupted.')
+}
+
+/** Calls an AWS operation. A change has a `detail`, and is reported as a step. */
+export const callAws = async <Output = unknown>(
+  session: Session,
+  operation: string,
+  input: object,
+  detail?: string | ((output: Output) => string),
+): Promise<Output> => {
+  stopIfInterrupted(session)
+  const service: AwsServiceName = operation.includes('KeyStore') ? 'kms' : 'cloudhsm'
+  const output = orFail(await session.api.ask(service, operation, input), operation) as Output
+  if (detail !== undefined) session.onStep(operation, typeof detail === 'string' ? detail : detail(output))
+  return output
+}
+
+/** Polls until `look` gives a Right. A Left says what is missing. */
+export const waitFor = async <A>(session: Session, look: () => Promise<E.Either<string, A>>): Promise<A> => {
+  const end = performance.now() + STEP_MILLIS_MAX
+  for (let pause = POLL_MILLIS.min; ; pause = Math.min(2 * pause, POLL_MILLIS.max)) {
+    stopIfInterrupted(session)
+    const seen = await look()
+    if (E.isRight(seen)) return seen.right
+    if (performance.now() > end)
+      throw new RestoreFailure('TimedOut', `After ${STEP_MILLIS_MAX / 1000} s, ${seen.left}. See: hsmlab status`)
+    await sleep(pause)
+  }
+}
