@@ -62,6 +62,8 @@ const awsIn =
     return E.right(answers[operation] ?? {})
   }
 
+/** The stub has no backing key for a plaintext that starts with this byte. */
+const LOSES_KEY = 255
 const NONCE = new Uint8Array(12)
 const backingKey = quickEngine({ random: seededRandom('backing key') }).aesGcm(new Uint8Array(32))
 const aadOf = ({ parameter }: Mechanism): Uint8Array => (parameter._tag === 'gcm' ? parameter.aad : new Uint8Array(0))
@@ -87,7 +89,9 @@ const clientIn = (trouble: Trouble): ClusterClient => {
     changePassword: async () => E.right(undefined),
     generateKey: async () => E.right({ handle: 1 }),
     encrypt: async (_handle: number, mechanism: Mechanism, plaintext: Uint8Array) =>
-      E.right(Uint8Array.of(...NONCE, ...backingKey.seal(NONCE, aadOf(mechanism), plaintext))),
+      plaintext[0] === LOSES_KEY
+        ? E.left({ _tag: 'CKR_KEY_HANDLE_INVALID' })
+        : E.right(Uint8Array.of(...NONCE, ...backingKey.seal(NONCE, aadOf(mechanism), plaintext))),
     decrypt: async (_handle: number, mechanism: Mechanism, sealed: Uint8Array) =>
       E.fromNullable({ _tag: 'CKR_ENCRYPTED_DATA_INVALID' })(
         backingKey.open(NONCE, aadOf(mechanism), sealed.subarray(NONCE.length)),
@@ -160,7 +164,23 @@ const open = async () => {
     await new Promise((resolve) => void setImmediate(resolve))
     return settledStore()
   }
-  return { ask, settledStore, close, errors, succeeded, warnings, setTrouble: (next: Trouble) => void (trouble = next) }
+  const errorOf = async (
+    operation: string,
+    input: Readonly<Record<string, unknown>>,
+  ): Promise<AwsError | undefined> => {
+    const answer = await service.rows[operation]?.run(input, call)
+    return answer !== undefined && E.isLeft(answer) ? answer.left : undefined
+  }
+  return {
+    ask,
+    errorOf,
+    settledStore,
+    close,
+    errors,
+    succeeded,
+    warnings,
+    setTrouble: (next: Trouble) => void (trouble = next),
+  }
 }
 
 const STEPS = ['create', 'connect', 'disconnect', 'update', 'createKey', 'delete'] as const
@@ -303,4 +323,34 @@ test('a key in a key store decrypts only with the encryption context of the ciph
   t.like(await decrypt({ table: 'orders', tenant: 'a' }), { Plaintext })
   for (const context of [undefined, { tenant: 'a' }, { tenant: 'b', table: 'orders' }])
     t.is(await decrypt(context), 'InvalidCiphertextException')
+})
+
+test("an unavailable key keeps AWS's message, and its reason has the state of its key store", async (t) => {
+  const { ask, errorOf, named, disconnect, settledStore, setTrouble, close } = await connected()
+  t.teardown(close)
+  const create = { Origin: 'AWS_CLOUDHSM', ...named }
+  const KeyId = ((await ask('CreateKey', create)) as { KeyMetadata: { Arn: string } }).KeyMetadata.Arn
+  const explains = async (state: string, fix: RegExp) => {
+    const { message, reason } = (await errorOf('Encrypt', { KeyId, Plaintext: Uint8Array.of(LOSES_KEY) })) ?? {}
+    t.is(message, `${KeyId} is unavailable.`)
+    t.regex(reason?.cause ?? '', new RegExp(`key store ${named.CustomKeyStoreId} is ${state}`))
+    t.regex(reason?.cure ?? '', fix)
+  }
+  // The first call finds the loss, and the second one knows it.
+  for (const _ of [1, 2])
+    await explains('CONNECTED, but cluster-a+ does not have the backing key', /hsmlab backup list/)
+  await disconnect()
+  await explains('DISCONNECTED', /^Connect it: aws kms connect-custom-key-store /)
+  t.regex((await errorOf('CreateKey', create))?.reason?.cause ?? '', /is DISCONNECTED/)
+  for (const [trouble, step] of [
+    ['deleted', '--cloud-hsm-cluster-id'],
+    ['stranger', 'user create'],
+    ['changed', 'user change-password'],
+  ] as const) {
+    setTrouble(trouble)
+    await ask('ConnectCustomKeyStore', named)
+    await settledStore()
+    await explains(`FAILED with ${TROUBLE[trouble]}: `, new RegExp(`Disconnect .*${step}.*Connect it`))
+    await disconnect()
+  }
 })

@@ -4,6 +4,7 @@ import type { Kms } from '../kms.ts'
 import { disabled, invalidState, wrongUsage } from '../refusals.ts'
 import type { KeyUsage } from '../state/specs.ts'
 import { isPrimary, isReplica, type KeptMaterial, type KmsKey, type KmsState } from '../state/state.ts'
+import { unavailable } from '../stores/why-unavailable.ts'
 
 export type KeyState =
   'Enabled' | 'Disabled' | 'PendingDeletion' | 'PendingReplicaDeletion' | 'PendingImport' | 'Unavailable'
@@ -29,11 +30,10 @@ export const keyStateOf = ({ stores }: KmsState, key: KmsKey): KeyState => {
   return isEnabled ? 'Enabled' : 'Disabled'
 }
 
-const STATE_TEXTS: Readonly<Record<Exclude<KeyState, 'Enabled' | 'Disabled'>, string>> = {
+const STATE_TEXTS: Readonly<Record<Exclude<KeyState, 'Enabled' | 'Disabled' | 'Unavailable'>, string>> = {
   PendingDeletion: 'pending deletion',
   PendingReplicaDeletion: 'pending replica deletion',
   PendingImport: 'pending import',
-  Unavailable: 'unavailable',
 }
 
 /** Refuses a key whose state is not in `allowed`. */
@@ -45,6 +45,7 @@ export const inState = (
   const current = keyStateOf(state, key)
   if (allowed.includes(current)) return E.right(key)
   if (current === 'Disabled') return disabled(key.arn)
+  if (current === 'Unavailable') return unavailable(key.arn, key.backing && state.stores.get(key.backing.storeId))
   return invalidState(key.arn, current === 'Enabled' ? 'enabled' : STATE_TEXTS[current])
 }
 

@@ -5,7 +5,7 @@ import { KEY_STORE_NEEDS } from '@hsmlab/domain'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { inTime } from '@hsmlab/ports'
 import { change, decided, type Kms } from '../kms.ts'
-import { invalidState, noSuchStore, refuse } from '../refusals.ts'
+import { noSuchStore } from '../refusals.ts'
 import type { KeyStore, KmsKey } from '../state/state.ts'
 import {
   type Backing,
@@ -24,6 +24,7 @@ import { activeZones, describeBriefly } from './customer-cluster.ts'
 import { type ReadyMadeUser, readyMadeUser, type StoresEnv } from './ready-made-user.ts'
 import { type StoreConnections, storeConnections } from './store-connections.ts'
 import { storeSessions } from './store-sessions.ts'
+import { notConnected, unavailable } from './why-unavailable.ts'
 
 /** `value`: the bytes of a fixture's key. `hsmZones`: the number of zones that must store the key, by default two. */
 type BackingOptions = Readonly<{ value?: Uint8Array | undefined; hsmZones?: number }>
@@ -96,7 +97,7 @@ export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
     if (!('_tag' in done.left)) return E.left(done.left)
     // The caller gets the same error if this write fails, and the next use of the key repeats the write.
     void (await change(kmsOf(), () => decided([{ type: 'BackingKeyLost', arn }], undefined)))
-    return invalidState(arn, 'unavailable')
+    return unavailable(arn, storeNow(backing.storeId))
   }
 
   const describe = describeBriefly(callAws)
@@ -147,9 +148,7 @@ export const keyStores = (env: StoresEnv, kmsOf: () => Kms): KeyStores => {
       if (store?.account !== account || store.region !== region) {
         return noSuchStore(storeId)
       }
-      if (store.connection !== 'CONNECTED') {
-        return refuse('CustomKeyStoreInvalidStateException', `Custom key store ${storeId} is not connected.`)
-      }
+      if (store.connection !== 'CONNECTED') return notConnected(store)
       if (await hasNoHsm(store, hsmZones)) return tooFewHsms
       const idBytes = kmsOf().env.random.bytes(BACKING_ID_BYTES)
       const created = await inStore(store, (application) => makeBackingKey(application, arn, idBytes, value, hsmZones))

@@ -5,10 +5,11 @@ import { type KeyMaterial, publicForm, wrappedForm } from '@hsmlab/crypto'
 import type { Circumstances } from '../access/ask-about-key.ts'
 import type { Kms } from '../kms.ts'
 import { drawMaterial } from '../material/draw-material.ts'
-import { invalid, noSuchStore, notHere, refuse, unsupported } from '../refusals.ts'
+import { invalid, noSuchStore, notHere, unsupported } from '../refusals.ts'
 import { type Input, type Row, withKey, wrongAlgorithm } from '../rows.ts'
 import { factsOf, isKeySpec } from '../state/specs.ts'
 import type { KmsKey } from '../state/state.ts'
+import { notConnected } from '../stores/why-unavailable.ts'
 import { SYMMETRIC } from './encrypt.ts'
 import { seal } from './symmetric.ts'
 
@@ -105,9 +106,7 @@ const generateRandom = (kms: Kms): Row<'GenerateRandom'> => ({
     if (store === undefined) {
       return noSuchStore(storeId)
     }
-    if (store.connection !== 'CONNECTED') {
-      return refuse('CustomKeyStoreInvalidStateException', `Custom key store ${storeId} is not connected.`)
-    }
+    if (store.connection !== 'CONNECTED') return notConnected(store)
     return E.map((Plaintext: Uint8Array) => ({ Plaintext }))(await kms.stores.randomOf(store, bytes))
   },
 })
