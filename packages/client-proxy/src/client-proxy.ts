@@ -43,10 +43,12 @@ import {
   type LocalConnection,
   type LocalPeer,
   type ProxyTraffic,
+  type ToolClusters,
   type RecordedCall,
 } from '@hsmlab/protocol/local'
 import { MASS_START, programAdmission } from './admit-program.ts'
 import { cliClusters } from './cli-clusters.ts'
+import { clientClusters } from './client-clusters.ts'
 import { type ClusterClients, openClusterClients } from './cluster-clients.ts'
 import { type ClusterSelector, clusterSelector } from './cluster-selector.ts'
 import type { OwnSettings, RemoteProgram } from './settings-files.ts'
@@ -117,6 +119,7 @@ export interface ClientProxy {
   readonly serveCli: (connection: LocalConnection, remote?: RemoteProgram) => LocalPeer
   /** Connects to the configured clusters, so that the first program need not wait. */
   readonly warmUp: () => Promise<ReadonlyArray<ClusterClient>>
+  readonly clientClusters: () => Promise<ReadonlyArray<ToolClusters>>
   /** The HSMs to which any client has no working connection. */
   readonly disconnectedHsms: () => ReadonlyArray<HsmId>
   /** Request statistics per HSM and program. With `isFollowing`, the checks of programs may be a second old. */
@@ -248,6 +251,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
       // A broken configuration must not stop the proxy. Each program that connects gets the error.
       return E.isLeft(selected) ? [] : selected.right.map(({ client }) => client)
     },
+    clientClusters: () => clientClusters(env, selector),
     disconnectedHsms: () =>
       clients
         .all()

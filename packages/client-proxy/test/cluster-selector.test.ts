@@ -1,6 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { clientClusters } from '../src/client-clusters.ts'
 import type { ClusterSelector } from '../src/cluster-selector.ts'
 import {
   at,
@@ -291,3 +292,17 @@ for (const [first, second, expected] of [
     t.true(notes.join().endsWith(`configure-cli --cluster-id ID. Until then ${idOf(expected)} is used.`))
   })
 }
+
+test('each tool is reported with the clusters of its own file, and a library without one follows PKCS#11', async (t) => {
+  const { env, select, files } = threeClusters()
+  const report = async () =>
+    (await clientClusters(env, { select })).map(
+      ({ tool, clusterIds }) => `${tool} ${clusterIds.map((id) => id.at(-1)).join('')}`,
+    )
+  t.deepEqual(await report(), ['pkcs11 c', 'cli a', 'jce c', 'dyn c', 'openssl-provider c', 'ksp c'])
+  files
+    .set('cli', settingsText(named('b'), named('a')))
+    .set('jce', settingsText(named('b')))
+    .set('dyn', '{')
+  t.deepEqual(await report(), ['pkcs11 c', 'cli ba', 'jce b', 'dyn ', 'openssl-provider c', 'ksp c'])
+})

@@ -13,6 +13,7 @@ import {
   type LogProblem,
   type NamedProgram,
   type ProgramTraffic,
+  type ToolClusters,
   type UncheckedPart,
 } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
@@ -92,6 +93,7 @@ export type ClustersStatus = Readonly<{
   controllerPosition: number
   keysInOneZone: number
   clusters: ReadonlyArray<ClusterStatus>
+  clientClusters?: ReadonlyArray<ToolClusters>
   controllerAway?: boolean
   controllerProblems: ReadonlyArray<LogProblem>
   unchecked: ReadonlyArray<UncheckedPart>
@@ -142,6 +144,13 @@ export const clustersStatus = async (
   for (const zone of unknownZones)
     unchecked.push({ service: `hsm-node-${zone}`, subject: `the HSMs in ${zone} and their keys` })
 
+  // The first proxy reads this instance's client settings. A proxy that has just been silent must not delay the status again.
+  const [proxy] = clusters.length > 1 ? proxies : []
+  const used = proxied.failures.some(({ target }) => target === proxy) ? undefined : await proxy?.clientClusters()
+  const clientClusters = used !== undefined && E.isRight(used) ? used.right.tools : undefined
+  if (proxy !== undefined && clientClusters === undefined)
+    unchecked.push({ service: proxy.title, subject: 'which cluster the clients use' })
+
   let inOneZone = 0
   for (const cluster of clusters) {
     const count = await keysInOneZone(cluster, hsmNodes, all)
@@ -171,6 +180,7 @@ export const clustersStatus = async (
       ...cluster,
       hsms: cluster.hsms.map((hsm) => hsmStatus(withReason(hsm), all, traffic.get(hsm.hsmId), killed)),
     })),
+    ...(clientClusters && { clientClusters }),
     unchecked,
   }
 }

@@ -90,6 +90,7 @@ export const withTimeouts = (
     proxies: proxies.map((proxy) => ({
       ...proxy,
       traffic: limited(proxy.traffic, isProxyPaused ? ANSWER_STEPS : answerSteps),
+      clientClusters: limited(proxy.clientClusters, ANSWER_STEPS),
       logProblems: limited(proxy.logProblems),
     })),
   }

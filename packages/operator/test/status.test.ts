@@ -44,3 +44,14 @@ for (const service of ['controller', 'audit-sink', 'region', 'client-proxy-2']) 
     t.is((await status()).unchecked, undefined)
   })
 }
+
+test('the status asks the first proxy for the clusters of its clients, but only if there are several', async (t) => {
+  const { status, addCluster, unreachable } = memoryOperator()
+  t.is((await status()).clientClusters, undefined)
+  addCluster()
+  t.deepEqual((await status()).clientClusters, [{ tool: 'client-proxy', clusterIds: [CLUSTER] }])
+  unreachable.add('client-proxy')
+  const { clientClusters, unchecked = [] } = await status()
+  t.is(clientClusters, undefined)
+  t.true(unchecked.some(({ subject }) => subject === 'which cluster the clients use'))
+})

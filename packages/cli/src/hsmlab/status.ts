@@ -16,7 +16,6 @@ import { outdatedVolumes } from '@hsmlab/instance'
 import {
   type ClusterStatus,
   type ComponentState,
-  type Diagnosis,
   type HsmStatus,
   LOCAL_ERROR,
   OUT_OF_CONTROLLERS_REACH,
@@ -78,18 +77,31 @@ const messageLines = ({ hsms }: ClusterStatus, colour: Colour): ReadonlyArray<st
   ]
 }
 
-const clusterText = (cluster: ClusterStatus, diagnosis: Diagnosis | undefined, colour: Colour): string => {
+const usersLines = (
+  { clusterId }: ClusterStatus,
+  { clientClusters }: InstanceStatus,
+  colour: Colour,
+): ReadonlyArray<string> => {
+  if (clientClusters === undefined) return []
+  const tools = clientClusters.filter(({ clusterIds }) => clusterIds.includes(clusterId)).map(({ tool }) => tool)
+  if (tools.length === 0) return ["  The data folder's client settings do not select this cluster."]
+  return [
+    `  ${colour.strong('Clients use this cluster')}: ${tools.length === clientClusters.length ? 'all' : tools.join(', ')}`,
+  ]
+}
+
+const clusterText = (cluster: ClusterStatus, status: InstanceStatus, colour: Colour): string => {
   const { clusterId, state, hsmType, mode, availabilityZones, hsms } = cluster
   const title = `${colour.strong(clusterId)}  ${state === 'ACTIVE' ? colour.good(state) : state}  ${hsmType}  ${mode}`
   const inZone = (zone: string) => hsms.filter((hsm) => hsm.availabilityZone === zone)
-  const observed = (hsm: HsmStatus) => diagnosis?.hsms.find(({ hsmId }) => hsmId === hsm.hsmId)?.state ?? 'ok'
+  const observed = (hsm: HsmStatus) => status.diagnosis?.hsms.find(({ hsmId }) => hsmId === hsm.hsmId)?.state ?? 'ok'
   const rows = [...availabilityZones].sort().flatMap((zone) => {
     const rowsOfZone = inZone(zone).map((hsm) => hsmRow(hsm, observed(hsm), colour))
     return rowsOfZone.length === 0 ? [[zone, '-', '-', colour.faint('no HSM'), '-', '-', '-', '-']] : rowsOfZone
   })
   const table = narrowTable([HEADER.map(colour.faint), ...rows], '  ')
   const summary = hsms.length === 0 ? [] : [`  ${agreement(cluster, colour)}`]
-  return [title, table, ...summary, ...messageLines(cluster, colour)].join('\n')
+  return [title, ...usersLines(cluster, status, colour), table, ...summary, ...messageLines(cluster, colour)].join('\n')
 }
 
 const PROGRAM_HEADER = ['PROGRAM', 'CLIENT', 'USER', 'CONNECTED', 'CALLS', 'FAILED', 'WOULD START AGAIN']
@@ -143,7 +155,7 @@ const statusText = (
   const where = isRemote(instance) ? `at ${addressText(instance)}` : `data ${status.dataDirectory}`
   const except = status.allowedRules === undefined ? '' : ` except ${status.allowedRules.join(', ')}`
   const first = `hsmlab ${status.version}  pid ${status.pid}  up ${up}${status.strict === true ? '  strict' : ''}${except}`
-  const clusters = status.clusters.map((cluster) => clusterText(cluster, status.diagnosis, colour))
+  const clusters = status.clusters.map((cluster) => clusterText(cluster, status, colour))
   const none =
     status.controllerAway === true
       ? 'The clusters cannot be shown without an answer from the controller.'

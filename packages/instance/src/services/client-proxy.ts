@@ -104,6 +104,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     ...profiler.api,
     clientSettings: async () => E.right(await clientSettingsIn(paths.root)),
     followCluster: (succession) => followCluster(paths.root, succession),
+    clientClusters: async () => E.right({ tools: await proxy.clientClusters() }),
     disconnectedHsms: async () => E.right({ hsmIds: proxy.disconnectedHsms() }),
     traffic: async ({ isFollowing }) => E.right(await proxy.traffic(isFollowing)),
     logProblems: async () => E.right({ problems: uses.problems() }),

@@ -124,6 +124,7 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
   const disconnected = new Set<HsmId>()
   const failed = new Set<HsmId>()
   const stalled = { all: false }
+  const clusters = [SUMMARY]
   const services: ServiceHandle[] = []
   const remote = <Methods extends LocalMethods>(
     title: string,
@@ -145,6 +146,7 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
     ...remote(title, PROXY_METHODS, {
       ...failingApi(PROXY_METHODS, NOT_SCRIPTED),
       traffic: async () => E.right({ hsms: [], programs: [] }),
+      clientClusters: async () => E.right({ tools: [{ tool: title, clusterIds: [CLUSTER] }] }),
       disconnectedHsms: async () => E.right({ hsmIds: [...disconnected] }),
       logProblems: async () => E.right({ problems: [] }),
       logs: async () => E.right({ logs: [{ log, length: 0 }] }),
@@ -159,7 +161,7 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
     proxies: [proxy('client-proxy', 'key-uses'), proxy('client-proxy-2', 'key-uses-2')],
     controller: remote('controller', CONTROLLER_METHODS, {
       ...failingApi(CONTROLLER_METHODS, NOT_SCRIPTED),
-      clusters: async () => E.right({ position: 5, clusters: [SUMMARY], problems: [] }),
+      clusters: async () => E.right({ position: 5, clusters, problems: [] }),
       logs: async () => E.right({ logs: [{ log: 'controller', length: 5 }] }),
     }),
     audit: remote('audit-sink', AUDIT_METHODS, {
@@ -204,5 +206,6 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
     if (E.isLeft(result)) throw new Error(result.left.message)
     return result.right
   }
-  return { handlers, chaos, status, unreachable, disconnected, failed, stalled, services, clock }
+  const addCluster = () => clusters.push({ ...SUMMARY, clusterId: 'cluster-bbbbbbbbbbb' as ClusterId, hsms: [] })
+  return { addCluster, handlers, chaos, status, unreachable, disconnected, failed, stalled, services, clock }
 }

@@ -24,7 +24,7 @@ import { SUITE_METHODS } from './suite-methods.ts'
 import { HOLD_METHODS, RECORDING_METHODS } from './recording-methods.ts'
 import { CallLoss, LogProblem, LogRepair } from './log-status.ts'
 import { REFUSAL_METHODS } from './refusals.ts'
-import { HsmTraffic, ProgramTraffic } from './traffic.ts'
+import { HsmTraffic, ProgramTraffic, ToolClusters } from './traffic.ts'
 import { SignedAuditHead } from './signed-audit-head.ts'
 import { ClientSettings, EVIDENCE_METHODS, FILE_METHODS, STORED_LOG_METHODS } from './stored-methods.ts'
 import { VOLUME_METHODS } from './volume-methods.ts'
@@ -121,6 +121,8 @@ export const ApiStatus = t.intersection([
     allowedRules: t.readonlyArray(t.string),
     /** The controller does not answer, so the clusters are unknown. */
     controllerAway: t.boolean,
+    /** The clusters that each client tool uses, if there are several clusters and the client proxy answers. */
+    clientClusters: t.readonlyArray(ToolClusters),
     /** The state of each component, the causes of an outage, and their effect on programs. */
     diagnosis: Diagnosis,
     /** The services, if each runs in its own process. */

@@ -176,6 +176,7 @@ export {
   ProgramTraffic,
   ProxyTraffic,
   SigningTime,
+  type ToolClusters,
 } from './traffic.ts'
 export { errorKindOf, isFailure, isProbe } from './error-kind.ts'
 export { awsProgramName, programName } from './program-name.ts'

@@ -17,7 +17,7 @@ import { PROFILE_METHODS } from './profile-methods.ts'
 import { FEED_METHODS } from './followed-calls.ts'
 import { AwsProgram } from './named-programs.ts'
 import { HOLD_METHODS, RECORDING_METHODS } from './recording-methods.ts'
-import { ProxyTraffic } from './traffic.ts'
+import { ProxyTraffic, ToolClusters } from './traffic.ts'
 import { LOG_STATUS_METHODS, LogProblem } from './log-status.ts'
 import { REFUSAL_METHODS } from './refusals.ts'
 import { CLIENT_SETTINGS_METHODS, FILE_METHODS, STORED_LOG_METHODS } from './stored-methods.ts'
@@ -152,6 +152,7 @@ export const PROXY_METHODS = {
   followCluster: CONTROL_METHODS.followCluster,
   /** `isFollowing`: the caller polls, and accepts checks of programs that are a second old. */
   traffic: { params: t.partial({ isFollowing: t.boolean }), result: ProxyTraffic },
+  clientClusters: { params: Nothing, result: t.strict({ tools: t.readonlyArray(ToolClusters) }) },
   /** The HSMs to which the proxy has no working connection. */
   disconnectedHsms: { params: Nothing, result: t.strict({ hsmIds: t.readonlyArray(HsmIdCodec) }) },
   /** The problems of the key usage log. */

@@ -69,6 +69,10 @@ export const ProxyTraffic = struct(
 )
 export type ProxyTraffic = t.TypeOf<typeof ProxyTraffic>
 
+/** The clusters that a client tool such as `pkcs11` gets from the data folder's settings, in the order of its slots. */
+export const ToolClusters = t.strict({ tool: t.string, clusterIds: t.readonlyArray(t.string) })
+export type ToolClusters = t.TypeOf<typeof ToolClusters>
+
 /** The sum of two observations of one HSM. */
 export const addTraffic = (one: HsmTraffic, other: HsmTraffic): HsmTraffic => {
   const length = Math.max(one.latencies.length, other.latencies.length)
