@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { withAwsCli } from '../aws-api/with-aws-cli.ts'
@@ -9,8 +10,17 @@ type Key = Readonly<{ 'key-reference': string; 'key-info': Readonly<Record<strin
 
 const ALICE: CliLogin = { role: 'crypto-user', pin: 'alice:password2' }
 
+/** The clone has two HSMs, and gets its third. */
+const ON_CLONE = `
+name: clone
+duration: 1s
+setup: { keys: [{ name: k }] }
+timeline: [{ at: 0s, do: create-hsm, zone: zone-3 }]
+assertions: [{ key: { key: k, on: all } }, { hsms: { active: 3 } }]
+`
+
 test.serial(
-  'keys and users can be replicated to a cloned cluster, also after they were deleted from the clone',
+  'keys and users can be replicated to a cloned cluster, also after they were deleted from the clone, and a scenario follows its clients there',
   async (t) => {
     const instance = withAwsCli(t, await startInstance(t))
     if (instance === undefined) return
@@ -68,5 +78,19 @@ test.serial(
       input: [login, `${login} ${there}`, replicate, 'quit', ''].join('\n'),
     })
     t.regex(commandResult.text, /Successfully replicated key/)
+
+    await instance.configure('configure-pkcs11', '--cluster-id', clone)
+    const { text } = await instance.hsmlab('status')
+    t.regex(text, new RegExp(`${source} .*\\n  Clients use this cluster: cli\\n`))
+    t.regex(text, new RegExp(`${clone} .*\\n  Clients use this cluster: all`))
+    await writeFile(instance.file('clone.yaml'), ON_CLONE)
+    const scenario = await instance.hsmlab(
+      'chaos',
+      'run',
+      instance.file('clone.yaml'),
+      '--report',
+      instance.file('reports'),
+    )
+    t.is(scenario.status, 0, scenario.text)
   },
 )

@@ -3,7 +3,7 @@ import { type ControlClient, type InstanceAddress, isRemote, withControl } from 
 import { type ContentCache, resourcesOf, type ResourceState } from '@hsmlab/audit'
 import { usageOf, warningsOf, withMissingWaits } from '@hsmlab/profile'
 import { type AsyncResult, type Problem, readFault, type SuiteEvent, wholeRecording } from '@hsmlab/protocol/local'
-import { isAgreed, plainLine, poll } from '@hsmlab/scenario/engine'
+import { isAgreed, plainLine, poll, withOneCluster } from '@hsmlab/scenario/engine'
 import { type Lab, LabFailure } from '../trial/lab.ts'
 import { readUserFiles } from './setup-files.ts'
 import type { SuiteInstance } from './suite.ts'
@@ -110,7 +110,7 @@ export const instanceAccess = (dataDirectory: string, contents: ContentCache, si
     const isBack = await poll(
       RESTART_MILLIS_MAX,
       signal,
-      async () => E.exists(isAgreed)(await call('status', {})) || undefined,
+      async () => E.exists(isAgreed)(E.map(withOneCluster)(await call('status', {}))) || undefined,
     )
     return isBack === true ? healed : E.left({ code: 'HsmNotBack', message: 'An HSM did not come back.' })
   }

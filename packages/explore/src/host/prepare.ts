@@ -18,6 +18,7 @@ import {
   untilAgreed,
   STEADY_MILLIS_MAX,
   type Subject,
+  withOneCluster,
   withReached,
 } from '@hsmlab/scenario/engine'
 import type { Outage } from '../plan/plan.ts'
@@ -58,7 +59,7 @@ export const saveStartingState = async (
       fixturesFile: undefined,
       stateOrigin: instance.stateOrigin ?? { stateFile: instance.stateFile, fixturesFile: instance.fixturesFile },
     },
-    outages: outagesOf(status.right),
+    outages: outagesOf(withOneCluster(status.right)),
   })
 }
 

@@ -52,7 +52,7 @@ export const faultsOf = (recorded: Call): ReadonlyArray<CallFault> => {
   return failureModesOf(call).map((mode) => ({ _tag: 'call', call, mode }))
 }
 
-/** The outages of the first cluster that leave it an HSM: each zone, and one HSM. Scenarios number zones and HSMs in zone order. */
+/** The outages of the run's cluster that leave it an HSM: each zone, and one HSM. Scenarios number zones and HSMs in zone order. */
 export const outagesOf = ({ clusters: [cluster] }: InstanceStatus): ReadonlyArray<Outage> => {
   const hsms = cluster?.hsms.toSorted((a, b) => (a.availabilityZone < b.availabilityZone ? -1 : 1)) ?? []
   const outage = (lost: number, place: Omit<Outage, '_tag'>): ReadonlyArray<Outage> =>

@@ -10,7 +10,7 @@ export type CheckOutput = Result & Readonly<{ output?: ReadonlyArray<string> }>
 export const LONG_TIMEOUT_MILLIS = 600_000
 const CHECK_LINES_MAX = 10
 
-/** Gives the user's commands the id of the first cluster, and the address of its first HSM. */
+/** Gives the user's commands the id of the run's cluster, and the address of its first HSM. */
 export const setClusterVariables = (commands: Commands, { clusters: [cluster] }: InstanceStatus): void => {
   const [hsm] = (cluster?.hsms ?? []).toSorted((a, b) => a.availabilityZone.localeCompare(b.availabilityZone))
   if (cluster !== undefined) commands.set('HSMLAB_CLUSTER_ID', cluster.clusterId)

@@ -57,14 +57,26 @@ const SPARES_STORE: ReadonlySet<Action['do']> = new Set([
   'wait-until-agreed',
 ] as const)
 
+const hasKmsKey = (scenario: Scenario): boolean =>
+  [...(scenario.setup?.keys ?? []), ...actionsOf(scenario)].some((one) => 'type' in one && one.type === 'kms')
+
+export const usesKms = (scenario: Scenario): boolean =>
+  hasKmsKey(scenario) || (scenario.load ?? []).some(({ kind }) => kind === 'encrypt-kms')
+
 const needsOwnStore = (scenario: Scenario): boolean => {
   const { setup, load = [] } = scenario
   const actions = actionsOf(scenario)
   if (actions.some((action) => action.do === 'connect-key-store')) return true
-  const hasKmsKey = [...(setup?.keys ?? []), ...actions].some((one) => 'type' in one && one.type === 'kms')
   const hasMore = setup?.users !== undefined || load.some(({ kind }) => kind === 'write-rows')
-  return hasKmsKey && (hasMore || actions.some((action) => !SPARES_STORE.has(action.do)))
+  return hasKmsKey(scenario) && (hasMore || actions.some((action) => !SPARES_STORE.has(action.do)))
 }
+
+/** Whether the run itself manages users over the socket of `cloudhsm-cli`. */
+export const usesCli = (scenario: Scenario): boolean =>
+  scenario.setup?.users !== undefined ||
+  needsOwnStore(scenario) ||
+  (scenario.load ?? []).some(({ kind }) => kind === 'create-users') ||
+  actionsOf(scenario).some((action) => 'user' in action)
 
 /** Whether the KMS keys of a scenario are those of `alias/hsmlab` and its key store. */
 export const usesAlias = (scenario: Scenario, isFresh: boolean): boolean =>

@@ -22,6 +22,8 @@ export interface KeyStore {
   readonly createKey: (storeId?: string) => Promise<E.Either<string, KmsKey>>
   /** Uses `alias/hsmlab`, which creates its key and connects its store if needed. */
   readonly readyMadeKey: () => AsyncResult<KmsKey & Readonly<{ storeId: string | undefined }>>
+  /** The cluster of the key store of `alias/hsmlab`. `undefined`: its key does not work, or is in no key store. */
+  readonly aliasCluster: () => Promise<string | undefined>
   /** Decrypts the first ciphertext of the key. */
   readonly decrypt: (key: KmsKey) => Promise<string>
   /** Encrypts a new plaintext, and decrypts the result. */
@@ -39,13 +41,19 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
     E.mapLeft(({ code }: Readonly<{ code: string }>) => code)(await aws('kms', operation, input))
   const codeOf = (answer: E.Either<string, unknown>): string => (E.isLeft(answer) ? answer.left : OK)
 
+  const describe = async (id: string): Promise<E.Either<string, Readonly<Record<string, string>> | undefined>> => {
+    const described = await ask('DescribeCustomKeyStores', { CustomKeyStoreId: id })
+    if (E.isLeft(described)) return described
+    return E.right((described.right['CustomKeyStores'] as ReadonlyArray<Readonly<Record<string, string>>>)[0])
+  }
+
   /** Resolves when the store is no longer in the given state. */
   const settled = async (id: string, passing: string): Promise<string> => {
     const end = performance.now() + SETTLED_MILLIS_MAX
     while (performance.now() < end) {
-      const described = await ask('DescribeCustomKeyStores', { CustomKeyStoreId: id })
+      const described = await describe(id)
       if (E.isLeft(described)) return described.left
-      const [found] = described.right['CustomKeyStores'] as ReadonlyArray<Readonly<Record<string, string>>>
+      const found = described.right
       if (found?.['ConnectionState'] !== passing) return found?.['ConnectionErrorCode'] ?? OK
       await after(POLL_MILLIS)
     }
@@ -91,7 +99,7 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
     return opened.right['Plaintext'] === plaintext ? OK : WRONG_RESULT
   }
 
-  return {
+  const self: KeyStore = {
     connect: async (password) => {
       const ready = await prepared(password)
       if (E.isLeft(ready)) return ready.left
@@ -118,6 +126,12 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
       >
       return E.right({ arn, storeId, plaintext, sealed: String(sealed.right['CiphertextBlob']) })
     },
+    aliasCluster: async () => {
+      const key = await self.readyMadeKey()
+      if (E.isLeft(key) || key.right.storeId === undefined) return undefined
+      const described = await describe(key.right.storeId)
+      return E.isLeft(described) ? undefined : described.right?.['CloudHsmClusterId']
+    },
     createKey: async (storeId = store?.id ?? '') => {
       const created = await ask('CreateKey', { Origin: 'AWS_CLOUDHSM', CustomKeyStoreId: storeId })
       if (E.isLeft(created)) return created
@@ -129,4 +143,5 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
       return E.isLeft(sealed) ? sealed.left : decrypt(sealed.right)
     },
   }
+  return self
 }

@@ -51,7 +51,8 @@ export interface Containers {
 export interface RunningInstance {
   readonly pkcs11Socket: string
   readonly clientSocket: string
-  readonly status: () => AsyncResult<InstanceStatus>
+  /** The status with only one cluster: the one that clients use now, or the given one if it exists. */
+  readonly status: (clusterId?: string) => AsyncResult<InstanceStatus>
   /** The status with a new diagnosis. */
   readonly diagnose: () => AsyncResult<InstanceStatus>
   readonly faultHistory: () => AsyncResult<FaultHistory>
@@ -85,7 +86,7 @@ export interface RunningInstance {
   ) => AsyncResult<Readonly<Record<string, unknown>>>
   /** Calls an RDS operation, and returns the XML response. Left: the error with its AWS name. */
   readonly rds: (operation: string, input: Readonly<Record<string, string>>) => AsyncResult<string>
-  /** The first cluster, and the CA certificate that a key store needs. */
+  /** The cluster that clients use, and the CA certificate that a key store needs. */
   readonly cluster: () => AsyncResult<Readonly<{ clusterId: string; trustAnchor: string }>>
   /** The following methods call the AWS API. */
   readonly createCluster: () => AsyncResult<unknown>

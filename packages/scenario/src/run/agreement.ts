@@ -3,7 +3,7 @@ import { type InstanceStatus, LOCAL_ERROR } from '@hsmlab/protocol/local'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 
-/** Whether all HSMs of the first cluster are ACTIVE and hold the same keys and tombstones. */
+/** Whether all HSMs of the run's cluster are ACTIVE and hold the same keys and tombstones. */
 export const isAgreed = ({ clusters }: InstanceStatus): boolean => {
   const hsms = clusters[0]?.hsms ?? []
   return (

@@ -38,7 +38,7 @@ const differenceOf = ({ hsms }: ClusterStatus, places: ReadonlyArray<HsmPlace>) 
 }
 
 /**
- * Creates and deletes HSMs of the first cluster until they are at `places`. In each zone, the places with an address must come first. An
+ * Creates and deletes HSMs of the run's cluster until they are at `places`. In each zone, the places with an address must come first. An
  * HSM is deleted only while another one has all its keys.
  */
 export const arrangeHsms = async (

@@ -90,14 +90,16 @@ export const placeHsms = async (
   count: Loan['hsms'],
   signal: AbortSignal,
 ): AsyncResult<void> => {
-  const status = await instance.status()
+  // Clients may have moved to another cluster since the point was stored.
+  const ofPoint = { aws: instance.aws, status: () => instance.status(clusterId) }
+  const status = await ofPoint.status()
   if (E.isLeft(status)) return status
   if (status.right.controllerAway === true)
     return notRun('The controller does not answer. See: docker compose logs controller')
   const [cluster] = status.right.clusters
   if (hsms.length === 0 || cluster?.clusterId !== clusterId) return E.right(undefined)
   return arrangeHsms(
-    instance,
+    ofPoint,
     typeof count === 'number' ? spreadPlaces(hsms, cluster.availabilityZones, count) : hsms,
     signal,
   )

@@ -9,7 +9,7 @@ type SymbolicFault = Readonly<Record<string, unknown>>
 
 /** Resolves the symbolic places of a scenario, such as `zone-1` and `creator of k1`, to the cluster's zones and HSMs. */
 export type ClusterPlaces = Readonly<{
-  /** Numbers the HSMs. An HSM keeps its number; new ones get the next numbers. */
+  /** Numbers the HSMs. An HSM keeps its number; new ones get the next numbers. Another cluster starts again at 1. */
   number: (status: InstanceStatus) => void
   /** Makes the HSM with the most session keys `hsm-1`, and the last of `all-hsms-but-one`. A fault would otherwise spare them by chance. */
   aimAtSessionKeys: (status: InstanceStatus) => void
@@ -40,6 +40,7 @@ export const clusterPlaces = (
   const zoneOfHsm = new Map<string, string>()
   let members: ReadonlyArray<string> = []
   let aimedAt: string | undefined
+  let numbered: string | undefined
   let turn = 0
 
   const creatorOf = async (key: string): AsyncResult<string> => {
@@ -79,6 +80,8 @@ export const clusterPlaces = (
     number: ({ clusters, region, controllerAway }) => {
       if (controllerAway === true && zones.length > 0) return
       const [cluster] = clusters
+      if (cluster !== undefined && cluster.clusterId !== numbered) hsms.length = 0
+      numbered = cluster?.clusterId ?? numbered
       zones = [...(cluster?.availabilityZones ?? (region === undefined ? [] : homeZonesOf(region)))].sort(byText)
       const sorted = [...(cluster?.hsms ?? [])].sort((a, b) => byText(a.availabilityZone, b.availabilityZone))
       members = sorted.map(({ hsmId }) => hsmId)

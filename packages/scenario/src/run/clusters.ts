@@ -25,15 +25,24 @@ const byAws = async <A>(answer: Promise<E.Either<string, A>>): AsyncResult<A> =>
 }
 
 /** The scenario actions on clusters, implemented with the AWS API. */
-export const awsClusters = (api: AwsApiClient, dataDirectory: string, region: string): Clusters => {
+export const awsClusters = (
+  api: AwsApiClient,
+  dataDirectory: string,
+  region: string,
+  status: RunningInstance['status'],
+): Clusters => {
   const zones = homeZonesOf(region)
   const { subnets } = defaultVpc({ account: READY_MADE.account, region }, zones)
   const subnetIds = subnets.map(({ subnetId }) => subnetId)
 
+  /** The cluster that clients use. */
   const first = async (): AsyncResult<DescribedCluster> => {
     const clusters = await byAws(api.describeClusters())
     if (E.isLeft(clusters)) return clusters
-    const [cluster] = clusters.right.filter(({ State }) => !State.startsWith('DELETE'))
+    const living = clusters.right.filter(({ State }) => !State.startsWith('DELETE'))
+    const used = living.length > 1 ? await status() : undefined
+    if (used !== undefined && E.isLeft(used)) return used
+    const cluster = living.find(({ ClusterId }) => ClusterId === used?.right.clusters[0]?.clusterId) ?? living[0]
     return cluster === undefined ? refused('There is no cluster') : E.right(cluster)
   }
 

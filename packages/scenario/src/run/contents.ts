@@ -14,12 +14,17 @@ const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMemb
   made: new Set(keys.filter(({ isMadeHere }) => isMadeHere).map(({ label }) => label)),
 })
 
-/** Reads the keys and users of each HSM from its log. HSMs that are stopped or have left the cluster are included. */
-export const contents = async (address: InstanceAddress): AsyncResult<ClusterContents> => {
+/** Reads the keys and users of each HSM from its log, also if it is stopped or gone. Only the HSMs of `clusterId` count as members. */
+export const contents = async (
+  address: InstanceAddress,
+  clusterId: string | undefined,
+): AsyncResult<ClusterContents> => {
   const history = await historyAt(address)
   if (E.isLeft(history)) return history
   const { clusters, hsms, broken } = history.right
-  const members = clusters.flatMap((cluster) => cluster.hsms)
+  const members = clusters
+    .filter((cluster) => cluster.clusterId === (clusterId ?? cluster.clusterId))
+    .flatMap((cluster) => cluster.hsms)
   const all = hsms.map((hsm) =>
     contentOf(
       hsm,

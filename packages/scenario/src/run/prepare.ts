@@ -8,6 +8,7 @@ import { OK } from '../load/samples.ts'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Actions } from './actions.ts'
+import { requireOneCluster } from './one-cluster.ts'
 
 export const STEADY_MILLIS_MAX = 30_000
 
@@ -56,9 +57,9 @@ export const checkInstance = async (
     const hint = hasDocker ? 'Run it with --fresh instead of --docker' : 'Add --fresh'
     return notRun(`${name} needs an instance of its own, because ${fresh}. ${hint}`)
   }
-  const status = wantsStrict(scenario) ? await instance.status() : undefined
-  if (status !== undefined && E.isLeft(status)) return status
-  if (status !== undefined && status.right.strict !== true) {
+  const status = await requireOneCluster(scenario, instance, isFresh)
+  if (E.isLeft(status)) return status
+  if (wantsStrict(scenario) && status.right.strict !== true) {
     const hint = hasDocker
       ? 'HSMLAB_STRICT=true docker compose up --wait, or add --no-strict'
       : 'hsmlab up --strict, or add --fresh or --no-strict'

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import { countText } from '@hsmlab/event-sourcing'
-import type { AsyncResult, Problem, Recording } from '@hsmlab/protocol/local'
+import type { AsyncResult, InstanceStatus, Problem, Recording } from '@hsmlab/protocol/local'
 import { commands as commandsOf } from '../command/commands.ts'
 import { secretsIn } from '../command/output.ts'
 import { LONG_TIMEOUT_MILLIS, setClusterVariables } from '../command/user-commands.ts'
@@ -11,7 +11,7 @@ import { countsHits } from '../evaluate/hits.ts'
 import { expandedSource } from '../file/expanded-source.ts'
 import type { Subject } from '../file/explore-step.ts'
 import type { Scenario } from '../file/scenario.ts'
-import { actionsOf, isAboutProgram, isOwnClient, usesAlias } from '../file/uses.ts'
+import { actionsOf, isAboutProgram, isOwnClient, runsCommands, usesAlias } from '../file/uses.ts'
 import { database } from '../load/database.ts'
 import { keyStore } from '../load/key-store.ts'
 import { ledger } from '../load/ledger.ts'
@@ -29,6 +29,7 @@ import { chooseFaults } from './choose-faults.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import { finalState } from './final-state.ts'
 import { holdCall } from './hold-call.ts'
+import { requireOneCluster } from './one-cluster.ts'
 import { notRun, prepareInstance, requireOwnSettings, runSetup, STEADY_MILLIS_MAX } from './prepare.ts'
 import { testRecovery, untilServicesWork } from './recovery.ts'
 import type { IncidentObserver, IncidentStage, SearchPort } from './search-port.ts'
@@ -179,8 +180,15 @@ export const runScenario = async (
   const checks = await instance.logChecks()
 
   const places = clusterPlaces(instance, seed, (key) => actor.labelOf(key))
-  places.number(first.right)
-  setClusterVariables(commands, first.right)
+  let named: string | undefined
+  const follow = (status: InstanceStatus): void => {
+    places.number(status)
+    // The variables change only with the cluster, because a command may need the address of an HSM that is gone.
+    const [cluster] = status.clusters
+    if (cluster?.clusterId !== named) setClusterVariables(commands, status)
+    if (cluster?.hsms[0] !== undefined) named = cluster.clusterId
+  }
+  follow(first.right)
   let load: Load | undefined
   const actor = actions({
     instance,
@@ -201,6 +209,10 @@ export const runScenario = async (
   phase('setup')
   const created = await runSetup(scenario, actor, commands)
   if (E.isLeft(created)) return stopAll(created)
+  // A command of the setup may have configured another cluster.
+  const configured = runsCommands(scenario) ? await requireOneCluster(scenario, instance, isFresh) : first
+  if (E.isLeft(configured)) return stopAll(configured)
+  follow(configured.right)
   const record = recorder()
   const parts = { load: () => load, timeline: (): Timeline => line, events: () => events, recorder: record }
   const stage = stageOf({
@@ -248,7 +260,7 @@ export const runScenario = async (
   clock.begin()
   phase('load')
   const watchEnd = new AbortController()
-  const watching = watch(instance, clock.now, emit, places.number, watchEnd.signal, duration)
+  const watching = watch(instance, clock.now, emit, follow, watchEnd.signal, duration)
   const alarms = alarmWatch({ scenario, instance, now: clock.now, emit, signal })
   const hsms = () => watching.observations().at(-1)?.hsms ?? first.right.clusters.flatMap((cluster) => cluster.hsms)
   const runMillis = (): number =>

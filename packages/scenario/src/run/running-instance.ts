@@ -5,13 +5,14 @@ import { isRemote, NOT_RUNNING, readInstanceFile } from '@hsmlab/adapter-node/lo
 import { deletedKeyLabels } from '@hsmlab/audit'
 import { runConfigure } from '@hsmlab/cloudhsm-cli'
 import { awsApiClient, finishCluster } from '@hsmlab/instance'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, InstanceStatus, Problem } from '@hsmlab/protocol/local'
 import type { RunningInstance } from '../ports/instance.ts'
 import { awsClusters } from './clusters.ts'
 import { contents } from './contents.ts'
 import { faultCalls } from './inject.ts'
 import { inventoryOf } from './inventory.ts'
 import { logChecks } from './log-checks.ts'
+import { followCluster, withOneCluster } from './one-cluster.ts'
 import { rdsClient } from './rds-client.ts'
 import type { InstanceConnection } from './reach.ts'
 import { recordCalls } from './record-calls.ts'
@@ -34,11 +35,17 @@ export const runningInstance = async ({
     return E.left({ code: NOT_RUNNING, message: `hsmlab is not running on ${dataDirectory}.` })
   const { pkcs11Socket, clientSocket, endpoint, region } = instance
   const api = awsApiClient(instance)
+  const used = followCluster()
+  const status: RunningInstance['status'] = async (clusterId) => {
+    const whole = control.call('status', {})
+    if (clusterId === undefined) return used.narrow(whole)
+    return E.map((all: InstanceStatus) => withOneCluster(all, [clusterId]))(await whole)
+  }
   return E.right({
     pkcs11Socket,
     clientSocket,
-    status: () => control.call('status', {}),
-    diagnose: () => control.call('status', { diagnose: true }),
+    status,
+    diagnose: () => used.narrow(control.call('status', { diagnose: true })),
     faultHistory: () => control.call('faultHistory', {}),
     stoppable: async () => {
       const found = await control.call('stoppableServices', {})
@@ -51,7 +58,7 @@ export const runningInstance = async ({
     holdCall: (hsmIds) => control.call('holdCall', { hsmIds }),
     aws: api.ask,
     rds: rdsClient(endpoint, region),
-    ...awsClusters(api, dataDirectory, region),
+    ...awsClusters(api, dataDirectory, region, status),
     finishCluster: async () => {
       const finished = await finishCluster({ clock: systemClock, dataDirectory, endpoint, clientSocket, region })
       return E.mapLeft(({ step, why }: Readonly<{ step: string; why: string }>) =>
@@ -64,7 +71,7 @@ export const runningInstance = async ({
       const code = await runConfigure('pkcs11', [flag], io)
       return code === 0 ? E.right(undefined) : E.left(refused('NotConfigured')('The availability check cannot be set'))
     },
-    contents: () => contents(address),
+    contents: () => contents(address, used.latest()),
     deletedLabels: () => deletedKeyLabels(address),
     inventory: () => inventoryOf(address),
     logChecks: () => logChecks(address),
