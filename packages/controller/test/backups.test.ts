@@ -159,3 +159,48 @@ test('backups that AWS RAM shares are listed for the accounts that they are shar
   t.deepEqual(lab.controller().backups(consumer, 'own'), [])
   await lab.close()
 })
+
+test('a backup on request begins after the request, even while another one is in progress', async (t) => {
+  const lab = await virtualLab()
+  const { clusterId } = await activeCluster(lab)
+  const node = lab.hsmNode(zoneA)
+  const begun = (): number => node.commands.filter((name) => name === 'takeBackup').length
+  const [before, release] = [begun(), node.holdBackups()]
+  const ids: Array<BackupId | undefined> = []
+  const request = (): void =>
+    void lab
+      .controller()
+      .backUp(clusterId)
+      .then((id) => ids.push(id))
+  request()
+  await lab.until(() => begun() > before)
+  request()
+  release()
+  await lab.until(() => ids.length === 2)
+  t.deepEqual(
+    ids,
+    lab
+      .cluster(clusterId)
+      .backups.slice(1)
+      .map(({ backupId }) => backupId),
+  )
+  await lab.close()
+})
+
+test('a request for a backup ends without one if no HSM answers, and is not carried out later', async (t) => {
+  const lab = await virtualLab()
+  const { clusterId, first } = await activeCluster(lab)
+  lab.hsmNode(zoneA).down()
+  const ids: Array<BackupId | undefined> = []
+  void lab
+    .controller()
+    .backUp(clusterId)
+    .then((id) => ids.push(id))
+  await lab.until(() => ids.length === 1)
+  lab.hsmNode(zoneA).up()
+  await lab.until(() => lab.cluster(clusterId).hsms[first]?.state === 'ACTIVE')
+  const end = lab.clock.monotonicMillis() + 10_000
+  await lab.until(() => lab.clock.monotonicMillis() > end)
+  t.deepEqual([ids, lab.cluster(clusterId).backups.length], [[undefined], 1])
+  await lab.close()
+})

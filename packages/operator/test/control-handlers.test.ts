@@ -69,3 +69,12 @@ test('refusals and client settings report the proxies that did not respond', asy
   })
   t.like(await handlers.clientSettings({}, sinkOf()), { right: { silent: 1 } })
 })
+
+test('one restore runs at a time, until its connection ends', async (t) => {
+  const { handlers } = memoryOperator()
+  let disconnect = (): void => undefined
+  t.true(E.isRight(await handlers.lockRestore({}, { ...sinkOf(), onGone: (run) => (disconnect = run) })))
+  t.like(await handlers.lockRestore({}, sinkOf()), { left: { code: 'RestoreRunning' } })
+  disconnect()
+  t.true(E.isRight(await handlers.lockRestore({}, sinkOf())))
+})

@@ -1,0 +1,41 @@
+import test from 'ava'
+import { KMS } from '@hsmlab/aws-kms'
+import { restoreEffects } from '../src/backups/restore-effects.ts'
+import type { Item } from '../src/diff/item.ts'
+
+const user = (id: string, fields: Item['fields'] = {}, changedAt = 1): Item => ({
+  kind: 'user',
+  id,
+  fields: { role: 'crypto-user', locked: false, mfa: false, ...fields },
+  passwordTimes: [changedAt],
+})
+const key = (shares: ReadonlyArray<string>, extractable = false): Item => ({
+  kind: 'key',
+  id: '0x1',
+  name: 'k',
+  fields: { 'shared-users': shares, extractable },
+})
+const access = (now: ReadonlyArray<Item>, backup: ReadonlyArray<Item>) =>
+  restoreEffects(now, backup, KMS.empty(), 'cluster-a').access.map(
+    (each) => `${each.kind} ${'user' in each ? each.user : each.key}`,
+  )
+
+/** Each row has a stricter state, a more open one, and the access between them. */
+const OPENINGS: ReadonlyArray<readonly [ReadonlyArray<Item>, ReadonlyArray<Item>, ReadonlyArray<string>]> = [
+  [[], [user('a')], ['user a']],
+  [[user('a', { locked: true })], [user('a')], ['unlocked a']],
+  [[user('a', { mfa: true })], [user('a')], ['no-mfa a']],
+  [[user('a')], [user('a', { role: 'admin' })], ['admin a']],
+  [[key(['a'])], [key(['a', 'b'])], ['share b']],
+  [[], [key(['a'], true)], ['share a']],
+  [[key([])], [key([], true)], ['extractable 0x1']],
+]
+
+test('a restore reports the access that it opens, and none when it only closes some', (t) => {
+  for (const [strict, open, expected] of OPENINGS)
+    t.deepEqual([access(strict, open), access(open, strict), access(open, open)], [expected, [], []])
+})
+
+test('a password that has changed since the backup returns', (t) => {
+  t.deepEqual(access([user('a', {}, 2)], [user('a')]), ['password a'])
+})
