@@ -168,9 +168,8 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   restoreBackup: async (t) => {
     const [cluster] = (await instance.asked<History>('replay')).clusters
     const backup = cluster?.backups.find(({ state }) => state === 'READY')
-    if (cluster === undefined || backup === undefined) return t.fail('there is no backup')
-    const subnetIds = cluster.subnets.map(({ subnetId }) => subnetId).join(' ')
-    await ends(t, commands.restoreBackup({ ...backup, mode: cluster.mode, subnetIds }), /SourceBackupId/)
+    if (backup === undefined) return t.fail('there is no backup')
+    await ends(t, commands.restoreBackup(backup.backupId), /--key LABEL\n.*--replace/)
   },
   makeCluster: (t) => ends(t, `${commands.makeCluster(instance.data)}\necho "$cluster"`, /^cluster-/),
 }

@@ -33,7 +33,7 @@ export const lookupEvents = (): CommandView => commandView(`${AWS} cloudtrail lo
 export const listAlarms = (): CommandView => commandView(`${AWS} cloudwatch describe-alarms`)
 export const listKmsKeys = (): CommandView => commandView(`${AWS} kms list-keys`)
 export const listKeyStores = (): CommandView => commandView(`${AWS} kms describe-custom-key-stores`)
-export const listBackups = (): CommandView => commandView(`${AWS} cloudhsmv2 describe-backups`)
+export const listBackups = (): CommandView => commandView('hsmlab backup list')
 
 export const listGrants = (keyArn: string): CommandView =>
   commandView(`${AWS} kms list-grants --key-id ${shellWord(keyArn)}`)
@@ -42,15 +42,7 @@ export const listGrants = (keyArn: string): CommandView =>
 export const replayAt = (regionMicros: number): CommandView =>
   commandView(`hsmlab replay --at ${exactly(regionMicros)}`)
 
-export const restoreBackup = ({
-  backupId,
-  hsmType,
-  mode,
-  subnetIds,
-}: Readonly<Record<'backupId' | 'hsmType' | 'mode' | 'subnetIds', string>>): CommandView =>
-  commandView(
-    `${AWS} cloudhsmv2 create-cluster --hsm-type ${hsmType} --mode ${mode} --source-backup-id ${backupId} --subnet-ids ${subnetIds}`,
-  )
+export const restoreBackup = (backupId: string): CommandView => commandView(`hsmlab backup restore ${backupId}`)
 
 export const makeCluster = (dataDirectory: string): CommandView =>
   commandView(`${enterInstance(dataDirectory)}\n${createCluster('hsm2m.medium --mode FIPS')}`)

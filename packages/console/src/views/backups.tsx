@@ -15,13 +15,11 @@ import { SearchList } from './search-list.tsx'
 const rows = computed(() =>
   (historyView.value?.clusters ?? [])
     .filter(isInSelectedCluster)
-    .flatMap(({ clusterId, mode, subnets, backups }) =>
+    .flatMap(({ clusterId, backups }) =>
       backups.map((backup) => ({
         id: backup.backupId,
         text: `${backup.backupId} ${clusterId} ${backup.state} ${backup.hsmType}`.toLowerCase(),
         clusterId,
-        mode,
-        subnetIds: subnets.map(({ subnetId }) => subnetId).join(' '),
         ...backup,
       })),
     )
@@ -33,7 +31,7 @@ const isReady = ({ state }: Row): boolean => state === 'READY'
 
 const HEADS = [{ text: 'Backup' }, { text: 'State' }, { text: 'Cluster', isOptional: true }, { text: 'Age' }]
 
-/** The backups of all clusters. A new cluster can be restored from one. */
+/** The backups of all clusters. */
 export const Backups = (): JSX.Element => (
   <>
     <Head title="Backups" command={listBackups()}>
@@ -65,13 +63,13 @@ export const Backups = (): JSX.Element => (
           <td>{span(viewedRegionMicros.value - row.takenAtMicros)}</td>
         </>
       )}
-      pane={({ backupId, clusterId, takenAtMicros, hsmType, mode, subnetIds, state }) => (
+      pane={({ backupId, clusterId, takenAtMicros, hsmType, state }) => (
         <section class="card pane" aria-label={backupId}>
           <h2 class="m">{backupId}</h2>
           <p>{`Of ${clusterId}, taken at ${dateAndClock(takenAtMicros)}, for HSMs of type ${hsmType}.`}</p>
           <Why subject="backup" word={state} />
-          <p class="f">Restore it into a new cluster:</p>
-          <Command text={restoreBackup({ backupId, hsmType, mode, subnetIds })} />
+          <p class="f">See what would change, and then restore one key or the whole cluster:</p>
+          <Command text={restoreBackup(backupId)} />
         </section>
       )}
     />

@@ -30,7 +30,7 @@ export const chooseKeys = (saved: ReadonlyArray<Item>, backupId: string, name: s
   const matches = referenced.length > 0 ? referenced : keys.filter((key) => key.name === name)
   const [first] = matches
   if (first === undefined) {
-    const message = `${backupId} has no key with the label or reference "${visible(name)}". To see the keys that can return: hsmlab backup show ${backupId}`
+    const message = `${backupId} has no key with the label or reference "${visible(name)}". To see its keys that can return: hsmlab backup show ${backupId}\nTo find the backups that have a key: hsmlab audit key LABEL`
     throw new RestoreFailure('NoKey', message)
   }
   const chosen = withOtherHalf(keys, first)

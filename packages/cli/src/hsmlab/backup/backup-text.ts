@@ -160,7 +160,9 @@ const resultLines = (restored: Restored): ReadonlyArray<string> => {
     wrapped(`${clusterId} has the state of ${backupId}.${replaced}`),
     ...(keyStore === undefined ? [] : [`The key store ${keyStore.storeId} has moved, and is ${keyStore.state}.`]),
     ...(keyStore?.state === 'DISCONNECTED' ? [connect(keyStore.storeId)] : []),
-    ...(finalBackupId === undefined ? [] : [`The way back: hsmlab backup restore ${finalBackupId} --replace`]),
+    ...(finalBackupId === undefined
+      ? []
+      : [`The way back: hsmlab backup restore ${finalBackupId} --replace --cluster ${clusterId}`]),
   ]
 }
 
