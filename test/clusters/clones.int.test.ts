@@ -83,6 +83,7 @@ test.serial(
     const { text } = await instance.hsmlab('status')
     t.regex(text, new RegExp(`${source} .*\\n  Clients use this cluster: cli\\n`))
     t.regex(text, new RegExp(`${clone} .*\\n  Clients use this cluster: all`))
+    await instance.configure('configure-cli', 'remove-cluster', '--cluster-id', source)
     await writeFile(instance.file('clone.yaml'), ON_CLONE)
     const scenario = await instance.hsmlab(
       'chaos',

@@ -26,8 +26,8 @@ const OPENINGS: ReadonlyArray<readonly [ReadonlyArray<Item>, ReadonlyArray<Item>
   [[user('a', { locked: true })], [user('a')], ['unlocked a']],
   [[user('a', { mfa: true })], [user('a')], ['no-mfa a']],
   [[user('a')], [user('a', { role: 'admin' })], ['admin a']],
-  [[key(['a'])], [key(['a', 'b'])], ['share b']],
-  [[], [key(['a'], true)], ['share a']],
+  [[user('b'), key(['a'])], [user('b'), key(['a', 'b', 'deleted'])], ['share b']],
+  [[user('a')], [user('a'), key(['a'], true)], ['share a']],
   [[key([])], [key([], true)], ['extractable 0x1']],
 ]
 

@@ -12,7 +12,7 @@ export const isLiving = ({ phase }: Cluster): boolean => !phase.startsWith('DELE
 export const activeClusters = (plane: ControlPlane): ReadonlyArray<Cluster> =>
   allClusters(plane).filter((each) => each.phase === 'ACTIVE' && !isClone(each))
 
-/** Finds a backup by its id. `latest` is the newest READY one, of `clusterId` if that is given. */
+/** Finds a backup by its id. `latest` is the newest READY one of the cluster, or else of a deleted one. */
 export const chooseBackup = (
   { plane, backups, digestOf }: Catalogue,
   name: string,
@@ -23,7 +23,9 @@ export const chooseBackup = (
     if (clusterId === undefined && active.length > 1)
       return refuse('NoSingleCluster', `There are several clusters: ${active.join(', ')}. Name one with --cluster.`)
     const ready = backups.filter(({ state, isOfClone, keptAs }) => state === 'READY' && !isOfClone && keptAs !== 'copy')
-    const latest = ready.findLast((each) => clusterId === undefined || each.clusterId === clusterId)
+    // The final backup of a replaced cluster is newer, but a repeated restore would then undo itself.
+    const own = ready.findLast((each) => each.clusterId === (clusterId ?? active[0]))
+    const latest = own ?? (clusterId === undefined ? ready.at(-1) : undefined)
     return latest === undefined
       ? refuse(
           'NoBackup',

@@ -58,6 +58,8 @@ export const restoreEffects = (
   const changes = changesBetween(now, backup).filter(
     ({ kind, id }) => !(isConnected && kind === 'user' && id === 'kmsuser'),
   )
+  // A share outlives its user.
+  const cryptoUsers = new Set(backup.flatMap(({ id, fields }) => (fields['role'] === 'crypto-user' ? id : [])))
   const aliases = new Map(kmsItems(kms).map(({ id, name = '' }) => [id, name]))
   const kmsKeys = (change: Change['change']): ReadonlyArray<KmsKeyName> => {
     const handles = new Set(changes.flatMap((each) => (each.kind === 'key' && each.change === change ? each.id : [])))
@@ -69,7 +71,7 @@ export const restoreEffects = (
       .map(({ arn }) => ({ arn, aliases: aliases.get(arn) ?? '' }))
   }
   return {
-    access: changes.flatMap(accessOf),
+    access: changes.flatMap(accessOf).filter((each) => each.kind !== 'share' || cryptoUsers.has(each.user)),
     changes,
     kmsKeysStopping: kmsKeys('removed'),
     kmsKeysReturning: kmsKeys('added'),

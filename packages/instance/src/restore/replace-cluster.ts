@@ -90,12 +90,11 @@ export const finishReplacement = async (
   await addHsms(session, clusterId, zones)
   const [finalBackupId] = originalId === undefined ? [] : await backupsOf(session, originalId)
   const moved = store && (await storeOf(session, [clusterId]))
-  await callAws(
-    session,
-    'UntagResource',
-    { ResourceId: clusterId, TagKeyList: [RESTORE_TAG, ...Object.values(TAGS)] },
-    clusterId,
-  )
+  const tags = { ResourceId: clusterId, TagKeyList: [RESTORE_TAG, ...Object.values(TAGS)] }
+  await callAws(session, 'UntagResource', tags, clusterId).catch(async (error: unknown) => {
+    // If only the response was lost, no later run could report the result.
+    if (progressOf(await describe(session, clusterId)).zones.length > 0) throw error
+  })
   const keyStore = moved && { storeId: moved.CustomKeyStoreId, state: moved.ConnectionState }
   return { clusterId, replacedClusterId: originalId, finalBackupId, keyStore, tools }
 }

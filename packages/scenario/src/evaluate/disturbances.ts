@@ -125,5 +125,9 @@ export const isCausedByStep = ({ client, samples, causes }: FailureSeries, { loa
   causes.some(({ step }) => {
     if (step?.isCommand === true) return isKeyMissing(client, samples[0]?.code ?? '')
     if (step?.action === 'delete-key') return step.subject === client.key
-    return step?.action === 'delete-cluster' || (OF_USERS.has(step?.action) && step?.subject === loadUser)
+    return (
+      step?.action === 'delete-cluster' ||
+      step?.action === 'restore-cluster' ||
+      (OF_USERS.has(step?.action) && step?.subject === loadUser)
+    )
   })

@@ -94,7 +94,7 @@ export interface RunningInstance {
   readonly deleteHsm: (hsmId: string) => AsyncResult<unknown>
   /** Deletes the cluster and all its HSMs. */
   readonly deleteCluster: () => AsyncResult<unknown>
-  /** Restores a cluster from the newest backup before this time, with an HSM in each zone. */
+  /** Replaces the cluster by one from the newest backup before this time, as `hsmlab backup restore --replace` does. */
   readonly restoreCluster: (before: Date) => AsyncResult<unknown>
   /** Initializes and activates the cluster, and creates its users and one HSM in each zone. */
   readonly finishCluster: () => AsyncResult<unknown>

@@ -165,6 +165,17 @@ export const actions = (actor: Actor): Actions => {
     return code
   }
 
+  const restoreCluster = async (before: string): Promise<string> => {
+    const code = await codeOfResult(instance.restoreCluster(kms.createdAt(before) ?? new Date()))
+    if (code !== OK) return code
+    target.ledger.clusterDeleted()
+    own.close()
+    users.close()
+    const status = await instance.status()
+    if (E.isRight(status)) places.number(status.right)
+    return OK
+  }
+
   return {
     close: () => {
       own.close()
@@ -235,7 +246,7 @@ export const actions = (actor: Actor): Actions => {
         case 'delete-cluster':
           return deleteCluster()
         case 'restore-cluster':
-          return codeOfResult(instance.restoreCluster(kms.createdAt(action.before) ?? new Date()))
+          return restoreCluster(action.before)
         case 'wait-until-agreed': {
           const agreed = await untilAgreed(instance, action.within ?? AGREEMENT_MILLIS_MAX, signal)
           return agreed === undefined ? 'the HSMs did not hold the same keys in time' : OK

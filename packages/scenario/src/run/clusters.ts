@@ -1,8 +1,8 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { withControl } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { defaultVpc, homeZonesOf } from '@hsmlab/domain/cluster'
-import type { AwsApiClient, DescribedCluster } from '@hsmlab/instance'
+import { type AwsApiClient, type DescribedCluster, restoreBackup } from '@hsmlab/instance'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { RunningInstance } from '../ports/instance.ts'
@@ -12,7 +12,7 @@ type Clusters = Pick<
   'cluster' | 'createCluster' | 'createHsm' | 'deleteHsm' | 'deleteCluster' | 'restoreCluster'
 >
 
-type Backup = Readonly<{ BackupId: string; CreateTimestamp: number; Mode: string }>
+type Backup = Readonly<{ BackupId: string; CreateTimestamp: number }>
 
 const TIMEOUT_MILLIS = 60_000
 const POLL_MILLIS = 100
@@ -27,12 +27,11 @@ const byAws = async <A>(answer: Promise<E.Either<string, A>>): AsyncResult<A> =>
 /** The scenario actions on clusters, implemented with the AWS API. */
 export const awsClusters = (
   api: AwsApiClient,
-  dataDirectory: string,
+  address: InstanceAddress,
   region: string,
   status: RunningInstance['status'],
 ): Clusters => {
-  const zones = homeZonesOf(region)
-  const { subnets } = defaultVpc({ account: READY_MADE.account, region }, zones)
+  const { subnets } = defaultVpc({ account: READY_MADE.account, region }, homeZonesOf(region))
   const subnetIds = subnets.map(({ subnetId }) => subnetId)
 
   /** The cluster that clients use. */
@@ -75,7 +74,7 @@ export const awsClusters = (
       const cluster = await first()
       if (E.isLeft(cluster)) return cluster
       const { ClusterId: clusterId } = cluster.right
-      const ca = await withControl(dataDirectory, ({ call }) => call('customerCa', { clusterId }))
+      const ca = await withControl(address, ({ call }) => call('customerCa', { clusterId }))
       if (E.isLeft(ca)) return ca
       const trustAnchor = ca.right.certificate
       return trustAnchor === undefined
@@ -99,20 +98,7 @@ export const awsClusters = (
     restoreCluster: async (before) => {
       const backup = await newestBackup(before)
       if (E.isLeft(backup)) return backup
-      const { BackupId: SourceBackupId, Mode } = backup.right
-      const input = { HsmType: READY_MADE.hsmType, Mode, SubnetIds: subnetIds, SourceBackupId }
-      const created = await api.ask('cloudhsm', 'CreateCluster', input)
-      if (E.isLeft(created)) return created
-      const active = await until('the new cluster', ({ State }) => State === 'ACTIVE')
-      if (E.isLeft(active)) return active
-      for (const zone of zones) {
-        const created = await byAws(api.createHsm(active.right.ClusterId, zone))
-        if (E.isLeft(created)) return created
-      }
-      return until(
-        'the new HSMs',
-        ({ Hsms }) => Hsms.length === zones.length && Hsms.every(({ State }) => State === 'ACTIVE'),
-      )
+      return restoreBackup({ instance: address, backup: backup.right.BackupId, environment: process.env })
     },
   }
 }

@@ -1,7 +1,8 @@
 /*
  * A run tests one cluster: the one that PKCS#11 programs get in their first slot. Beside a clone, that need not be the oldest, and a
  * restore changes it during the run. So a run sees only a status without the other clusters, and is refused if some of its clients would
- * use one of those, where no fault could reach them.
+ * use one of those, where no fault could reach them. If only one of PKCS#11 and `cloudhsm-cli` was moved to a clone, it is unknown which
+ * cluster the user means, so that is refused too.
  */
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult, InstanceStatus } from '@hsmlab/protocol/local'
@@ -53,14 +54,21 @@ export const requireOneCluster = async (
     refused(`${scenario.name} needs one cluster, but PKCS#11 programs use ${used ?? 'none'}, and ${other}. ${fix}`)
   if (used === undefined) return apart('there are several', 'Choose one with: configure-pkcs11 --cluster-id ID')
   for (const { tool, clusterIds } of status.right.clientClusters) {
-    const isNeeded = tool === 'cli' && usesCli(scenario)
     const [other] = clusterIds.filter((id) => id !== used)
     const uses = `${tool === 'cli' ? 'cloudhsm-cli' : `the ${tool} client`} uses ${clusterIds.join(' and ') || 'none'}`
-    if (!clusterIds.includes(used) && (isNeeded || (other !== undefined && testsOwnProgram(scenario))))
+    if (
+      !clusterIds.includes(used) &&
+      (tool === 'cli' ? other !== undefined || usesCli(scenario) : other !== undefined && testsOwnProgram(scenario))
+    )
       return apart(uses, `Change that with: configure-${tool} --cluster-id ${used}`)
-    if (isNeeded && other !== undefined)
+    if (tool === 'cli' && usesCli(scenario) && other !== undefined)
       return apart(uses, `Change that with: configure-cli remove-cluster --cluster-id ${other}`)
   }
+  const own: ReadonlyArray<string> = status.right.clusters.flatMap(({ hsms }) => hsms.map(({ hsmId }) => hsmId))
+  const foreign = JSON.stringify(scenario.timeline ?? [])
+    .match(/(?<=")hsm-[2-7a-z]{11,16}(?=")/g)
+    ?.find((id) => !own.includes(id))
+  if (foreign !== undefined) return apart(`${foreign} is none of its HSMs`, 'Name one of those, such as hsm-1.')
   // A key store of the run's own is created in the run's cluster. The setup or the load reports a key that does not work.
   const ofStore =
     usesKms(scenario) && usesAlias(scenario, isFresh) ? await keyStore(instance).aliasCluster() : undefined

@@ -3,7 +3,7 @@ import type { AsyncResult, Problem, InstanceStatus } from '@hsmlab/protocol/loca
 import type { Commands } from '../command/commands.ts'
 import { LONG_TIMEOUT_MILLIS, runConfigure } from '../command/user-commands.ts'
 import type { Scenario } from '../file/scenario.ts'
-import { needsFresh, wantsStrict } from '../file/uses.ts'
+import { actionsOf, needsFresh, wantsStrict } from '../file/uses.ts'
 import { OK } from '../load/samples.ts'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
@@ -59,6 +59,10 @@ export const checkInstance = async (
   }
   const status = await requireOneCluster(scenario, instance, isFresh)
   if (E.isLeft(status)) return status
+  const replaces =
+    actionsOf(scenario).some((action) => action.do === 'restore-cluster') && status.right.clusters.length > 0
+  if (replaces && !isFresh)
+    return notRun(`${name} needs an instance of its own, because it replaces the cluster. Add --fresh`)
   if (wantsStrict(scenario) && status.right.strict !== true) {
     const hint = hasDocker
       ? 'HSMLAB_STRICT=true docker compose up --wait, or add --no-strict'

@@ -58,7 +58,7 @@ export const runningInstance = async ({
     holdCall: (hsmIds) => control.call('holdCall', { hsmIds }),
     aws: api.ask,
     rds: rdsClient(endpoint, region),
-    ...awsClusters(api, dataDirectory, region, status),
+    ...awsClusters(api, address, region, status),
     finishCluster: async () => {
       const finished = await finishCluster({ clock: systemClock, dataDirectory, endpoint, clientSocket, region })
       return E.mapLeft(({ step, why }: Readonly<{ step: string; why: string }>) =>

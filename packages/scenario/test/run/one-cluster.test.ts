@@ -38,7 +38,7 @@ test('hsm-1 is an HSM of the cluster that has replaced the first one', async (t)
   t.deepEqual(await places.hsm('hsm-1'), E.right('hsm-of-b'))
 })
 
-test('a run is refused only if a client that it uses has another cluster', async (t) => {
+test('a run is refused if its clients, its key store or its faults would use different clusters', async (t) => {
   const check = async (more: object, tools: Readonly<Record<string, string>>, ofStore = 'a'): Promise<string> => {
     const answer = { KeyMetadata: { CustomKeyStoreId: 'cks' }, CustomKeyStores: [{ CloudHsmClusterId: ofStore }] }
     const instance = { status: async () => E.right(statusWith('ab', tools)), aws: async () => E.right(answer) }
@@ -49,15 +49,24 @@ test('a run is refused only if a client that it uses has another cluster', async
   const loadOf = (kind: string) => ({ load: [{ kind }] })
   const step = { timeline: [{ _tag: 'action', action: { do: 'create-user', user: 'bob' } }] }
   const apart = { pkcs11: 'b', cli: 'a' }
-  t.is(await check(loadOf('sign-p256'), apart), 'runs')
-  for (const scenario of [step, loadOf('create-users'), { setup: { users: [] } }, loadOf('command')])
+  const together = { pkcs11: 'b', cli: 'b', jce: 'a' }
+  t.is(await check(loadOf('sign-p256'), together), 'runs')
+  const fault = { timeline: [{ _tag: 'fault', fault: { fault: 'kill-hsm', hsm: 'hsm-abcdefghijk' } }] }
+  t.regex(await check(fault, together), /hsm-abcdefghijk is none of its HSMs/)
+  for (const scenario of [
+    loadOf('sign-p256'),
+    step,
+    loadOf('create-users'),
+    { setup: { users: [] } },
+    loadOf('command'),
+  ])
     t.regex(await check(scenario, apart), /use b, and cloudhsm-cli uses a\. .*configure-cli --cluster-id b$/)
   t.regex(await check(step, { pkcs11: 'b', cli: 'ab' }), /configure-cli remove-cluster --cluster-id a$/)
   t.is(await check(loadOf('command'), { pkcs11: 'b', cli: 'ab', dyn: '' }), 'runs')
   t.regex(await check(loadOf('http'), { pkcs11: 'b', jce: 'a' }), /configure-jce --cluster-id b$/)
   t.regex(await check({}, { pkcs11: '' }), /configure-pkcs11 --cluster-id ID$/)
   for (const scenario of [loadOf('encrypt-kms'), { setup: { keys: [{ name: 'k', type: 'kms' }] } }]) {
-    t.regex(await check(scenario, apart), /key store of alias\/hsmlab uses a\. .*configure-pkcs11 --cluster-id a$/)
-    t.is(await check(scenario, apart, 'b'), 'runs')
+    t.regex(await check(scenario, together), /key store of alias\/hsmlab uses a\. .*configure-pkcs11 --cluster-id a$/)
+    t.is(await check(scenario, together, 'b'), 'runs')
   }
 })

@@ -130,6 +130,13 @@ export const comparisonText = (comparison: BackupComparison, colour: Colour): st
   ].join('\n\n')
 }
 
+const connectLines = (storeId: string): ReadonlyArray<string> => [
+  'KMS may not know the password that kmsuser has in the backup. As an admin, set one, and connect:',
+  '  cloudhsm-cli user change-password --username kmsuser --role crypto-user --password "${NEW_PASSWORD:?}"',
+  `  ${awsCommand(`kms update-custom-key-store --custom-key-store-id ${storeId} --key-store-password "\${NEW_PASSWORD:?}"`)}`,
+  `  ${awsCommand(`kms connect-custom-key-store --custom-key-store-id ${storeId}`)}`,
+]
+
 const resultLines = (restored: Restored): ReadonlyArray<string> => {
   const { clusterId, backupId } = restored
   if ('keys' in restored) {
@@ -154,12 +161,10 @@ const resultLines = (restored: Restored): ReadonlyArray<string> => {
     replacedClusterId === undefined
       ? ''
       : ` ${replacedClusterId} is deleted. Restart the programs that used it, and give the new id to clients with settings of their own.`
-  const connect = (storeId: string): string =>
-    `Connect it with: ${awsCommand(`kms connect-custom-key-store --custom-key-store-id ${storeId}`)}`
   return [
     wrapped(`${clusterId} has the state of ${backupId}.${replaced}`),
     ...(keyStore === undefined ? [] : [`The key store ${keyStore.storeId} has moved, and is ${keyStore.state}.`]),
-    ...(keyStore?.state === 'DISCONNECTED' ? [connect(keyStore.storeId)] : []),
+    ...(keyStore?.state === 'DISCONNECTED' ? connectLines(keyStore.storeId) : []),
     ...(finalBackupId === undefined
       ? []
       : [`The way back: hsmlab backup restore ${finalBackupId} --replace --cluster ${clusterId}`]),
