@@ -11,6 +11,8 @@ import { root } from './sources.mjs'
 
 const PACKAGES = join(root, 'packages')
 const TYPES = join(PACKAGES, 'testing/dist/types')
+/** TypeScript 7 loads no package of `@types` unless it is named. */
+const NODE_TYPES = '/// <reference types="node" />\n'
 
 console.error("hsmlab: bundling the types of 'hsmlab/testing'")
 mkdirSync(TYPES, { recursive: true })
@@ -45,4 +47,4 @@ const entries = ['index.d.ts', 'client/index.d.ts'].map((file) => ({
 const [index, client] = generateDtsBundle(entries, { preferredConfigPath: writeProject(outDir) })
 // One file for `import` and one for `require`. The compiler distinguishes them by their extension.
 for (const [name, types] of Object.entries({ index, client }))
-  for (const extension of ['d.ts', 'd.cts']) writeFileSync(join(TYPES, `${name}.${extension}`), types)
+  for (const extension of ['d.ts', 'd.cts']) writeFileSync(join(TYPES, `${name}.${extension}`), NODE_TYPES + types)

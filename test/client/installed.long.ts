@@ -6,7 +6,7 @@ import { NODE, type Program } from '@hsmlab/ports/programs'
 import { makeFolder, npm, pack } from '../install/installed.ts'
 import { pathWith } from '../install/release-setup.ts'
 import type { Arguments } from '../support/instance.ts'
-import { root } from '../support/repository.ts'
+import { read, root } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
@@ -25,6 +25,8 @@ const TSC = [
   'node',
 ]
 
+const VERIFIERS = ['jose@6.1.0', '@noble/curves@2.4.0', '@noble/hashes@2.4.0']
+
 const owner = sharedOwner(test)
 let cwd = ''
 
@@ -32,7 +34,9 @@ test.before(async (t) => {
   cwd = await makeFolder(owner)
   await writeFile(join(cwd, 'package.json'), '{}')
   const { path } = await pack(owner)
-  await npm(['install', '--prefer-offline', path, '@types/node@20.19.43'], cwd, { PATH: await pathWith(owner) })
+  await npm(['install', '--prefer-offline', path, '@types/node@20.19.43', ...VERIFIERS], cwd, {
+    PATH: await pathWith(owner),
+  })
   await cp(join(cwd, 'node_modules/hsmlab/examples/client'), cwd, { recursive: true })
   t.like(await run(NODE, [...TSC, 'sign.mts'], { cwd }), { status: 0, text: '' })
 })
@@ -88,5 +92,67 @@ test.serial(
     for (const name of ['typed.mjs', 'typed.cjs']) t.is(await done(node, name), expected)
     t.is(await done(toolOf(t, 'node 24'), 'typed.mts'), expected)
     totalIn(t, await done(toolOf(t, 'node 24'), 'sign.mts', '--seconds', '0.3'))
+  },
+)
+
+const JOBS = `import assert from 'node:assert/strict'
+import { randomBytes, verify } from 'node:crypto'
+import { writeFileSync } from 'node:fs'
+import { secp256k1 } from '@noble/curves/secp256k1.js'
+import { keccak_256 } from '@noble/hashes/sha3.js'
+import { jwtVerify } from 'jose'
+import { hsm, open, seal, signFile, signJwt } from './jobs.mjs'
+import * as edwards from './jobs-eddsa.mjs'
+
+const ec = await hsm.generateKeyPair('P-256')
+const ed = await edwards.hsm.generateKeyPair('Ed25519')
+for (const [token, key] of [[await signJwt(ec.privateKey, { sub: 'a' }), ec.publicKey], [await edwards.signJwt(ed.privateKey, { sub: 'a' }), ed.publicKey]])
+  console.log((await jwtVerify(token, key)).protectedHeader.alg)
+
+const wallet = await hsm.generateKeyPair('secp256k1')
+const point = wallet.publicKey.export({ type: 'spki', format: 'der' }).subarray(-65)
+for (let count = 0; count < 32; count++) {
+  const digest = keccak_256(randomBytes(8))
+  const signature = await hsm.signDigest(wallet.privateKey, 'ECDSA', digest, { dsaEncoding: 'ieee-p1363' })
+  assert.ok(secp256k1.verify(signature, digest, point, { prehash: false }))
+}
+
+const file = randomBytes(100 << 20)
+writeFileSync('large', file)
+assert.ok(verify('sha256', file, ec.publicKey, await signFile(ec.privateKey, 'large')))
+console.log(String(await open(await seal('order'))))
+`
+
+for (const [name, args] of Object.entries({ 'in one process': [], 'over NATS': ['--nats', 'local'] })) {
+  test.serial(`other libraries verify the tokens and signatures of the reference's examples ${name}`, async (t) => {
+    if (!hasTools(t, 'nats-server')) return
+    const { done, hsmlab } = await start(t, await pathWith(t, 'nats-server'), '--mode', 'NON_FIPS', ...args)
+    const jobs = /^\/\/ jobs\.mjs\n(.*?)^```$/ms.exec(read('docs/reference/hsmlab-client.md'))?.[1] ?? ''
+    const eddsa = jobs.replace("'ES256'", "'EdDSA'").replace(/'ECDSA-SHA256'(.*), \{ dsaEncoding.*\}/, "'Ed25519'$1")
+    for (const [file, text] of Object.entries({ 'jobs.mjs': jobs, 'jobs-eddsa.mjs': eddsa, 'use.mjs': JOBS }))
+      await writeFile(join(cwd, file), text)
+    t.is(await done(NODE, 'use.mjs'), 'ES256\nEdDSA\norder\n')
+    const history = await hsmlab('audit', 'key', 'master')
+    t.log(history)
+    t.regex(history, /export/)
+  })
+}
+
+const KIT_TYPES = `import type { Client } from 'hsmlab/client'
+import { type FaultRequest, startCluster } from 'hsmlab/testing'
+const cluster = await startCluster()
+export const client: Client = await cluster.login()
+const planned: FaultRequest[] = [{ fault: 'kill-az', zone: cluster.region + 'a' }, { fault: 'lose-login' }]
+for (const fault of planned) await cluster.inject(fault)
+await cluster.inject({ fault: 'latency', places: ['us-east-1a'], millis: 5 })
+// @ts-expect-error
+await cluster.inject({ fault: 'kill-az', zoen: 'us-east-1a' })
+`
+
+test.serial(
+  "the types of the kit and the client fit together, in a project that does not name Node's types",
+  async (t) => {
+    await writeFile(join(cwd, 'kit.mts'), KIT_TYPES)
+    t.like(await run(NODE, [...TSC.slice(0, -2), '--noEmit', 'kit.mts'], { cwd }), { status: 0, text: '' })
   },
 )

@@ -1,7 +1,8 @@
 import { createConnection } from 'node:net'
 import type { KeyView } from '@hsmlab/protocol'
 import type { ApplicationMethods } from './application-methods.ts'
-import { logIn } from './client/log-in.ts'
+import { copyOf, isPlainObject } from './arguments.ts'
+import { type Client, logIn } from './client/log-in.ts'
 import { HsmError } from './hsm-error.ts'
 import { type KeyOperations, type NamedMethods, namedMethods } from './named-methods.ts'
 
@@ -9,34 +10,83 @@ import { type KeyOperations, type NamedMethods, namedMethods } from './named-met
 export type HsmKey = Pick<KeyView, 'handle'>
 
 /** A client of the cluster. Its methods take names of algorithms or PKCS#11's values, and reject with `HsmError`. */
-export type HsmClient = Readonly<NamedMethods<KeyView> & ApplicationMethods & { close: () => Promise<void> }>
+export type HsmClient = Readonly<
+  NamedMethods<KeyView> & ApplicationMethods & Pick<Client, 'close' | typeof Symbol.asyncDispose>
+>
 
 export type Login = Readonly<{ role: 'admin' | 'crypto-user'; username: string; password: string }>
 
-type Call = (method: string, args: ReadonlyArray<unknown>) => Promise<unknown>
+type Arguments = ReadonlyArray<unknown>
+type Methods = Readonly<Record<string, (...args: Arguments) => Promise<unknown>>>
+type Call = (method: string, args: Arguments) => Promise<unknown>
 
-const forwarding = (call: Call): HsmClient =>
-  new Proxy({} as HsmClient, {
-    // `await` looks for `then` on the client.
-    get: (_, method) =>
-      typeof method === 'string' && method !== 'then'
-        ? (...args: ReadonlyArray<unknown>) => call(method, args)
-        : undefined,
-  })
+const always = (): boolean => true
+const hasHandle = ([handle, mechanism]: Arguments): boolean => typeof handle === 'number' && isPlainObject(mechanism)
+const hasTemplate = ([template]: Arguments): boolean =>
+  isPlainObject(template) && Object.keys(template).every((name) => name.startsWith('CKA_'))
+const hasFilter = ([filter]: Arguments): boolean =>
+  isPlainObject(filter) && ('handle' in filter || 'attributes' in filter || Object.keys(filter).length === 0)
 
-/** Passes the calls of named methods to `named`, and all others to `call`. Most named methods share their name with one that takes values. */
-const withNamed = (named: object, call: Call): HsmClient => {
-  const methods = new Map<string, (...args: ReadonlyArray<unknown>) => Promise<unknown>>(Object.entries(named))
-  return forwarding((method, args) => {
-    const hasName = args.slice(0, 2).some((argument) => typeof argument === 'string')
-    const isNamed = hasName || ['getPublicKey', 'deleteKey', 'close'].includes(method)
-    return (isNamed ? methods.get(method)?.(...args) : undefined) ?? call(method, args)
-  })
+/** The methods that take PKCS#11's values. If a named method has the same name, the arguments decide between the two. */
+const TAKES_VALUES = {
+  generateKey: hasTemplate,
+  generateKeyPair: hasTemplate,
+  findKeys: hasFilter,
+  sign: hasHandle,
+  verify: hasHandle,
+  encrypt: hasHandle,
+  decrypt: hasHandle,
+  wrapKey: hasHandle,
+  unwrapKey: hasHandle,
+  login: always,
+  logout: always,
+  deriveKey: always,
+  createKey: always,
+  copyKey: always,
+  revealKey: always,
+  createCertificate: always,
+  changeCertificate: always,
+  findKeysIn: always,
+  checkKey: always,
+  getKey: always,
+  destroyKey: always,
+  changeKey: always,
+  maskedKey: always,
+  adoptKey: always,
+  random: always,
+  activate: always,
+  hsmInfo: always,
+  listUsers: always,
+  createUser: always,
+  deleteUser: always,
+  changePassword: always,
+  maskedUser: always,
+  adoptUser: always,
+  endTag: always,
+} satisfies Record<keyof ApplicationMethods | 'endTag', (args: Arguments) => boolean>
+
+/** Adds the methods that take values to `named`, and passes their calls to `call`. */
+const withValueMethods = (named: object, call: Call): HsmClient => {
+  const added = Object.entries<(args: Arguments) => boolean>(TAKES_VALUES).map(([name, takesValues]) => [
+    name,
+    async (...args: Arguments) =>
+      takesValues(args)
+        ? call(
+            name,
+            args.map((each) => (each instanceof Uint8Array ? each : (copyOf(each) ?? each))),
+          )
+        : (named as Methods)[name]?.(...args),
+  ])
+  return { ...named, ...(Object.fromEntries(added) as Methods) } as HsmClient
 }
 
 /** Passes each method call to `call`, after translating the name of a key type or an algorithm. */
-export const hsmClient = (call: Call): HsmClient =>
-  withNamed(namedMethods(forwarding(call) as unknown as KeyOperations<KeyView>), call)
+export const hsmClient = (call: Call): HsmClient => {
+  const forwarded = Object.keys(TAKES_VALUES).map((name) => [name, (...args: Arguments) => call(name, args)])
+  const close = (): Promise<unknown> => call('close', [])
+  const named = namedMethods(Object.fromEntries(forwarded) as KeyOperations<KeyView>)
+  return withValueMethods({ ...named, close, [Symbol.asyncDispose]: close }, call)
+}
 
 const notOverNats = (what: string): HsmError =>
   new HsmError(
@@ -47,7 +97,8 @@ const notOverNats = (what: string): HsmError =>
 /** The client of a cluster whose services are processes. It reaches them through the client proxy at `socket`. */
 export const hsmClientOverNats = async (socket: string, { role, username, password }: Login): Promise<HsmClient> => {
   if (role !== 'crypto-user') throw notOverNats('an admin')
-  return withNamed(await logIn({ socket: createConnection({ path: socket }) }, { username, password }), (method) =>
-    Promise.reject(notOverNats(`this call of ${method}`)),
+  return withValueMethods(
+    await logIn({ socket: createConnection({ path: socket }) }, { username, password }),
+    (method) => Promise.reject(notOverNats(`this call of ${method}`)),
   )
 }

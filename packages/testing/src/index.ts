@@ -2,10 +2,18 @@ import type { Base64 } from '@hsmlab/event-sourcing'
 
 export { CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 export type { ChaosResult, ClientConfig, DueWork, FaultRequest, StartOptions, TestCluster } from './test-cluster.ts'
-export type { EncryptionAlgorithm, KeyPairType, SecretKeyType, SigningAlgorithm } from './algorithms.ts'
-export { HsmError } from './hsm-error.ts'
+export type {
+  DigestSigningAlgorithm,
+  EncryptionAlgorithm,
+  KeyPairType,
+  SecretKeyType,
+  SigningAlgorithm,
+  UnwrappedKeyType,
+  WrappingAlgorithm,
+} from './algorithms.ts'
+export { HsmError, type HsmErrorCode } from './hsm-error.ts'
 export type { HsmClient, HsmKey, Login } from './hsm-client.ts'
-export type { KeyOptions } from './named-methods.ts'
+export type { KeyOptions, KeyUsage } from './keys.ts'
 export { startCluster } from './start-cluster.ts'
 export { type IsolatedTests, isolateTests, type TestRunner } from './isolate-tests.ts'
 

@@ -1,49 +1,54 @@
-import { createPublicKey, type KeyObject } from 'node:crypto'
-import {
-  type CurveName,
-  curveOfEcParams,
-  CURVES,
-  ecdsaSignatureOf,
-  ecdsaSigValue,
-  ecPointOf,
-  ecSpki,
-  rsaSpki,
-} from '@hsmlab/crypto'
-import { invariant, toBase64 } from '@hsmlab/event-sourcing'
-import { keyTypes, templateOfType } from '@hsmlab/instance'
+import type { KeyObject } from 'node:crypto'
 import type { Mechanism } from '@hsmlab/pkcs11'
 import {
+  DIGEST_MECHANISMS,
+  type DigestSigningAlgorithm,
+  ENCRYPTION_MECHANISMS,
   type EncryptionAlgorithm,
   encryptionMechanism,
   KEY_PAIR_TYPES,
   type KeyPairType,
-  lookUp,
   SECRET_KEY_TYPES,
   type SecretKeyType,
+  SIGNING_MECHANISMS,
   type SigningAlgorithm,
-  signingMechanism,
+  UNWRAPPED_KEY_TYPES,
+  type UnwrappedKeyType,
+  WRAPPING_MECHANISMS,
+  type WrappingAlgorithm,
 } from './algorithms.ts'
+import { bytes, hexOrBytes, method, oneOf, textOrBytes } from './arguments.ts'
 import { HsmError } from './hsm-error.ts'
-
-/** A key in the HSMs, as `generateKey`, `generateKeyPair` and `findKeys` return it. */
-export type HsmKey = Readonly<{ handle: number }>
-
-/** A key with its PKCS#11 attributes. Bytes are in Base64. */
-export type FoundKey = HsmKey &
-  Readonly<{ attributes: Readonly<Partial<Record<`CKA_${string}`, string | number | boolean>>> }>
+import {
+  type Attributes,
+  type Bytes,
+  curveOf,
+  type HsmKey,
+  key as hsmKey,
+  KEY_CLASSES,
+  KEY_OPTIONS,
+  type KeyClass,
+  type KeyNames,
+  type KeyOptions,
+  publicKeyOf,
+  type StoredKey,
+  templatesOf,
+  withNames,
+} from './keys.ts'
+import { digestCall, DSA_ENCODINGS, type DsaEncoding, ecdsaFromDer, encodeEcdsa } from './signatures.ts'
 
 type Generation = Readonly<{ mechanism: number; tag: number }>
 type Transform = (handle: number, mechanism: Mechanism, input: Uint8Array) => Promise<Uint8Array>
 
 /** The calls behind the named methods. They reject with `HsmError`. */
-export interface KeyOperations<Key extends FoundKey> {
-  readonly generateKey: (template: FoundKey['attributes'], options: Generation) => Promise<Key>
+export interface KeyOperations<Key extends StoredKey> {
+  readonly generateKey: (template: Attributes, options: Generation) => Promise<Key>
   readonly generateKeyPair: (
-    ofPublic: FoundKey['attributes'],
-    ofPrivate: FoundKey['attributes'],
+    ofPublic: Attributes,
+    ofPrivate: Attributes,
     options: Generation,
   ) => Promise<Readonly<{ publicKey: Key; privateKey: Key }>>
-  readonly findKeys: (filter: Pick<FoundKey, 'attributes'>) => Promise<ReadonlyArray<Readonly<{ key: Key }>>>
+  readonly findKeys: (filter: Pick<StoredKey, 'attributes'>) => Promise<ReadonlyArray<Readonly<{ key: Key }>>>
   readonly getKey: (handle: number) => Promise<Key>
   /** The SubjectPublicKeyInfo of a private EC key. Only a client whose attributes lack the point needs it. */
   readonly publicKeyInfo?: (handle: number) => Promise<Uint8Array>
@@ -52,135 +57,211 @@ export interface KeyOperations<Key extends FoundKey> {
   readonly verify: (handle: number, mechanism: Mechanism, message: Uint8Array, signature: Uint8Array) => Promise<void>
   readonly encrypt: Transform
   readonly decrypt: Transform
+  readonly wrapKey: (wrappingKey: number, mechanism: Mechanism, handle: number) => Promise<Uint8Array>
+  readonly unwrapKey: (
+    unwrappingKey: number,
+    mechanism: Mechanism,
+    wrapped: Uint8Array,
+    template: Attributes,
+    options: Pick<Generation, 'tag'>,
+  ) => Promise<Key>
 }
 
-const KEY_CLASSES = { private: 'CKO_PRIVATE_KEY', public: 'CKO_PUBLIC_KEY', secret: 'CKO_SECRET_KEY' }
-
-/** `token: false` creates a session key, which is on one HSM only. */
-export type KeyOptions = Readonly<{ label?: string; token?: boolean; extractable?: boolean }>
-
-/** A string stands for its UTF-8 bytes. */
-type Bytes = Uint8Array | string
+/** `id` is in hexadecimal, or bytes. */
+type KeyFilter = Readonly<{ type?: KeyClass | undefined; id?: string | Bytes | undefined }>
+/** Only for ECDSA. The default is `der`, as in `node:crypto`. */
+type SignatureOptions = Readonly<{ dsaEncoding?: DsaEncoding | undefined }>
+type Sign<Algorithm, Input> = (
+  key: HsmKey,
+  algorithm: Algorithm,
+  input: Input,
+  options?: SignatureOptions,
+) => Promise<Buffer>
+type Verify<Algorithm, Input> = (
+  key: HsmKey,
+  algorithm: Algorithm,
+  input: Input,
+  signature: Bytes,
+  options?: SignatureOptions,
+) => Promise<boolean>
 type Cipher<Input> = (
   key: HsmKey,
   algorithm: EncryptionAlgorithm,
   input: Input,
-  options?: Readonly<{ aad?: Bytes }>,
+  options?: Readonly<{ aad?: Bytes | string | undefined }>,
 ) => Promise<Buffer>
 
-/** The methods that take names of algorithms. An unknown name is a `TypeError`. */
-export type NamedMethods<Key extends FoundKey> = Readonly<{
-  generateKey: (type: SecretKeyType, options?: KeyOptions) => Promise<Key>
+/**
+ * The methods that take names of algorithms. They copy their bytes at once, and a string stands for its UTF-8 bytes. An unknown name or
+ * option is a `TypeError`.
+ */
+export type NamedMethods<Key extends StoredKey> = Readonly<{
+  generateKey: (type: SecretKeyType, options?: KeyOptions) => Promise<Key & KeyNames>
   /** The public key works with `node:crypto` and with the methods of this client. */
   generateKeyPair: (
     type: KeyPairType,
     options?: KeyOptions,
-  ) => Promise<Readonly<{ publicKey: KeyObject & Pick<Key, 'handle'>; privateKey: Key }>>
+  ) => Promise<
+    Readonly<{ publicKey: KeyObject & Pick<Key, 'handle'> & Omit<KeyNames, 'type'>; privateKey: Key & KeyNames }>
+  >
   /** The keys with this label. Both halves of a pair may have it, and `type` selects one. */
-  findKeys: (
-    label: string,
-    options?: Readonly<{ type?: 'private' | 'public' | 'secret' }>,
-  ) => Promise<ReadonlyArray<Key>>
+  findKeys: (label: string, options?: KeyFilter) => Promise<ReadonlyArray<Key & KeyNames>>
+  /** All keys that the user can see, or those with this type or id. */
+  listKeys: (options?: KeyFilter) => Promise<ReadonlyArray<Key & KeyNames>>
   /** The public key for `node:crypto`, from either half of a pair. */
   getPublicKey: (key: HsmKey) => Promise<KeyObject>
   /** Deletes one key. Each half of a pair is a key. */
   deleteKey: (key: HsmKey) => Promise<void>
-  /** ECDSA signatures are in DER, as in `node:crypto`. */
-  sign: (key: HsmKey, algorithm: SigningAlgorithm, message: Bytes) => Promise<Buffer>
+  sign: Sign<SigningAlgorithm, Bytes | string>
   /** Resolves to false for a wrong signature, and rejects if the HSM could not check it. */
-  verify: (key: HsmKey, algorithm: SigningAlgorithm, message: Bytes, signature: Uint8Array) => Promise<boolean>
+  verify: Verify<SigningAlgorithm, Bytes | string>
+  /** Signs the hash of a message. `ECDSA` takes the digest of any hash, such as Keccak-256. */
+  signDigest: Sign<DigestSigningAlgorithm, Bytes>
+  verifyDigest: Verify<DigestSigningAlgorithm, Bytes>
   /** With AES-GCM, the result is the IV of 12 bytes, the ciphertext, and the tag of 16 bytes. */
-  encrypt: Cipher<Bytes>
-  decrypt: Cipher<Uint8Array>
+  encrypt: Cipher<Bytes | string>
+  decrypt: Cipher<Bytes>
+  /** Exports `key`, encrypted: a secret key's value, or a private key's PKCS#8. `wrappingKey` needs the usage `wrapKey`. */
+  wrapKey: (wrappingKey: HsmKey, algorithm: WrappingAlgorithm, key: HsmKey) => Promise<Buffer>
+  /** Imports a secret or private key. `unwrappingKey` needs the usage `unwrapKey`. */
+  unwrapKey: (
+    unwrappingKey: HsmKey,
+    algorithm: WrappingAlgorithm,
+    wrappedKey: Bytes,
+    type: UnwrappedKeyType,
+    options?: KeyOptions,
+  ) => Promise<Key & KeyNames>
 }>
 
-const bytesOf = (value: Bytes): Uint8Array => {
-  if (typeof value === 'string') return Buffer.from(value)
-  if (!ArrayBuffer.isView(value)) throw new TypeError('Pass a label or data as a string, a Buffer or a Uint8Array.')
-  return value
-}
-const decoded = (value: unknown): Uint8Array => Buffer.from(typeof value === 'string' ? value : '', 'base64')
+type GivenKey = ReturnType<typeof hsmKey>
+type SignatureRequest = Readonly<{ key: GivenKey; algorithm: string }> & SignatureOptions
 
-const handleOf = (key: HsmKey | undefined): number => {
-  if (typeof key?.handle !== 'number')
-    throw new TypeError('Pass a key that generateKey, generateKeyPair or findKeys has returned.')
-  return key.handle
+const FILTER = { type: oneOf(KEY_CLASSES), id: hexOrBytes }
+const OF_MESSAGE = { key: hsmKey, algorithm: oneOf(SIGNING_MECHANISMS), message: textOrBytes }
+const OF_DIGEST = { key: hsmKey, algorithm: oneOf(DIGEST_MECHANISMS), digest: bytes }
+const SIGNATURE_OPTIONS = { dsaEncoding: oneOf(DSA_ENCODINGS) }
+const CIPHER = { key: hsmKey, algorithm: oneOf(ENCRYPTION_MECHANISMS) }
+const WRAPPING = oneOf(WRAPPING_MECHANISMS)
+
+/** `undefined`: the algorithm has only one encoding. */
+const encodingOf = ({ algorithm, dsaEncoding }: SignatureRequest): DsaEncoding | undefined => {
+  if (algorithm.startsWith('ECDSA')) return dsaEncoding ?? 'der'
+  if (dsaEncoding !== undefined) throw new TypeError('Only ECDSA takes dsaEncoding.')
+  return undefined
 }
 
-const generationOf = (type: string, { label = '', token = true, extractable }: KeyOptions = {}) => {
-  const found = keyTypes().get(type)
-  invariant(found !== undefined, 'every name has a type of the fixtures')
-  const common = { CKA_LABEL: toBase64(bytesOf(label)), CKA_TOKEN: token }
-  const secret = {
-    ...common,
-    ...templateOfType(type),
-    ...(extractable !== undefined && { CKA_EXTRACTABLE: extractable }),
+/** Adds this client's fix to a refusal, whose own advice is for PKCS#11 programs. */
+const advise =
+  (cause: RegExp, fix: string) =>
+  (error: unknown): never => {
+    if (error instanceof HsmError && cause.test(error.message))
+      error.message = `${error.message.replace(' Pass the data in parts.', '')} ${fix}`
+    throw error
   }
-  return { common, secret, size: found.size, options: { mechanism: found.mechanism, tag: token ? 0 : 1 } }
-}
+const TO_DIGEST = advise(
+  /^CKR_DATA_LEN_RANGE/,
+  'With ECDSA and RSA, hash a long message, and use signDigest or verifyDigest.',
+)
+const TO_USAGES = advise(/has CKA_(?:UN)?WRAP false/, "\nA new key takes the option usages: ['wrapKey', 'unwrapKey'].")
 
-const curveOf = ({ attributes }: FoundKey): CurveName | undefined =>
-  curveOfEcParams(decoded(attributes['CKA_EC_PARAMS']))
+export const namedMethods = <Key extends StoredKey>(hsm: KeyOperations<Key>): NamedMethods<Key> => {
+  const withAttributes = async ({ handle, attributes }: GivenKey): Promise<StoredKey> =>
+    attributes === undefined ? hsm.getKey(handle) : { handle, attributes }
 
-/** Converts an ECDSA signature from DER. The HSM refuses the empty signature that replaces a malformed one. */
-const rawSignature = (key: FoundKey, signature: Uint8Array): Uint8Array => {
-  const curve = curveOf(key)
-  return (curve && ecdsaSignatureOf(signature, CURVES[curve].bytes)) ?? new Uint8Array(0)
-}
-
-export const namedMethods = <Key extends FoundKey>(hsm: KeyOperations<Key>): NamedMethods<Key> => {
-  const withAttributes = async (key: HsmKey): Promise<FoundKey> => {
-    const handle = handleOf(key)
-    return 'attributes' in key ? (key as FoundKey) : hsm.getKey(handle)
+  const find = async ({ label, id, type }: Readonly<{ label?: Buffer; id?: Buffer; type?: KeyClass }>) => {
+    const attributes = {
+      ...(label && { CKA_LABEL: label.toString('base64') }),
+      ...(id && { CKA_ID: id.toString('base64') }),
+      ...(type && { CKA_CLASS: KEY_CLASSES[type] }),
+    }
+    return (await hsm.findKeys({ attributes })).map(({ key }) => withNames(key))
   }
-  const keyObjectOf = async (key: FoundKey): Promise<KeyObject> => {
-    const { CKA_MODULUS: modulus, CKA_PUBLIC_EXPONENT: exponent, CKA_EC_POINT } = key.attributes
-    const [curve, point] = [curveOf(key), ecPointOf(decoded(CKA_EC_POINT))]
-    const ofCurve = curve && (point === undefined ? await hsm.publicKeyInfo?.(key.handle) : ecSpki(curve, point))
-    const spki = modulus === undefined ? ofCurve : rsaSpki(decoded(modulus), decoded(exponent))
-    if (spki === undefined) throw new TypeError('Pass a key of an RSA or ECDSA pair.')
-    return createPublicKey({ key: Buffer.from(spki), format: 'der', type: 'spki' })
+
+  const sign = async (request: SignatureRequest, mechanism: Mechanism, input: Uint8Array): Promise<Buffer> => {
+    const encoding = encodingOf(request)
+    const signature = await hsm.sign(request.key.handle, mechanism, input).catch(TO_DIGEST)
+    return Buffer.from(encoding === undefined ? signature : encodeEcdsa(signature, curveOf(request.key), encoding))
   }
-  const cipher =
-    (method: 'encrypt' | 'decrypt'): Cipher<Bytes> =>
-    async (key, algorithm, input, { aad = '' } = {}) =>
-      Buffer.from(await hsm[method](handleOf(key), encryptionMechanism(algorithm, bytesOf(aad)), bytesOf(input)))
+
+  const verify = async (
+    request: SignatureRequest & Readonly<{ signature: Uint8Array }>,
+    mechanism: Mechanism,
+    input: Uint8Array,
+  ): Promise<boolean> => {
+    const { key, signature } = request
+    const raw = encodingOf(request) === 'der' ? ecdsaFromDer(signature, curveOf(await withAttributes(key))) : signature
+    return hsm.verify(key.handle, mechanism, input, raw).then(
+      () => true,
+      (error: unknown) =>
+        error instanceof HsmError && error.code.startsWith('CKR_SIGNATURE_') ? false : TO_DIGEST(error),
+    )
+  }
+
   return {
-    generateKey: async (type, given) => {
-      const { secret, size, options } = generationOf(lookUp(SECRET_KEY_TYPES, type), given)
-      return hsm.generateKey({ ...secret, ...size }, options)
-    },
-    generateKeyPair: async (type, given) => {
-      const { common, secret, size, options } = generationOf(lookUp(KEY_PAIR_TYPES, type), given)
-      const ofPublic = { ...common, ...size, CKA_VERIFY: true, CKA_ENCRYPT: secret.CKA_DECRYPT === true }
+    generateKey: method('generateKey', { type: oneOf(SECRET_KEY_TYPES) }, KEY_OPTIONS, async (given) => {
+      const { secret, size, options } = templatesOf(SECRET_KEY_TYPES[given.type], given)
+      return withNames(await hsm.generateKey({ ...secret, ...size }, options))
+    }),
+    generateKeyPair: method('generateKeyPair', { type: oneOf(KEY_PAIR_TYPES) }, KEY_OPTIONS, async (given) => {
+      const { ofPublic, secret, options } = templatesOf(KEY_PAIR_TYPES[given.type], given)
       const { publicKey, privateKey } = await hsm.generateKeyPair(ofPublic, secret, options)
-      const { handle, attributes } = publicKey
-      return { publicKey: Object.assign(await keyObjectOf(publicKey), { handle, attributes }), privateKey }
-    },
-    findKeys: async (label, { type } = {}) => {
-      const attributes = { CKA_LABEL: toBase64(bytesOf(label)), ...(type && { CKA_CLASS: lookUp(KEY_CLASSES, type) }) }
-      return (await hsm.findKeys({ attributes })).map(({ key }) => key)
-    },
-    getPublicKey: async (key) => keyObjectOf(await withAttributes(key)),
-    deleteKey: async (key) => hsm.destroyKey(handleOf(key)),
-    sign: async (key, algorithm, message) => {
-      const signature = await hsm.sign(handleOf(key), signingMechanism(algorithm), bytesOf(message))
-      return Buffer.from(algorithm.startsWith('ECDSA') ? ecdsaSigValue(signature) : signature)
-    },
-    verify: async (key, algorithm, message, signature) => {
-      const [handle, mechanism] = [handleOf(key), signingMechanism(algorithm)]
-      const raw = algorithm.startsWith('ECDSA')
-        ? rawSignature(await withAttributes(key), bytesOf(signature))
-        : bytesOf(signature)
-      try {
-        await hsm.verify(handle, mechanism, bytesOf(message), raw)
-        return true
-      } catch (error) {
-        if (error instanceof HsmError && error.code.startsWith('CKR_SIGNATURE_')) return false
-        throw error
+      const { handle, attributes, label, id } = withNames(publicKey)
+      const keyObject = await publicKeyOf(publicKey, hsm.publicKeyInfo)
+      return {
+        publicKey: Object.assign(keyObject, { handle, attributes, label, id }),
+        privateKey: withNames(privateKey),
       }
-    },
-    encrypt: cipher('encrypt'),
-    decrypt: cipher('decrypt'),
+    }),
+    findKeys: method('findKeys', { label: textOrBytes }, FILTER, find),
+    listKeys: method('listKeys', {}, FILTER, async (filter) =>
+      (await find(filter)).filter(({ type }) => type !== 'certificate'),
+    ),
+    getPublicKey: method('getPublicKey', { key: hsmKey }, {}, async ({ key }) =>
+      publicKeyOf(await withAttributes(key), hsm.publicKeyInfo),
+    ),
+    deleteKey: method('deleteKey', { key: hsmKey }, {}, ({ key }) => hsm.destroyKey(key.handle)),
+    sign: method('sign', OF_MESSAGE, SIGNATURE_OPTIONS, (given) =>
+      sign(given, SIGNING_MECHANISMS[given.algorithm], given.message),
+    ),
+    verify: method('verify', { ...OF_MESSAGE, signature: bytes }, SIGNATURE_OPTIONS, (given) =>
+      verify(given, SIGNING_MECHANISMS[given.algorithm], given.message),
+    ),
+    signDigest: method('signDigest', OF_DIGEST, SIGNATURE_OPTIONS, (given) =>
+      sign(given, ...digestCall(DIGEST_MECHANISMS[given.algorithm], given.digest)),
+    ),
+    verifyDigest: method('verifyDigest', { ...OF_DIGEST, signature: bytes }, SIGNATURE_OPTIONS, (given) =>
+      verify(given, ...digestCall(DIGEST_MECHANISMS[given.algorithm], given.digest)),
+    ),
+    encrypt: method('encrypt', { ...CIPHER, plaintext: textOrBytes }, { aad: textOrBytes }, async (given) =>
+      Buffer.from(
+        await hsm.encrypt(given.key.handle, encryptionMechanism(given.algorithm, given.aad), given.plaintext),
+      ),
+    ),
+    decrypt: method('decrypt', { ...CIPHER, ciphertext: bytes }, { aad: textOrBytes }, async (given) =>
+      Buffer.from(
+        await hsm.decrypt(given.key.handle, encryptionMechanism(given.algorithm, given.aad), given.ciphertext),
+      ),
+    ),
+    wrapKey: method('wrapKey', { wrappingKey: hsmKey, algorithm: WRAPPING, key: hsmKey }, {}, async (given) => {
+      const { wrappingKey, algorithm, key } = given
+      return Buffer.from(
+        await hsm.wrapKey(wrappingKey.handle, WRAPPING_MECHANISMS[algorithm], key.handle).catch(TO_USAGES),
+      )
+    }),
+    unwrapKey: method(
+      'unwrapKey',
+      { unwrappingKey: hsmKey, algorithm: WRAPPING, wrappedKey: bytes, type: oneOf(UNWRAPPED_KEY_TYPES) },
+      KEY_OPTIONS,
+      async (given) => {
+        const { unwrappingKey, algorithm, wrappedKey, type } = given
+        const { secret, options } = templatesOf(UNWRAPPED_KEY_TYPES[type], given)
+        const mechanism = WRAPPING_MECHANISMS[algorithm]
+        return withNames(
+          await hsm
+            .unwrapKey(unwrappingKey.handle, mechanism, wrappedKey, secret, { tag: options.tag })
+            .catch(TO_USAGES),
+        )
+      },
+    ),
   }
 }

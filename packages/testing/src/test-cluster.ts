@@ -1,4 +1,4 @@
-import type { ControlMethods, FaultName, InstanceStatus, ResultOf } from '@hsmlab/protocol/local'
+import type { ControlMethods, Fault, FaultName, InstanceStatus, ResultOf } from '@hsmlab/protocol/local'
 import type { HsmClient, Login } from './hsm-client.ts'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
 
@@ -10,8 +10,23 @@ export type StartOptions = ClusterOptions &
     patience?: number
   }>
 
-/** A fault with its values, as listed in docs/reference/faults.md. */
-export type FaultRequest = Readonly<{ fault: FaultName; [value: string]: unknown }>
+/** Text is checked when the fault is injected, and an editor offers the known values. A list may be text with commas. */
+type Typed<Value> = [Value] extends [string]
+  ? Value | (string & NonNullable<unknown>)
+  : [Value] extends [ReadonlyArray<string>]
+    ? string | ReadonlyArray<string>
+    : Value
+type TypedValues<Values> = {
+  readonly [Key in keyof Values as Exclude<Key, 'fault'>]: Typed<NonNullable<Values[Key]>> | undefined
+}
+type ValuesOf<Name extends FaultName, All = Name> = Name extends unknown
+  ? [All] extends [Name]
+    ? TypedValues<Extract<Fault, Readonly<{ fault: Name }>>>
+    : Readonly<Record<string, unknown>>
+  : never
+
+/** A fault with its values, as listed in docs/reference/faults.md. The compiler checks them if `Name` is a single name. */
+export type FaultRequest<Name extends FaultName = FaultName> = Readonly<{ fault: Name }> & ValuesOf<Name>
 
 export type ChaosResult = ResultOf<ControlMethods['chaosInject']>
 
@@ -42,7 +57,10 @@ export interface TestCluster extends Omit<ClusterFacts, 'variables' | 'changes' 
    * Injects a fault like `hsmlab chaos`: `{ fault: 'kill-az', zone: 'us-east-1a' }`. It lasts `forMillis`, or until
    * `heal`.
    */
-  readonly inject: (fault: FaultRequest, options?: Readonly<{ forMillis?: number }>) => Promise<ChaosResult>
+  readonly inject: <Name extends FaultName>(
+    fault: FaultRequest<Name>,
+    options?: Readonly<{ forMillis?: number }>,
+  ) => Promise<ChaosResult>
   /** Heals all faults, and waits until the clients have reconnected to the HSMs. */
   readonly heal: () => Promise<void>
   /**

@@ -13,6 +13,10 @@ const useEveryMethod = async (hsm: Client): Promise<void> => {
   for (const key of await hsm.findKeys(label)) await hsm.getPublicKey(key)
   await hsm.verify(publicKey, 'ECDSA-SHA256', 'a', await hsm.sign(privateKey, 'ECDSA-SHA256', 'a'))
   const key = await hsm.generateKey('AES-256', { token: false })
+  const wrapping = await hsm.generateKey('AES-256', { token: false, id: '01', usages: ['wrapKey', 'unwrapKey'] })
+  await hsm.unwrapKey(wrapping, 'AES-KW', await hsm.wrapKey(wrapping, 'AES-KW', key), 'AES', { token: false })
+  await hsm.signDigest(privateKey, 'ECDSA', new Uint8Array(32))
+  await hsm.listKeys({ id: '01' })
   await hsm.decrypt(key, 'AES-GCM', await hsm.encrypt(key, 'AES-GCM', 'a'))
   await hsm.deleteKey(key)
 }
@@ -24,7 +28,9 @@ test.serial('no method makes a call that a strict cluster refuses', async (t) =>
 
 const FUNCTIONS = [
   ...['Sign', 'Verify', 'Encrypt', 'Decrypt', 'FindObjects'].flatMap((name) => [name, `${name}Init`]),
-  ...'OpenSession GenerateKey GenerateKeyPair GetAttributeValue FindObjectsFinal DestroyObject'.split(' '),
+  ...'OpenSession GenerateKey GenerateKeyPair GetAttributeValue FindObjectsFinal DestroyObject WrapKey UnwrapKey'.split(
+    ' ',
+  ),
 ]
 
 const FAILURES = [
@@ -56,6 +62,26 @@ for (const fault of ['lose-sessions', 'lose-login', 'lose-handles'] as const) {
     t.is((await next.sign((await next.findKeys(fault))[0]!, 'HMAC-SHA256', 'a')).length, 32)
   })
 }
+
+test.serial('a search whose handles are invalid never reports fewer keys than there are', async (t) => {
+  const hsm = await open()
+  await Promise.all([1, 2].map(() => hsm.generateKey('HMAC', { label: 'stays' })))
+  const reading = { fault: 'call', function: 'C_GetAttributeValue' } as const
+  for (const fault of [{ lose: 'handles' }, { error: 'CKR_OBJECT_HANDLE_INVALID' }]) {
+    await cluster.inject({ ...reading, ...fault, times: 1 })
+    t.is((await hsm.findKeys('stays')).length, 2)
+    await cluster.heal()
+  }
+  await cluster.inject({ ...reading, error: 'CKR_OBJECT_HANDLE_INVALID' })
+  await t.throwsAsync(hsm.findKeys('stays'), { code: 'CKR_OBJECT_HANDLE_INVALID' })
+  await cluster.heal()
+})
+
+test.serial('a cluster in FIPS mode refuses Ed25519, and names the other mode', async (t) => {
+  const hsm = await open()
+  const sign = async () => hsm.sign((await hsm.generateKeyPair('Ed25519')).privateKey, 'Ed25519', 'a')
+  await t.throwsAsync(sign, { name: 'HsmError', message: /NON_FIPS/ })
+})
 
 test.serial('an error has its code, its cause and the stack of its caller, and no password', async (t) => {
   const logInWrongly = async () => void (await open({ password: 'not-the-one' }))

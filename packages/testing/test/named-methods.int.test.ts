@@ -1,14 +1,13 @@
-import { constants, publicEncrypt, verify } from 'node:crypto'
+import { constants, createHash, publicEncrypt, randomBytes, verify, webcrypto } from 'node:crypto'
 import test from 'ava'
-import { connect } from '../src/client/index.ts'
+import { type Client, connect } from '../src/client/index.ts'
 import { startCluster } from '../src/index.ts'
-import type { FoundKey, NamedMethods } from '../src/named-methods.ts'
 
-const cluster = await startCluster()
+const cluster = await startCluster({ mode: 'NON_FIPS' })
 test.after.always(cluster.stop)
 const message = Buffer.from('message')
 
-const CLIENTS: Record<string, () => Promise<NamedMethods<FoundKey>>> = {
+const CLIENTS: Record<string, () => Promise<Client>> = {
   login: () => cluster.login(),
   connect: () => connect({ ...cluster.cryptoUser, socket: cluster.pkcs11Socket }),
 }
@@ -36,6 +35,12 @@ for (const { client, open, hsm } of clients) {
       t.false(await hsm.verify(key, algorithm, 'other', signature))
       t.false(await hsm.verify(key, algorithm, message, signature.subarray(1)))
       await t.throwsAsync(hsm.verify(privateKey, algorithm, message, signature), { name: 'HsmError' })
+
+      const digest = createHash(algorithm.slice(-6)).update(message).digest()
+      const ofDigest = await hsm.signDigest(privateKey, algorithm, digest)
+      t.true(verify(algorithm.slice(-6), message, algorithm.includes('PSS') ? pss : key, ofDigest))
+      t.true(await hsm.verifyDigest(key, algorithm, digest, signature))
+      t.false(await hsm.verifyDigest(key, algorithm, digest.toReversed(), signature))
     })
   }
 
@@ -57,6 +62,123 @@ for (const { client, open, hsm } of clients) {
     await t.throwsAsync(hsm.decrypt(key, 'AES-GCM', sealed), { name: 'HsmError' })
   })
 
+  test(`${client}: node:crypto verifies Ed25519, and ECDSA in the encoding of JWTs`, async (t) => {
+    const [edwards, ec] = [await hsm.generateKeyPair('Ed25519'), await hsm.generateKeyPair('P-384')]
+    const signature = await hsm.sign(edwards.privateKey, 'Ed25519', message)
+    t.true(verify(null, message, edwards.publicKey, signature))
+    t.true(await hsm.verify(edwards.publicKey, 'Ed25519', message, signature))
+    t.false(await hsm.verify(edwards.publicKey, 'Ed25519', 'other', signature))
+    const options = { dsaEncoding: 'ieee-p1363' } as const
+    const raw = await hsm.sign(ec.privateKey, 'ECDSA-SHA384', message, options)
+    t.true(verify('sha384', message, { key: ec.publicKey, ...options }, raw))
+    t.true(await hsm.verify(ec.publicKey, 'ECDSA-SHA384', message, raw, options))
+    t.false(await hsm.verify(ec.publicKey, 'ECDSA-SHA384', message, raw))
+  })
+
+  test(`${client}: secp256k1 signatures of any digest have the lower s`, async (t) => {
+    const { publicKey: key, privateKey } = await hsm.generateKeyPair('secp256k1')
+    const options = { dsaEncoding: 'ieee-p1363' } as const
+    for (let count = 0; count < 20; count++) {
+      const signature = await hsm.signDigest(
+        privateKey,
+        'ECDSA',
+        createHash('sha3-256').update(message).digest(),
+        options,
+      )
+      t.true(signature[32]! < 0x80)
+      t.true(verify('sha3-256', message, { key, ...options }, signature))
+    }
+  })
+
+  test(`${client}: a message that is too long is refused with the way to sign it`, async (t) => {
+    const { privateKey } = await hsm.generateKeyPair('P-256')
+    await t.throwsAsync(hsm.sign(privateKey, 'ECDSA-SHA256', Buffer.alloc(17 << 20)), { message: /use signDigest/ })
+  })
+
+  test(`${client}: keys are listed, and found by their id`, async (t) => {
+    const [label, id] = [`${client} listed`, randomBytes(4).toString('hex')]
+    const { publicKey } = await hsm.generateKeyPair('P-256', { label, id: id.toUpperCase() })
+    await hsm.generateKey('AES-128', { label, id: Uint8Array.of(1, 255) })
+    const namesOf = (keys: Awaited<ReturnType<Client['listKeys']>>) =>
+      keys.flatMap((key) => (key.label === label ? `${key.type} ${key.id}` : [])).toSorted()
+    t.like(publicKey, { label, id, type: 'public' })
+    t.deepEqual(namesOf(await hsm.listKeys()), [`private ${id}`, `public ${id}`, 'secret 01ff'])
+    t.deepEqual(namesOf(await hsm.listKeys({ id, type: 'private' })), [`private ${id}`])
+    t.deepEqual(namesOf(await hsm.findKeys(label, { id: '0x01ff' })), ['secret 01ff'])
+  })
+
+  test(`${client}: WebCrypto opens what the HSM wraps, and the HSM unwraps what WebCrypto wraps`, async (t) => {
+    const { subtle } = webcrypto
+    const rsa = await hsm.generateKeyPair('RSA-2048', { usages: ['wrapKey', 'unwrapKey', 'decrypt'] })
+    const outside = await subtle.generateKey({ name: 'AES-KW', length: 256 }, true, ['wrapKey', 'unwrapKey'])
+    const value = new Uint8Array(await subtle.exportKey('raw', outside))
+    const sent = publicEncrypt({ key: rsa.publicKey, oaepHash: 'sha256' }, value)
+    const inside = await hsm.unwrapKey(rsa.privateKey, 'RSA-OAEP-SHA256', sent, 'AES', {
+      usages: ['wrapKey', 'unwrapKey'],
+    })
+    const back = await hsm.wrapKey(rsa.publicKey, 'RSA-OAEP-SHA256', inside)
+    t.deepEqual(await hsm.decrypt(rsa.privateKey, 'RSA-OAEP-SHA256', back), Buffer.from(value))
+
+    const key = await hsm.generateKey('AES-128', { token: false })
+    const [wrapped, sealed] = [await hsm.wrapKey(inside, 'AES-KW', key), await hsm.encrypt(key, 'AES-GCM', message)]
+    const opened = await subtle.unwrapKey('raw', wrapped, outside, 'AES-KW', 'AES-GCM', true, ['decrypt'])
+    const plain = await subtle.decrypt({ name: 'AES-GCM', iv: sealed.subarray(0, 12) }, opened, sealed.subarray(12))
+    t.deepEqual(Buffer.from(plain), message)
+    const again = await hsm.unwrapKey(inside, 'AES-KW', await subtle.wrapKey('raw', opened, outside, 'AES-KW'), 'AES')
+    t.deepEqual(await hsm.decrypt(again, 'AES-GCM', sealed), message)
+    await t.throwsAsync(hsm.encrypt(inside, 'AES-GCM', message), { code: 'CKR_KEY_FUNCTION_NOT_PERMITTED' })
+    await t.throwsAsync(hsm.wrapKey(again, 'AES-KW', key), { message: /usages: \['wrapKey'/ })
+    await t.throwsAsync(hsm.unwrapKey(again, 'AES-KW', wrapped, 'AES'), { message: /usages: \['wrapKey'/ })
+  })
+
+  for (const [type, family, algorithm] of [
+    ['P-256', 'EC', 'ECDSA-SHA256'],
+    ['Ed25519', 'EC', 'Ed25519'],
+    ['RSA-2048', 'RSA', 'RSA-PSS-SHA256'],
+  ] as const) {
+    test(`${client}: a wrapped ${type} key signs after it is unwrapped, unless it is not extractable`, async (t) => {
+      const wrapping = await hsm.generateKey('AES-256', { usages: ['wrapKey', 'unwrapKey'] })
+      const { publicKey, privateKey } = await hsm.generateKeyPair(type)
+      const wrapped = await hsm.wrapKey(wrapping, 'AES-KWP', privateKey)
+      const copy = await hsm.unwrapKey(wrapping, 'AES-KWP', wrapped, family, {
+        label: 'copy',
+        id: '07',
+        extractable: false,
+      })
+      t.like(copy, { label: 'copy', id: '07', type: 'private' })
+      t.true((await hsm.getPublicKey(copy)).equals(publicKey))
+      t.true(await hsm.verify(publicKey, algorithm, message, await hsm.sign(copy, algorithm, message)))
+      await t.throwsAsync(hsm.wrapKey(wrapping, 'AES-KWP', copy), { code: 'CKR_KEY_UNEXTRACTABLE' })
+      await t.throwsAsync(hsm.unwrapKey(wrapping, 'AES-KWP', wrapped, family === 'EC' ? 'RSA' : 'EC'), {
+        name: 'HsmError',
+      })
+    })
+  }
+
+  test(`${client}: a waiting call encrypts the bytes that it was given`, async (t) => {
+    const key = await hsm.generateKey('AES-256')
+    const view = new DataView(new ArrayBuffer(4))
+    const calls = Array.from({ length: 100 }, (_, index) => {
+      view.setUint32(0, index)
+      return hsm.encrypt(key, 'AES-GCM', view)
+    })
+    for (const [index, sealed] of (await Promise.all(calls)).entries())
+      t.is((await hsm.decrypt(key, 'AES-GCM', sealed)).readUint32BE(), index)
+  })
+
+  test(`${client}: a search leaves out the keys that are deleted meanwhile`, async (t) => {
+    const [label, other] = [`${client} rotated`, await open()]
+    const [kept, ...old] = await Promise.all(Array.from({ length: 20 }, () => other.generateKey('HMAC', { label })))
+    for (const key of old) {
+      const [found] = await Promise.all([hsm.findKeys(label), other.deleteKey(key)])
+      t.not(found.length, 0)
+    }
+    t.deepEqual(
+      (await other.findKeys(label)).map(({ handle }) => handle),
+      [kept?.handle],
+    )
+  })
+
   test(`${client}: an HMAC key signs and verifies`, async (t) => {
     const key = await hsm.generateKey('HMAC')
     const mac = await hsm.sign(key, 'HMAC-SHA256', message)
@@ -67,10 +189,10 @@ for (const { client, open, hsm } of clients) {
   })
 
   test(`${client}: an unknown name is refused with the known ones`, async (t) => {
-    await t.throwsAsync(hsm.generateKeyPair('P256' as 'P-256'), { message: /^P256 is not one of P-256, / })
+    await t.throwsAsync(hsm.generateKeyPair('P256' as 'P-256'), { message: /^P256 is not one of .*P-256, / })
   })
 
-  for (const type of ['P-256', 'RSA-2048'] as const) {
+  for (const type of ['P-256', 'Ed25519', 'RSA-2048'] as const) {
     test(`${client}: either half of a found ${type} pair gives its public key, until it is deleted`, async (t) => {
       const label = `${client} ${type} ü`
       const { publicKey, privateKey } = await hsm.generateKeyPair(type, { label })

@@ -49,7 +49,10 @@ export const clientCalls = (
     if (method === 'openClient') return openClient()
     const application = applications.get(target) as unknown as Methods | undefined
     if (application === undefined) return method === 'close' ? E.right(undefined) : ENDED
-    const answer = (await application[method]?.(...args)) as E.Either<ClientFailure, unknown> | undefined
+    const serve = application[method]
+    if (typeof serve !== 'function')
+      return E.left({ code: 'NoSuchMethod', message: `The client has no method ${method}.` })
+    const answer = (await serve(...args)) as E.Either<ClientFailure, unknown> | undefined
     if (answer === undefined) return E.right(undefined)
     return E.mapLeft(({ _tag: code, message }: ClientFailure) => ({ code, message }))(answer)
   }

@@ -92,6 +92,8 @@ const readSecret = (object: ReadableObject, requested: AttributeRoom, clearValue
 /** The key storage provider needs the point of an EC private key, also when only that half is shared. CKA_EC_POINT does not show it. */
 const ecPublicKeyInfo = ({ kind, attributes }: ReadableObject): Uint8Array | undefined => {
   const { CKA_EC_PARAMS, CKA_EC_POINT } = attributes
+  // The point of an Ed25519 key is its SubjectPublicKeyInfo.
+  if (kind === 'ed25519-private') return CKA_EC_POINT && fromBase64(CKA_EC_POINT)
   if (kind !== 'ec-private' || CKA_EC_PARAMS === undefined || CKA_EC_POINT === undefined) return undefined
   const [curve, point] = [curveOfEcParams(fromBase64(CKA_EC_PARAMS)), ecPointOf(fromBase64(CKA_EC_POINT))]
   return curve === undefined || point === undefined ? undefined : ecSpki(curve, point)

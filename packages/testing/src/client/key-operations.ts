@@ -2,15 +2,17 @@ import { CKA, CKA_HSMLAB_PUBLIC_KEY_INFO, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { type AttributeName, type AttributeValue, programAttribute, toKeyValue } from '@hsmlab/pkcs11-server'
 import type { RequestOf } from '@hsmlab/pkcs11-server/p11-kit'
 import { HsmError } from '../hsm-error.ts'
-import type { FoundKey, KeyOperations } from '../named-methods.ts'
+import type { Attributes, StoredKey } from '../keys.ts'
+import type { KeyOperations } from '../named-methods.ts'
 import type { Connection } from './connection.ts'
 import type { InSession } from './session-pool.ts'
 
-type Attributes = FoundKey['attributes']
-
 /** More than any attribute, signature or padding needs. */
 const ROOM_BYTES = 2048
+/** More than the PKCS#8 of any private key needs. */
+const WRAPPED_ROOM_BYTES = 8192
 const FOUND_PER_CALL = 1000
+const SEARCHES_MAX = 10
 
 const templateOf = (attributes: Attributes): RequestOf<'C_FindObjectsInit'>[1] =>
   (Object.keys(attributes) as ReadonlyArray<AttributeName>).flatMap((name) => {
@@ -42,7 +44,7 @@ export const keyOperations = (
   { call, callWithInit, valueOf }: Connection,
   mainSession: number,
   inSession: InSession,
-): KeyOperations<FoundKey> => {
+): KeyOperations<StoredKey> => {
   const read = async (
     handle: number,
     types: ReadonlyArray<number>,
@@ -56,7 +58,7 @@ export const keyOperations = (
   }
 
   /** A key that was just generated has the attributes of its template. */
-  const getKey = async (handle: number, known: Attributes = {}): Promise<FoundKey> => {
+  const getKey = async (handle: number, known: Attributes = {}): Promise<StoredKey> => {
     const attributes = { ...known }
     for (const step of ATTRIBUTE_STEPS) {
       const names = step(attributes).filter((name) => !(name in attributes))
@@ -92,11 +94,32 @@ export const keyOperations = (
       }
     })
 
+  const unlessGone = (error: unknown): undefined => {
+    if (!(error instanceof HsmError) || error.code !== 'CKR_OBJECT_HANDLE_INVALID') throw error
+    return undefined
+  }
+
+  /** A handle is invalid if its key was deleted, but also if all handles became stale. A further search shows which happened. */
+  const findKeys = async (template: Attributes): Promise<ReadonlyArray<StoredKey>> => {
+    let handles = await findHandles(template)
+    for (let count = 1; count < SEARCHES_MAX; count++) {
+      const keys = await Promise.all(handles.map((handle) => getKey(handle).catch(unlessGone)))
+      const found = keys.filter((key) => key !== undefined)
+      if (found.length === keys.length) return found
+      const current = new Set(await findHandles(template))
+      const kept = handles.filter((handle) => current.has(handle))
+      const isComplete = handles.every((handle, index) => keys[index] !== undefined || !current.has(handle))
+      if (kept.length > 0 && isComplete) return found
+      handles = kept.length > 0 ? kept : [...current]
+    }
+    return Promise.all(handles.map((handle) => getKey(handle)))
+  }
+
   const generating = <A>({ CKA_TOKEN }: Attributes, work: (session: number) => Promise<A>): Promise<A> =>
     inSession((session) => work(CKA_TOKEN === true ? session : mainSession))
 
   const transform =
-    (name: 'C_Sign' | 'C_Encrypt' | 'C_Decrypt'): KeyOperations<FoundKey>['sign'] =>
+    (name: 'C_Sign' | 'C_Encrypt' | 'C_Decrypt'): KeyOperations<StoredKey>['sign'] =>
     async (key, mechanism, input) =>
       bytesIn(
         valueOf(
@@ -121,14 +144,24 @@ export const keyOperations = (
         privateKey: await getKey(pair.privateKey, { ...common, CKA_EXTRACTABLE: true, ...ofPrivate }),
       }
     },
-    findKeys: async ({ attributes }) =>
-      Promise.all((await findHandles(attributes)).map(async (handle) => ({ key: await getKey(handle) }))),
+    findKeys: async ({ attributes }) => (await findKeys(attributes)).map((key) => ({ key })),
     getKey,
     publicKeyInfo: async (handle) => bytesIn((await read(handle, [CKA_HSMLAB_PUBLIC_KEY_INFO]))[0]),
     destroyKey: async (handle) => valueOf(await inSession((session) => call('C_DestroyObject', [session, handle]))),
     sign: transform('C_Sign'),
     encrypt: transform('C_Encrypt'),
     decrypt: transform('C_Decrypt'),
+    wrapKey: async (wrappingKey, mechanism, key) =>
+      bytesIn(
+        valueOf(
+          await inSession((session) => call('C_WrapKey', [session, mechanism, wrappingKey, key, WRAPPED_ROOM_BYTES])),
+        ),
+      ),
+    unwrapKey: async (key, mechanism, wrapped, template) => {
+      const values = [mechanism, key, wrapped, templateOf(template)] as const
+      const handle = valueOf(await generating(template, (session) => call('C_UnwrapKey', [session, ...values])))
+      return getKey(handle, { CKA_ID: '', CKA_EXTRACTABLE: true, ...template })
+    },
     verify: async (key, mechanism, message, signature) =>
       valueOf(
         await inSession((session) =>

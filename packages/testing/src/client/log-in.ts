@@ -1,14 +1,15 @@
 import type { ProxySocket } from '@hsmlab/cloudhsm-cli'
 import { CKF, CKU } from '@hsmlab/pkcs11'
 import { HsmError } from '../hsm-error.ts'
-import { type FoundKey, type NamedMethods, namedMethods } from '../named-methods.ts'
+import type { StoredKey } from '../keys.ts'
+import { type NamedMethods, namedMethods } from '../named-methods.ts'
 import { connectionOn } from './connection.ts'
 import { keyOperations } from './key-operations.ts'
 import type { ConnectOptions } from './options.ts'
 import { type InSession, sessionPool } from './session-pool.ts'
 
 /** A logged-in connection to the client proxy. Its methods may run concurrently, reject with `HsmError`, and never retry. */
-export type Client = NamedMethods<FoundKey> &
+export type Client = NamedMethods<StoredKey> &
   Readonly<{
     /** Logs out, and destroys the session keys. Open calls may reject; `close` itself never does. */
     close: () => Promise<void>
@@ -83,5 +84,5 @@ export const logIn = async (
     namedMethods(keyOperations(connection, mainSession, inSession)),
   )
   const traced = Object.fromEntries(methods.map(([name, method]) => [name, withCallerStack(name, method)]))
-  return { ...(traced as NamedMethods<FoundKey>), close, [Symbol.asyncDispose]: close }
+  return { ...(traced as NamedMethods<StoredKey>), close, [Symbol.asyncDispose]: close }
 }
