@@ -26,7 +26,7 @@ export const guardedProject = async (t: ExecutionContext, tools: Python) => {
   await project.copy(`${SUITES}/stand_in.py`, `${SUITES}/sitecustomize.py`)
   await project.write(
     '.aws/config',
-    `[default]\n${PROFILE}[profile gateway]\n${PROFILE}endpoint_url = http://127.0.0.1:4567\n`,
+    `[default]\n${PROFILE}[profile gateway]\n${PROFILE}endpoint_url = http://127.0.0.1:4567\n[profile remote]\nendpoint_url = http://gateway.test:4567\n`,
   )
   const env = {
     PATH: project.env['PATH'],
@@ -139,5 +139,5 @@ export const checkRequestsAndPatches = async (t: ExecutionContext, tools: Python
   await project.copy(`${SUITES}/test_requests.py`, `${SUITES}/test_patches.py`)
   const { text, received } = await project.pytest('--hsmlab')
   t.regex(text, /could not check this test.*no JSON.*= 1 failed, \d+ passed in/s)
-  t.deepEqual(received, ['own', 'sqs', 'file'])
+  t.deepEqual(received, ['own', 'sqs', 'variable', 'file', 'file'])
 }

@@ -41,6 +41,7 @@ export {
   programVariables,
 } from './variables/program-environment.ts'
 export {
+  type ConfiguredEndpoint,
   configuredEndpoints,
   GLOBAL_ENDPOINT,
   type Routing,
@@ -66,7 +67,7 @@ export { finishInterruptedReset } from './reset/finish-interrupted-reset.ts'
 export { servicesIn } from './services/index.ts'
 export { outdatedVolumes } from './watermarks/outdated-volumes.ts'
 export { runningTemporaryFolders } from './private/running-folders.ts'
-export { regionOfProfile } from './variables/aws-profiles.ts'
+export { regionOfProfile, selectedProfiles } from './variables/aws-profiles.ts'
 export { openInstance } from './data-folder/instance-folder.ts'
 export { type Restored, restoreBackup } from './restore/restore-backup.ts'
 export { INTERRUPTED, type RestoreStep } from './restore/session.ts'

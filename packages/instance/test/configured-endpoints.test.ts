@@ -1,13 +1,18 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import test from 'ava'
+import test, { type ExecutionContext } from 'ava'
 import { configuredEndpoints } from '../src/variables/service-endpoints.ts'
 
-test("a shell's endpoints are those of its variables, its config file and the default config file", async (t) => {
+const homeOf = async (t: ExecutionContext): Promise<string> => {
   const home = await mkdtemp(join(tmpdir(), 'hsmlab-endpoints-'))
   t.teardown(() => rm(home, { recursive: true }))
   await mkdir(join(home, '.aws'))
+  return home
+}
+
+test("a shell's endpoints are those of its variables, its config file and the default config file", async (t) => {
+  const home = await homeOf(t)
   await writeFile(join(home, '.aws/config'), '[default]\nendpoint_url = http://default.test\n')
   await writeFile(
     join(home, 'team'),
@@ -26,4 +31,26 @@ test("a shell's endpoints are those of its variables, its config file and the de
     'http://team.test': false,
     'http://default.test': false,
   })
+})
+
+test('an endpoint has its source, and the profiles that use it if none of them is selected', async (t) => {
+  const HOME = await homeOf(t)
+  const file = join(HOME, '.aws/config')
+  const lines = [
+    '[default]\nendpoint_url = a',
+    '[profile "work"]\nservices = team # shared\nendpoint_url = b',
+    '[services team]\ns3 =\n  endpoint_url = c',
+  ]
+  await writeFile(file, lines.join('\n'))
+  const found = (variables: Record<string, string>) =>
+    Object.fromEntries(
+      configuredEndpoints({ HOME, ...variables }).map((each) => [each.source, each.unselectedProfiles]),
+    )
+  const expected = (profiles?: string[]) => ({
+    [`[default] in ${file}`]: undefined,
+    [`[profile "work"] in ${file}`]: profiles,
+    [`[services team] in ${file}`]: profiles,
+  })
+  t.deepEqual(found({ AWS_ENDPOINT_URL: 'd' }), { AWS_ENDPOINT_URL: undefined, ...expected(['work']) })
+  for (const name of ['AWS_PROFILE', 'AWS_DEFAULT_PROFILE']) t.deepEqual(found({ [name]: 'work' }), expected())
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { decide, type GuardTarget } from '../src/guard/decide.ts'
+import { decide, type GuardState, type GuardTarget } from '../src/guard/decide.ts'
 import { signedRequest } from '../src/guard/signed-request.ts'
 
 const STARTED = { _tag: 'started', endpoint: 'http://127.0.0.1:5001' } as const
@@ -7,23 +7,42 @@ const AWS = 'https://kms.us-east-1.amazonaws.com'
 const STATE = {
   running: new Set(['localhost:5001', 'localhost:5002']),
   ofTargets: new Set(['localhost:5000', 'localhost:5001']),
-  ofShell: new Set([
-    'localhost:4566',
-    'localhost:5002',
-    'localhost:8000',
-    'aws.corp.test',
-    'sqs.us-east-1.amazonaws.com',
-  ]),
-  emulators: new Set(['localhost:8000', 'sqs.us-east-1.amazonaws.com']),
+  ofShell: [
+    ...['localhost:4566', 'localhost:5002', 'aws.corp.test'].map((url) => ({
+      url,
+      source: 'AWS_ENDPOINT_URL',
+      isOfAbsentService: false,
+    })),
+    ...['localhost:8000', 'sqs.us-east-1.amazonaws.com'].map((url) => ({
+      url,
+      source: 'AWS_ENDPOINT_URL_SQS',
+      isOfAbsentService: true,
+    })),
+    ...['http://127.0.0.1:9100', '127.0.0.2:9100', 'localhost:4566', 'gateway.test', 'localhost.test'].map((url) => ({
+      url,
+      source: '[profile local] in config',
+      isOfAbsentService: false,
+      unselectedProfiles: ['local'],
+    })),
+  ],
+  profiles: ['default'],
+}
+
+const decisionOn = (url: string, service: string, state: Partial<GuardState> = {}, key = 'OWN') => {
+  const request = signedRequest(
+    url,
+    '/',
+    `AWS4-HMAC-SHA256 Credential=${key}/20270101/us-east-1/${service}/aws4_request`,
+  )
+  return request && decide({ ...STATE, target: STARTED, ...state }, request)
 }
 
 const outcomeOf = (url: string, service = 'kms', target: GuardTarget = STARTED) => {
-  const request = signedRequest(url, '/', `AWS4-HMAC-SHA256 Credential=OWN/20270101/us-east-1/${service}/aws4_request`)
-  const found = request && decide({ ...STATE, target }, request)
+  const found = decisionOn(url, service, { target })
   return found === undefined ? 'passes' : (found.endpoint ?? found.refusal)
 }
 
-test("a request for AWS, the shell's endpoint or a stopped cluster goes to the cluster", (t) => {
+test("a request for AWS, the shell's endpoint or a stopped cluster goes to the cluster, or is refused if hsmlab lacks the service", (t) => {
   const urls = [
     AWS,
     'KMS.us-east-1.AmazonAWS.com.:8443',
@@ -36,8 +55,10 @@ test("a request for AWS, the shell's endpoint or a stopped cluster goes to the c
     'orders.aws.corp.test:443',
     'http://127.0.0.1:5000',
   ]
-  for (const url of urls)
-    for (const service of ['kms', 'dynamodb']) t.is(outcomeOf(url, service), STARTED.endpoint, url)
+  for (const url of urls) {
+    t.is(outcomeOf(url), STARTED.endpoint, url)
+    t.regex(outcomeOf(url, 'dynamodb'), /does not have this service\. Mock it, .* an emulator's address/, url)
+  }
 })
 
 test("a request for a running cluster or the test's own server passes", (t) => {
@@ -48,7 +69,41 @@ test("a request for a running cluster or the test's own server passes", (t) => {
 test('the variable of a service that hsmlab lacks leads to an emulator, but not to AWS', (t) => {
   t.is(outcomeOf('localhost:8000', 'dynamodb'), 'passes')
   t.is(outcomeOf('localhost:8000', 'kms'), STARTED.endpoint)
-  t.is(outcomeOf('sqs.us-east-1.amazonaws.com', 'sqs'), STARTED.endpoint)
+  t.regex(outcomeOf('sqs.us-east-1.amazonaws.com', 'sqs'), /was not sent/)
+})
+
+test('a loopback address passes if only an unselected profile names it', (t) => {
+  for (const service of ['s3', 'dynamodb']) {
+    for (const url of ['localhost:9100', 'uploads.localhost:9100', '[::1]:9100', '127.0.0.2:9100'])
+      t.is(decisionOn(url, service), undefined, url)
+    for (const url of ['localhost:4566', 'gateway.test', 'localhost.test']) t.truthy(decisionOn(url, service), url)
+    t.truthy(decisionOn('localhost:9100', service, { profiles: ['default', 'local'] }))
+  }
+})
+
+test('the loopback address of an unselected profile stays guarded for a key that AWS could accept', (t) => {
+  for (const key of ['AKIAOFTHEUSER', 'ASIAOFTHEUSER'])
+    t.regex(
+      decisionOn('localhost:9100', 's3', {}, key)?.refusal ?? '',
+      /in config, and the access key looks like a real/,
+    )
+  t.is(decisionOn('localhost:9100', 's3', {}, 'AKIAIOSFODNN7EXAMPLE'), undefined)
+  t.is(decisionOn('localhost:9200', 's3', {}, 'AKIAOFTHEUSER'), undefined)
+  for (const path of ['/a?AWSAccessKeyId=AKIAOWN', '/?X-Amz-Credential=ASIAOWN%2F1%2Fa%2Fs3%2Faws4_request'])
+    t.true(signedRequest(AWS, path, '')?.hasAwsKey, path)
+  t.true(signedRequest(AWS, '/a', 'AWS AKIAOWN:0')?.hasAwsKey)
+})
+
+test('a refusal names where its address came from', (t) => {
+  const origins = {
+    [AWS]: "is one of AWS's own hosts",
+    'localhost:4566': 'comes from AWS_ENDPOINT_URL',
+    'sqs.us-east-1.amazonaws.com': 'comes from AWS_ENDPOINT_URL_SQS',
+    'gateway.test': 'comes from [profile local] in config',
+    'localhost:5000': 'belongs to a stopped cluster',
+  }
+  for (const [url, origin] of Object.entries(origins))
+    t.true(outcomeOf(url, 'sqs').includes(`was not sent. The address ${origin}. `), url)
 })
 
 test('only the services outside `services` pass', (t) => {

@@ -39,7 +39,7 @@ const runTemplate = async (t: ExecutionContext, runner: Runner, variables: Recor
 }
 
 const isWrong = ({ moment, kind, error }: Outcome): boolean => {
-  const isExplained = /^hsmlab(?:: A request .* was not sent| does not have)/.test(error)
+  const isExplained = /^hsmlab(?:: A request .* was not sent\. The address | does not have)/.test(error)
   if (kind !== 'redirected' || moment === 'late timer') return !isExplained
   return error !== '' && (['before each', 'test', 'after each'].includes(moment) || !isExplained)
 }

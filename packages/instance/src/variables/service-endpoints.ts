@@ -1,5 +1,5 @@
 import type { Environment } from '@hsmlab/adapter-node/local'
-import { endpointsOfProfiles } from './aws-profiles.ts'
+import { endpointsOfProfiles, selectedProfiles } from './aws-profiles.ts'
 import type { Variable } from './remote-variables.ts'
 
 export const GLOBAL_ENDPOINT = 'AWS_ENDPOINT_URL'
@@ -68,19 +68,31 @@ export const ignoredEndpoints = (inherited: Environment, { isForKit = false }: R
   return [...standard, ...OLDER_ENDPOINTS].filter((name) => inherited[name])
 }
 
-/** `isOfAbsentService`: the URL is the value of the variable of one service that hsmlab lacks. */
-type ConfiguredEndpoint = Readonly<{ url: string; isOfAbsentService: boolean }>
+export type ConfiguredEndpoint = Readonly<{
+  url: string
+  /** The name of the variable, or the section and its file. */
+  source: string
+  /** Whether the URL is the value of the variable of one service that hsmlab lacks. */
+  isOfAbsentService: boolean
+  /** The profiles that use the endpoint. It is present only for an endpoint in a file, if the variables select none of them. */
+  unselectedProfiles?: ReadonlyArray<string>
+}>
 
 /** All endpoints that the user's variables and shared files name. */
 export const configuredEndpoints = (inherited: Environment): ReadonlyArray<ConfiguredEndpoint> => {
   const own = new Set([GLOBAL_ENDPOINT, ...Object.values(SERVICE_ENDPOINTS), ...OLDER_ENDPOINTS])
+  const selected = selectedProfiles(inherited)
   return [
     ...Object.entries(inherited).flatMap(([name, url]) =>
       url && (own.has(name) || name.startsWith(`${GLOBAL_ENDPOINT}_`))
-        ? [{ url, isOfAbsentService: !own.has(name) }]
+        ? [{ url, source: name, isOfAbsentService: !own.has(name) }]
         : [],
     ),
-    ...endpointsOfProfiles(inherited).map((url) => ({ url, isOfAbsentService: false })),
+    ...endpointsOfProfiles(inherited).map(({ profiles, ...endpoint }) => ({
+      ...endpoint,
+      isOfAbsentService: false,
+      ...(!profiles.some((name) => selected.includes(name)) && { unselectedProfiles: profiles }),
+    })),
   ]
 }
 

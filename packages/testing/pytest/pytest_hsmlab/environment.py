@@ -10,7 +10,7 @@ import socket
 import sys
 from collections.abc import Iterator, Mapping
 
-from .endpoints import address_of, shell_addresses, shell_emulators
+from .endpoints import ShellEndpoint, address_of, shell_emulators, shell_endpoints
 from .guard import GUARD
 
 # Passes the values that the placeholders have replaced from xdist's controller to its workers.
@@ -50,8 +50,8 @@ def applied(variables: Mapping[str, str]) -> Iterator[None]:
 
 def guard_shell() -> None:
     inherited = os.environ.pop(SHELL, None)
-    addresses, emulators = json.loads(inherited) if inherited else (shell_addresses(), shell_emulators())
-    GUARD.add(addresses, emulators)
+    endpoints, emulators = json.loads(inherited) if inherited else (shell_endpoints(), shell_emulators())
+    GUARD.add([ShellEndpoint(*each) for each in endpoints], emulators)
 
 
 @contextlib.contextmanager
@@ -61,7 +61,7 @@ def placeholders() -> Iterator[None]:
         # A bound port without a listener refuses connections, and no other program can take it.
         closed.bind(("127.0.0.1", 0))
         url = f"http://127.0.0.1:{closed.getsockname()[1]}"
-        GUARD.add([address_of(url)])
+        GUARD.add([ShellEndpoint(address_of(url), "the plug-in's placeholder for AWS_ENDPOINT_URL")])
         variables = {
             **{name: "" for name in os.environ if name.startswith("AWS_ENDPOINT_URL_")},
             **dict.fromkeys(["AWS_PROFILE", "AWS_DEFAULT_PROFILE", "HSMLAB_URL"], ""),
@@ -73,7 +73,7 @@ def placeholders() -> Iterator[None]:
             **{name: "" for name in os.environ if name.lower() in ("http_proxy", "all_proxy")},
             "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS": "false",
         }
-        shell = json.dumps([list(GUARD.addresses), list(GUARD.emulators)])
+        shell = json.dumps([GUARD.guarded, list(GUARD.emulators)])
         with applied({**variables, REPLACED: json.dumps(_current(variables)), SHELL: shell}):
             yield
 

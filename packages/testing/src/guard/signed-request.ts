@@ -1,7 +1,13 @@
 import { URL } from 'node:url'
 
-/** A request with AWS credentials. `address`: see `addressOf`. `service`: its name in the signature. */
-export type SignedRequest = Readonly<{ address: string; service: string }>
+/**
+ * A request with AWS credentials. `address`: see `addressOf`. `service`: its name in the signature. `hasAwsKey`: AWS may have issued its
+ * access key.
+ */
+export type SignedRequest = Readonly<{ address: string; service: string; hasAwsKey: boolean }>
+
+/** AWS's access keys have one of two prefixes. The keys in its documentation, which emulators often use, are not valid. */
+const AWS_KEY = /(?:^AWS |Credential=|AWSAccessKeyId=)A[KS]IA(?!\w*EXAMPLE)/
 
 /** The DNS suffixes in partitions.json of AWS's SDKs. `aws` is AWS's own top-level domain. */
 const AWS_DOMAINS = [
@@ -36,10 +42,14 @@ export const isWithin = (address: string, endpoints: Iterable<string>): boolean 
 
 export const isAws = (address: string): boolean => isWithin(address.replace(/:\d+$/, ''), AWS_DOMAINS)
 
+export const isLoopback = (address: string): boolean =>
+  /^(?:(?:.*\.)?localhost|127(?:\.\d+){3})(?::\d+)?$/.test(address)
+
 /** Reads a signature from the Authorization header, or from a presigned `path`. `undefined` if the request has none. */
 export const signedRequest = (origin: string, path: string, authorization: string): SignedRequest | undefined => {
-  const [, named] = /\/([\w-]+)\/aws4_request/.exec(`${authorization} ${path.replaceAll(/%2f/gi, '/')}`) ?? []
+  const text = `${authorization} ${path.replaceAll(/%2f/gi, '/')}`
+  const [, named] = /\/([\w-]+)\/aws4_request/.exec(text) ?? []
   // Version 2 of the SDK still uses Signature Version 2 for S3, which names no service.
   const service = named ?? (authorization.startsWith('AWS ') || /[?&]AWSAccessKeyId=/.test(path) ? 's3' : undefined)
-  return service === undefined ? undefined : { address: addressOf(origin), service }
+  return service === undefined ? undefined : { address: addressOf(origin), service, hasAwsKey: AWS_KEY.test(text) }
 }

@@ -28,8 +28,13 @@ export interface Guard {
 
 type Arguments = ReadonlyArray<unknown>
 type Headers = Readonly<Record<string, unknown>>
-/** The guards of a process. `request` is our wrapper of `http.request`. */
-type Guards = { readonly bySandbox: WeakMap<object, Guard>; latest: Guard; request?: unknown }
+/** The guards of a process. `request` is our wrapper of `http.request`. `fetches`: the running calls of `fetch` that were left to a mock. */
+type Guards = {
+  readonly bySandbox: WeakMap<object, Guard>
+  readonly fetches: Set<Readonly<{ address: string; guard: Guard }>>
+  latest: Guard
+  request?: unknown
+}
 
 /** A redirected request keeps its signed Host header, so this header tells its socket that it goes to the cluster. */
 const REDIRECTED = 'x-hsmlab-redirected'
@@ -51,11 +56,12 @@ const sandboxOf = (value: object): object => {
   return prototype === null ? value : sandboxOf(prototype)
 }
 
-const intercept = ({ bySandbox, latest }: Guards, args: Arguments, request?: SignedRequest) => {
+const intercept = ({ bySandbox, fetches, latest }: Guards, args: Arguments, request?: SignedRequest) => {
   if (request === undefined) return undefined
   const objects = args.filter((each): each is object => Object(each) === each)
   const own = objects.map((each) => bySandbox.get(sandboxOf(each))).find(Boolean)
-  return (own ?? (latest.isOver() ? undefined : latest))?.decide(request)
+  const ofFetch = [...fetches].find(({ address }) => address === request.address)?.guard
+  return (own ?? ofFetch ?? (latest.isOver() ? undefined : latest))?.decide(request)
 }
 
 /** Whether a library such as nock or msw may answer a request, and the socket's guard would stop it otherwise. */
@@ -95,8 +101,7 @@ const guardHttp = (guards: Guards, module: object, name: 'request' | 'get'): voi
     const host = (isIPv6(given) ? `[${given}]` : given) + (options.port ? `:${options.port}` : '')
     const found = intercept(guards, args, signedRequest(host, options.path ?? '', headerOf(headers, 'authorization')))
     if (found === undefined) return proceed()
-    const isServed = found.isSimulated && found.endpoint !== undefined
-    if (!isServed && isLeftToMocks(guards)) return proceed()
+    if (found.endpoint === undefined && isLeftToMocks(guards)) return proceed()
     if (found.endpoint === undefined) throw errorOf(found)
     const { hostname, port } = urlToHttpOptions(new URL(found.endpoint))
     const { method, path, signal, timeout } = options
@@ -108,11 +113,27 @@ const guardHttp = (guards: Guards, module: object, name: 'request' | 'get'): voi
   })
 }
 
+const unconnectedSession = (): http2.ClientHttp2Session =>
+  http2.connect('http://localhost', { createConnection: () => new PassThrough() }).on('error', () => undefined)
+
+/** A stream that only reports the refusal. undici does not catch an exception of `session.request`, and its call would never end. */
+const refusedStream = (found: Interception, session: http2.ClientHttp2Session): http2.ClientHttp2Stream => {
+  const unconnected = unconnectedSession()
+  const stream = unconnected.request({}, { endStream: false })
+  stream.once('close', () => {
+    unconnected.destroy()
+    // An open session would keep the process alive. undici 6 crashes if its session closes without an error.
+    session.on('error', () => undefined).destroy(errorOf(found))
+  })
+  process.nextTick(() => stream.destroy(errorOf(found)))
+  return stream
+}
+
 /** The cluster does not speak HTTP/2. */
 const guardHttp2 = (guards: Guards): void => {
   // Node does not export the class of sessions.
-  const sample = http2.connect('http://localhost', { createConnection: () => new PassThrough() })
-  sample.on('error', () => undefined).destroy()
+  const sample = unconnectedSession()
+  sample.destroy()
   const origins = new WeakMap<object, string>()
   wrap(http2, 'connect', ([authority], proceed) => {
     const session = proceed()
@@ -125,10 +146,7 @@ const guardHttp2 = (guards: Guards): void => {
     const found = [origin, origins.get(session) ?? origin]
       .map((each) => intercept(guards, args, signedRequest(each, header(':path'), header('authorization'))))
       .find(Boolean)
-    if (found === undefined) return proceed()
-    // An open session would keep the process alive.
-    session.destroy()
-    throw errorOf(found)
+    return found === undefined ? proceed() : refusedStream(found, session)
   })
 }
 
@@ -156,23 +174,41 @@ const guardSockets = (guards: Guards): void => {
   })
 }
 
+/** Whether `fetch` has another dispatcher than undici's plain `Agent`. Such a dispatcher may answer by itself, as `MockAgent` does. */
+const hasOwnDispatcher = (init: RequestInit | undefined): boolean => {
+  const dispatcher: unknown = init?.dispatcher ?? Reflect.get(globalThis, Symbol.for('undici.globalDispatcher.1'))
+  return dispatcher !== undefined && (Object(dispatcher) as object).constructor?.name !== 'Agent'
+}
+
 /** `fetch` cannot keep the signed Host header, so its requests are not redirected. Each sandbox has its own global. */
 const guardFetch = (guards: Guards, guard: Guard): void => {
   if (typeof globalThis.fetch !== 'function' || 'mock' in fetch) return
+  // Node's own function loads undici.
+  const isReplaced = !/undici/i.test(String(fetch))
   wrap(globalThis, 'fetch', ([input, init], proceed) => {
     const { url = String(input), headers: own } = Object(input) as Partial<Request>
     const given = Object((init as RequestInit | undefined)?.headers ?? own) as object
     const headers = headersOf('forEach' in given && Symbol.iterator in given ? [...(given as Arguments)] : given)
     const request = signedRequest(url, url, headerOf(headers, 'authorization'))
     const found = request && guard.decide(request)
-    return found === undefined || isLeftToMocks(guards) ? proceed() : Promise.reject(errorOf(found))
+    if (request === undefined || found === undefined) return proceed()
+    if (!isReplaced && !hasOwnDispatcher(init as RequestInit | undefined) && !isLeftToMocks(guards))
+      return Promise.reject(errorOf(found))
+    // If no mock answers, the socket refuses the request, even if jest has gone on to another file by then.
+    const call = { address: request.address, guard }
+    guards.fetches.add(call)
+    return new Promise((resolve) => resolve(proceed())).finally(() => guards.fetches.delete(call))
   })
 }
 
 /** Makes `guard` decide on all later requests of this process, or of this sandbox. */
 export const installGuard = (guard: Guard): void => {
   const key = Symbol.for('hsmlab.guards')
-  const guards = (Reflect.get(Socket, key) as Guards | undefined) ?? { bySandbox: new WeakMap(), latest: guard }
+  const guards: Guards = (Reflect.get(Socket, key) as Guards | undefined) ?? {
+    bySandbox: new WeakMap(),
+    fetches: new Set(),
+    latest: guard,
+  }
   if (guards.bySandbox.get(Object.prototype) !== guard) guardFetch(guards, guard)
   guards.bySandbox.set(Object.prototype, guard)
   guards.latest = guard
