@@ -100,6 +100,7 @@ const NODE_PROJECTS: Readonly<Record<string, readonly [ToolName, string, string,
     manifest({ test: 'ava' }, 'ava'),
     "import test from 'ava'\ntest('own', (t) => t.pass())",
     /1 test passed/,
+    /2 tests passed/,
   ],
 }
 
@@ -111,19 +112,20 @@ for (const [name, [tool, packageJson, own, before, after]] of Object.entries(NOD
     await passes(`ln -s '${toolOf(t, tool)}' node_modules/.bin/${tool}`)
     await passes(`ln -s '${join(root, 'node_modules/.bin/ava')}' node_modules/.bin`)
 
-    await passes('mv node_modules/{@aws-sdk,.sdk}')
+    const needed = name === 'ava' ? 'hsmlab' : '@aws-sdk'
+    await passes(`mv node_modules/{${needed},.needed}`)
     const early = await init()
+    await passes(`mv node_modules/{.needed,${needed}}`)
     await passes(withoutHsmlab('npm test'), before)
-    await passes('mv node_modules/{.sdk,@aws-sdk}')
     await passes(early.commands[0], /pass 1/)
     await passes(`rm ${early.created.join(' ')}`)
 
     const { created, commands } = await init()
     await passes('npm test', after ?? before)
-    await passes(commands[0], /encryption survives|Tests +1 passed/)
+    await passes(commands[0], /encryption survives|signing goes on|Tests +1 passed/)
     await passes(commands.at(-1), after ?? before)
-    const emptyFile = tool === 'jest' ? [] : [[/^.*/s, ''] as const]
-    await checkJob(created[1] ?? '', [/runner\.test/, '$&.skip'], ...emptyFile)
+    const emptyFile = tool === 'jest' || name === 'ava' ? [] : [[/^.*/s, ''] as const]
+    await checkJob(created[1] ?? '', [/^(?:runner\.)?test(?=\()/m, '$&.skip'], ...emptyFile)
   })
 }
 

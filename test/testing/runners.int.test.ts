@@ -1,9 +1,10 @@
-import { copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
+import { copyFile, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { makeProject } from '../kits/project.ts'
+import { bin } from '../support/instance.ts'
 import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
@@ -29,13 +30,14 @@ const projectWith = async (t: ExecutionContext, name: string): Promise<string> =
   return folder
 }
 
-test('the example for ava passes', async (t) => {
-  const folder = await projectWith(t, 'signs.ava.test.js')
-  await symlink(join(root, 'node_modules/ava'), join(folder, 'node_modules/ava'))
-  const { status, text } = await run(NODE, ['node_modules/ava/entrypoints/cli.mjs', '--timeout=60s'], {
-    cwd: folder,
-  })
-  t.is(status, 0, text)
+test('hsmlab init writes the example for ava, which passes', async (t) => {
+  const project = await makeProject(t)
+  await symlink(join(root, 'node_modules/ava'), project.file('node_modules/ava'))
+  await project.write('package.json', '{ "scripts": { "test": "ava" } }')
+  await project.run(NODE, bin('hsmlab'), 'init', '--region', 'eu-west-1')
+  t.is(await readFile(project.file('hsmlab.test.mjs'), 'utf8'), exampleOf('signs.ava.test.js'))
+  const { status, text } = await project.run(NODE, 'node_modules/ava/entrypoints/cli.mjs', '--timeout=60s')
+  t.deepEqual([status, text.includes('1 test passed'), project.strayRequests()], [0, true, 0], text)
 })
 
 /** The default timeouts (5 s for both, 10 s for ava) are too short for a busy machine. */

@@ -3,7 +3,7 @@ import { type FirstTest, stepIf, XML_REPORT, xmlCheck } from './first-test.ts'
 import { packageManagerOf, scriptsOf } from './package-json.ts'
 import type { Project } from './project.ts'
 
-export type NodeRunner = 'vitest' | 'jest' | 'node:test'
+export type NodeRunner = 'vitest' | 'jest' | 'ava' | 'node:test'
 type Commands = Pick<FirstTest, 'command' | 'usualCommand' | 'ciSteps' | 'ciCheck'>
 
 /** A runner's command line in a script. `viaScript` passes further arguments to it, which works only for the script's last command. */
@@ -13,12 +13,14 @@ export const RUNNER_SETTINGS = /^(?:package\.json|(?:jest|vitest|vite)\.config\.
 const CALLS: Readonly<Record<NodeRunner, RegExp>> = {
   vitest: /(?:^|[ /])vitest(?:\.mjs)?(?: |$)/,
   jest: /(?:^|[ /])jest(?:\.js)?(?: |$)/,
+  ava: /(?:^|[ /])ava(?: |$)/,
   'node:test': / --test(?: |$)/,
 }
 const VARIABLES = /(?<=^| )[A-Z_]+=(?:"[^"]*"|'[^']*'|\S*)/g
 const LOADER_OPTIONS =
   /(?<= )(?:(?:-r|--(?:import|require|loader|env-file))[ =]\S+|--experimental-\S+-(?:types|mocks))/g
 const JSON_REPORT = 'hsmlab-tests.json'
+const TAP_REPORT = 'hsmlab-tests.tap'
 
 /** Searches the script `test`, then the scripts that it names, and then those like `test:unit`. */
 export const runnerCallOf = (project: Project, runner: NodeRunner): RunnerCall | undefined => {
@@ -54,6 +56,18 @@ export const nodeTestCommands = (project: Project, path: string, call?: RunnerCa
     ciSteps: [`${node} ${reporters} ${shellWord(path)}`],
     // Node reports a file without tests as a passed test with the file's name.
     ciCheck: xmlCheck(XML_REPORT, '<skipped| name="[^"]*[.]mjs"'),
+  }
+}
+
+/** A script may pass patterns to ava, or check the coverage of the whole suite, so the job takes only its variables. */
+export const avaCommands = (project: Project, path: string): Commands => {
+  const { line = '', viaScript } = runnerCallOf(project, 'ava') ?? {}
+  const ava = [...(line.match(VARIABLES) ?? []), 'node_modules/.bin/ava'].join(' ')
+  return {
+    command: `${ava} ${shellWord(path)}`,
+    usualCommand: usualCommandOf(project, viaScript ?? ava),
+    ciSteps: [`${ava} --tap ${shellWord(path)} >${TAP_REPORT} || { cat ${TAP_REPORT}; false; }`],
+    ciCheck: `grep '^ok ' ${TAP_REPORT} && ! grep -E '# (SKIP|TODO)' ${TAP_REPORT}`,
   }
 }
 

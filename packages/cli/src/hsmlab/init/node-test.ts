@@ -5,7 +5,14 @@
 
 import { posix } from 'node:path'
 import { type FirstTest, stepIf } from './first-test.ts'
-import { jestLikeCommands, type NodeRunner, nodeTestCommands, RUNNER_SETTINGS, runnerCallOf } from './node-commands.ts'
+import {
+  avaCommands,
+  jestLikeCommands,
+  type NodeRunner,
+  nodeTestCommands,
+  RUNNER_SETTINGS,
+  runnerCallOf,
+} from './node-commands.ts'
 import { dependencyOf, hasPackage, PACKAGE_JSON, packageManagerOf, scriptsOf } from './package-json.ts'
 import { hsmlabIn, neighbourIn, type Project, template } from './project.ts'
 
@@ -39,14 +46,22 @@ const hasRefusedHandler = (project: Project): boolean =>
     HANDLER_WITH_IMPORT.test(project.readNearest(`${folder}/${HANDLER}/package.json`)),
   )
 
+/** ava runs only the files that its settings select, even if the command names another. A suite may also compile its tests first. */
+const hasOwnAvaFiles = ({ read }: Project): boolean =>
+  /\b(?:files|extensions|typescript)["']?\s*:/.test(
+    read(/^ava\.config\./) + (/"ava"\s*:\s*\{[^}]*/.exec(read(PACKAGE_JSON))?.[0] ?? ''),
+  )
+
 /** Says why the test could fail or disturb other tests in the suite. `isChosen`: the user has named the runner. */
 const obstacleIn = (project: Project, runner: NodeRunner, isChosen: boolean): string | undefined => {
   if (runner === 'node:test' && hasOtherRunner(project, runner)) return 'the project has another test runner.'
   const again = `\nFor a test inside the suite, run "hsmlab init --runner ${runner}"`
-  const missing = ['hsmlab', CLIENT].find((name) => !isInstalled(project, name))
+  const missing = ['hsmlab', ...stepIf(runner !== 'ava', CLIENT)].find((name) => !isInstalled(project, name))
   if (missing !== undefined) return `${missing} is not installed.${again} after the installation.`
   if (isChosen) return undefined
   if (hasOtherRunner(project, runner)) return `another runner than ${runner} might load it.${again}.`
+  if (runner === 'ava')
+    return hasOwnAvaFiles(project) ? `ava's settings may not select it.${again}, and add it to them.` : undefined
   if (hasGlobalMocks(project)) return `the suite seems to have global mocks or a simulated browser.${again}.`
   if (lacksIsolation(project)) return `the suite's files share a process.${again}.`
   if (runner === 'jest' && hasRefusedHandler(project))
@@ -58,33 +73,34 @@ const pathInSuite = (project: Project, runner: NodeRunner): string => {
   const neighbour =
     neighbourIn(project, NODE_TEST) ??
     `${project.files.find((path) => /^tests?\//.test(path))?.split('/')[0] ?? '.'}/a.test.js`
-  // Plain Node may be too old for TypeScript.
-  const ending = runner === 'node:test' ? '.test.mjs' : (NODE_TEST.exec(neighbour)?.[0] ?? '')
+  // Plain Node, which also runs ava's files, may be too old for TypeScript.
+  const ending = runner === 'node:test' || runner === 'ava' ? '.test.mjs' : (NODE_TEST.exec(neighbour)?.[0] ?? '')
   return posix.join(posix.dirname(neighbour), `hsmlab${ending}`)
 }
 
 const sourceFor = (project: Project, runner: NodeRunner, path: string): string => {
   const scripts = scriptsOf(project)
   const isLinted = ['pretest', 'test', 'posttest'].some((name) => /lint|standard/.test(scripts.get(name) ?? ''))
-  const source = `${isLinted ? '/* eslint-disable */\n' : ''}${template('hsmlab.test.js')}`
-    .replace('node:test', runner === 'jest' ? '@jest/globals' : runner)
-    .replace('.after(', runner === 'node:test' ? '$&' : '.afterAll(')
+  const source =
+    `${isLinted ? '/* eslint-disable */\n' : ''}${template(runner === 'ava' ? 'ava.test.js' : 'hsmlab.test.js')}`
+      .replace('node:test', runner === 'jest' ? '@jest/globals' : runner)
+      .replace('runner.after(', runner === 'node:test' ? '$&' : 'runner.afterAll(')
   const isModule = /"type":\s*"module"/.test(project.read(PACKAGE_JSON))
   const isCommonJs = runner === 'jest' && (path.endsWith('.cjs') || (path.endsWith('.js') && !isModule))
   return isCommonJs ? source.replaceAll(/^import (?:\* as )?(.*) from (.*)/gm, 'const $1 = require($2)') : source
 }
 
 export const nodeTest = (project: Project, runner: NodeRunner, isChosen: boolean): FirstTest => {
+  const path = pathInSuite(project, runner)
+  const obstacle = project.files.includes(path) ? undefined : obstacleIn(project, runner, isChosen)
   const isMissing = (name: string): boolean => !isInstalled(project, name) || dependencyOf(project, name) === undefined
   const steps = [
     ...stepIf(isMissing('hsmlab'), `Add hsmlab to devDependencies: see ${hsmlabIn(project)}/docs/start/install.md`),
     ...stepIf(
-      dependencyOf(project, CLIENT) === undefined,
+      (runner !== 'ava' || obstacle !== undefined) && dependencyOf(project, CLIENT) === undefined,
       `Install the client of the first test:\n${packageManagerOf(project)} add -D ${CLIENT}`,
     ),
   ]
-  const path = pathInSuite(project, runner)
-  const obstacle = project.files.includes(path) ? undefined : obstacleIn(project, runner, isChosen)
   if (obstacle !== undefined)
     return {
       path: SEPARATE_TEST,
@@ -96,6 +112,8 @@ export const nodeTest = (project: Project, runner: NodeRunner, isChosen: boolean
   const commands =
     runner === 'node:test'
       ? nodeTestCommands(project, path, runnerCallOf(project, runner))
-      : jestLikeCommands(project, path, runner)
+      : runner === 'ava'
+        ? avaCommands(project, path)
+        : jestLikeCommands(project, path, runner)
   return { path, text: sourceFor(project, runner, path), steps, notes: [], ...commands }
 }

@@ -32,6 +32,10 @@ export const RUNNERS: Readonly<Record<RunnerName, Runner>> = {
     isUsed: (project) => hasFile(PYTHON_FILES)(project) || hasFile(PYTHON_TEST)(project),
     firstTest: pythonTest,
   },
+  ava: {
+    isUsed: (project) => hasPackage(project, 'ava'),
+    firstTest: (project, isChosen) => nodeTest(project, 'ava', isChosen),
+  },
   // A project in another language has a package.json too, for hsmlab.
   'node:test': {
     isUsed: (project) =>

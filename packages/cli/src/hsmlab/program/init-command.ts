@@ -2,7 +2,7 @@ import { type Command, Option } from 'commander'
 import { type Common, type Context, regionArgument } from './context.ts'
 
 /** A project with several runners gets a test for the first. */
-export const RUNNER_NAMES = ['vitest', 'jest', 'maven', 'gradle', 'pytest', 'node:test'] as const
+export const RUNNER_NAMES = ['vitest', 'jest', 'maven', 'gradle', 'pytest', 'ava', 'node:test'] as const
 export type RunnerName = (typeof RUNNER_NAMES)[number]
 
 export type InitOptions = Readonly<{ runner?: RunnerName; region?: string; ci?: true }>
