@@ -14,12 +14,12 @@ const CASES = {
   'a replacement that sends': REFUSED,
   'a dispatcher that sends': REFUSED,
   'a dispatcher that sends after the end of the file': REFUSED,
-  allowH2: REFUSED,
+  allowH2: { ...REFUSED, unsigned: 'request 1' },
 }
 
 for (const [way, expected] of Object.entries(CASES)) {
   test(`a guarded fetch with ${way} is ${expected.outcome}`, (t) => {
-    const stdout = executeSync(NODE, [PROGRAM, way], { timeout: 20_000, stdio: 'pipe' }).toString()
+    const stdout = executeSync(NODE, [PROGRAM, way], { timeout: 20_000 }).toString()
     t.like(JSON.parse(stdout), expected)
   })
 }

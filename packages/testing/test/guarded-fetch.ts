@@ -6,7 +6,7 @@
 import { once } from 'node:events'
 import http from 'node:http'
 import http2 from 'node:http2'
-import { type AddressInfo, connect } from 'node:net'
+import { type AddressInfo, connect, type Socket } from 'node:net'
 import { installGuard } from '../src/guard/transports.ts'
 
 type Dispatcher = NonNullable<RequestInit['dispatcher']>
@@ -15,7 +15,10 @@ const DISPATCHER = Symbol.for('undici.globalDispatcher.1')
 const way = process.argv[2] ?? ''
 const seen = { connections: 0, requests: 0 }
 const server = way === 'allowH2' ? http2.createServer() : http.createServer()
-server.on('connection', () => (seen.connections += 1))
+server.on('connection', (socket: Socket) => {
+  seen.connections += 1
+  socket.unref()
+})
 server.on('request', (_, response: http.ServerResponse) => response.end(`request ${(seen.requests += 1)}`))
 await once(server.listen(0, '127.0.0.1').unref(), 'listening')
 const { port } = server.address() as AddressInfo
@@ -50,5 +53,6 @@ const outcome = await fetch(url, { dispatcher: dispatchers[way] as Dispatcher })
   (response) => response.text(),
   (error: Error) => ((error.cause ?? error) as Error).message,
 )
-process.stdout.write(JSON.stringify({ outcome, ...seen }))
-server.close()
+const result = { outcome, ...seen }
+const unsigned = way === 'allowH2' ? await (await fetch(new URL('/', url))).text() : undefined
+process.stdout.write(JSON.stringify({ ...result, unsigned }))

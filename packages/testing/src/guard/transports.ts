@@ -120,11 +120,10 @@ const unconnectedSession = (): http2.ClientHttp2Session =>
 const refusedStream = (found: Interception, session: http2.ClientHttp2Session): http2.ClientHttp2Stream => {
   const unconnected = unconnectedSession()
   const stream = unconnected.request({}, { endStream: false })
-  stream.once('close', () => {
-    unconnected.destroy()
-    // An open session would keep the process alive. undici 6 crashes if its session closes without an error.
-    session.on('error', () => undefined).destroy(errorOf(found))
-  })
+  stream.once('close', () => unconnected.destroy())
+  // The session may have other requests. After the refusal, it must neither keep the process alive nor crash it by a failed connection.
+  if (session.listenerCount('error') === 0) session.on('error', () => undefined)
+  session.unref()
   process.nextTick(() => stream.destroy(errorOf(found)))
   return stream
 }
