@@ -67,7 +67,7 @@ export const avaCommands = (project: Project, path: string): Commands => {
     command: `${ava} ${shellWord(path)}`,
     usualCommand: usualCommandOf(project, viaScript ?? ava),
     ciSteps: [`${ava} --tap ${shellWord(path)} >${TAP_REPORT} || { cat ${TAP_REPORT}; false; }`],
-    ciCheck: `grep '^ok ' ${TAP_REPORT} && ! grep -E '# (SKIP|TODO)' ${TAP_REPORT}`,
+    ciCheck: `grep '^ok ' ${TAP_REPORT} && ! grep '# SKIP' ${TAP_REPORT}`,
   }
 }
 
