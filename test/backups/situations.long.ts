@@ -1,7 +1,10 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
-import { ADMIN, type Instance, startInstance, up } from '../support/instance.ts'
+import { outputOf } from '../client/guide-setup.ts'
+import { ADMIN, bin, type Instance, startInstance, up } from '../support/instance.ts'
+import { launch } from '../support/run.ts'
+import { requireTool } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import { commandsOn } from './commands.ts'
 
@@ -105,10 +108,10 @@ test.serial(
 )
 
 test.serial(
-  'a backup during a partition warns of the key that it lacks, and a dead zone stops a replacement',
+  'a backup during a partition warns of the key that it lacks, and a dead zone stops a restore',
   async (t) => {
     const instance = await startInstance(t)
-    const { backup, generate, isRefused } = commandsOn(t, instance)
+    const { backup, cli, generate, isRefused, succeeds } = commandsOn(t, instance)
     t.is((await backup('create')).stderr, '')
     await instance.hsmlab('chaos', 'kill-az', 'us-east-1c')
     await generate('new')
@@ -117,6 +120,16 @@ test.serial(
     t.regex(stdout.toString(), /^backup-\w+\n$/)
     t.regex(stderr, /The HSMs disagree/)
     await isRefused('restore latest --replace --yes', /does not answer/)
+    await generate('lost')
+    await instance.hsmlab('chaos', 'heal')
+    await untilTrue(async () => (await backup('create')).stderr === '')
+    await cli('key delete --filter attr.label=lost')
+    await instance.hsmlab('chaos', 'kill-az', 'us-east-1a')
+    await isRefused('restore latest --key lost', /does not answer/)
+    await instance.hsmlab('chaos', 'heal')
+    t.regex(await succeeds('restore latest --key lost'), /"lost" .* is back/)
+    await cli('key set-attribute --filter attr.label=lost --name label --value found')
+    t.regex(await succeeds('restore latest --key lost'), /Its label is now "found"/)
   },
 )
 
@@ -145,3 +158,21 @@ test.serial(
     await isRefused(`restore ${backupId} --replace --yes`, /damaged or missing/)
   },
 )
+
+test.serial('a key that is generated while the question waits is named, and the question is repeated', async (t) => {
+  const script = requireTool(t, 'script')
+  if (script === undefined) return
+  const instance = await startInstance(t)
+  const { succeeds, generate } = commandsOn(t, instance)
+  await generate('kept')
+  const command = `${process.execPath} ${bin('hsmlab')} backup restore ${await succeeds('create')} --replace`
+  const child = launch(script, ['-qefc', command, '/dev/null'], { env: instance.env })
+  const prints = outputOf(t, child)
+  await prints(/\[y\/N\]/)
+  await generate('meanwhile')
+  await Promise.all([prints(/has changed since[^]*"meanwhile"[^]*\[y\/N\]/), child.stdin.write('y\r')])
+  await Promise.all([prints(/The way back/), child.stdin.write('y\r')])
+
+  t.regex((await instance.hsmlab('audit', 'key', 'kept')).text, /^HSM key .*\n.*\nCopies in other clusters .*: 1\./)
+  t.regex((await instance.hsmlab('audit', 'key', 'kept', '--all')).text, /, on no HSM$/m)
+})

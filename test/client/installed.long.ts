@@ -128,7 +128,10 @@ for (const [name, args] of Object.entries({ 'in one process': [], 'over NATS': [
     if (!hasTools(t, 'nats-server')) return
     const { done, hsmlab } = await start(t, await pathWith(t, 'nats-server'), '--mode', 'NON_FIPS', ...args)
     const jobs = /^\/\/ jobs\.mjs\n(.*?)^```$/ms.exec(read('docs/reference/hsmlab-client.md'))?.[1] ?? ''
-    const eddsa = jobs.replace("'ES256'", "'EdDSA'").replace(/'ECDSA-SHA256'(.*), \{ dsaEncoding.*\}/, "'Ed25519'$1")
+    const eddsa = jobs
+      .replaceAll("'master'", "'other'")
+      .replace("'ES256'", "'EdDSA'")
+      .replace(/'ECDSA-SHA256'(.*), \{ dsaEncoding.*\}/, "'Ed25519'$1")
     for (const [file, text] of Object.entries({ 'jobs.mjs': jobs, 'jobs-eddsa.mjs': eddsa, 'use.mjs': JOBS }))
       await writeFile(join(cwd, file), text)
     t.is(await done(NODE, 'use.mjs'), 'ES256\nEdDSA\norder\n')

@@ -107,13 +107,6 @@ export { gateOf } from './findings/undecided.ts'
 export { registerCopy } from './logs/original-paths.ts'
 export { activeClusters, isLiving, obstacleOf } from './backups/choose-backup.ts'
 export { type BackupComparison, compareBackup } from './backups/compare-backup.ts'
-export {
-  type BackupList,
-  controlPlaneOf,
-  isClone,
-  listBackups,
-  type ListedBackup,
-  RESTORE_TAG,
-} from './backups/list-backups.ts'
+export { type BackupList, controlPlaneOf, listBackups, type ListedBackup } from './backups/list-backups.ts'
 export { namesIn, type RestoreEffects, type ReturningAccess } from './backups/restore-effects.ts'
 export type { Item } from './diff/item.ts'

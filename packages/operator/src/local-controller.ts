@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { allClusters, canonicalControlPlane, type Cluster, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
+import { allClusters, canonicalControlPlane, type Cluster, hsmsOf, isClone, stateOf } from '@hsmlab/domain/cluster'
 import type { Controller } from '@hsmlab/controller'
 import type { Primitives } from '@hsmlab/crypto'
 import { type ClusterSummary, CONTROLLER_METHODS, failingApi, type LogProblem } from '@hsmlab/protocol/local'
@@ -16,6 +16,7 @@ const summaryOf =
     state: stateOf(cluster, showsTransitions),
     hsmType: cluster.hsmType,
     mode: cluster.mode,
+    ...(isClone(cluster) && cluster.source && { restoringBackupId: cluster.source.backupId }),
     availabilityZones: cluster.subnets.map(({ availabilityZone }) => availabilityZone),
     hsms: hsmsOf(cluster).map(({ hsmId, state, stateMessage, place }) => ({
       hsmId,

@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { allClusters, type Cluster, type ControlPlane, lineageOf, RECOVERY_DAYS } from '@hsmlab/domain/cluster'
+import type { ClusterId } from '@hsmlab/domain'
+import { allClusters, type Cluster, type ControlPlane, isClone, lineageOf, RECOVERY_DAYS } from '@hsmlab/domain/cluster'
 import type { Problem } from '@hsmlab/protocol/local'
 import { awsCommand, visible } from '@hsmlab/user-files'
-import { type Catalogue, isClone, type ListedBackup } from './list-backups.ts'
+import type { Catalogue, ListedBackup } from './list-backups.ts'
 
 const refuse = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
 
@@ -61,7 +62,7 @@ export const obstacleOf = ({ backupId, state, region, integrity }: ListedBackup)
 
 /**
  * The cluster that a restore changes: the backup's own, or else the only one that descends from the same cluster. If all of them are
- * deleted, it is the newest. A copy in another Region may have none.
+ * deleted, it is the newest. A copy in another Region may have none. The clone of a restore counts only if it is named.
  */
 export const chooseOriginal = (
   { plane }: Catalogue,
@@ -70,14 +71,19 @@ export const chooseOriginal = (
 ): E.Either<Problem, Cluster | undefined> => {
   const lineage = lineageOf(plane.clusters[ownId] ?? { clusterId: ownId })
   const related = allClusters(plane).filter(
-    (each) => lineageOf(each) === lineage && each.account === account && each.region === region && !isClone(each),
+    (each) =>
+      lineageOf(each) === lineage &&
+      each.account === account &&
+      each.region === region &&
+      (!isClone(each) || each.clusterId === clusterId),
   )
   const living = related.filter(isLiving)
   const named = living.find((each) => each.clusterId === (clusterId ?? ownId))
   if (named !== undefined) return E.right(named)
   if (clusterId === undefined && living.length < 2) return E.right(living[0] ?? related.at(-1))
   const ids = living.map((each) => each.clusterId).join(', ')
-  const cause = `${backupId} fits ${living.length === 0 ? 'no running cluster' : `these clusters: ${ids}`}.`
+  const given = clusterId === undefined ? undefined : plane.clusters[clusterId as ClusterId]
+  const cause = `${given !== undefined && !isLiving(given) ? `${clusterId} is deleted. ` : ''}${backupId} fits ${living.length === 0 ? 'no running cluster' : `these clusters: ${ids}`}.`
   return refuse(
     'NoSingleCluster',
     `${cause} ${living.length === 0 ? 'Leave out --cluster.' : 'Name one with --cluster.'}`,

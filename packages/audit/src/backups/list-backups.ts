@@ -1,7 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
 import { controllerFold } from '@hsmlab/controller'
-import { allClusters, type Cluster, type ClusterBackup, type ControlPlane, RECOVERY_DAYS } from '@hsmlab/domain/cluster'
+import {
+  allClusters,
+  type Cluster,
+  type ClusterBackup,
+  type ControlPlane,
+  isClone,
+  RECOVERY_DAYS,
+} from '@hsmlab/domain/cluster'
 import type { HsmState } from '@hsmlab/domain/hsm'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { AsyncResult } from '@hsmlab/protocol/local'
@@ -12,11 +19,6 @@ import { foldLog } from '../replay/fold.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { regionNow } from '../replay/when.ts'
 import { replayHsms } from './backup-contents.ts'
-
-/** A cluster has this tag from its creation by `hsmlab backup restore` until it has replaced the original. */
-export const RESTORE_TAG = 'hsmlab:restore'
-
-export const isClone = ({ tags }: Cluster): boolean => tags.some(({ key }) => key === RESTORE_TAG)
 
 /** Times are microseconds of the Region's time. The counts are missing if no readable log has the backup's content. */
 export type ListedBackup = Pick<ClusterBackup, 'backupId' | 'clusterId' | 'hsmId' | 'account' | 'region' | 'state'> &

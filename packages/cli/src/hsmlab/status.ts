@@ -101,7 +101,16 @@ const clusterText = (cluster: ClusterStatus, status: InstanceStatus, colour: Col
   })
   const table = narrowTable([HEADER.map(colour.faint), ...rows], '  ')
   const summary = hsms.length === 0 ? [] : [`  ${agreement(cluster, colour)}`]
-  return [title, ...usersLines(cluster, status, colour), table, ...summary, ...messageLines(cluster, colour)].join('\n')
+  const restoring = `  This is the clone of an unfinished restore of ${cluster.restoringBackupId}, which may have moved or disconnected the key store. If "hsmlab backup restore" no longer runs, run it again.`
+  const warnings = cluster.restoringBackupId === undefined ? [] : [colour.bad(wrapped(restoring))]
+  return [
+    title,
+    ...warnings,
+    ...usersLines(cluster, status, colour),
+    table,
+    ...summary,
+    ...messageLines(cluster, colour),
+  ].join('\n')
 }
 
 const PROGRAM_HEADER = ['PROGRAM', 'CLIENT', 'USER', 'CONNECTED', 'CALLS', 'FAILED', 'WOULD START AGAIN']

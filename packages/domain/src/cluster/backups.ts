@@ -53,6 +53,11 @@ export const storedBackups = (plane: ControlPlane): ReadonlyArray<BackupDigest> 
 export const lineageOf = ({ clusterId, source }: Pick<Cluster, 'clusterId' | 'source'>): ClusterId =>
   source?.lineage ?? clusterId
 
+/** A cluster has this tag from its creation by `hsmlab backup restore` until it has replaced the original. */
+export const RESTORE_TAG = 'hsmlab:restore'
+
+export const isClone = ({ tags }: Cluster): boolean => tags.some(({ key }) => key === RESTORE_TAG)
+
 /** Clones share keys and handles, so a lane must be unique among all clones. Otherwise their new keys could get the same handle. */
 export const isLaneTaken = (plane: ControlPlane, cluster: Cluster, lane: number): boolean => {
   const lineage = lineageOf(cluster)

@@ -21,13 +21,18 @@ const withOtherHalf = (keys: ReadonlyArray<Item>, key: Item): ReadonlyArray<Item
   return other === undefined ? [key] : own === 'private-key' ? [key, other] : [other, key]
 }
 
-/** The key of a backup with this label or key reference, or both halves of its pair. Throws if there is none, or several. */
+/** KMS labels a backing key with the ARN of its KMS key. */
+const isBackingKeyOf = ({ name = '', fields }: Item, keyId: string): boolean =>
+  fields['owner'] === 'kmsuser' && name.endsWith(`:key/${keyId}`)
+
+/** The key of a backup with this label, key reference or KMS key id, or both halves of its pair. Throws if there is none, or several. */
 export const chooseKeys = (saved: ReadonlyArray<Item>, backupId: string, name: string): ReadonlyArray<Item> => {
   const keys = saved.filter(({ material }) => material !== undefined)
   const referenced = /^0x[\da-f]{1,16}$/i.test(name)
     ? keys.filter(({ id }) => BigInt(id) === BigInt(name.toLowerCase()))
     : []
-  const matches = referenced.length > 0 ? referenced : keys.filter((key) => key.name === name)
+  const matches =
+    referenced.length > 0 ? referenced : keys.filter((key) => key.name === name || isBackingKeyOf(key, name))
   const [first] = matches
   if (first === undefined) {
     const message = `${backupId} has no key with the label or reference "${visible(name)}". To see its keys that can return: hsmlab backup show ${backupId}\nTo find the backups that have a key: hsmlab audit key LABEL`

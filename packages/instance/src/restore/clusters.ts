@@ -1,7 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type BackupComparison, isLiving, RESTORE_TAG } from '@hsmlab/audit'
+import { type BackupComparison, isLiving } from '@hsmlab/audit'
 import type { ClusterId } from '@hsmlab/domain'
-import { clustersOf, CREATION_FAILED, defaultVpc, homeZonesOf, hsmsOf, type Subnet } from '@hsmlab/domain/cluster'
+import {
+  clustersOf,
+  CREATION_FAILED,
+  defaultVpc,
+  homeZonesOf,
+  hsmsOf,
+  RESTORE_TAG,
+  type Subnet,
+} from '@hsmlab/domain/cluster'
 import { callAws, orFail, RestoreFailure, type Session, waitFor } from './session.ts'
 
 type AwsHsm = Readonly<{ HsmId: string; AvailabilityZone: string; EniIp: string; State: string; StateMessage?: string }>

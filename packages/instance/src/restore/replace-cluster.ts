@@ -5,9 +5,9 @@
  * `undoClone` gives the key store back to the original, and deletes the clone. After it, `finishReplacement` deletes the original. Both
  * read the current state before each change, so they can be repeated.
  */
-import { activeClusters, type BackupComparison, RESTORE_TAG } from '@hsmlab/audit'
+import { activeClusters, type BackupComparison } from '@hsmlab/audit'
 import { type ClusterId, KEY_STORE_NEEDS } from '@hsmlab/domain'
-import { type ControlPlane, hsmsOf } from '@hsmlab/domain/cluster'
+import { type ControlPlane, hsmsOf, RESTORE_TAG } from '@hsmlab/domain/cluster'
 import {
   addHsms,
   type AwsCluster,
@@ -54,12 +54,29 @@ const progressOf = ({ TagList = [], SubnetMapping }: AwsCluster) => {
 const setTag = (session: Session, ResourceId: ClusterId, key: string): Promise<unknown> =>
   callAws(session, 'TagResource', { ResourceId, TagList: tagList({ [key]: 'true' }) }, `${ResourceId}, ${key}`)
 
-/** Takes back everything that a restore has done before its point of no return. */
-export const undoClone = async (session: Session, cloneId: ClusterId): Promise<void> => {
+/** Takes back everything that a restore has done before its point of no return. `checkUnused` throws if the clone has keys of its own. */
+export const undoClone = async (
+  session: Session,
+  cloneId: ClusterId,
+  checkUnused: () => Promise<void>,
+): Promise<void> => {
+  await checkUnused()
   const { originalId, connects } = progressOf(await describe(session, cloneId))
   const store = originalId && (await storeOf(session, [originalId, cloneId]))
   if (store) await moveStore(session, store, originalId, 'running', connects)
+  // KMS could create keys in the clone until the store had moved.
+  if (store && store.CloudHsmClusterId === cloneId) await checkUnused()
   await deleteCluster(session, cloneId, 'delete')
+}
+
+/** Passes the point of no return, and takes the remaining steps. */
+export const commitReplacement = async (
+  session: Session,
+  plane: ControlPlane,
+  cloneId: ClusterId,
+): Promise<Replacement> => {
+  await setTag(session, cloneId, TAGS.final)
+  return finishReplacement({ ...session, signal: undefined }, plane, cloneId)
 }
 
 /** Takes the steps after the point of no return. */
@@ -110,7 +127,7 @@ const zonesOf = (comparison: BackupComparison, zonesMin: number): ReadonlyArray<
 }
 
 /** An HSM that does not answer cannot be backed up, and its newest keys would be lost for good. */
-const checkOriginal = async ({ control }: Session, clusterId: string | undefined): Promise<void> => {
+export const checkOriginal = async ({ control }: Session, clusterId: string | undefined): Promise<void> => {
   const { clusters } = orFail(await control.call('status', {}))
   const hsm = clusters
     .find((each) => each.clusterId === clusterId)
@@ -161,6 +178,5 @@ export const replaceCluster = async (
     await withLogins(session, [await adminOf(session, cloneId, 'backup')], async () => undefined)
   if (connects) await setTag(session, cloneId, TAGS.connects)
   if (store !== undefined && canReturn) await moveStore(session, store, cloneId, 'backup', connects)
-  await setTag(session, cloneId, TAGS.final)
-  return finishReplacement({ ...session, signal: undefined }, plane, cloneId)
+  return commitReplacement(session, plane, cloneId)
 }

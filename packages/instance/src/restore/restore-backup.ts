@@ -1,8 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
   type ControlClient,
-  type Environment,
-  type InstanceAddress,
   isOfContainers,
   isRemote,
   NOT_RUNNING,
@@ -10,41 +8,15 @@ import {
   withControl,
   withStandInFolder,
 } from '@hsmlab/adapter-node/local'
-import { type BackupComparison, compareBackup, controlPlaneOf, isClone, isLiving, obstacleOf } from '@hsmlab/audit'
-import { type AccountRegion, allClusters } from '@hsmlab/domain/cluster'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import { compareBackup, obstacleOf } from '@hsmlab/audit'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import { awsApiClient } from '../ready-made/aws-api-client.ts'
-import { finishReplacement, type Replacement, replaceCluster, TAGS, undoClone } from './replace-cluster.ts'
+import { cleanUp, resume } from './left-clones.ts'
+import { type Replacement, replaceCluster } from './replace-cluster.ts'
 import { type KeyRestore, restoreKey } from './restore-key.ts'
-import { orFail, RestoreFailure, type RestoreStep, type Session } from './session.ts'
-
-export type RestoreRequest = Readonly<{
-  instance: InstanceAddress
-  /** A backup's id, or `latest`. */
-  backup: string
-  clusterId?: string | undefined
-  /** The label or reference of the key to bring back. Without it, the cluster is replaced. */
-  key?: string | undefined
-  /** Has the logins of `cloudhsm-cli`, and the AWS credentials for an instance with IAM. */
-  environment: Environment
-  signal?: AbortSignal | undefined
-  /** Asked after the checks, before the first change of a replacement. */
-  confirm?: (comparison: BackupComparison) => AsyncResult<void>
-  onStep?: (step: RestoreStep) => void
-  /** Gets a sentence when the restore turns to cleaning up. */
-  onNote?: (text: string) => void
-}>
+import { type OpenSession, orFail, problemOf, RestoreFailure, type RestoreRequest } from './session.ts'
 
 export type Restored = KeyRestore | (Replacement & Readonly<{ backupId: string }>)
-
-type OpenSession = (scope: AccountRegion) => Session
-
-const RUN_AGAIN = 'Remove the cause, and run the same command again'
-
-const problemOf = (error: unknown): Problem => {
-  if (error instanceof RestoreFailure) return { code: error.code, message: error.message }
-  throw error
-}
 
 const sessionsOf = async (request: RestoreRequest, folder: string, control: ControlClient): Promise<OpenSession> => {
   const { environment, signal, onStep } = request
@@ -75,55 +47,6 @@ const sessionsOf = async (request: RestoreRequest, folder: string, control: Cont
       environment,
       signal,
       onStep: (name, detail) => onStep?.({ name, detail }),
-    }
-  }
-}
-
-const clonesOf = async ({ instance }: RestoreRequest) => {
-  const plane = orFail(await controlPlaneOf(instance))
-  const clones = allClusters(plane).filter((cluster) => isClone(cluster) && isLiving(cluster))
-  return { plane, clones, final: clones.find(({ tags }) => tags.some(({ key }) => key === TAGS.final)) }
-}
-
-/** Ends the restores that a killed process has left. Returns the result of one that was past its point of no return. */
-const resume = async (request: RestoreRequest, open: OpenSession): Promise<Restored | undefined> => {
-  const { plane, clones, final } = await clonesOf(request)
-  for (const clone of clones.filter((each) => each !== final)) {
-    request.onNote?.(`An earlier restore has left the clone ${clone.clusterId}. Removing it.`)
-    await undoClone({ ...open(clone), signal: undefined }, clone.clusterId)
-  }
-  if (final === undefined) return undefined
-  const backupId = final.source?.backupId ?? ''
-  request.onNote?.(`An earlier restore of ${backupId} was past its point of no return. Finishing it.`)
-  const replacement = await finishReplacement({ ...open(final), signal: undefined }, plane, final.clusterId)
-  if (request.key === undefined && [backupId, 'latest'].includes(request.backup)) return { backupId, ...replacement }
-  const way = replacement.finalBackupId === undefined ? '' : ` Its previous state is in ${replacement.finalBackupId}.`
-  throw new RestoreFailure(
-    'ClusterReplaced',
-    `The cluster is now ${final.clusterId}, in the state of ${backupId}.${way} This command has not begun. Run it again if you still need it.`,
-  )
-}
-
-/** Removes the clone of a failed restore, and says which state is left. */
-const cleanUp = async (request: RestoreRequest, open: OpenSession, { code, message }: Problem): Promise<Problem> => {
-  try {
-    const {
-      clones: [clone],
-      final,
-    } = await clonesOf(request)
-    if (clone === undefined) return { code, message }
-    if (final !== undefined)
-      return {
-        code,
-        message: `${message}\n${final.clusterId} has begun to replace the original. ${RUN_AGAIN} to finish.`,
-      }
-    request.onNote?.(`Removing the clone ${clone.clusterId}.`)
-    await undoClone({ ...open(clone), signal: undefined }, clone.clusterId)
-    return { code, message: `${message}\nThe clone is removed, and the original stays in use.` }
-  } catch (error) {
-    return {
-      code: 'NotCleanedUp',
-      message: `${message}\nA clone may be left: ${problemOf(error).message}\n${RUN_AGAIN} to clean up.`,
     }
   }
 }

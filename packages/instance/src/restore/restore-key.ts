@@ -13,6 +13,8 @@ export type RestoredKey = Readonly<{
   owner: string
   /** False if the cluster had the key already. It is unchanged then. */
   isRestored: boolean
+  /** The key has been renamed since the backup. */
+  currentLabel?: string
   sharedWith: ReadonlyArray<string>
   droppedShares: ReadonlyArray<string>
   namesakes: ReadonlyArray<string>
@@ -35,7 +37,8 @@ const planKeys = (
   const chosen = chooseKeys(saved, backup.backupId, name)
   return chosen.map((key: Item) => {
     const [owner, shares] = [String(key.fields['owner']), namesIn(key.fields['shared-users'])]
-    const isRestored = !now.some(({ id }) => id === key.id)
+    const current = now.find(({ id }) => id === key.id)
+    const isRestored = current === undefined
     const droppedShares = isRestored ? shares.filter((user) => !isUser(user)) : []
     if (isRestored && !isUser(owner))
       refuse(
@@ -58,6 +61,7 @@ const planKeys = (
       class: String(key.fields['class']),
       owner,
       isRestored,
+      ...(current !== undefined && current.name !== key.name && { currentLabel: current.name ?? '' }),
       sharedWith: isRestored ? shares.filter(isUser) : [],
       droppedShares,
       namesakes: now.flatMap(({ id, name: label }) =>
@@ -114,11 +118,18 @@ export const restoreKey = async (
       `This command logs in as the key's owner, or as an admin. ${pinsHint('crypto-user', 'USER')}`,
     )
   const { clusters } = orFail(await session.control.call('status', {}))
-  const hsm = clusters.find((each) => each.clusterId === clusterId)?.hsms.find(({ digest }) => digest !== undefined)
+  const hsms = clusters.find((each) => each.clusterId === clusterId)?.hsms ?? []
+  const hsm = hsms.find(({ digest }) => digest !== undefined)
   if (hsm === undefined || comparison.now === undefined)
     return refuse('NoCluster', `No HSM of ${clusterId} answers. See: hsmlab status`)
   const planned = comparison.saved && planKeys(comparison, name, source)
   if (planned?.every(({ isRestored }) => !isRestored)) return { backupId, clusterId, keys: planned }
+  const silent = hsms.find(({ state, digest }) => state !== 'CREATE_IN_PROGRESS' && digest === undefined)
+  if (silent !== undefined)
+    refuse(
+      'ClusterUnhealthy',
+      `${silent.hsmId} does not answer, and key replicate needs every HSM. Heal or delete that HSM first. See: hsmlab status`,
+    )
   checkLogin(session, comparison, source)
   await freeHsms(session, comparison, 1)
   const running = { clusterId, side: 'running', login: destination } as const

@@ -1,12 +1,30 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlClient, Environment } from '@hsmlab/adapter-node/local'
+import type { ControlClient, Environment, InstanceAddress } from '@hsmlab/adapter-node/local'
+import type { BackupComparison } from '@hsmlab/audit'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { AwsApiClient, AwsServiceName } from '../ready-made/aws-api-client.ts'
 
 /** A change that a restore has made. `name` is that of AWS's operation or command. */
 export type RestoreStep = Readonly<{ name: string; detail: string }>
+
+export type RestoreRequest = Readonly<{
+  instance: InstanceAddress
+  /** A backup's id, or `latest`. */
+  backup: string
+  clusterId?: string | undefined
+  /** The label or reference of the key to bring back. Without it, the cluster is replaced. */
+  key?: string | undefined
+  /** Has the logins of `cloudhsm-cli`, and the AWS credentials for an instance with IAM. */
+  environment: Environment
+  signal?: AbortSignal | undefined
+  /** Asked after the checks, before the first change of a replacement. */
+  confirm?: (comparison: BackupComparison) => AsyncResult<void>
+  onStep?: (step: RestoreStep) => void
+  /** Gets a sentence when the restore turns to cleaning up. */
+  onNote?: (text: string) => void
+}>
 
 /** The connections of one restore. Without `signal`, the work cannot be interrupted. */
 export type Session = AccountRegion &
@@ -20,6 +38,8 @@ export type Session = AccountRegion &
     onStep: (name: string, detail: string) => void
   }>
 
+export type OpenSession = (scope: AccountRegion) => Session
+
 /** The steps of a restore throw this, so that one place cleans up after all of them. */
 export class RestoreFailure extends Error {
   readonly code: string
@@ -27,6 +47,12 @@ export class RestoreFailure extends Error {
     super(message)
     this.code = code
   }
+}
+
+/** Any other error is a bug, and is thrown again. */
+export const problemOf = (error: unknown): Problem => {
+  if (error instanceof RestoreFailure) return { code: error.code, message: error.message }
+  throw error
 }
 
 export const INTERRUPTED = 'Interrupted'

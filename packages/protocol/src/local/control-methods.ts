@@ -74,14 +74,18 @@ export const HsmStatus = t.intersection([
 ])
 export type HsmStatus = t.TypeOf<typeof HsmStatus>
 
-export const ClusterStatus = t.strict({
-  clusterId: ClusterIdCodec,
-  state: t.string,
-  hsmType: t.string,
-  mode: t.string,
-  availabilityZones: t.readonlyArray(AvailabilityZoneCodec),
-  hsms: t.readonlyArray(HsmStatus),
-})
+/** `restoringBackupId`: the cluster is the clone of a restore that has not ended. */
+export const ClusterStatus = struct(
+  {
+    clusterId: ClusterIdCodec,
+    state: t.string,
+    hsmType: t.string,
+    mode: t.string,
+    availabilityZones: t.readonlyArray(AvailabilityZoneCodec),
+    hsms: t.readonlyArray(HsmStatus),
+  },
+  { restoringBackupId: t.string },
+)
 export type ClusterStatus = t.TypeOf<typeof ClusterStatus>
 
 /** The component of hsmlab that injected a fault. */

@@ -129,14 +129,17 @@ export const HSM_NODE_METHODS = {
 } as const
 export type HsmNodeMethods = typeof HSM_NODE_METHODS
 
-const ClusterSummary = t.strict({
-  clusterId: ClusterIdCodec,
-  state: t.string,
-  hsmType: t.string,
-  mode: t.string,
-  availabilityZones: t.readonlyArray(AvailabilityZoneCodec),
-  hsms: t.readonlyArray(struct({ ...HsmAddress.type.props, state: t.string }, { stateMessage: t.string })),
-})
+const ClusterSummary = struct(
+  {
+    clusterId: ClusterIdCodec,
+    state: t.string,
+    hsmType: t.string,
+    mode: t.string,
+    availabilityZones: t.readonlyArray(AvailabilityZoneCodec),
+    hsms: t.readonlyArray(struct({ ...HsmAddress.type.props, state: t.string }, { stateMessage: t.string })),
+  },
+  { restoringBackupId: t.string },
+)
 export type ClusterSummary = t.TypeOf<typeof ClusterSummary>
 
 /** The methods of the client proxy, for the operator. */

@@ -59,12 +59,27 @@ const limitedPeriod = (history: KeyHistory | UserHistory): string =>
 
 const joined = (sections: ReadonlyArray<string>): string => sections.filter((section) => section !== '').join('\n\n')
 
+/** Each restore leaves a copy of a key in a deleted cluster. Such copies are only counted, if an HSM still has the key. */
+const keysText = (keys: KeyHistory['keys'], isWhole: boolean): string => {
+  const held = new Set(keys.flatMap((key) => (key.kind === 'hsm' && key.hsms.length > 0 ? key.name : [])))
+  const shown = keys.filter(
+    (key) =>
+      isWhole || key.kind !== 'hsm' || key.hsms.length > 0 || key.deletedAtMicros !== undefined || !held.has(key.name),
+  )
+  const lines = shown.map((key) => keySummary(key).map(visible).map(verbatim).join('\n  '))
+  const left = keys.length - shown.length
+  return [
+    ...lines,
+    ...(left === 0 ? [] : [`Copies in other clusters that are on no HSM: ${left}. --all lists them.`]),
+  ].join('\n')
+}
+
 /** Formats a key's history for a terminal. `isWhole`: list every action in one table instead of the changes and totals. */
 export const keyHistoryText = (history: KeyHistory, isWhole: boolean): string => {
   const { keys, dependants } = history
   const listed = isWhole ? dependants : dependants.slice(0, ROWS_MAX)
   return joined([
-    keys.map((key) => keySummary(key).map(visible).map(verbatim).join('\n  ')).join('\n'),
+    keysText(keys, isWhole),
     tableText(custodyTable(history, isWhole)),
     limitedPeriod(history),
     notesOf(history).map(visible).join('\n'),

@@ -29,7 +29,7 @@ const expiryText = ({ state, integrity, expiresAtMicros, deletesAtMicros }: List
 export const listText = ({ backups, unchecked }: BackupList, colour: Colour): string => {
   const shown = backups.filter(({ isOfClone, state }) => !isOfClone || state === 'READY')
   const titleOf = ({ clusterId, region, isOfClone }: ListedBackup): string =>
-    `${colour.strong(clusterId)}  ${region}${isOfClone ? '  the clone of an unfinished restore' : ''}`
+    `${colour.strong(clusterId)}  ${region}${isOfClone ? '  the clone of an unfinished restore; see hsmlab status' : ''}`
   const rowOf = (each: ListedBackup): ReadonlyArray<string> => [
     each.backupId,
     timeText(each.takenAtMicros),
@@ -141,17 +141,19 @@ const resultLines = (restored: Restored): ReadonlyArray<string> => {
   const { clusterId, backupId } = restored
   if ('keys' in restored) {
     return restored.keys.flatMap(
-      ({ reference, label, class: kind, owner, isRestored, sharedWith, droppedShares, namesakes }) => [
+      ({ reference, label, class: kind, owner, isRestored, currentLabel, sharedWith, droppedShares, namesakes }) => [
         wrapped(
           `The ${kind.replace('-', ' ')} ${quoted(label)} (${reference}) is ${isRestored ? `back in ${clusterId}` : `in ${clusterId} already, and was not changed`}.`,
         ),
+        ...(currentLabel === undefined ? [] : [`  Its label is now ${quoted(currentLabel)}.`]),
+        ...(isRestored ? [`  Its owner is ${owner}.`] : []),
         ...(sharedWith.length === 0 ? [] : [`  It is shared with ${sharedWith.join(', ')} again.`]),
         ...(droppedShares.length === 0
           ? []
           : [`  Its share with the deleted user ${droppedShares.join(', ')} did not return.`]),
-        ...(namesakes.length === 0 ? [] : [`  Other keys have the same label: ${namesakes.join(', ')}`]),
+        ...(namesakes.length === 0 ? [] : [`  Other keys have the label ${quoted(label)}: ${namesakes.join(', ')}`]),
         ...(isRestored && owner === 'kmsuser'
-          ? ['  KMS finds it after you disconnect and connect the key store.']
+          ? ['  If its KMS key stays unavailable, disconnect and connect the key store.']
           : []),
       ],
     )

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import {
@@ -5,11 +6,13 @@ import {
   type BackupComparison,
   compareBackup,
   controlPlaneOf,
+  isLiving,
   listBackups,
   obstacleOf,
 } from '@hsmlab/audit'
 import { hsmsOf } from '@hsmlab/domain/cluster'
 import { INTERRUPTED, restoreBackup, type RestoreStep } from '@hsmlab/instance'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
 import { commandResult, EXIT, type Outcome } from '../outcome.ts'
 import type { Common, Context } from '../program/context.ts'
@@ -113,6 +116,20 @@ export const restore = async (context: Context, name: string, options: BackupOpt
     stopping.abort()
     context.warn('The restore ends as soon as that is safe. Press Ctrl-C again to leave it unfinished.')
   })
+  const confirm = async (comparison: BackupComparison): AsyncResult<void> => {
+    const { backup, original, effects } = comparison
+    say(`${comparisonText(comparison, colour)}\n`)
+    const question = original === undefined ? 'Create a cluster?' : `Replace ${original.clusterId}?`
+    const refusal = steps.length === 0 ? 'Nothing was changed.' : 'The cluster was not replaced.'
+    const answer = await confirmed({ yes: options.yes === true, ask: io.ask }, { question, refusal, declined: refusal })
+    if (E.isLeft(answer) || options.yes === true) return answer
+    const clusterId = original !== undefined && isLiving(original) ? original.clusterId : undefined
+    const again = await compareBackup(context.instance(options), backup.backupId, clusterId)
+    if (E.isLeft(again)) return again
+    if (isDeepStrictEqual(again.right.effects, effects)) return answer
+    say('\nThe cluster has changed since that comparison.\n')
+    return confirm(again.right)
+  }
   const restored = await restoreBackup({
     instance: context.instance(options),
     backup: name,
@@ -120,12 +137,7 @@ export const restore = async (context: Context, name: string, options: BackupOpt
     key: options.key,
     environment: io.environment,
     signal: stopping.signal,
-    confirm: (comparison) => {
-      say(`${comparisonText(comparison, colour)}\n`)
-      const what = comparison.original === undefined ? 'Create a cluster' : `Replace ${comparison.original.clusterId}`
-      const texts = { question: `${what}?`, refusal: 'Nothing was changed.', declined: 'Nothing was changed.' }
-      return confirmed({ yes: options.yes === true, ask: io.ask }, texts)
-    },
+    confirm,
     onStep: (step) => {
       steps.push(step)
       say(`${colour.strong(step.name.padEnd(STEP_WIDTH))}${step.detail}`)

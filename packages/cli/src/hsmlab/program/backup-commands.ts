@@ -24,8 +24,8 @@ one at the time of the backup. If it has changed since, give the current one in
 DESTINATION_CLOUDHSM_PIN. --replace needs an admin in these variables only to
 move a connected key store, and only if "admin" has a password of your own.
 
-Ctrl-C undoes the restore, unless the original is already being deleted. After
-a crash, the same command finishes or cleans up.`
+Ctrl-C undoes the restore, unless the key is back already, or the original is
+being deleted. After a crash, the same command finishes or cleans up.`
 
 const ID = ['<ID>', 'the id of a backup, or "latest"'] as const
 

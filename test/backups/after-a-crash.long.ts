@@ -1,0 +1,74 @@
+import { once } from 'node:events'
+import { createInterface } from 'node:readline'
+import test, { type ExecutionContext } from 'ava'
+import { NODE } from '@hsmlab/ports/programs'
+import { bin, startInstance } from '../support/instance.ts'
+import { killGroup, launch } from '../support/run.ts'
+import { until } from '../support/until.ts'
+import { commandsOn, USER1_VARIABLES } from './commands.ts'
+
+/** Programs go on after a restore was killed. No later command may lose their keys without naming them. */
+
+const Plaintext = Uint8Array.of(1, 2, 3)
+
+/** Kills a replacement while the call that sets the tag `hsmlab:final` hangs. With `--after`, that call has taken effect. */
+const crashed = async (t: ExecutionContext, ...hang: ReadonlyArray<string>) => {
+  const instance = await startInstance(t)
+  const commands = commandsOn(t, instance)
+  await commands.kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext })
+  const [other, backupId] = [await commands.succeeds('create'), await commands.succeeds('create')]
+  await instance.hsmlab('chaos', 'aws', 'cloudhsm:TagResource', '--nth', '2', ...hang)
+  const args = [bin('hsmlab'), 'backup', 'restore', backupId, '--replace', '--yes']
+  const child = launch(NODE, args, { env: { ...instance.env, ...USER1_VARIABLES } })
+  t.teardown(() => killGroup(child))
+  for await (const line of createInterface(child.stdout)) if (line.startsWith('ConnectCustomKeyStore')) break
+  const store = async () => (await commands.kms.describeCustomKeyStores({})).CustomKeyStores![0]!
+  const { CustomKeyStoreId } = await until(store, ({ ConnectionState }) => ConnectionState === 'CONNECTED')
+  const tags = async () => JSON.stringify((await commands.hsm.describeClusters({})).Clusters)
+  await until(tags, (text) => text.includes('hsmlab:final') === hang.includes('--after'))
+  child.kill('SIGKILL')
+  await once(child, 'exit')
+  return { ...commands, instance, other, backupId, CustomKeyStoreId }
+}
+
+test.serial(
+  'a clone in which KMS has created a key is never removed, and the same command finishes with it',
+  async (t) => {
+    const { kms, instance, succeeds, isRefused, clusterIds, other, backupId, CustomKeyStoreId } = await crashed(
+      t,
+      '--hang',
+      '--times',
+      '1',
+    )
+    t.regex((await instance.hsmlab('status')).text, new RegExp(`unfinished restore of ${backupId}`))
+    const { KeyId = '' } = (await kms.createKey({ Origin: 'AWS_CLOUDHSM', CustomKeyStoreId })).KeyMetadata!
+    const { CiphertextBlob } = await kms.encrypt({ KeyId, Plaintext })
+    await isRefused(
+      `restore ${other} --replace --yes`,
+      new RegExp(`keys of its own: .*${KeyId}[^]*restore ${backupId} --replace`),
+    )
+    await isRefused(`restore ${backupId} --replace`, /Nothing was changed/)
+    t.is((await clusterIds()).length, 2)
+    await succeeds(`restore ${backupId} --replace --yes`)
+    t.is((await clusterIds()).length, 1)
+    t.deepEqual((await kms.decrypt({ CiphertextBlob })).Plaintext, Plaintext)
+    t.notRegex((await instance.hsmlab('status')).text, /unfinished/)
+
+    const newest = await succeeds('create')
+    t.regex(await succeeds(`restore ${newest} --key ${KeyId}`), /already/)
+  },
+)
+
+test.serial(
+  'past the point of no return, only the same command goes on, and it names the keys that are lost',
+  async (t) => {
+    const { backup, generate, succeeds, isRefused, clusterIds, other, backupId } = await crashed(t, '--hang', '--after')
+    const [originalId] = await clusterIds()
+    await generate('later')
+    await isRefused(`restore ${other} --replace --yes`, new RegExp(`To finish that restore: .* ${backupId} --replace`))
+    t.regex((await backup(`restore ${backupId} --replace`)).text, /Would be lost\n.*"later"[^]*Add --yes/)
+    t.is((await clusterIds()).length, 2)
+    await succeeds(`restore ${backupId} --replace --yes`)
+    await isRefused(`restore ${other} --replace --cluster ${originalId}`, new RegExp(`${originalId} is deleted`))
+  },
+)
