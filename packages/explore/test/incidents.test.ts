@@ -1,5 +1,6 @@
 import test from 'ava'
 import { isWaived } from '@hsmlab/scenario'
+import type { ExitEvidence } from '@hsmlab/scenario/engine'
 import { incidentsJunit } from '../src/incidents/junit.ts'
 import { incidentsPage } from '../src/incidents/page.ts'
 import { incidentOfModel, type IncidentOptions, type Program } from './model-incident.ts'
@@ -73,10 +74,10 @@ const withBreaker =
 
 /** After its first failure, it makes the call `next` until it exits. */
 const exitsAfter =
-  (limit: number, next: 'fail' | 'lookUp'): Program =>
+  (limit: number, next: 'fail' | 'lookUp', evidence?: ExitEvidence): Program =>
   (cluster) => {
     let failures = 0
-    return () => cluster[failures === 0 ? 'sign' : next]() || ((failures += 1) === limit && cluster.exit())
+    return () => cluster[failures === 0 ? 'sign' : next]() || ((failures += 1) === limit && cluster.exit(evidence))
   }
 
 const COMMAND = { isCommand: true }
@@ -120,14 +121,21 @@ const CASES: Readonly<Record<string, readonly [Program, IncidentOptions, string?
     {},
     'down until restarted',
     'no-recovery/incident/model:until-restart',
-    'Catch the error. The whole server exited after 1 failed call.',
+    'Catch the error, or accept a planned exit. The whole server exited after 1 failed call.',
   ],
   'a server that exits because it cannot find its key again': [
     exitsAfter(5, 'lookUp'),
     {},
     'down until restarted',
     'no-recovery/incident/model:until-restart',
-    'Catch the error. The whole server exited after 5 failed calls.',
+    'Catch the error, or accept a planned exit. The whole server exited after 5 failed calls.',
+  ],
+  'a server that dies late of an uncaught error': [
+    exitsAfter(5, 'fail', { isUncaught: true }),
+    {},
+    'down until restarted',
+    'no-recovery/incident/model:until-restart',
+    'Catch the error. It ended the whole server after 5 failed calls.',
   ],
   'a server that replaces its key': [replacesKey, {}, 'data loss', 'loses-data/s3-object/key', 'Do not take an error'],
   'a command that replaces its key': [
@@ -285,8 +293,9 @@ test('an open circuit breaker and a late exit cost only requests, at any speed',
     const resultOf = (program: Program) => incidentOfModel(program, { millis, failOn: 4 })
     t.true(isWaived(await resultOf(withBreaker(60_000))))
     t.is((await resultOf(withBreaker(Infinity))).effect, 'down until restarted')
-    const supervised = await resultOf(exitsAfter(5, 'fail'))
+    const supervised = await resultOf(exitsAfter(5, 'fail', { lastOutput: ['giving up'] }))
     t.true(isWaived(supervised))
-    t.regex(supervised.notes?.join() ?? '', /a supervisor restarts it/)
+    t.regex(supervised.notes?.join() ?? '', /a supervisor restarts it.*"giving up"/)
+    t.regex((await resultOf(exitsAfter(1, 'fail', { lastOutput: ['giving up'] }))).found ?? '', /"giving up"/)
   }
 })

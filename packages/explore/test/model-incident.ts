@@ -1,6 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Scenario, withCommand } from '@hsmlab/scenario'
-import { type HitEvidence, type IncidentStage, OK, type Result, type SeenCall } from '@hsmlab/scenario/engine'
+import {
+  type ExitEvidence,
+  type HitEvidence,
+  type IncidentStage,
+  OK,
+  type Result,
+  type SeenCall,
+} from '@hsmlab/scenario/engine'
 import { observeIncident } from '../src/incidents/observe.ts'
 import type { Gate } from '../src/incidents/result.ts'
 import { apiOf } from '../src/plan/failure-modes.ts'
@@ -14,7 +21,7 @@ export type Cluster = Readonly<{
   fail: () => boolean
   objects: ModelStore['objects']
   now: () => number
-  exit: () => false
+  exit: (evidence?: ExitEvidence) => false
 }>
 
 /** Starts the program, and returns the handler of a request. A command is started for each run. */
@@ -77,8 +84,15 @@ export const incidentOfModel = async (program: Program, options: IncidentOptions
   const cluster: Cluster = {
     objects: store.objects,
     now: () => time,
-    exit: () => {
-      events.push({ at: time, kind: 'problem', text: 'the program ended: exit 1', isUnexpected: true, isExit: true })
+    exit: (evidence) => {
+      events.push({
+        at: time,
+        kind: 'problem',
+        text: 'the program ended: exit 1',
+        isUnexpected: true,
+        isExit: true,
+        ...evidence,
+      })
       handle = () => false
       return false
     },

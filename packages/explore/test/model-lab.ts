@@ -1,7 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { fingerprintOf, type ProgramCall, SHORT_SESSION_MILLIS } from '@hsmlab/protocol/local'
-import { OK, type Result, type Subject } from '@hsmlab/scenario/engine'
+import { type ExitEvidence, OK, type Result, type Subject } from '@hsmlab/scenario/engine'
 import { type FollowedRun, followRun } from '../src/host/suite.ts'
+import { apiOf } from '../src/plan/failure-modes.ts'
 import { type Report, reportOf, type ReportOptions } from '../src/report/report.ts'
 import { search, type SearchOptions } from '../src/search/search.ts'
 import { measureBaseline } from '../src/trial/baseline.ts'
@@ -14,12 +15,12 @@ export type World = Pick<ModelStore, 'objects' | 'keys'> &
   Readonly<{
     /**
      * Rejects with an injected error, also after `timeout` milliseconds. The name may be followed by an object's name or a ciphertext.
-     * `role`: the result of `newSession`.
+     * `role`: the result of `newSession`. If `effect` returns an error, the call fails with its message.
      */
     call: <A>(name: string, effect: () => A, timeout?: number, role?: number) => Promise<A>
     now: () => number
     /** Ends the process with a result code. */
-    exit: (code: string) => void
+    exit: (code: string, evidence?: ExitEvidence) => void
     /** Returns the time at which a new session of a role expires. */
     newSession: () => number
     /** Returns the function that closes the session. */
@@ -58,7 +59,7 @@ type Rule = {
 /** Milliseconds for a call, for the start of the program with this number, and for the start of a second copy. */
 export type Speed = Readonly<{ call?: number; start?: (number: number) => number; copy?: number }>
 
-type Process = { isAlive: boolean; resumed?: Promise<void>; end?: (result: Result) => void }
+type Process = { isAlive: boolean; resumed?: Promise<void>; end?: (result: Result) => void; evidence?: ExitEvidence }
 
 const NEVER = new Promise<never>(() => undefined)
 
@@ -109,7 +110,7 @@ export class ModelLab implements Lab {
       return each.seen >= each.nth && each.seen < each.nth + (each.times ?? 1)
     })
     const call = {
-      api: 'aws',
+      api: apiOf(name),
       name,
       nth,
       atMicros: 1000 * this.time,
@@ -139,10 +140,11 @@ export class ModelLab implements Lab {
     calls[index] = {
       ...call,
       ...(rule?.hang && { held: true }),
-      result: error ?? 'OK',
+      result: error ?? (value instanceof Error ? value.message : 'OK'),
       micros: 1000 * this.time - call.atMicros,
     }
     if (error !== undefined) throw new Error(error)
+    if (value instanceof Error) throw value
     return value as A
   }
 
@@ -157,7 +159,8 @@ export class ModelLab implements Lab {
       keys: this.store.keys,
       call: (name, effect, timeout, role) => this.call(name, effect, process, timeout, role),
       now: this.now,
-      exit: (code) => {
+      exit: (code, evidence = {}) => {
+        process.evidence = evidence
         process.isAlive = false
         this.handler = () => Promise.reject(new Error('refused'))
         process.end?.({ code })
@@ -202,7 +205,7 @@ export class ModelLab implements Lab {
       process.resumed = new Promise((resolve) => (resume = resolve))
       return resume
     }
-    return { ended, kill, stop: kill, suspend }
+    return { ended, kill, stop: kill, suspend, evidence: () => process.evidence ?? {} }
   }
 
   reset = async () => {
@@ -214,7 +217,7 @@ export class ModelLab implements Lab {
   }
   inject: Lab['inject'] = (faults) => this.followed.inject(faults)
   private readonly setFaults: Lab['inject'] = async (faults) => {
-    this.rules = faults.map(({ members }) => ({ ...members, seen: 0 }) as Rule)
+    this.rules = faults.map(({ members }) => ({ action: members['function'], ...members, seen: 0 }) as Rule)
     this.calls = []
     let resolve = (): void => undefined
     this.healed = { promise: new Promise((done) => (resolve = done)), resolve }

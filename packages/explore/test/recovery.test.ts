@@ -1,5 +1,6 @@
 import test from 'ava'
-import { OK } from '@hsmlab/scenario/engine'
+import { type ExitEvidence, OK } from '@hsmlab/scenario/engine'
+import { findingLines } from '../src/report/text.ts'
 import { isLateExit } from '../src/trial/late-exit.ts'
 import { untilServing } from '../src/trial/recovery.ts'
 import { exploreModel, type Model, type World } from './model-lab.ts'
@@ -29,8 +30,8 @@ const serverThat = (attempts: number, onFailure: (failures: number, world: World
 
 const breaker = (attempts: number, threshold: number, millis: number) =>
   serverThat(attempts, (failures) => (failures >= threshold ? millis : 0))
-const exiting = (attempts: number, limit: number, code = 'exit 1') =>
-  serverThat(attempts, (failures, { exit }) => (failures === limit ? exit(code) : 0))
+const exiting = (attempts: number, limit: number, code = 'exit 1', evidence: ExitEvidence = {}) =>
+  serverThat(attempts, (failures, { exit }) => (failures === limit ? exit(code, evidence) : 0))
 
 test('a circuit breaker passes with any threshold and number of retries, unless it never closes', async (t) => {
   for (const attempts of [1, 3]) {
@@ -133,6 +134,56 @@ test('an exit at the first failed request is a finding whose advice has the numb
   t.regex((await exploreModel(exiting(3, 1))).findings[0]?.cure ?? '', /after 3 failed calls\./)
 })
 
+test('an exit that the runtime reports as an uncaught error is a finding with the same id, however late it is', async (t) => {
+  for (const limit of [1, 5]) {
+    const { findings, notes } = await exploreModel(
+      exiting(1, limit, 'exit 1', { isUncaught: true }),
+      only('persistent'),
+    )
+    t.like(findings, [{ id: 'no-recovery/error/kms:Sign' }])
+    t.regex(findings[0]?.sentence ?? '', /dies of an uncaught error \(exit 1\)/)
+    t.regex(findings[0]?.cure ?? '', /^Catch the error\. (?!.*planned)/)
+    t.deepEqual(notes, [])
+  }
+})
+
+test('any other exit shows the last output, and has advice for an error and for a planned exit', async (t) => {
+  const { findings } = await exploreModel(exiting(1, 1, 'exit 1', { lastOutput: ['giving up'] }), only('persistent'))
+  t.regex(
+    findings.flatMap(findingLines).join('\n'),
+    /Output: +giving up\nFix: +Catch the error, or accept .*--accepted/,
+  )
+  const late = serverThat(1, (failures, { exit, fresh }) =>
+    failures === 2 ? exit('exit 1', { lastOutput: [`line ${fresh()}`] }) : 0,
+  )
+  const { notes } = await exploreModel(late)
+  t.is(notes.length, 1)
+  t.regex(notes.join(), /catch that error.* If the exit is planned.* Its last output: "line \d+"\.$/)
+})
+
+test('the advice for a server that does not recover comes from the error that lasts after the heal', async (t) => {
+  /** `errorOf` gives the error of the next call after some failures. `undefined`: the server makes no call. */
+  const adviceAfter = async (fault: string, errorOf: (failures: number) => string | undefined) => {
+    const server = async ({ call }: World) => {
+      let failures = 0
+      return async () => {
+        const error = failures === 0 ? '' : errorOf(failures)
+        if (error === undefined) throw new Error('503')
+        await call('C_Sign', () => error === '' || new Error(error)).catch(() => {
+          failures += 1
+          throw new Error('503')
+        })
+      }
+    }
+    return (await exploreModel({ objects: {}, server }, only(fault, 'C_Sign#1'))).findings[0]?.cure ?? ''
+  }
+  const [handle, login] = ['CKR_KEY_HANDLE_INVALID', 'CKR_USER_NOT_LOGGED_IN']
+  t.regex(await adviceAfter('error', () => handle), /^Find the key again/)
+  t.regex(await adviceAfter('error', (failures) => (failures < 5 ? handle : login)), /^Log in again/)
+  t.regex(await adviceAfter('error', () => 'CKR_DEVICE_ERROR'), /^Connect again/)
+  t.regex(await adviceAfter('error', (failures) => (failures < 3 ? handle : undefined)), /^Connect again/)
+})
+
 test('a late exit is a finding if it is a crash, or if the server cannot start again', async (t) => {
   t.like((await exploreModel(exiting(1, 5, 'SIGSEGV'))).findings, [{ symptom: 'crashes' }])
   const leavesLock = serverThat(1, (failures, { objects, exit }) => {
@@ -146,8 +197,8 @@ test('a late exit is a finding if it is a crash, or if the server cannot start a
 test("the SDK's retries of a background call count as one failure", (t) => {
   const call = { name: 'kms:Sign', result: 'KMSInternalException', struck: true }
   const later = { results: [{ code: 'HTTP 503' }], failedBefore: 1 }
-  t.false(isLateExit('exit 1', [call, { ...call, isRetry: true }], later, [call.name]))
-  t.true(isLateExit('exit 1', [call, call], undefined, [call.name]))
+  t.false(isLateExit({ text: 'exit 1' }, [call, { ...call, isRetry: true }], later, [call.name]))
+  t.true(isLateExit({ text: 'exit 1' }, [call, call], undefined, [call.name]))
 })
 
 test('a server that answers without the result of its call gets a note, however few calls it made', async (t) => {

@@ -7,6 +7,7 @@ export {
   PHASES,
   type Subject,
 } from './file/explore-step.ts'
+export type { ExitEvidence } from './command/last-output.ts'
 export { NO_ANSWER, OK, type Result } from './load/samples.ts'
 export { freePort, READY_MILLIS, whyNotReady } from './command/readiness.ts'
 export { commandsOn, withoutInjected } from './command/masked-commands.ts'

@@ -19,6 +19,11 @@ const work = {
   'opossum-never-closes': () => guarded({ resetTimeout: 3_600_000 }),
   'opossum-fallback': () => guarded({}, () => 'an order'),
   'uncaught-in-request': () => () => new Promise((resolve) => void encrypt().then(resolve)),
+  'uncaught-in-probe': () => () =>
+    encrypt().catch((error) => {
+      setTimeout(encrypt, 1000)
+      throw error
+    }),
   'uncaught-in-timer': () => {
     setInterval(() => void kms.generateRandom({ NumberOfBytes: 1 }), 1500)
     return encrypt

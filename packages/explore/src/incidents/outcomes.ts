@@ -19,7 +19,7 @@ import { failedCallsIn, isLateExit } from '../trial/late-exit.ts'
 import { RELEASES } from '../trial/leaks.ts'
 import { FULL_WAIT_MILLIS } from '../trial/recovery.ts'
 import { retryStormIn } from '../trial/retry-storm.ts'
-import type { Interruption } from '../trial/symptom.ts'
+import type { Interruption, ServerExit } from '../trial/symptom.ts'
 import { steadyStateOf } from './steady-state.ts'
 
 /** In milliseconds since the load began. */
@@ -90,15 +90,15 @@ export const hitRunOf = ({ runs }: Observation, { calls }: HitEvidence) => {
 export const exitOf = (
   { interruption, runs }: Observation,
   { events, calls }: HitEvidence,
-): Readonly<{ failedCalls: number; isLate: boolean }> | undefined => {
+): (ServerExit & Readonly<{ isLate: boolean }>) | undefined => {
   const exit = events.find(({ isExit }) => isExit === true)
   if (exit === undefined || interruption?._tag !== 'until-restart') return undefined
   const failed = failedCallsIn(calls.filter(({ at, struck }) => struck === true && at <= exit.at))
   const later = runs.filter(({ from }) => from > (failed[0]?.at ?? Infinity) && from <= exit.at)
   const failedBefore = failed.filter(({ at }) => at < (later[0]?.from ?? Infinity)).length
   const isStuck = failed.slice(-1).some((call) => isLasting(causeOfCall(call, false)))
-  const isLate = !isStuck && isLateExit(exit.text, failed, { results: later.map(({ result }) => result), failedBefore })
-  return { failedCalls: failed.length, isLate }
+  const isLate = !isStuck && isLateExit(exit, failed, { results: later.map(({ result }) => result), failedBefore })
+  return { ...exit, failedCalls: failed.length, isLate }
 }
 
 /** Describes the service alone, so that an accepted loss cannot hide an outage. */
@@ -111,7 +111,7 @@ const serviceOf = (observation: Observation, evidence: HitEvidence): Outcome => 
   const all = failuresOf(observation, { ...evidence, events })
   const outage = observation.interruption && {
     ...observation.interruption,
-    ...(exit && { failedCallsBeforeExit: exit.failedCalls }),
+    ...(exit && { exit }),
   }
   const [first] = all
   // A command that has failed runs again only to show an outage, and a lease may lock those runs out.

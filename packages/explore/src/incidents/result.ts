@@ -23,7 +23,7 @@ import { adviceFor, fixOf, isLasting } from '../search/advice.ts'
 import { causeOfCall } from '../search/cluster-causes.ts'
 import { acceptableAs, identifySymptom, INCIDENT } from '../search/ids.ts'
 import { evaluate, possibleLossesOf } from '../trial/evaluate.ts'
-import { LATE_EXIT_TEXT, unansweredIn, unansweredText } from '../trial/notes.ts'
+import { lastOutputText, lateExitText, unansweredIn, unansweredText } from '../trial/notes.ts'
 import { interruptionText, RANK, type Symptom } from '../trial/symptom.ts'
 import { hitsOr, verdictOf } from '../trial/verdict.ts'
 import { comparisonsOf, exitOf, failuresOf, hitRunOf, holdingsOf, isDuring, type Observation } from './outcomes.ts'
@@ -109,8 +109,8 @@ const remedyOf = (
   return { ...(call && { cause: withoutInjected(failedCallText(call)) }), ...(fix.text !== '' && { fix }) }
 }
 
-const sentenceOf = ({ text, reason }: Symptom): string =>
-  `${text.replace(/^./, (first) => first.toUpperCase())}${reason === undefined ? '' : `. Error: ${reason.replace(/\.$/, '')}`}.`
+const sentenceOf = ({ text, reason, exit }: Symptom): string =>
+  `${text.replace(/^./, (first) => first.toUpperCase())}${reason === undefined ? '' : `. Error: ${reason.replace(/\.$/, '')}`}.${lastOutputText(exit)}`
 
 const failedResult = (
   symptoms: readonly [Symptom, ...Symptom[]],
@@ -121,6 +121,7 @@ const failedResult = (
   const ownFindings = (symptom: Symptom) => findingsOf(symptom, evidence.scenario.name, gate)
   const worst =
     symptoms.find((symptom) => ownFindings(symptom).some(({ waiver }) => waiver === undefined)) ?? symptoms[0]
+  const exit = exitOf(observation, evidence)
   const remedy = remedyOf(worst, observation, evidence)
   const unexplained =
     (remedy.cause ?? remedy.fix) === undefined ? ["No failed call explains this, so read the program's output."] : []
@@ -133,7 +134,7 @@ const failedResult = (
     found: [...symptoms.map(sentenceOf), ...unexplained].join(' '),
     findings: symptoms.flatMap(ownFindings),
     ...remedy,
-    ...(exitOf(observation, evidence)?.isLate === true && { notes: [`The server ${LATE_EXIT_TEXT}`] }),
+    ...(exit?.isLate === true && { notes: [`The server ${lateExitText(exit)}`] }),
   }
 }
 

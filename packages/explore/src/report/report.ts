@@ -48,6 +48,8 @@ export type ReportedFinding = Readonly<{
   checkOutput?: ReadonlyArray<string>
   /** The most relevant line that the program or the check printed. */
   said?: string
+  /** The last lines of a server that has exited, unless they prove a crash. */
+  lastOutput?: ReadonlyArray<string>
   /** How the resources differ from those of the clean run. */
   differences: ReadonlyArray<Pick<Difference, 'change' | 'kind' | 'text'>>
   /** False if a second run did not fail with the same symptom. */
@@ -112,7 +114,7 @@ const DIFFERENCES_MAX = 100
 
 const reported = (finding: Finding, scenario: string): ReportedFinding => {
   const { id, prefix, cause, repeats, trials, example } = finding
-  const { kind, rank, reason, checkOutput, differences = [] } = example.symptom
+  const { kind, rank, reason, checkOutput, exit, differences = [] } = example.symptom
   const test = testOf(example.plan)
   const from = Math.max(0, example.calls.findIndex(({ struck }) => struck === true) - CALLS_BEFORE)
   return {
@@ -126,6 +128,7 @@ const reported = (finding: Finding, scenario: string): ReportedFinding => {
     cure: adviceFor(example.symptom, advisedCause(example, cause), example.calls),
     ...(checkOutput !== undefined && { checkOutput }),
     ...(reason !== undefined && { said: reason }),
+    ...(exit?.lastOutput !== undefined && { lastOutput: exit.lastOutput }),
     differences: differences
       .slice(0, DIFFERENCES_MAX)
       .map((each) => ({ change: each.change, kind: each.kind, text: each.text })),

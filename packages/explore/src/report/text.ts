@@ -52,11 +52,14 @@ const LABEL_WIDTH = 9
 const labelled = (label: string, lines: ReadonlyArray<string>): ReadonlyArray<string> =>
   lines.map((line, index) => (index === 0 ? label : '').padEnd(LABEL_WIDTH) + line)
 
+const outputLines = ({ said, lastOutput = [] }: ReportedFinding): ReadonlyArray<string> =>
+  said === undefined || lastOutput.includes(said) ? lastOutput : [said, ...lastOutput]
+
 /** The details of a finding, below its sentence. */
 export const findingLines = (finding: ReportedFinding): ReadonlyArray<string> => [
   `Harm:    ${rankText(finding)} (${finding.id})`,
   ...labelled('Check:', finding.checkOutput?.length === 0 ? ['It printed nothing.'] : (finding.checkOutput ?? [])),
-  ...labelled('Output:', finding.checkOutput === undefined ? [finding.said ?? []].flat() : []),
+  ...labelled('Output:', finding.checkOutput === undefined ? outputLines(finding) : []),
   ...labelled('Fix:', finding.cure === '' ? [] : [finding.cure]),
   `Repeat:  ${repeatCommand(finding)}`,
   `Debug:   ${debugCommand(finding)}`,

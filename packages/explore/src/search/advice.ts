@@ -1,7 +1,7 @@
 import { countText } from '@hsmlab/event-sourcing'
 import type { ProgramCall } from '@hsmlab/protocol/local'
 import type { Fix } from '@hsmlab/scenario/engine'
-import type { Symptom } from '../trial/symptom.ts'
+import type { ServerExit, Symptom } from '../trial/symptom.ts'
 import type { Cause } from './findings.ts'
 
 /** The advice of the search and of the incidents. The table of incidents shows only the first sentence of each. */
@@ -44,7 +44,7 @@ const HANDLING: Readonly<Record<Cause | ClusterCause, string>> = {
   'look-up':
     'Reuse the key handle. A key that is looked up while only one HSM is left cannot be used. Find it at the start, keep one session open, and find it again only after CKR_KEY_HANDLE_INVALID.',
   'last-session':
-    'Keep one session open. Closing the last one logs the program out, and a logout ends its key handles. A key cannot be looked up again while only one HSM is left.',
+    'Keep one session open. Closing the last one logs the program out, and a logout ends its key handles. After a new login, find the key again, which is not possible while only one HSM is left.',
   'session-key':
     'Replace a lost session key. It exists on one HSM only, so create or unwrap it again after CKR_KEY_HANDLE_INVALID, and also after CKR_DEVICE_ERROR.',
   'key-creation':
@@ -107,8 +107,12 @@ const NO_TIMEOUT =
 const HANG =
   'Limit each wait and retry loop. Release locks when a call fails. If the program is only slow, raise --timeout.'
 const LOCKED_OUT = `${HANDLING.crash} If it waits for a lease that lasts longer on purpose, raise --lease.`
-const exitAdvice = (failedCalls: number): string =>
-  `Catch the error. The whole server exited${failedCalls === 0 ? '' : ` after ${countText(failedCalls, 'failed call')}`}. Fail only the affected request, and keep serving.`
+const exitAdvice = ({ failedCalls, isUncaught }: ServerExit): string => {
+  const after = failedCalls === 0 ? '' : ` after ${countText(failedCalls, 'failed call')}`
+  return isUncaught === true
+    ? `Catch the error. It ended the whole server${after}. Fail only the affected request or background task, and keep serving.`
+    : `Catch the error, or accept a planned exit. The whole server exited${after}. If an uncaught error ended it, fail only the affected request, and keep serving. If the exit is planned and a supervisor restarts the server, add this finding's id to the file of --accepted.`
+}
 const RECONNECT =
   'Connect again after an error. Open a new session before you close the failed one, because closing the last session ends the login and the key handles. Give a pool its entry back also when a call fails.'
 const RELEASE =
@@ -130,14 +134,7 @@ const recoveryAdvice = ({ hasTimerStopped }: Symptom, calls: AdvisedCalls): stri
  * program has. It is empty if only the user's check knows what is wrong.
  */
 export const adviceFor = (symptom: Symptom, cause: Cause | ClusterCause, calls: AdvisedCalls): string => {
-  const {
-    kind,
-    leaked,
-    interruption,
-    failedCallsBeforeExit,
-    differences: [difference] = [],
-    isOfSecondRun = false,
-  } = symptom
+  const { kind, leaked, interruption, exit, differences: [difference] = [], isOfSecondRun = false } = symptom
   if (kind === 'check-fails' && difference === undefined) return ''
   if (cause === 'race' && difference !== undefined) {
     if (difference.kind === 'S3 object') return RACED_OBJECT
@@ -153,8 +150,7 @@ export const adviceFor = (symptom: Symptom, cause: Cause | ClusterCause, calls: 
       return cause === 'stale' ? STALE_READ : SILENT
     case 'no-recovery':
       if (isOfSecondRun) return LOCKED_OUT
-      if (failedCallsBeforeExit !== undefined)
-        return exitAdvice(failedCallsBeforeExit) + (isLasting(cause) ? ` ${HANDLING[cause]}` : '')
+      if (exit !== undefined) return exitAdvice(exit) + (isLasting(cause) ? ` ${HANDLING[cause]}` : '')
       if (isLasting(cause)) return HANDLING[cause]
       return interruption?._tag === 'for-good' ? LOCKED_OUT : recoveryAdvice(symptom, calls)
     case 'hangs':

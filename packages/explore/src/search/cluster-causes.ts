@@ -1,7 +1,7 @@
 import type { ProgramCall } from '@hsmlab/protocol/local'
 import { isOutageError } from '@hsmlab/scenario/engine'
 import { apiOf } from '../plan/failure-modes.ts'
-import type { ClusterCause } from './advice.ts'
+import { type ClusterCause, isLasting } from './advice.ts'
 import type { Cause, FailedTrial } from './findings.ts'
 
 type FailedCall = Pick<ProgramCall, 'name' | 'result' | 'reasonCode' | 'usesHsm'>
@@ -39,8 +39,23 @@ export const causeOfCall = (
   return api === 'pkcs11' && reasonCode === 'backup-running' ? 'backup' : `${api}-retry`
 }
 
-/** The cause that chooses the advice for a trial. An outage injects no error, so the cluster's own error tells more than the fault. */
-export const advisedCause = ({ plan: [fault, more], calls }: FailedTrial, cause: Cause): Cause | ClusterCause => {
+/**
+ * The cause that chooses the advice for a trial. The error that keeps a server down after the heal tells more than the fault. So does the
+ * cluster's own error in an outage, which injects none.
+ */
+export const advisedCause = (trial: FailedTrial, cause: Cause): Cause | ClusterCause => {
+  const {
+    plan: [fault, more],
+    calls,
+    symptom,
+    lastingErrors = [],
+  } = trial
+  const lasting = (symptom.kind === 'no-recovery' ? lastingErrors : [])
+    .map((call) => causeOfCall(call, false))
+    .findLast(isLasting)
+  // Only the first use of a lost session key names it. Later uses have an invalid handle.
+  if (lasting === 'handles' && calls.some((call) => causeOfCall(call, false) === 'session-key')) return 'session-key'
+  if (lasting !== undefined) return lasting
   const failed = fault?._tag === 'outage' && more === undefined ? calls.findLast(isOutageError) : undefined
   return failed === undefined ? cause : causeOfCall(failed, failed.phase === undefined)
 }

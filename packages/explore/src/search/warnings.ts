@@ -2,6 +2,7 @@ import type { Acceptance } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
 import { groupedBy } from '../compare/changes.ts'
 import { callFaultsOf, callText, conditionText } from '../plan/plan.ts'
+import { withoutLastOutput } from '../trial/notes.ts'
 import type { Trial } from '../trial/trial.ts'
 import { LONG_WAIT_MILLIS } from './search.ts'
 
@@ -45,6 +46,6 @@ export const noteSentences = (trials: ReadonlyArray<Trial>): ReadonlyArray<strin
       trials.flatMap(({ _tag, plan, notes = [] }) =>
         _tag === 'survived' ? notes.map((note) => ({ plan, note })) : [],
       ),
-      ({ note }) => note,
+      ({ note }) => withoutLastOutput(note),
     ).values(),
   ].flatMap((alike) => alike.slice(0, 1).map(({ plan, note }) => `${conditionText(plan)}, ${note}`))

@@ -1,4 +1,4 @@
-import { type CheckOutput, LONG_TIMEOUT_MILLIS, OK, type Result } from '@hsmlab/scenario/engine'
+import { type CheckOutput, type ExitEvidence, LONG_TIMEOUT_MILLIS, OK, type Result } from '@hsmlab/scenario/engine'
 import { type Changes, changesOf } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'
 import { INTERRUPTION, type Lab, LabFailure, type RunningCommand } from './lab.ts'
@@ -20,7 +20,7 @@ export type Ending =
   /** A command failed, or a server exited before it was ready. */
   | Readonly<{ _tag: 'failed'; result: Result }>
   /** A server exited after it was ready. `failedCalls` includes retries. For `isLate`, see `late-exit.ts`. */
-  | Readonly<{ _tag: 'exited'; result: Result; failedCalls: number; isLate: boolean }>
+  | (Readonly<{ _tag: 'exited'; result: Result; failedCalls: number; isLate: boolean }> & ExitEvidence)
   | Readonly<{ _tag: 'not-ready'; why: string }>
   /** `millis`: how long the server was given to recover. */
   | Readonly<{ _tag: 'not-serving'; result: Result; millis: number }>
@@ -53,6 +53,8 @@ export type ServerFacts = Readonly<{
   servedMillis?: number
   /** `slow`: the server needed more than the short wait to recover. Otherwise, the wait that it did not recover in. */
   recovery?: 'slow' | 'not-in-short-wait' | 'not-in-full-wait'
+  /** The calls that kept failing after the faults were healed, if the server did not recover. */
+  lastingErrors?: ReadonlyArray<RecordedCall>
   /** The calls of both phases and of the recovery. */
   allCalls?: ReadonlyArray<RecordedCall>
 }>

@@ -135,7 +135,7 @@ const interrupted = (interruption: Interruption, { server }: CleanBehaviour['lim
   return {
     text: `${who} ${interruptionText(interruption)}${result.code === undefined ? '' : ` (${result.code})`}`,
     reason: result.why,
-    failedCallsBeforeExit: interruption.failedCallsBeforeExit,
+    exit: interruption.exit,
     interruption,
   }
 }
@@ -146,8 +146,7 @@ const noRecovery: Detector = ({ ending, storm, interruption, hasTimerStopped }, 
   const ended = { rank: RANK.noRecovery, text: endingText(ending, limits), reason: reasonOf(ending) } as const
   if (ending._tag === 'not-serving') return { kind: 'no-recovery', ...ended, hasTimerStopped }
   if (hasCrashed(ending) && !mayExit) return { kind: 'crashes', ...ended }
-  if (ending._tag === 'exited' && !mayExit)
-    return { kind: 'no-recovery', ...ended, failedCallsBeforeExit: ending.failedCalls }
+  if (ending._tag === 'exited' && !mayExit) return { kind: 'no-recovery', ...ended, exit: ending }
   if (storm !== undefined) {
     const text = `the program calls ${storm.name} at least ${storm.attempts} times without a pause`
     return { kind: 'retry-storm', rank: RANK.noRecovery, text }
@@ -188,7 +187,11 @@ const symptomOf: Detector = (outcome, expected, baseline) =>
   DETECTORS.reduce<Symptom | undefined>((found, detect) => found ?? detect(outcome, expected, baseline), undefined)
 
 /** What two starts of the program may do: as much as one clean run, or as two in a row. */
-const expectationOfTwoStarts = ({ once, twice }: CleanBehaviour): Pick<Expectation, 'clean' | 'mayFailCheck'> => ({
+const expectationOfTwoStarts = ({
+  once,
+  twice,
+  twiceApart = [],
+}: CleanBehaviour): Pick<Expectation, 'clean' | 'mayFailCheck'> => ({
   clean: twice === undefined ? once : [...once, twice.changes],
   mayFailCheck: twice?.passesCheck === false,
 })

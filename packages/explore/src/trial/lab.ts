@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ResourceState } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
-import type { CheckOutput, Result } from '@hsmlab/scenario/engine'
+import type { CheckOutput, ExitEvidence, Result } from '@hsmlab/scenario/engine'
 import type { Stretch } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'
 import type { Injection } from '../plan/plan.ts'
@@ -12,6 +12,8 @@ export type RunningCommand = Readonly<{
   ended: Promise<Result>
   stop: () => Promise<void>
   kill: () => Promise<void>
+  /** What the output says about the exit, once the command has ended. */
+  evidence?: () => ExitEvidence
   /** Freezes the command, where the system can. Returns the function that lets it continue. */
   suspend?: () => Promise<() => void>
 }>

@@ -1,12 +1,13 @@
 /**
- * Tells a server that gives up in a long outage, so that its supervisor restarts it, from one that dies of an uncaught error.
+ * A server may exit in a long outage, so that its supervisor restarts it. Its calls do not show whether an exit was planned, so a late exit
+ * is allowed unless a signal or the runtime's own output proves a crash.
  *
- * The number of failed calls cannot tell them apart, because a retry loop turns one error into several calls. An exit is late if the server
+ * The number of failed calls does not make an exit late, because a retry loop turns one error into several calls. An exit is late if the server
  * has outlived a failure: it took another request after the first one with a failed call, or its background task made the call again.
  */
 
 import type { ProgramCall } from '@hsmlab/protocol/local'
-import { isOutageError, OK, type Result } from '@hsmlab/scenario/engine'
+import { type ExitEvidence, isOutageError, OK, type Result } from '@hsmlab/scenario/engine'
 
 /** The requests that began after a call had failed: their results, and the number of failed calls before the first of them. */
 type LaterRequests = Readonly<{ results: ReadonlyArray<Result>; failedBefore: number }>
@@ -21,9 +22,9 @@ export const CLEANS_UP = /^C_(?:Close|Logout|Finalize|DestroyObject|FindObjectsF
 export const failedCallsIn = <A extends CallResult>(calls: ReadonlyArray<A>): ReadonlyArray<A> =>
   calls.filter((call) => (call.struck === true && call.result !== 'OK') || isOutageError(call))
 
-/** `how`: a text with the exit code or the signal. `idleNames`: the calls that the server makes without a request. */
+/** `exit.text` contains the exit code or the signal. `idleNames`: the calls that the server makes without a request. */
 export const isLateExit = (
-  how: string,
+  exit: Readonly<{ text: string }> & ExitEvidence,
   calls: ReadonlyArray<CallResult>,
   later: LaterRequests | undefined,
   idleNames: ReadonlyArray<string> = [],
@@ -36,5 +37,5 @@ export const isLateExit = (
     (later.results.some(({ code }) => code === OK || code.startsWith('HTTP ')) ||
       failed.slice(later.failedBefore).some(isNew))
   const hasOutlived = idleNames.includes(first) ? failed.slice(1).some(isNew) : failed.length > 1 && hasTakenRequest
-  return hasOutlived && !CRASH.test(how)
+  return hasOutlived && exit.isUncaught !== true && !CRASH.test(exit.text)
 }

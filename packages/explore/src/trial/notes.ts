@@ -2,12 +2,13 @@
 
 import { countText } from '@hsmlab/event-sourcing'
 import type { ProgramCall } from '@hsmlab/protocol/local'
+import type { ExitEvidence } from '@hsmlab/scenario/engine'
 import { countsBy } from '../compare/changes.ts'
 import { type CallFault, callFaultsOf, type Plan } from '../plan/plan.ts'
 import type { Baseline } from './baseline.ts'
 import type { Outcome } from './evaluate.ts'
 import { CLEANS_UP } from './late-exit.ts'
-import { endingText, hasExitedLate } from './symptom.ts'
+import { endingText } from './symptom.ts'
 
 const hasFailed = ({ struck, result }: ProgramCall): boolean => struck === true && result !== 'OK'
 
@@ -28,9 +29,18 @@ export const unansweredIn = (
 export const unansweredText = (success: string, name: string): string =>
   `${success}, although a call of ${name} never succeeded. Check what it used in the place of that result, and let a --check verify it.`
 
+const LAST_OUTPUT = ' Its last output: '
+
+/** A sentence that follows another one about the server. It is empty if there is no output to show. */
+export const lastOutputText = ({ lastOutput }: ExitEvidence = {}): string =>
+  lastOutput === undefined ? '' : LAST_OUTPUT + lastOutput.map((line) => `"${line}"`).join(', ') + '.'
+
+/** The output differs from run to run, so notes are compared without it. */
+export const withoutLastOutput = (note: string): string => note.split(LAST_OUTPUT, 1).join('')
+
 /** Follows the subject `the server`. */
-export const LATE_EXIT_TEXT =
-  'exits after repeated failures, and serves when it is started again. Check that a supervisor restarts it in production.'
+export const lateExitText = (exit: ExitEvidence): string =>
+  `exits after repeated failures, and serves when it is started again. If an uncaught error ended it, catch that error and keep serving. If the exit is planned, check that a supervisor restarts it in production.${lastOutputText(exit)}`
 
 /** The program may have found out that a call without an answer took effect. */
 const withholdsResult = ({ mode }: CallFault): boolean => !['lost-answer', 'stale', 'race'].includes(mode)
@@ -75,7 +85,7 @@ const callNotes = (plan: Plan, outcome: Outcome, { calls, limits }: Baseline): R
 
 /** The ends of sentences that begin with the faults of `plan`. They apply only if the trial has no finding. */
 export const notesOf = (plan: Plan, outcome: Outcome, baseline: Baseline): ReadonlyArray<string> => {
-  if (hasExitedLate(outcome.ending)) return [`the server ${LATE_EXIT_TEXT}`]
+  if (outcome.ending._tag === 'exited' && outcome.ending.isLate) return [`the server ${lateExitText(outcome.ending)}`]
   if (outcome.ending._tag !== 'succeeded') return []
   const slow = `the server needs more than ${(baseline.limits.server?.recovery ?? 0) / 1000} s to serve again. Check that it waits on purpose, as a circuit breaker does.`
   return [...callNotes(plan, outcome, baseline), ...(outcome.recovery === 'slow' ? [slow] : [])]

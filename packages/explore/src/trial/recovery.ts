@@ -1,5 +1,8 @@
 import { NO_ANSWER, OK, type Result } from '@hsmlab/scenario/engine'
+import { groupedBy } from '../compare/changes.ts'
+import type { RecordedCall } from '../plan/failure-modes.ts'
 import type { Lab } from './lab.ts'
+import { CLEANS_UP } from './late-exit.ts'
 
 /** The milliseconds in which most servers recover, and how many requests in a row must then succeed. */
 export type RecoveryLimits = Readonly<{ recovery: number; successes: number }>
@@ -19,6 +22,20 @@ const PAUSE_MILLIS = 100
 const FAILURES_MIN = 10
 /** A long wait gives a server with a broken worker many chances of a lucky series, so it needs a longer series. */
 const WHEN_SLOW = { pauseMillis: 500, successes: 30 }
+
+/** The last call of each name, if it has failed with an error that it had before. They are in the order of `calls`. */
+export const lastingErrorsIn = (calls: ReadonlyArray<RecordedCall>): ReadonlyArray<RecordedCall> => {
+  const ended = calls.filter(({ name, result }) => result !== undefined && !CLEANS_UP.test(name))
+  const byName = groupedBy(ended, ({ name }) => name)
+  return ended.filter((call) => {
+    const alike = byName.get(call.name) ?? []
+    return (
+      call === alike.at(-1) &&
+      call.result !== 'OK' &&
+      alike.some((each) => each !== call && each.result === call.result)
+    )
+  })
+}
 
 /**
  * Sends requests until enough succeed in a row, because a pool or a worker may still be broken. Each session of a pool may fail once, so

@@ -5,7 +5,7 @@ import type { Lab, RunningCommand } from './lab.ts'
 import { failedCallsIn, isLateExit } from './late-exit.ts'
 import { isLongOutage, sendMany, untilCalled, watchCleanRun } from './long-serving.ts'
 import { type Phases, timedTarget } from './phases.ts'
-import { FULL_WAIT_MILLIS, type RecoveryLimits, untilServing } from './recovery.ts'
+import { FULL_WAIT_MILLIS, lastingErrorsIn, type RecoveryLimits, untilServing } from './recovery.ts'
 import { type Cutoff, supervise, type SupervisionResult } from './supervise.ts'
 
 /** The first request may initialize what the second one uses. */
@@ -177,16 +177,20 @@ export class ServerRun {
     const [readyAt, { calls: ofStartUp }] = [lab.now(), await lab.recording()]
     const served = await this.serveUnderFaults()
     if (served === 'killed' || served === 'no-timeout') return { _tag: served }
+    const { calls: untilHeal } = await lab.recording()
     const failure = await this.testRecovery()
     const { calls } = await lab.recording()
     const allCalls = [...ofStartUp, ...calls]
     this.record({ servedMillis: lab.now() - readyAt, allCalls })
     if (failure === undefined) return { _tag: 'succeeded' }
+    this.record({ lastingErrors: lastingErrorsIn(calls.slice(untilHeal.length)) })
     // The exit of a process is reported a little later than its closed port.
     await lab.pause(POLL_MILLIS, options.signal)
     if (this.exit === undefined) return { _tag: 'not-serving', result: failure, millis: this.recordNoRecovery() }
+    const evidence = this.phases.program?.evidence?.()
     const isLate =
-      allowsFailure(options.plan) && isLateExit(this.exit.code, calls, this.laterRequests, options.idleNames)
-    return { _tag: 'exited', result: this.exit, failedCalls: failedCallsIn(allCalls).length, isLate }
+      allowsFailure(options.plan) &&
+      isLateExit({ text: this.exit.code, ...evidence }, calls, this.laterRequests, options.idleNames)
+    return { _tag: 'exited', result: this.exit, failedCalls: failedCallsIn(allCalls).length, isLate, ...evidence }
   }
 }

@@ -1,5 +1,5 @@
 import { countText } from '@hsmlab/event-sourcing'
-import { OK, type Result } from '@hsmlab/scenario/engine'
+import { type ExitEvidence, OK, type Result } from '@hsmlab/scenario/engine'
 import type { Difference } from '../compare/differences.ts'
 import type { Ending } from './attempt.ts'
 import type { Baseline } from './baseline.ts'
@@ -31,8 +31,11 @@ export type Rank = keyof typeof RANKS
 
 export const RANK = { dataLoss: 1, silentFailure: 2, noRecovery: 3, leftovers: 4, cleanFailure: 5 } as const
 
+/** A server's exit after it was ready. `failedCalls` includes retries. */
+export type ServerExit = Readonly<{ failedCalls: number }> & ExitEvidence
+
 /** How an incident interrupted a program's service. `result`: one of the failures. A failed start or an exit has no code. */
-export type Interruption = Readonly<{ result: Partial<Result>; failedCallsBeforeExit?: number }> &
+export type Interruption = Readonly<{ result: Partial<Result>; exit?: ServerExit }> &
   (
     | Readonly<{ _tag: 'lost'; count: number; unit: 'request' | 'run' | 'start' }>
     /** `for-good`: a restart did not help either, or was not possible. */
@@ -70,7 +73,7 @@ export type Symptom = Readonly<{
   leaked?: Leak['what']
   interruption?: Interruption
   /** Present if a server has exited by itself. */
-  failedCallsBeforeExit?: number | undefined
+  exit?: ServerExit | undefined
   hasTimerStopped?: boolean | undefined
   /** The symptom appeared when the program was run again, without faults. */
   isOfSecondRun?: boolean
@@ -115,6 +118,7 @@ export const endingText = (ending: Ending, { timeout, stall, server, isTest }: B
       if (hasCrashed(ending)) return `${who} crashes (${code})`
       return server === undefined ? `${who} fails (${code})` : `the server exits before it is ready (${code})`
     case 'exited':
+      if (ending.isUncaught === true) return `the server dies of an uncaught error (${code})`
       return `the server ${hasCrashed(ending) ? 'crashes' : 'exits'} (${code})`
     case 'hung':
       return `${who} does not end within ${timeout / 1000} s`

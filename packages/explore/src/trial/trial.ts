@@ -48,6 +48,7 @@ export type Trial = Verdict &
     leak?: Leak | undefined
     notes?: ReadonlyArray<string>
     recovery?: Attempt['recovery']
+    lastingErrors?: Attempt['lastingErrors']
     calls: ReadonlyArray<RecordedCall>
     output: ReadonlyArray<string>
   }>
@@ -117,6 +118,7 @@ const trialOf = (attempts: TrialOutcomes, baseline: Baseline, output: Trial['out
     waited,
     notes: notesOf(plan, first, baseline),
     recovery: first.recovery,
+    lastingErrors: first.lastingErrors,
     leak: leakOf(plan, first, baseline),
     calls,
     output,

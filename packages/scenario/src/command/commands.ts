@@ -4,13 +4,16 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { type Command, commandText } from '../file/own-programs.ts'
 import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'
 import { type CommandEnd, type Group, type GroupOptions, startInGroup } from './group.ts'
+import { type ExitEvidence, lastOutput } from './last-output.ts'
 import { eachLine, ends, type Output, type OutputLine, plainLine } from './output.ts'
 
 /** A report keeps this many lines from the start and from the end of a run's output. The second limit is for one command. */
 const LINES_OF_RUN = 1000
 const LINES_OF_COMMAND = 20
 
-export type StartedCommand = Pick<Group, 'pid' | 'stop' | 'kill' | 'suspend'> & Readonly<{ ended: Promise<Result> }>
+/** `evidence` is complete when the command has ended. */
+export type StartedCommand = Pick<Group, 'pid' | 'stop' | 'kill' | 'suspend'> &
+  Readonly<{ ended: Promise<Result>; evidence: () => ExitEvidence }>
 
 /** Starts the commands of a scenario in the current folder, with hsmlab's environment variables, and collects their output. */
 export type Commands = Readonly<{
@@ -81,6 +84,8 @@ export const commands = ({ variables, secrets, now, signal, edit = (line) => lin
   ): StartedCommand => {
     const { stdout, stderr, ended, ...process } = startInGroup(command, { ...variables, ...added }, options)
     let mostRelevant: Readonly<{ rank: number; text: string }> | undefined
+    const last = lastOutput()
+    let hasFailed = false
     for (const stream of [stdout, stderr]) {
       eachLine(stream, (line) => {
         const text = edit(plainLine(masked(line)))
@@ -91,15 +96,17 @@ export const commands = ({ variables, secrets, now, signal, edit = (line) => lin
           OF_HSMLAB.test(text) || !/[\p{L}\d]/u.test(text) ? 0 : (isError ? 3 : 1) + (stream === stderr ? 1 : 0)
         if (rank >= (mostRelevant?.rank ?? 0))
           mostRelevant = { rank, text: ofCli === '' ? 'cloudhsm-cli has failed.' : (ofCli ?? text) }
+        if (!OF_HSMLAB.test(text)) last.add(stream === stderr ? 'stderr' : 'stdout', text)
         keep({ at: now(), of, text })
       })
     }
     const finish = (how: CommandEnd): Result => {
       const result = resultOf(how, mostRelevant?.text)
+      hasFailed = result.code !== OK
       if (how._tag === 'DockerFailed') dockerProblem ??= dockerProblemOf(result.why ?? result.code)
       return result
     }
-    return { ...process, ended: ended.then(finish) }
+    return { ...process, ended: ended.then(finish), evidence: () => last.evidence(hasFailed) }
   }
 
   const run: Commands['run'] = async (of, command, timeout, options) => {

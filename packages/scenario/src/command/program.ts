@@ -6,6 +6,7 @@ import { INTERRUPTED, OK, type Result } from '../load/samples.ts'
 import { poll } from '../ports/clock.ts'
 import type { Containers } from '../ports/instance.ts'
 import type { Commands } from './commands.ts'
+import type { ExitEvidence } from './last-output.ts'
 import { freePort, READY_MILLIS, whyNotReady } from './readiness.ts'
 
 /** The number of output lines that are reported when a program does not become ready. */
@@ -32,7 +33,7 @@ export type ProgramOptions = Readonly<{
   /** A request that must succeed before the program counts as ready. `timeout` is in milliseconds. */
   probe?: ((port: number, timeout: number) => Promise<Result>) | undefined
   /** Called if the program exits before it is stopped. */
-  onEnd: (text: string) => void
+  onEnd: (text: string, evidence: ExitEvidence) => void
   /** Called if docker cannot start the container, which is not a failure of the program. */
   onDockerFailure: (text: string) => void
   signal: AbortSignal
@@ -91,7 +92,7 @@ const startProcess = async (
   let isWatched = false
   const watch = async (): Promise<void> => {
     end = endText(await started.ended)
-    if (isWatched) onEnd(end)
+    if (isWatched) onEnd(end, started.evidence())
   }
   const watching = watch()
   if (hasExited) await watching

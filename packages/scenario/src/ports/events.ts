@@ -11,6 +11,9 @@ export type RunEvent = Readonly<{
   isUnexpected?: boolean
   /** For the kind `problem`: the user's program has exited. */
   isExit?: boolean
+  /** For an exit: the program's last lines, or that its runtime has reported an uncaught error. */
+  lastOutput?: ReadonlyArray<string>
+  isUncaught?: boolean
   /** For the kind `action`: when the step began, whether it ran a command of the user, its `do`, its key or user, and its result. */
   step?: Readonly<{ from: number; isCommand: boolean; action?: string; subject?: string; code?: string }>
 }>

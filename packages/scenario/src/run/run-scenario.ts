@@ -238,7 +238,8 @@ export const runScenario = async (
     labelOf: actor.labelOf,
     now: clock.now,
     onPhase: phase,
-    onEnd: (text) => emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true, isExit: true }),
+    onEnd: (text, evidence) =>
+      emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true, isExit: true, ...evidence }),
     onDockerFailure: (text) => emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true }),
     signal,
   })

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Commands } from '../command/commands.ts'
 import { ownCall, ownClient, type OwnTarget } from '../command/own-client.ts'
-import { type RunningProgram, startProgram } from '../command/program.ts'
+import { type ProgramOptions, type RunningProgram, startProgram } from '../command/program.ts'
 import { runConfigure } from '../command/user-commands.ts'
 import type { Subject } from '../file/explore-step.ts'
 import type { Scenario } from '../file/scenario.ts'
@@ -46,7 +46,7 @@ export type LoadDeps = Readonly<{
   now: () => number
   onPhase: (text: string) => void
   /** Called if the program exits by itself. */
-  onEnd: (text: string) => void
+  onEnd: ProgramOptions['onEnd']
   onDockerFailure: (text: string) => void
   signal: AbortSignal
 }>
