@@ -21,6 +21,8 @@ export type Baseline = Readonly<{
    * state, so it never runs twice.
    */
   twice: Readonly<{ changes: Changes; rerun: RecordedRun; succeeds: boolean; passesCheck: boolean }> | undefined
+  /** The changes after two runs with a pause between them. See `dated-names.ts`. */
+  twiceApart?: ReadonlyArray<Changes>
   idOf: ResourceId
   held: UnreleasedCounts | undefined
   hasCheck: boolean

@@ -192,7 +192,7 @@ const expectationOfTwoStarts = ({
   twice,
   twiceApart = [],
 }: CleanBehaviour): Pick<Expectation, 'clean' | 'mayFailCheck'> => ({
-  clean: twice === undefined ? once : [...once, twice.changes],
+  clean: twice === undefined ? once : [...once, twice.changes, ...twiceApart],
   mayFailCheck: twice?.passesCheck === false,
 })
 

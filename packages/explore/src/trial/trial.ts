@@ -12,21 +12,24 @@
  *    retry is no longer locked out, it replaces the second attempt.
  * 4. `evaluate` compares the attempts with the baseline, which describes the clean runs without faults. It returns the worst symptom, if
  *    any.
- * 5. If work seems to be missing, a name or a content may merely depend on the time. One more clean run is then added to the baseline, and
+ * 5. If the program's names depend on the time, a loss may come from the time between the attempts. `dated-names.ts` then adds clean runs
+ *    that are as far apart to the baseline, and the attempts are evaluated again.
+ * 6. If work seems to be missing, a name or a content may merely depend on the time. One more clean run is then added to the baseline, and
  *    the attempts are evaluated again. This happens at most `RECHECKS_MAX` times, and not for a kind of difference that is already
  *    confirmed. The same holds for any difference of a server that ran for longer than its clean runs, because a timer may have caused it.
- * 6. The trial is repeated once if its fault reached nothing, or if it exceeded a time limit and a clean run has become slower too.
+ * 7. The trial is repeated once if its fault reached nothing, or if it exceeded a time limit and a clean run has become slower too.
  *
  * All trials of one `trialRunner` share that growing baseline, also those that run in parallel. A trial can therefore see more clean runs
  * than an earlier one did.
  */
 
 import { LONG_TIMEOUT_MILLIS, type Subject } from '@hsmlab/scenario/engine'
-import { hasChanged, nameKey } from '../compare/changes.ts'
+import { changesOf, hasChanged, nameKey } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'
-import { allowsFailure, type Plan } from '../plan/plan.ts'
-import { type Attempt, attempt } from './attempt.ts'
+import { allowsFailure, hasRace, type Plan } from '../plan/plan.ts'
+import { type Attempt, attempt, type AttemptOptions } from './attempt.ts'
 import { type Baseline, cleanRun, FLAKY_HINT, limitsOf, timeoutAfter } from './baseline.ts'
+import { hasDatedNames, pauseFor, runApart } from './dated-names.ts'
 import { evaluate, type Outcome, possibleLossesOf, type TrialOutcomes } from './evaluate.ts'
 import { hitsOf } from './hits.ts'
 import type { Lab } from './lab.ts'
@@ -56,7 +59,10 @@ export type Trial = Verdict &
 /** Runs one plan on a new instance. `hasFullWait`: see `recovery.ts`. Rejects with `LabFailure`. */
 export type RunTrial = (lab: Lab, plan: Plan, signal: AbortSignal, hasFullWait: boolean) => Promise<Trial>
 
-/** Limits the clean runs that are added to the baseline. */
+/** `millis`: at most this time lies between two starts of the program. `hasWaited`: further attempts have waited for a lease. */
+type Attempts = TrialOutcomes & Readonly<{ millis: number; hasWaited?: boolean }>
+
+/** Limits the clean runs that step 6 adds to the baseline. */
 const RECHECKS_MAX = 5
 /** A clean run that takes this many times longer than before shows that the machine has become slower. */
 const SLOWER_FACTOR = 2
@@ -77,11 +83,12 @@ const runAttempts = async (
   plan: Plan,
   outlastLease: OutlastLease,
   signal: AbortSignal,
-): Promise<TrialOutcomes> => {
+): Promise<Attempts> => {
   const options = { ...baseline.limits, clean: baseline.calls, signal }
   await lab.reset()
+  const begin = lab.now()
   const first = await attempt(lab, { ...options, plan })
-  const firstOnly = { plan, first, second: undefined }
+  const firstOnly = { plan, first, second: undefined, millis: hasRace(plan) ? lab.now() - begin : 0 }
   const { ending, changes } = first
   const rank = (): number => evaluate(firstOnly, baseline)?.rank ?? RANK.cleanFailure
   const isHarmless = hasExitedLate(ending)
@@ -90,11 +97,11 @@ const runAttempts = async (
   const isRunAgain = ending._tag === 'killed' || (isHarmless && (allowsFailure(plan) || hasChanged(changes)))
   if (!isRunAgain || baseline.twice === undefined) return firstOnly
 
-  let latest: TrialOutcomes = firstOnly
+  let latest: Attempts = firstOnly
   let previous: Outcome | undefined
   const runAgain = async (): Promise<string | undefined> => {
     const second = await attempt(lab, { ...options, plan: [], hasFullWait: false })
-    latest = { plan, first, second: withoutNotesOf(previous, first, second, baseline) }
+    latest = { plan, first, second: withoutNotesOf(previous, first, second, baseline), millis: lab.now() - begin }
     previous = second
     const symptom = evaluate(latest, baseline)
     const mayBeLockedOut =
@@ -103,7 +110,9 @@ const runAttempts = async (
   }
   const refusal = await runAgain()
   const withoutWaiting = latest
-  return refusal !== undefined && (await outlastLease(lab, refusal, runAgain, signal)) ? latest : withoutWaiting
+  return refusal !== undefined && (await outlastLease(lab, refusal, runAgain, signal))
+    ? { ...latest, hasWaited: true }
+    : withoutWaiting
 }
 
 const trialOf = (attempts: TrialOutcomes, baseline: Baseline, output: Trial['output']): Trial => {
@@ -125,40 +134,63 @@ const trialOf = (attempts: TrialOutcomes, baseline: Baseline, output: Trial['out
   }
 }
 
+const mayComeFromDates = (
+  { symptom, possibleLosses }: Trial,
+  { first, second }: Attempts,
+  measured: Baseline,
+): boolean =>
+  (symptom?.differences !== undefined || possibleLosses.length > 0) &&
+  // The stretches also have what `withoutNotesOf` has left out.
+  hasDatedNames(changesOf((second ?? first).changes.stretches), measured)
+
 /** Creates the function that runs and evaluates plans. Additional clean runs use `cleanLab`, or by default the trial's lab. */
 export const trialRunner = (subject: Subject, measured: Baseline, cleanLab?: Lab): RunTrial => {
   let baseline = measured
+  let [rechecks, longestPause] = [0, 0]
   const confirmedDifferences = new Set<string>()
   const outlastLease = leaseWaiter(subject.lease)
+  const cleanOptions = (signal: AbortSignal): AttemptOptions => ({
+    ...baseline.limits,
+    timeout: LONG_TIMEOUT_MILLIS,
+    plan: [],
+    clean: [],
+    signal,
+  })
   const runClean = async (lab: Lab, signal: AbortSignal, watch?: number): Promise<Attempt> => {
     await (cleanLab ?? lab).reset()
-    const options = {
-      ...baseline.limits,
-      timeout: LONG_TIMEOUT_MILLIS,
-      plan: [],
-      clean: [],
-      signal,
-      ...(watch !== undefined && { watch, isWatched: true }),
-    }
+    const options = { ...cleanOptions(signal), ...(watch !== undefined && { watch, isWatched: true }) }
     return cleanRun(cleanLab ?? lab, subject, options, FLAKY_HINT)
   }
+  const addRunsApart = async (lab: Lab, signal: AbortSignal, pause: number): Promise<void> => {
+    if (pause <= longestPause) return
+    const { once, twiceApart = [] } = await runApart(cleanLab ?? lab, baseline, cleanOptions(signal), pause)
+    baseline = {
+      ...baseline,
+      once: [...baseline.once, ...once],
+      twiceApart: [...(baseline.twiceApart ?? []), ...twiceApart],
+    }
+    longestPause = Math.max(longestPause, pause)
+  }
 
-  /** Steps 1 to 5. */
+  /** Steps 1 to 6. */
   const runOnce = async (lab: Lab, plan: Plan, signal: AbortSignal, limits: Baseline['limits']): Promise<Trial> => {
+    const hadRunsApart = longestPause > 0
     const attempts = await runAttempts(lab, { ...baseline, limits }, plan, outlastLease, signal)
-    const trial = trialOf(attempts, { ...baseline, limits }, lab.output())
+    let trial = trialOf(attempts, { ...baseline, limits }, lab.output())
+    if (mayComeFromDates(trial, attempts, measured)) {
+      await addRunsApart(lab, signal, pauseFor(attempts.millis))
+      // A new name looks like missing work, so the wait for a lease has started the program more often than any clean run.
+      if (attempts.hasWaited === true && !hadRunsApart) return runOnce(lab, plan, signal, limits)
+      trial = trialOf(attempts, { ...baseline, limits }, trial.output)
+    }
     const { servedMillis = 0, ending } = attempts.first
     const watch =
       servedMillis > limits.watch && ending._tag === 'succeeded' && limits.timeout < Infinity ? servedMillis : undefined
     const difference =
       trial.symptom?.kind === 'work-missing' || watch !== undefined ? trial.symptom?.differences?.[0] : undefined
     const key = `${difference?.change} ${difference?.kind}`
-    if (
-      difference === undefined ||
-      confirmedDifferences.has(key) ||
-      baseline.once.length >= measured.once.length + RECHECKS_MAX
-    )
-      return trial
+    if (difference === undefined || confirmedDifferences.has(key) || rechecks >= RECHECKS_MAX) return trial
+    rechecks += 1
     const { changes } = await runClean(lab, signal, watch)
     baseline = { ...baseline, once: [...baseline.once, changes] }
     if (evaluate(attempts, baseline) !== undefined) confirmedDifferences.add(key)
