@@ -136,8 +136,8 @@ for (const [name, args] of Object.entries({ 'in one process': [], 'over NATS': [
       await writeFile(join(cwd, file), text)
     t.is(await done(NODE, 'use.mjs'), 'ES256\nEdDSA\norder\n')
     const history = await hsmlab('audit', 'key', 'master')
-    t.log(history)
-    t.regex(history, /export/)
+    const dataKey = /wrapped another key +(0x\w+)/.exec(history)?.[1] ?? history
+    t.regex(await hsmlab('audit', 'key', dataKey), /export/)
   })
 }
 
