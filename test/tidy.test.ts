@@ -25,9 +25,9 @@ for (const folder of packages) {
     t.deepEqual(sorted(ofCompiler), sorted([folder, ...ofTests]))
   })
 
-  test(`${folder}: tests that use @hsmlab/ports/programs are compiled after it`, (t) => {
+  test(`${folder}: tests that use @hsmlab/ports/programs or /seed are compiled after them`, (t) => {
     const tests = join(folder, 'test')
-    const usesPrograms = filesUnder(tests).some((path) => read(path).includes("from '@hsmlab/ports/programs'"))
+    const usesPrograms = filesUnder(tests).some((path) => /from '@hsmlab\/ports\/(?:programs|seed)'/.test(read(path)))
     t.true(!usesPrograms || referencesOf(tests).includes('packages/ports/test'))
   })
 

@@ -170,8 +170,10 @@ test.serial('a key that is generated while the question waits is named, and the 
   const prints = outputOf(t, child)
   await prints(/\[y\/N\]/)
   await generate('meanwhile')
-  await Promise.all([prints(/has changed since[^]*"meanwhile"[^]*\[y\/N\]/), child.stdin.write('y\r')])
-  await Promise.all([prints(/The way back/), child.stdin.write('y\r')])
+  child.stdin.write('y\r')
+  await prints(/has changed since[^]*"meanwhile"[^]*\[y\/N\]/)
+  child.stdin.write('y\r')
+  await prints(/The way back/)
 
   t.regex((await instance.hsmlab('audit', 'key', 'kept')).text, /^HSM key .*\n.*\nCopies in other clusters .*: 1\./)
   t.regex((await instance.hsmlab('audit', 'key', 'kept', '--all')).text, /, on no HSM$/m)

@@ -21,7 +21,7 @@ const work = {
   'uncaught-in-request': () => () => new Promise((resolve) => void encrypt().then(resolve)),
   'uncaught-in-probe': () => () =>
     encrypt().catch((error) => {
-      setTimeout(encrypt, 1000)
+      setTimeout(() => void encrypt(), 1000)
       throw error
     }),
   'uncaught-in-timer': () => {

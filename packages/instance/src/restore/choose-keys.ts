@@ -42,7 +42,7 @@ export const chooseKeys = (saved: ReadonlyArray<Item>, backupId: string, name: s
   if (matches.every((key) => chosen.includes(key))) return chosen
   const lines = matches
     .slice(0, NAMED_MAX)
-    .map(({ id, fields }) => `\n  ${id}  ${fields['algorithm']} ${fields['class']} of ${fields['owner']}`)
+    .map(({ id, fields }) => `\n  ${id}  ${[fields['algorithm'], fields['class'], 'of', fields['owner']].join(' ')}`)
   const message = `${matches.length} keys in ${backupId} have the label "${visible(name)}". Give a key reference to --key:${lines.join('')}`
   throw new RestoreFailure('AmbiguousKey', message)
 }

@@ -22,7 +22,7 @@ export const READY_MADE_ADMIN = {
   role: 'admin',
 } as const
 
-export const WHY_ADMIN = 'An admin must give kmsuser a new password, because the key store moves to another cluster.'
+const WHY_ADMIN = 'An admin must give kmsuser a new password, because the key store moves to another cluster.'
 
 /** The key store of one of these clusters, once it is no longer connecting or disconnecting. */
 export const storeOf = (
