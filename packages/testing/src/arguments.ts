@@ -57,6 +57,9 @@ export const oneOf =
     return refuse(`${isTypo ? value : `The ${name}`} is not one of ${names.join(', ')}.`)
   }
 
+export const number: Reader<number> = (value, name) =>
+  typeof value === 'number' ? value : refuse(`Pass ${name} as a number.`)
+
 export const listOf =
   <A>(reader: Reader<A>): Reader<ReadonlyArray<A>> =>
   (value, name) =>
@@ -93,12 +96,12 @@ export const method = <Parameters extends Readers, Options extends Readers, A>(
   return async (...given) => {
     const [args, values] = [withoutIndex(given), {} as Record<string, unknown>]
     try {
-      for (const [index, [name, read]] of readers.entries()) values[name] = read(args[index], name)
-      if (args.slice(usage.length).some((each) => each !== undefined)) refuse('There are too many arguments.')
+      readers.forEach(([name, read], index) => (values[name] = read(args[index], name)))
+      if (args.findLastIndex((each) => each !== undefined) >= usage.length) refuse('There are too many arguments.')
       if (args[readers.length] !== undefined) readOptions(options, args[readers.length], values)
     } catch (error) {
       throw error instanceof TypeError ? new TypeError(`${error.message} Usage: ${title}(${usage.join(', ')})`) : error
     }
-    return run(values as Values<Parameters> & Partial<Values<Options>>)
+    return await run(values as Values<Parameters> & Partial<Values<Options>>)
   }
 }

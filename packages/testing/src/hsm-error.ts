@@ -12,10 +12,11 @@ export class HsmError extends Error {
     this.code = code
   }
 
-  /** The kit and the client each have a copy of this class, for `import` and for `require`. */
+  /** The kit and the client each have a copy of this class, for `import` and for `require`. A user's subclass has the usual rule. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     return (
-      super[Symbol.hasInstance](value) || (this === HsmError && value instanceof Error && value.name === 'HsmError')
+      super[Symbol.hasInstance](value) ||
+      (Object.getPrototypeOf(this) === Error && value instanceof Error && value.name === 'HsmError')
     )
   }
 }

@@ -1,7 +1,16 @@
 /** The keys of the named methods: their templates, their readable names, and their public halves. */
 import { createPublicKey, type KeyObject } from 'node:crypto'
-import { type CurveName, curveOfEcParams, ecPointOf, ecSpki, ed25519OfSpki, rsaSpki } from '@hsmlab/crypto'
-import { invariant } from '@hsmlab/event-sourcing'
+import {
+  CURVE_NAMES,
+  type CurveName,
+  curveOfEcParams,
+  ecParams,
+  ecPointOf,
+  ecSpki,
+  ed25519OfSpki,
+  rsaSpki,
+} from '@hsmlab/crypto'
+import { invariant, toBase64 } from '@hsmlab/event-sourcing'
 import { keyTypes, templateOfType } from '@hsmlab/instance'
 import { flag, hexOrBytes, listOf, oneOf, type Reader, textOrBytes } from './arguments.ts'
 
@@ -110,8 +119,11 @@ export const templatesOf = (type: string, { label, id, token = true, extractable
   }
 }
 
+/** By CKA_EC_PARAMS, because each signature needs its curve. */
+const CURVE_BY_PARAMS = new Map<unknown, CurveName>(CURVE_NAMES.map((name) => [toBase64(ecParams(name)), name]))
+
 export const curveOf = ({ attributes }: Partial<StoredKey>): CurveName | undefined =>
-  curveOfEcParams(decoded(attributes?.['CKA_EC_PARAMS']))
+  CURVE_BY_PARAMS.get(attributes?.['CKA_EC_PARAMS']) ?? curveOfEcParams(decoded(attributes?.['CKA_EC_PARAMS']))
 
 /** `readInfo` is for an EC key whose attributes lack the point. Throws a `TypeError` for a key without a public half. */
 export const publicKeyOf = async (

@@ -162,6 +162,7 @@ const TO_DIGEST = advise(
   /^CKR_DATA_LEN_RANGE/,
   'With ECDSA and RSA, hash a long message, and use signDigest or verifyDigest.',
 )
+const TO_PADDING = advise(/takes a multiple of 8 bytes/, "Use the algorithm 'AES-KWP'.")
 const TO_USAGES = advise(/has CKA_(?:UN)?WRAP false/, "\nA new key takes the option usages: ['wrapKey', 'unwrapKey'].")
 
 export const namedMethods = <Key extends StoredKey>(hsm: KeyOperations<Key>): NamedMethods<Key> => {
@@ -245,7 +246,10 @@ export const namedMethods = <Key extends StoredKey>(hsm: KeyOperations<Key>): Na
     wrapKey: method('wrapKey', { wrappingKey: hsmKey, algorithm: WRAPPING, key: hsmKey }, {}, async (given) => {
       const { wrappingKey, algorithm, key } = given
       return Buffer.from(
-        await hsm.wrapKey(wrappingKey.handle, WRAPPING_MECHANISMS[algorithm], key.handle).catch(TO_USAGES),
+        await hsm
+          .wrapKey(wrappingKey.handle, WRAPPING_MECHANISMS[algorithm], key.handle)
+          .catch(TO_USAGES)
+          .catch(TO_PADDING),
       )
     }),
     unwrapKey: method(

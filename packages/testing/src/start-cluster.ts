@@ -4,12 +4,15 @@ import { fileURLToPath } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type HostProcess, INSTANCE_ENDED, launchHost, SERVICE_ENDPOINTS } from '@hsmlab/instance'
 import {
+  type Fault,
   type InstanceStatus,
   MAIN_CHECKPOINT,
   type MissedFaults,
+  readFault,
   refusalSummary,
   type WorkDone,
 } from '@hsmlab/protocol/local'
+import { flag, method, number } from './arguments.ts'
 import { HsmError } from './hsm-error.ts'
 import { noteCluster } from './guard/process-guard.ts'
 import { hsmClient, hsmClientOverNats, type Login } from './hsm-client.ts'
@@ -35,6 +38,13 @@ const shortened = (name: string): string =>
   name.length <= TEST_NAME_LENGTH_MAX
     ? name
     : `${name.slice(0, 400).replace(/\p{Surrogate}$/u, '')}...${createHash('sha256').update(name).digest('hex').slice(0, 16)}`
+
+/** The operator checks a fault too, but its refusal would not name the wrong parameter. */
+const checkedFault = (value: unknown): Fault => {
+  const read = readFault(value)
+  if (E.isLeft(read)) throw new HsmError('MalformedParams', read.left)
+  return read.right
+}
 
 type ClusterHost = HostProcess<ClusterOptions, ClusterFacts>
 
@@ -88,10 +98,10 @@ const detach = ({ child }: ClusterHost): void => {
 const callsTo = ({ child, call }: ClusterHost) => {
   let pending = 0
   child.channel?.unref()
-  return async (target: Call['target'], method: string, args: Call['args']): Promise<unknown> => {
+  return async (target: Call['target'], name: string, args: Call['args']): Promise<unknown> => {
     pending += 1
     child.channel?.ref()
-    const result = await call({ target, method, args }).finally(() => {
+    const result = await call({ target, method: name, args }).finally(() => {
       if ((pending -= 1) === 0) child.channel?.unref()
     })
     if (E.isRight(result)) return result.right
@@ -117,7 +127,7 @@ const launchCluster = async ({
   // The cluster removes its folder itself, unless it is killed.
   host.child.once('exit', () => void host.close())
   const call = callsTo(host)
-  const operator = <A>(method: string, params: object): Promise<A> => call('operator', method, [params]) as Promise<A>
+  const operator = <A>(name: string, params: object): Promise<A> => call('operator', name, [params]) as Promise<A>
   const setUp = lostSetUp()
   const { endpoint, region } = facts
   noteCluster(endpoint, 'running')
@@ -147,11 +157,11 @@ const launchCluster = async ({
     login: async ({ role, username, password }: Login = { role: 'crypto-user', ...CRYPTO_USER }) => {
       const target = (await call('operator', 'openClient', [])) as number | 'proxy'
       if (target === 'proxy') return hsmClientOverNats(facts.pkcs11Socket, { role, username, password })
-      const client = hsmClient((method, args) => call(target, method, args))
+      const client = hsmClient((name, args) => call(target, name, args))
       await client.login(role, username, new TextEncoder().encode(password))
       return client
     },
-    inject: async (fault, { forMillis } = {}) => {
+    inject: method('inject', { fault: checkedFault }, { forMillis: number }, async ({ fault, forMillis }) => {
       const result = await operator<ChaosResult>('chaosInject', {
         fault,
         source: 'kit',
@@ -161,13 +171,18 @@ const launchCluster = async ({
       hasInjected = true
       if (result.warning !== undefined) warn(`hsmlab: ${result.warning}`)
       return result
-    },
+    }),
     heal: () => operator('chaosHeal', { source: 'kit' }).then(setUp.onHeal),
-    forwardClock: async (millis, { keepSessions = false } = {}) => {
-      const work = await operator<ReadonlyArray<WorkDone>>('clockForward', { millis, keepSessions })
-      setUp.add(CLOCK_JUMP)
-      return work.map(({ atMicros, text }) => ({ at: new Date(atMicros / 1000), text }))
-    },
+    forwardClock: method(
+      'forwardClock',
+      { millis: number },
+      { keepSessions: flag },
+      async ({ millis, keepSessions = false }) => {
+        const work = await operator<ReadonlyArray<WorkDone>>('clockForward', { millis, keepSessions })
+        setUp.add(CLOCK_JUMP)
+        return work.map(({ atMicros, text }) => ({ at: new Date(atMicros / 1000), text }))
+      },
+    ),
     checkpoint: () => operator('checkpoint', {}).then(setUp.onCheckpoint),
     reset: async () => {
       const missed = await takeMissed()

@@ -83,6 +83,14 @@ test.serial('a cluster in FIPS mode refuses Ed25519, and names the other mode', 
   await t.throwsAsync(sign, { name: 'HsmError', message: /NON_FIPS/ })
 })
 
+test.serial('inject names a wrong parameter or option, and injects nothing', async (t) => {
+  const inject = cluster.inject as (...args: ReadonlyArray<unknown>) => Promise<unknown>
+  await t.throwsAsync(inject({ fault: 'kill-az' }), { code: 'MalformedParams', message: /kill-az needs zone/ })
+  for (const options of [100, { for: 100 }, { forMillis: '1s' }])
+    await t.throwsAsync(inject({ fault: 'backup' }, options), { name: 'TypeError', message: /forMillis/ })
+  t.deepEqual((await cluster.status()).faults, [])
+})
+
 test.serial('an error has its code, its cause and the stack of its caller, and no password', async (t) => {
   const logInWrongly = async () => void (await open({ password: 'not-the-one' }))
   const error = await t.throwsAsync(logInWrongly, {

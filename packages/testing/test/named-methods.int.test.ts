@@ -127,6 +127,8 @@ for (const { client, open, hsm } of clients) {
     const again = await hsm.unwrapKey(inside, 'AES-KW', await subtle.wrapKey('raw', opened, outside, 'AES-KW'), 'AES')
     t.deepEqual(await hsm.decrypt(again, 'AES-GCM', sealed), message)
     await t.throwsAsync(hsm.encrypt(inside, 'AES-GCM', message), { code: 'CKR_KEY_FUNCTION_NOT_PERMITTED' })
+    const odd = await hsm.generateKeyPair('P-256')
+    await t.throwsAsync(hsm.wrapKey(inside, 'AES-KW', odd.privateKey), { message: /'AES-KWP'/ })
     await t.throwsAsync(hsm.wrapKey(again, 'AES-KW', key), { message: /usages: \['wrapKey'/ })
     await t.throwsAsync(hsm.unwrapKey(again, 'AES-KW', wrapped, 'AES'), { message: /usages: \['wrapKey'/ })
   })

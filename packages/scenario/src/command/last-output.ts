@@ -6,7 +6,7 @@
  * traceback as `traceback.print_exc()`. The JVM's "Exception in thread" proves the end of one thread, which the process can outlive.
  */
 
-/** `lastOutput`: the last lines, without stack frames. `isUncaught`: the runtime has reported that an uncaught error ended the program. */
+/** `lastOutput`: the last lines, without stack frames and the properties of errors. `isUncaught`: the runtime has reported that an uncaught error ended the program. */
 export type ExitEvidence = Readonly<{ lastOutput?: ReadonlyArray<string>; isUncaught?: boolean }>
 
 export interface LastOutput {
@@ -26,7 +26,7 @@ export const lastOutput = (): LastOutput => {
   return {
     add: (stream, line) => {
       lastTwo[stream] = [...lastTwo[stream].slice(1), line]
-      if (!/^\s/.test(line)) lines = [...lines, line].slice(-LINES_MAX)
+      if (!/^(?:\s|[}\]]$)/.test(line)) lines = [...lines, line].slice(-LINES_MAX)
     },
     evidence: (hasFailed) => {
       if (hasFailed && Object.values(lastTwo).some((two) => NODE_REPORT_END.test(two.join('\n'))))
