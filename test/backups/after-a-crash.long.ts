@@ -11,23 +11,24 @@ import { commandsOn, USER1_VARIABLES } from './commands.ts'
 
 const Plaintext = Uint8Array.of(1, 2, 3)
 
-/** Kills a replacement while the call that sets the tag `hsmlab:final` hangs. With `--after`, that call has taken effect. */
-const crashed = async (t: ExecutionContext, ...hang: ReadonlyArray<string>) => {
+/** Kills a replacement when the `nth` call of `action` has taken effect, and its response hangs. */
+const crashed = async (t: ExecutionContext, action: string, nth: string) => {
   const instance = await startInstance(t)
   const commands = commandsOn(t, instance)
   await commands.kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext })
   const [other, backupId] = [await commands.succeeds('create'), await commands.succeeds('create')]
-  await instance.hsmlab('chaos', 'aws', 'cloudhsm:TagResource', '--nth', '2', ...hang)
+  await instance.hsmlab('chaos', 'aws', action, '--nth', nth, '--hang', '--after')
   const args = [bin('hsmlab'), 'backup', 'restore', backupId, '--replace', '--yes']
   const child = launch(NODE, args, { env: { ...instance.env, ...USER1_VARIABLES } })
   t.teardown(() => killGroup(child))
-  for await (const line of createInterface(child.stdout)) if (line.startsWith('ConnectCustomKeyStore')) break
+  for await (const line of createInterface(child.stdout)) if (line.startsWith('UpdateCustomKeyStore')) break
   const store = async () => (await commands.kms.describeCustomKeyStores({})).CustomKeyStores![0]!
   const { CustomKeyStoreId } = await until(store, ({ ConnectionState }) => ConnectionState === 'CONNECTED')
   const tags = async () => JSON.stringify((await commands.hsm.describeClusters({})).Clusters)
-  await until(tags, (text) => text.includes('hsmlab:final') === hang.includes('--after'))
+  await until(tags, (text) => text.includes('hsmlab:final') === action.endsWith('TagResource'))
   child.kill('SIGKILL')
   await once(child, 'exit')
+  await instance.hsmlab('chaos', 'heal')
   return { ...commands, instance, other, backupId, CustomKeyStoreId }
 }
 
@@ -36,8 +37,7 @@ test.serial(
   async (t) => {
     const { kms, instance, succeeds, isRefused, clusterIds, other, backupId, CustomKeyStoreId } = await crashed(
       t,
-      '--hang',
-      '--times',
+      'kms:ConnectCustomKeyStore',
       '1',
     )
     t.regex((await instance.hsmlab('status')).text, new RegExp(`unfinished restore of ${backupId}`))
@@ -62,7 +62,11 @@ test.serial(
 test.serial(
   'past the point of no return, only the same command goes on, and it names the keys that are lost',
   async (t) => {
-    const { backup, generate, succeeds, isRefused, clusterIds, other, backupId } = await crashed(t, '--hang', '--after')
+    const { backup, generate, succeeds, isRefused, clusterIds, other, backupId } = await crashed(
+      t,
+      'cloudhsm:TagResource',
+      '2',
+    )
     const [originalId] = await clusterIds()
     await generate('later')
     await isRefused(`restore ${other} --replace --yes`, new RegExp(`To finish that restore: .* ${backupId} --replace`))

@@ -5,6 +5,7 @@ import { copyOf, isPlainObject } from './arguments.ts'
 import { type Client, logIn } from './client/log-in.ts'
 import { HsmError } from './hsm-error.ts'
 import { type KeyOperations, type NamedMethods, namedMethods } from './named-methods.ts'
+import type { StaleKeys } from './stale-keys.ts'
 
 /** A key in the HSMs, as `generateKey`, `generateKeyPair` and `findKeys` return it. */
 export type HsmKey = Pick<KeyView, 'handle'>
@@ -81,10 +82,16 @@ const withValueMethods = (named: object, call: Call): HsmClient => {
 }
 
 /** Passes each method call to `call`, after translating the name of a key type or an algorithm. */
-export const hsmClient = (call: Call): HsmClient => {
+export const hsmClient = (send: Call, stale: StaleKeys): HsmClient => {
+  const call: Call = async (method, args) => {
+    const result = await send(method, args)
+    stale.note(method, result)
+    return result
+  }
   const forwarded = Object.keys(TAKES_VALUES).map((name) => [name, (...args: Arguments) => call(name, args)])
   const close = (): Promise<unknown> => call('close', [])
-  const named = namedMethods(Object.fromEntries(forwarded) as KeyOperations<KeyView>)
+  const operations = Object.fromEntries(forwarded) as KeyOperations<KeyView>
+  const named = namedMethods({ ...operations, checkStale: (key) => stale.check(key, operations.getKey) })
   return withValueMethods({ ...named, close, [Symbol.asyncDispose]: close }, call)
 }
 

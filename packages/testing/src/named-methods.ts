@@ -17,7 +17,7 @@ import {
   WRAPPING_MECHANISMS,
   type WrappingAlgorithm,
 } from './algorithms.ts'
-import { bytes, hexOrBytes, method, oneOf, textOrBytes } from './arguments.ts'
+import { bytes, hexOrBytes, method as plainMethod, oneOf, textOrBytes } from './arguments.ts'
 import { HsmError } from './hsm-error.ts'
 import {
   type Attributes,
@@ -52,6 +52,8 @@ export interface KeyOperations<Key extends StoredKey> {
   readonly getKey: (handle: number) => Promise<Key>
   /** The SubjectPublicKeyInfo of a private EC key. Only a client whose attributes lack the point needs it. */
   readonly publicKeyInfo?: (handle: number) => Promise<Uint8Array>
+  /** Runs before each use of a key. Only a client that would take a stale key for another one needs it. */
+  readonly checkStale?: (key: GivenKey) => Promise<void> | undefined
   readonly destroyKey: (handle: number) => Promise<void>
   readonly sign: Transform
   readonly verify: (handle: number, mechanism: Mechanism, message: Uint8Array, signature: Uint8Array) => Promise<void>
@@ -166,6 +168,16 @@ const TO_PADDING = advise(/takes a multiple of 8 bytes/, "Use the algorithm 'AES
 const TO_USAGES = advise(/has CKA_(?:UN)?WRAP false/, "\nA new key takes the option usages: ['wrapKey', 'unwrapKey'].")
 
 export const namedMethods = <Key extends StoredKey>(hsm: KeyOperations<Key>): NamedMethods<Key> => {
+  const { checkStale } = hsm
+  const method: typeof plainMethod = (title, parameters, options, run) => {
+    if (checkStale === undefined) return plainMethod(title, parameters, options, run)
+    const keyNames = Object.keys(parameters).filter((name) => parameters[name] === hsmKey)
+    return plainMethod(title, parameters, options, (values) => {
+      const checks = keyNames.flatMap((name) => checkStale(hsmKey(values[name], name)) ?? [])
+      return checks.length === 0 ? run(values) : Promise.all(checks).then(() => run(values))
+    })
+  }
+
   const withAttributes = async ({ handle, attributes }: GivenKey): Promise<StoredKey> =>
     attributes === undefined ? hsm.getKey(handle) : { handle, attributes }
 

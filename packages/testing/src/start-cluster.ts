@@ -15,10 +15,11 @@ import {
 import { flag, method, number } from './arguments.ts'
 import { HsmError } from './hsm-error.ts'
 import { noteCluster } from './guard/process-guard.ts'
-import { hsmClient, hsmClientOverNats, type Login } from './hsm-client.ts'
+import { hsmClient, hsmClientOverNats } from './hsm-client.ts'
 import { CLOCK_JUMP, lostSetUp } from './lost-set-up.ts'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
 import { type Changes, shellEnvironment } from './process-environment.ts'
+import { staleKeys } from './stale-keys.ts'
 import type { ChaosResult, StartOptions, TestCluster } from './test-cluster.ts'
 
 const CHILD = fileURLToPath(new URL('../bundle/cluster-process.js', import.meta.url))
@@ -127,7 +128,11 @@ const launchCluster = async ({
   // The cluster removes its folder itself, unless it is killed.
   host.child.once('exit', () => void host.close())
   const call = callsTo(host)
-  const operator = <A>(name: string, params: object): Promise<A> => call('operator', name, [params]) as Promise<A>
+  const stale = staleKeys()
+  const operator = <A>(name: string, params: object): Promise<A> => {
+    if (name === 'reset') stale.onReset()
+    return call('operator', name, [params]) as Promise<A>
+  }
   const setUp = lostSetUp()
   const { endpoint, region } = facts
   noteCluster(endpoint, 'running')
@@ -154,10 +159,11 @@ const launchCluster = async ({
     admin: ADMIN,
     cryptoUser: CRYPTO_USER,
     environment: { ...process.env, ...variables },
-    login: async ({ role, username, password }: Login = { role: 'crypto-user', ...CRYPTO_USER }) => {
+    login: async (who = CRYPTO_USER) => {
+      const { username, password, role = username === ADMIN.username ? 'admin' : 'crypto-user' } = who
       const target = (await call('operator', 'openClient', [])) as number | 'proxy'
       if (target === 'proxy') return hsmClientOverNats(facts.pkcs11Socket, { role, username, password })
-      const client = hsmClient((name, args) => call(target, name, args))
+      const client = hsmClient((name, args) => call(target, name, args), stale)
       await client.login(role, username, new TextEncoder().encode(password))
       return client
     },

@@ -51,8 +51,8 @@ export interface TestCluster extends Omit<ClusterFacts, 'variables' | 'changes' 
   readonly cryptoUser: Omit<Login, 'role'>
   /** The environment of this process, with the variables by which the AWS CLI, SDKs and PKCS#11 find the cluster. */
   readonly environment: NodeJS.ProcessEnv
-  /** Returns a logged-in client. The default is the crypto user. With `nats`, it has only the methods of `hsmlab/client`. */
-  readonly login: (who?: Login) => Promise<HsmClient>
+  /** Returns a logged-in client. The default is the crypto user, and only `admin` is an admin without `role`. With `nats`, it has only the methods of `hsmlab/client`. */
+  readonly login: (who?: Omit<Login, 'role'> & Partial<Login>) => Promise<HsmClient>
   /**
    * Injects a fault like `hsmlab chaos`: `{ fault: 'kill-az', zone: 'us-east-1a' }`. It lasts `forMillis`, or until
    * `heal`.

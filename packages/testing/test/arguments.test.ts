@@ -3,6 +3,7 @@ import test from 'ava'
 import { type Client, HsmError } from '../src/client/index.ts'
 import { hsmClient } from '../src/hsm-client.ts'
 import { type KeyOperations, type NamedMethods, namedMethods } from '../src/named-methods.ts'
+import { staleKeys } from '../src/stale-keys.ts'
 import type { StoredKey } from '../src/keys.ts'
 import type { FaultRequest, TestCluster } from '../src/test-cluster.ts'
 
@@ -43,17 +44,16 @@ const RESPONSES: Record<string, unknown> = {
   findKeys: [],
 }
 
+const OPERATIONS = [...Object.keys(CALLS), 'getKey', 'destroyKey']
+
 type Send = (method: string, args: Arguments) => Promise<unknown>
 const CLIENTS: Record<string, (send: Send) => object> = {
-  login: hsmClient,
+  login: (send) => hsmClient(send, staleKeys()),
   connect: (send) =>
     namedMethods(
-      new Proxy({} as KeyOperations<StoredKey>, {
-        get:
-          (_, name: string) =>
-          (...args: Arguments) =>
-            send(name, args),
-      }),
+      Object.fromEntries(
+        OPERATIONS.map((name) => [name, (...args: Arguments) => send(name, args)]),
+      ) as unknown as KeyOperations<StoredKey>,
     ),
 }
 
@@ -153,7 +153,7 @@ for (const [client, open] of Object.entries(CLIENTS)) {
 
 test("the kit's client has no unknown methods, and passes calls with PKCS#11's values on", async (t) => {
   const sent: unknown[] = []
-  const hsm = hsmClient(async (method, args) => void sent.push([method, ...args]))
+  const hsm = hsmClient(async (method, args) => void sent.push([method, ...args]), staleKeys())
   t.is(Reflect.get(hsm, 'destroyObject'), undefined)
   const calls = [
     ['generateKey', { CKA_VALUE_LEN: 32 }, { mechanism: 1, tag: 0 }],

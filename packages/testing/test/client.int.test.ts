@@ -132,6 +132,30 @@ test.serial('a reset ends the client, and the error says how to go on', async (t
   await useEveryMethod(await open())
 })
 
+test.serial(
+  'after a reset, login() uses a key of the checkpoint, and never takes a later key for its successor',
+  async (t) => {
+    const before = await cluster.login(cluster.cryptoUser)
+    const lasting = await before.generateKey('HMAC')
+    await cluster.checkpoint()
+    const generate = (hsm: Client) => Promise.all(Array.from({ length: 9 }, () => hsm.generateKey('HMAC')))
+    const ended = await generate(before)
+    await cluster.reset()
+    const hsm = await cluster.login()
+    const successors = await generate(hsm)
+    const reused = ended.find(({ handle }) => successors.some((key) => key.handle === handle))
+    await t.throwsAsync(hsm.deleteKey(reused!), { code: 'CKR_KEY_HANDLE_INVALID', message: /ended with a reset/ })
+    await cluster.checkpoint()
+    const pair = await hsm.generateKeyPair('P-256')
+    await cluster.reset()
+    const [other, last] = [await open(), await cluster.login()]
+    for (let count = 0; count < 9; count++) await other.generateKeyPair('P-256')
+    await t.throwsAsync(last.sign(pair.privateKey, 'ECDSA-SHA256', 'a'), { message: /_HANDLE_INVALID/ })
+    for (const key of [lasting, ...successors]) t.is((await last.sign(key, 'HMAC-SHA256', 'a')).length, 32)
+    t.not((await (await cluster.login(cluster.admin)).listUsers()).length, 0)
+  },
+)
+
 test.serial('options that contradict each other or are misspelt are refused', async (t) => {
   const wrong = [
     { adress: 'x' },

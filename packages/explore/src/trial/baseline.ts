@@ -98,7 +98,8 @@ export const cleanRun = async (
   throw new LabFailure({ code: 'CleanRunFailed', message })
 }
 
-export const FLAKY_HINT = 'An earlier run succeeded, so the program is flaky, or a file from that run is in its way.'
+export const FLAKY_HINT =
+  'An earlier run succeeded, so the program is flaky, fails only in a longer run, or a file from that run is in its way.'
 
 const noCalls = ({ test }: Subject, isSuite: boolean): LabFailure => {
   const where = isSuite ? ' Calls that a suite makes outside its tests do not count.' : ''
