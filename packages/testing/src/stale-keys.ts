@@ -40,7 +40,7 @@ export const staleKeys = (): StaleKeys => {
       return getKey(handle).then((current) => {
         const isOther = IDENTIFYING.some((name) => current.attributes[name] !== attributes[name])
         if (isOther || (createdAfter.get(handle) ?? seen) > seen) throw new HsmError('CKR_KEY_HANDLE_INVALID', REPLACED)
-        seenAfter.set(attributes, resets)
+        return void seenAfter.set(attributes, resets)
       })
     },
   }
