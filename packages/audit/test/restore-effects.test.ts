@@ -1,5 +1,5 @@
 import test from 'ava'
-import { KMS } from '@hsmlab/aws-kms'
+import { KMS, type KmsState } from '@hsmlab/aws-kms'
 import { restoreEffects } from '../src/backups/restore-effects.ts'
 import type { Item } from '../src/diff/item.ts'
 
@@ -38,4 +38,22 @@ test('a restore reports the access that it opens, and none when it only closes s
 
 test('a password that has changed since the backup returns', (t) => {
   t.deepEqual(access([user('a', {}, 2)], [user('a')]), ['password a'])
+})
+
+test("a KMS key stops or returns with its backing key, if it is in this cluster's key store", (t) => {
+  const inStore = (storeId: string) =>
+    [storeId, { arn: storeId, backing: { storeId, handle: 1 }, tags: [], materials: [] }] as const
+  const kms = {
+    ...KMS.empty(),
+    stores: new Map([['own', { storeId: 'own', clusterId: 'cluster-a', connection: 'CONNECTED' }]]),
+    keys: new Map([inStore('own'), inStore('other')]),
+  } as unknown as KmsState
+  const [backing, expected] = [{ ...key([]), id: '0x0000000000000001' }, [{ arn: 'own', aliases: '' }]]
+  const kmsKeys = (now: ReadonlyArray<Item>, backup: ReadonlyArray<Item>) => {
+    const { kmsKeysStopping, kmsKeysReturning } = restoreEffects(now, backup, kms, 'cluster-a')
+    return [kmsKeysStopping, kmsKeysReturning]
+  }
+  t.deepEqual(kmsKeys([backing], []), [expected, []])
+  t.deepEqual(kmsKeys([], [backing]), [[], expected])
+  t.deepEqual(kmsKeys([backing], [backing]), [[], []])
 })

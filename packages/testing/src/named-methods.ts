@@ -35,7 +35,7 @@ import {
   templatesOf,
   withNames,
 } from './keys.ts'
-import { digestCall, DSA_ENCODINGS, type DsaEncoding, ecdsaFromDer, encodeEcdsa } from './signatures.ts'
+import { checkedDigestCall, DSA_ENCODINGS, type DsaEncoding, ecdsaFromDer, encodeEcdsa } from './signatures.ts'
 
 type Generation = Readonly<{ mechanism: number; tag: number }>
 type Transform = (handle: number, mechanism: Mechanism, input: Uint8Array) => Promise<Uint8Array>
@@ -240,10 +240,10 @@ export const namedMethods = <Key extends StoredKey>(hsm: KeyOperations<Key>): Na
       verify(given, SIGNING_MECHANISMS[given.algorithm], given.message),
     ),
     signDigest: method('signDigest', OF_DIGEST, SIGNATURE_OPTIONS, (given) =>
-      sign(given, ...digestCall(DIGEST_MECHANISMS[given.algorithm], given.digest)),
+      sign(given, ...checkedDigestCall(DIGEST_MECHANISMS[given.algorithm], given.digest)),
     ),
     verifyDigest: method('verifyDigest', { ...OF_DIGEST, signature: bytes }, SIGNATURE_OPTIONS, (given) =>
-      verify(given, ...digestCall(DIGEST_MECHANISMS[given.algorithm], given.digest)),
+      verify(given, ...checkedDigestCall(DIGEST_MECHANISMS[given.algorithm], given.digest)),
     ),
     encrypt: method('encrypt', { ...CIPHER, plaintext: textOrBytes }, { aad: textOrBytes }, async (given) =>
       Buffer.from(

@@ -3,28 +3,29 @@ import {
   bytesToNumber,
   type CurveName,
   CURVES,
-  digestInfo,
   ecdsaSignatureOf,
   ecdsaSigValue,
   HASHES,
   numberToBytes,
   prehashed,
 } from '@hsmlab/crypto'
-import { CKM, type Mechanism } from '@hsmlab/pkcs11'
+import type { Mechanism } from '@hsmlab/pkcs11'
+import { digestCall } from '@hsmlab/pkcs11-server'
 
 /** `ieee-p1363` is r and s side by side, as in JWTs and WebCrypto. */
 export const DSA_ENCODINGS = { der: null, 'ieee-p1363': null }
 export type DsaEncoding = keyof typeof DSA_ENCODINGS
 
 /** The mechanism and the input with which the HSM signs a digest. Throws a `TypeError` if the digest is not from the mechanism's hash. */
-export const digestCall = (mechanism: Mechanism, digest: Uint8Array): readonly [Mechanism, Uint8Array] => {
-  const { hash, type = mechanism.type } = prehashed(mechanism.type) ?? {}
+export const checkedDigestCall = (mechanism: Mechanism, digest: Uint8Array): readonly [Mechanism, Uint8Array] => {
+  const hash = prehashed(mechanism.type)?.hash
   // ECDSA would silently drop the end of a message that is passed as a digest.
   const [least, most] =
     hash === undefined ? [HASHES['SHA-1'].bytes, HASHES['SHA-512'].bytes] : [HASHES[hash].bytes, HASHES[hash].bytes]
   if (digest.length < least || digest.length > most)
     throw new TypeError(`The digest has ${digest.length} bytes, and not ${least}${most > least ? ` to ${most}` : ''}.`)
-  return [{ ...mechanism, type }, hash !== undefined && type === CKM.CKM_RSA_PKCS ? digestInfo(hash, digest) : digest]
+  const call = digestCall(mechanism, digest)
+  return [call.mechanism, call.input]
 }
 
 /** Of the two valid values of s, the libraries for Bitcoin and Ethereum accept only the lower (BIP 146, EIP-2). */

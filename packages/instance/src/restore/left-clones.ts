@@ -22,8 +22,7 @@ const tagOf = ({ tags }: Cluster, name: string): string | undefined => tags.find
 const backupOf = ({ source }: Cluster): string => source?.backupId ?? ''
 const isFinal = (clone: Cluster): boolean => tagOf(clone, TAGS.final) !== undefined
 const isReplacement = (clone: Cluster): boolean => tagOf(clone, RESTORE_TAG) === 'replace'
-const finishHint = (clone: Cluster): string =>
-  `To finish that restore: hsmlab backup restore ${backupOf(clone)} --replace`
+const finishHint = (clone: Cluster): string => `To finish it: hsmlab backup restore ${backupOf(clone)} --replace`
 
 const clonesOf = async ({ instance }: RestoreRequest) => {
   const plane = orFail(await controlPlaneOf(instance))
@@ -72,9 +71,9 @@ export const resume = async (
       await remove(request, open, clone, `An earlier restore has left the clone ${clusterId}. Removing it.`)
       continue
     }
-    const state = `An earlier restore of ${backupId} is unfinished. ${loss ?? 'It is past its point of no return.'}`
+    const state = `An earlier restore of ${backupId} is unfinished.\n${loss ?? 'It is past its point of no return.'}`
     if (!isRepeated) throw new RestoreFailure('RestoreUnfinished', `${state}\n${finishHint(clone)}`)
-    request.onNote?.(`${state} This command continues it.`)
+    request.onNote?.(`${state.replace('\n', ' ')} This command continues it.`)
     // Programs may have changed the original since the first confirmation.
     const original = allClusters(plane).find((each) => each.clusterId === tagOf(clone, TAGS.replaces))
     if (!isFinal(clone)) await checkOriginal(open(clone), original?.clusterId)

@@ -29,7 +29,7 @@ const expiryText = ({ state, integrity, expiresAtMicros, deletesAtMicros }: List
 export const listText = ({ backups, unchecked }: BackupList, colour: Colour): string => {
   const shown = backups.filter(({ isOfClone, state }) => !isOfClone || state === 'READY')
   const titleOf = ({ clusterId, region, isOfClone }: ListedBackup): string =>
-    `${colour.strong(clusterId)}  ${region}${isOfClone ? '  the clone of an unfinished restore; see hsmlab status' : ''}`
+    `${colour.strong(clusterId)}  ${region}${isOfClone ? '  the clone of an unfinished restore' : ''}`
   const rowOf = (each: ListedBackup): ReadonlyArray<string> => [
     each.backupId,
     timeText(each.takenAtMicros),
@@ -43,6 +43,7 @@ export const listText = ({ backups, unchecked }: BackupList, colour: Colour): st
   })
   return [
     ...tables,
+    ...(shown.some(({ isOfClone }) => isOfClone) ? ['To finish or clean up a restore, run its command again.'] : []),
     ...(shown.some(({ keys }) => keys === undefined)
       ? ["?: The log of the backup's HSM cannot be read. A restore does not need it."]
       : []),
