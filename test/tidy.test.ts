@@ -137,9 +137,9 @@ test('a test that cannot run reports that through leaveOut', (t) => {
   t.deepEqual(found, [], 'use leaveOut of @hsmlab/ports/programs, or move a slow test to a .long.ts file')
 })
 
-/** These variables set paths, or the size or seed of a long test. None of them selects tests. */
+/** These variables set paths, the time zone, or the size or seed of a long test. None of them selects tests. */
 const VARIABLES =
-  /^(PATH|CC|CI|AWS_\w+|NODE_EXTRA_CA_CERTS|NODE_V8_COVERAGE|HSMLAB_(TOOLS|VECTORS|KEYS|POWER_CUTS|SEED|REGISTRY_CA_CERTS))$/
+  /^(PATH|CC|CI|TZ|AWS_\w+|NODE_EXTRA_CA_CERTS|NODE_V8_COVERAGE|HSMLAB_(TOOLS|VECTORS|KEYS|POWER_CUTS|SEED|REGISTRY_CA_CERTS))$/
 
 test('no environment variable switches tests on or off', (t) => {
   const found = testSources.flatMap((path) =>

@@ -33,7 +33,10 @@ const dayOf = (text: string): FromNow | undefined => {
   return Number.isNaN(millis) || !new Date(millis).toISOString().startsWith(text) ? undefined : () => millis * 1000
 }
 
-const CLOCK = /(?:^|[t ])([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d)(?:\.(\d{1,9}))?)? ?(?:z|utc|([+-])(\d{2}):?(\d{2})?)?$/
+const CLOCK = /(?:^|[t ])([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d)(?:\.(\d{1,9}))?)?$/
+
+/** `Z`, `+02:00`, `-0530`, `UTC`, `UTC+5:30`, `GMT-8` or `(UTC)`. Only a name can follow a date, whose own end looks like an offset. */
+const ZONE = /(?: ?\(?(?:utc|gmt)|(?<=:[\d.]+)z$|(?<=:[\d.]+) ?(?=[+-]))(?:([+-])([01]?\d|2[0-3])(?::?([0-5]\d))?)?\)?$/
 
 /** A typed time names a unit, such as one day or one second. `start` is on the clock that `isOnMachine` selects. */
 type Unit = Readonly<{
@@ -45,17 +48,21 @@ type Unit = Readonly<{
 const fractionMicros = (digits = ''): number => Number(digits.slice(0, 6).padEnd(6, '0'))
 const fractionUnit = (digits = ''): number => 10 ** Math.max(0, 6 - digits.length)
 
-/** Parses a day, a time of day, or both. */
-const calendarUnit = (text: string): Unit | undefined => {
+/** Parses a day, a time of day, or both. With an offset, a day is that of the time zone. */
+const calendarUnit = (typed: string): Unit | undefined => {
+  const zone = ZONE.exec(typed)
+  const [, sign, zoneHours = 0, zoneMinutes = 0] = zone ?? []
+  const ahead = (Number(zoneHours) * 60 + Number(zoneMinutes)) * (sign === '-' ? -60 : 60) * SECOND
+  const text = typed.slice(0, zone?.index)
   const clock = CLOCK.exec(text)
   const day = text === '' ? undefined : dayOf(text.slice(0, clock?.index))
   if (day === undefined) return undefined
-  if (clock === null) return { start: day, micros: DAY_MICROS }
-  const [, hours, minutes, seconds, fraction, sign, zoneHours = '0', zoneMinutes = '0'] = clock
-  const zone = (Number(zoneHours) * 60 + Number(zoneMinutes)) * (sign === '-' ? -1 : 1)
-  const wholeSeconds = (Number(hours) * 60 + Number(minutes) - zone) * 60 + Number(seconds ?? 0)
+  const midnight: FromNow = (now) => day(now + ahead) - ahead
+  if (clock === null) return { start: midnight, micros: DAY_MICROS }
+  const [, hours, minutes, seconds, fraction] = clock
+  const wholeSeconds = (Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds ?? 0)
   return {
-    start: (now) => day(now) + wholeSeconds * SECOND + fractionMicros(fraction),
+    start: (now) => midnight(now) + wholeSeconds * SECOND + fractionMicros(fraction),
     micros: seconds === undefined ? 60 * SECOND : fractionUnit(fraction),
   }
 }
@@ -94,7 +101,7 @@ const twoDigits = (value: number | string): string => String(value).padStart(2, 
 const withIsoDate = (text: string): string =>
   text
     .replace(
-      /^([a-z]{3}) (\d\d?), (\d{4}),? (1[0-2]|0?[1-9])(:\d\d:\d\d) ([ap])m$/,
+      /^([a-z]{3}) (\d\d?), (\d{4}),? (1[0-2]|0?[1-9])(:\d\d:\d\d) ([ap])m\b/,
       (_, month: string, day: string, year: string, hours: string, rest: string, half: string) =>
         `${year}-${twoDigits(MONTHS.indexOf(month) + 1)}-${twoDigits(day)} ${(Number(hours) % 12) + (half === 'p' ? 12 : 0)}${rest}`,
     )
@@ -109,7 +116,7 @@ export type Edge = 'from' | 'to' | 'at'
 
 /** Parses a time that a user typed, including every form that hsmlab prints. `undefined`: the text is not a time. */
 export const typedTime = (typed: string, edge: Edge): TimeExpression | undefined => {
-  const text = typed.trim().toLowerCase().replaceAll(/\s+/g, ' ')
+  const text = typed.trim().toLowerCase().replaceAll(/\s+/g, ' ').replaceAll('\u2212', '-').replace(' (utc) ', ' ')
   const ago = text === 'now' ? 0 : agoMicros(typed.trim())
   if (ago !== undefined) return ({ nowMicros }) => Math.max(0, nowMicros - ago)
   const unit = epochUnit(text) ?? hsmLogUnit(text) ?? calendarUnit(withIsoDate(text))

@@ -1,7 +1,10 @@
 import test from 'ava'
 import { auditText, type AuditRecord } from '@hsmlab/domain/hsm'
-import { isoTimeText, type RegionClock, regionClock, secondText, timeText } from '@hsmlab/audit'
+import { isoTimeText, type RegionClock, regionClock, secondText, spanText, timeText } from '@hsmlab/audit'
+import * as consoleTime from '@hsmlab/console/time-text'
 import { seededRandom } from '@hsmlab/ports/memory'
+import { SEED } from '@hsmlab/ports/seed'
+import { momentText } from '../../src/hsmlab/replay/moment-text.ts'
 import { typedPoint } from '../../src/hsmlab/replay/place.ts'
 import { type Edge, typedTime } from '../../src/hsmlab/typed-time.ts'
 
@@ -34,6 +37,13 @@ test('a time can be a date with a time, a time of day, or a relative time', (t) 
     '2026-05-17T09:00:01.250': '2026-05-17T09:00:01.250Z',
     '2026-05-17T11:00:00+02:00': '2026-05-17T09:00',
     '2026-05-17T03:30-0530': '2026-05-17T09:00',
+    '2026-05-17 01:00 UTC\u22128': '2026-05-17T09:00',
+    '2026-05-17 10:00 GMT+0100': '2026-05-17T09:00',
+    '2026-05-17 09:00 GMT': '2026-05-17T09:00',
+    '2026-05-17 (UTC)': '2026-05-17T00:00',
+    '2026-05-17 (UTC) 09:00:01': '2026-05-17T09:00:01',
+    '2026-05-17 UTC+2': '2026-05-16T22:00',
+    '00:15 UTC+14': '2026-05-21T10:15',
   })) {
     t.is(read(text), meant, text)
   }
@@ -68,6 +78,11 @@ test('invalid times are refused, including dates that do not exist', (t) => {
     '2026-13-01',
     '25:00',
     '17.5.2026',
+    'UTC',
+    '09:00 UTC+24',
+    '09:00 UTC+5:3',
+    '09:00 CET',
+    '2026-05-17-05',
   ]) {
     t.is(read(text), undefined, text)
   }
@@ -100,6 +115,8 @@ const hsmLine = (timeMicros: number): string => auditText({ ...RECORD, timeMicro
 const FORMS: ReadonlyArray<readonly [(micros: number) => string, number, 'region' | 'machine']> = [
   [timeText, SECOND, 'region'],
   [(micros) => timeText(micros).slice(0, 16), MINUTE, 'region'],
+  [(micros) => `${timeText(micros)} (UTC)`, SECOND, 'region'],
+  [consoleTime.exactly, 1, 'region'],
   [secondText, SECOND, 'region'],
   [isoTimeText, 1, 'region'],
   [iso, MILLISECOND, 'region'],
@@ -142,4 +159,45 @@ test('every printed time selects its own record and no other unit, also after th
       t.like(typedPoint(text), { right: { _tag: 'time' } }, text)
     }
   }
+})
+
+const { clock: clockText, dateAndClock, knownTime, span, timeZone } = consoleTime
+const browserZone = (micros: number, timeZoneName: 'shortOffset' | 'longOffset'): string =>
+  new Date(micros / 1000).toLocaleTimeString('en', { timeZoneName }).replace(/.*(?=GMT)/, '')
+
+/** The forms in local time, with their precision. */
+const LOCAL_FORMS: ReadonlyArray<readonly [(micros: number) => string, number]> = [
+  [(micros) => `${dateAndClock(micros)} ${timeZone(micros)}`, SECOND],
+  [(micros) => `${knownTime(micros, true)} ${timeZone(micros)}`, MINUTE],
+  [(micros) => `${clockText(micros)} ${timeZone(micros)}`, SECOND],
+  [(micros) => `${dateAndClock(micros)} ${browserZone(micros, 'shortOffset')}`, SECOND],
+  [(micros) => `${dateAndClock(micros)} ${browserZone(micros, 'longOffset')}`, SECOND],
+  [(atMicros) => /local time (\S+)/.exec(momentText({ atMicros }))?.[1] ?? '', SECOND],
+]
+
+test.serial('every printed local time names its own moment, in every time zone', (t) => {
+  const { TZ: before } = process.env
+  t.teardown(() => (before === undefined ? delete process.env['TZ'] : (process.env['TZ'] = before)))
+  const random = seededRandom(SEED)
+  const offsets = new Set<string>()
+  for (const zone of Intl.supportedValuesOf('timeZone')) {
+    process.env['TZ'] = zone
+    const nowMicros = NOW + (Buffer.from(random.bytes(6)).readUIntBE(0, 6) % (400 * DAY))
+    const clock = { ...regionClock([]), nowMicros }
+    offsets.add(timeZone(nowMicros))
+    for (const [format, unit] of LOCAL_FORMS) {
+      const [text, from] = [format(nowMicros), nowMicros - (nowMicros % unit)]
+      t.deepEqual(
+        [microsOf(text, 'from', clock), microsOf(text, 'to', clock)],
+        [from, from + unit],
+        `${text} in ${zone}`,
+      )
+    }
+  }
+  t.true(['UTC', 'UTC+5:30', 'UTC-9:30'].every((offset) => offsets.has(offset)))
+})
+
+test('every printed age is accepted', (t) => {
+  for (const age of [40 * SECOND, 12 * MINUTE, 180 * MINUTE, 5 * DAY])
+    for (const format of [span, spanText]) t.is(microsOf(`${format(age)} ago`, 'from'), NOW - age, format(age))
 })
