@@ -1,5 +1,6 @@
 import { chmodSync, cpSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { create } from 'tar/create'
@@ -201,4 +202,17 @@ test("clearing a data folder removes hsmlab's files, and keeps the user's files 
   t.deepEqual(await userFilesIn(folderWith(t, namedFiles('keys/vault', 'keys/controller.json'))), ['keys/vault'])
   await clearDataFolder(root)
   t.deepEqual(filesIn(root), kept)
+})
+
+test('a save replaces only an empty file or a saved state', async (t) => {
+  const dataDirectory = folderWith(t, STATE)
+  const file = join(folderWith(t, {}), 'release.pem')
+  for (const contents of [Buffer.from('-----BEGIN PRIVATE KEY-----'), gzipSync('hsmlab-state.json.old')]) {
+    writeFileSync(file, contents)
+    const message = `${file} exists, and is not a saved state of hsmlab. Choose another file, or remove it.`
+    t.like(await saveState({ dataDirectory, file }), { left: { message } })
+    t.deepEqual(readFileSync(file), contents)
+  }
+  writeFileSync(file, '')
+  for (const round of ['empty', 'saved state']) t.true(E.isRight(await saveState({ dataDirectory, file })), round)
 })

@@ -26,6 +26,7 @@ import { isState } from '../data-folder/data-contents.ts'
 import { flushRecords } from './flush-records.ts'
 import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'
 import { type Mirror, mirrorOf, passesWhile } from './mirror.ts'
+import { isReplaceable } from './is-replaceable.ts'
 import { isHalfMoved } from './restore-draft.ts'
 
 export type SaveOptions = Readonly<{
@@ -168,6 +169,8 @@ export const saveState = async (options: SaveOptions): Promise<E.Either<Problem,
   if (isState(relative(dataDirectory, file).split(sep)[0] ?? '')) {
     return refuse('NotSaved', `${file} would be among the data that is saved. Choose a file outside ${dataDirectory}.`)
   }
+  if (!(await isReplaceable(file)))
+    return refuse('NotSaved', `${file} exists, and is not a saved state of hsmlab. Choose another file, or remove it.`)
   const draft = await mkdtemp(join(dirname(file), '.hsmlab-save-')).then(E.right, E.left)
   if (E.isLeft(draft))
     return refuse('NotSaved', `${file} cannot be written: ${systemReason(draft.left)}. Choose another file.`)
