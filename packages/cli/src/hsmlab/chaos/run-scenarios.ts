@@ -22,12 +22,18 @@ import { followUpLines } from './follow-up.ts'
 import { incidentsResult } from './incidents.ts'
 import { progressOn } from './progress.ts'
 import { readRecipe, type TypedProgram } from './read-recipe.ts'
+import { missingFolderText } from '../missing-folder.ts'
 import { writeText } from '../write-text.ts'
+
+const problemText = (problem: Problem, { instance }: ScenarioOptions, args: ReadonlyArray<string>): string => {
+  const isTyped = typeof instance === 'string' && args.some((each) => /^--data(?:=|$)/.test(each))
+  return (isTyped ? missingFolderText(problem, instance, process.env) : undefined) ?? problem.message
+}
 
 const textOf = (result: ScenarioResult, options: ScenarioOptions, args: ReadonlyArray<string>): string => {
   const { file, html, report, problem } = result
   return report === undefined
-    ? `${file}: NOT RUN\n${problem?.message ?? ''}`
+    ? `${file}: NOT RUN\n${problem === undefined ? '' : problemText(problem, options, args)}`
     : [reportText(report), `  report: ${html ?? ''}`, ...followUpLines(result, options, args)].join('\n')
 }
 

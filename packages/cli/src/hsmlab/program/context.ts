@@ -12,6 +12,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { readDuration, visible } from '@hsmlab/user-files'
 import { type Colour, colourFor, verbatim } from '../colour.ts'
 import { FolderNeeded } from '../instance-address.ts'
+import { missingFolderText } from '../missing-folder.ts'
 import { EXIT, type ExitCode, type Outcome } from '../outcome.ts'
 import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'
 import { withHints, writeText } from '../write-text.ts'
@@ -66,12 +67,15 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
   const { environment, output, errors } = io
   let exit: ExitCode = EXIT.done
   const print = (text: string): void => writeText(output, text)
-  const fail = ({ code, message }: Problem, { json }: Common): void => {
+  const dataHere = ({ data }: Common): string => dataDirectory(data, settled)
+  const fail = (problem: Problem, { json, data = '' }: Common): void => {
+    const { code } = problem
+    const missing = data === '' ? undefined : missingFolderText(problem, dataHere({ data }), environment)
+    const message = missing ?? problem.message
     exit = code === NOT_RUNNING ? EXIT.notRunning : EXIT.failed
     if (json === true) print(`${JSON.stringify({ error: { code, message: withHints(message, errors) } })}\n`)
     else writeText(errors, `hsmlab: ${withVisibleArguments(message, args)}\n`)
   }
-  const dataHere = ({ data }: Common): string => dataDirectory(data, settled)
   const instance = (options: Common): InstanceAddress =>
     ((options.data ?? '') === '' ? remoteInstanceOf(environment) : undefined) ?? dataHere(options)
   const { ask } = io
