@@ -12,11 +12,11 @@ load:
 
 timeline:
   - { at: 1s, fault: kill-service, service: controller }
-  - { at: 1s, fault: kill-service, service: audit }
+  - { at: 1s, fault: kill-service, service: audit-sink }
   - { at: 3s, fault: kill-az, zone: any-zone, for: 2s }
   # A restart of the proxy ends the connections of its programs, so they restart too.
   - { at: 7s, do: pause-load }
-  - { at: 7s, fault: restart-service, service: proxy }
+  - { at: 7s, fault: restart-service, service: client-proxy }
   - { at: 12s, do: restart }
   - { at: 12s, do: resume-load }
   - { at: 15s, do: create-key, key: k1, type: ec }

@@ -10,7 +10,7 @@ load:
   - { name: signers, kind: sign-p256, connections: 2, rate: 40/s }
 
 timeline:
-  - { at: 2s, fault: cut, places: proxy, from: zone-1, oneWay: true, for: 5s }
+  - { at: 2s, fault: cut, places: client-proxy, from: zone-1, oneWay: true, for: 5s }
 
 assertions:
   - successRate: { of: signers, atLeast: 100% }

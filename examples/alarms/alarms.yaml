@@ -18,7 +18,7 @@ timeline:
   - { at: 3s, name: user-repair, do: delete-user, user: dave, expect: anything }
 
   # A healthy HSM does not receive a new key.
-  - { at: 4s, name: partition, fault: cut, places: hsm-3, from: [hsm-1, hsm-2, proxy] }
+  - { at: 4s, name: partition, fault: cut, places: hsm-3, from: [hsm-1, hsm-2, client-proxy] }
   - { at: 4s, do: create-key, key: t1 }
   - { at: 5s, heal: partition }
 

@@ -163,7 +163,7 @@ test.serial('an invalid fault is rejected with its cause', async (t) => {
     [['latency', 'us-east-1a,us-east-1z', '--millis', '5'], /There is no zone us-east-1z/],
     [
       ['disk-full', 'nats'],
-      /The parameter "place" of the fault disk-full must be a zone, an HSM, controller, proxy, audit or region\./,
+      /The parameter "place" of the fault disk-full must be a zone, an HSM, controller, client-proxy, audit-sink or region\./,
     ],
     [['flip-bit', hsmId], /is switched off\. Switch it on first/],
     [['restart-hsm', hsmId], /is switched off\. Switch it on first/],

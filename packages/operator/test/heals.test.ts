@@ -107,9 +107,23 @@ test('a heal fails in time with the cause, other commands go on meanwhile, and a
   t.like(await heal('mass-start'), { _tag: 'Right' })
   const failed = await within(HEAL_MILLIS_MAX - 2000, healing)
   t.like(failed, { left: { code: 'NotBack' } })
-  t.regex(JSON.stringify(failed), /audit is not back after 30 s: The port is taken\..*hsmlab chaos heal audit/)
+  t.regex(
+    JSON.stringify(failed),
+    /audit-sink is not back after 30 s: The port is taken\..*hsmlab chaos heal audit-sink/,
+  )
   world.startError = undefined
   t.like(await heal('audit'), { _tag: 'Right' })
+})
+
+test('a heal accepts the printed and the stored name of a service, and all', async (t) => {
+  const { inject, heal, isUp } = withProcesses()
+  for (const what of ['audit-sink', 'audit', 'all']) {
+    const text = 'audit-sink is down. Restore it with: hsmlab chaos heal audit-sink'
+    t.like(await inject(KILL_AUDIT), { right: { text } })
+    t.like(await heal(what), { right: { healed: [{ fault: KILL_AUDIT, text: 'kill-service audit-sink' }] } })
+    t.true(isUp('audit'))
+  }
+  t.like(await heal('all'), { right: { healed: [] } })
 })
 
 test('a restart fails if its service does not return', async (t) => {

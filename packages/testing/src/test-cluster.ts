@@ -16,8 +16,11 @@ type Typed<Value> = [Value] extends [string]
   : [Value] extends [ReadonlyArray<string>]
     ? string | ReadonlyArray<string>
     : Value
+type Duration<Key> = Key extends 'millis' | 'jitter' | 'up' | 'down'
+  ? `${number}${'ms' | 's' | 'm' | 'h' | 'd'}`
+  : never
 type TypedValues<Values> = {
-  readonly [Key in keyof Values as Exclude<Key, 'fault'>]: Typed<NonNullable<Values[Key]>> | undefined
+  readonly [Key in keyof Values as Exclude<Key, 'fault'>]: Typed<NonNullable<Values[Key]>> | Duration<Key> | undefined
 }
 type ValuesOf<Name extends FaultName, All = Name> = Name extends unknown
   ? [All] extends [Name]

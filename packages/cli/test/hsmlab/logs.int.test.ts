@@ -31,6 +31,22 @@ Error: out of memory
   t.is((await hsmlab(data, 'logs --lines 1 --json')).output, line(5, 'last', { hsmId: 'a b\u001b[2J' }))
 })
 
+test('logs selects a service by either of its names, and refuses one without a log', async (t) => {
+  const data = temporaryFolder(t)
+  writeFileSync(join(data, 'hsmlab.log'), line(1, 'operator'))
+  t.like(await hsmlab(data, 'logs audit-sink'), { code: 1, output: '' })
+  mkdirSync(join(data, 'log'))
+  for (const name of ['audit-sink', 'hsm-node-us-east-1a']) writeFileSync(join(data, `log/${name}.log`), line(2, name))
+  for (const [typed, name] of Object.entries({
+    'audit-sink': 'audit-sink',
+    audit: 'audit-sink',
+    'us-east-1a': 'hsm-node-us-east-1a',
+  }))
+    t.is((await hsmlab(data, `logs ${typed} --json`)).output, line(2, name))
+  t.is((await hsmlab(data, 'logs operator --json')).output, line(1, 'operator'))
+  t.regex((await hsmlab(data, 'logs moon')).errors, /Choose one of: operator, audit-sink, hsm-node-us-east-1a\./)
+})
+
 test('logs --follow continues when a log is truncated, replaced or created', async (t) => {
   const data = temporaryFolder(t)
   const log = join(data, 'hsmlab.log')

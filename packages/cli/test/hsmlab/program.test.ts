@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import test from 'ava'
 import { DESTRUCTIVE } from '../../src/hsmlab/program/unknown-command.ts'
 import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
@@ -116,12 +117,13 @@ test('chaos sends faults, their durations and heals to the instance', async (t) 
   t.is((await hsmlab(data, 'chaos kill-az us-east-1a')).output, 'Done: kill-az.\n')
   await hsmlab(data, 'chaos kill-hsm hsm-aaaaaaaaaaa --for 500ms')
   await hsmlab(data, 'chaos cut us-east-1a,proxy --from audit --one-way --for 30')
-  await hsmlab(data, 'chaos latency us-east-1a --millis 20 --jitter 5 --for 5m')
+  await hsmlab(data, 'chaos latency us-east-1a --millis 20ms --jitter 5 --for 5m')
   await hsmlab(data, 'chaos clock-skew controller --millis=-3600000')
   await hsmlab(data, 'chaos feed-down')
   t.is((await hsmlab(data, 'chaos heal us-east-1b')).output, 'Healed: latency us-east-1b --millis 20\n')
   t.is((await hsmlab(data, 'chaos heal')).output, 'No HSM had to be started.\n')
   await hsmlab(data, 'chaos heal us-east-1b --all')
+  await hsmlab(data, 'chaos heal all')
   t.deepEqual(shown.asked, [
     { fault: { fault: 'kill-az', zone: 'us-east-1a' } },
     { fault: { fault: 'kill-hsm', hsm: 'hsm-aaaaaaaaaaa' }, forMillis: 500 },
@@ -130,6 +132,7 @@ test('chaos sends faults, their durations and heals to the instance', async (t) 
     { fault: { fault: 'clock-skew', place: 'controller', millis: -3_600_000 } },
     { fault: { fault: 'feed-down' } },
     { what: 'us-east-1b' },
+    {},
     {},
     {},
   ])
@@ -144,7 +147,7 @@ test('chaos refuses an invalid fault in one sentence, without sending it', async
     ['loss proxy --percent many', 'The parameter "percent" of the fault loss must be a whole number from 1 to 100.'],
     [
       'cut proxy,,audit',
-      'The parameter "places" of the fault cut must be zones, HSMs, controller, proxy, audit or region, with commas between.',
+      'The parameter "places" of the fault cut must be zones, HSMs, controller, client-proxy, audit-sink or region, with commas between.',
     ],
   ]) {
     t.like(await hsmlab(data, `chaos ${line}`), { code: 1, output: '', errors: `hsmlab: ${expected}\n` })
@@ -189,6 +192,24 @@ test('without a running instance, commands explain how to start one and exit wit
   t.deepEqual((await hsmlab(data, 'status --json')).json, { error: { code: 'NotRunning', message } })
 })
 
+test('a --data that does not exist is reported as such, with a similar data folder', async (t) => {
+  const parent = temporaryFolder(t)
+  const data = join(parent, 'project', 'data')
+  mkdirSync(join(data, 'keys'), { recursive: true })
+  mkdirSync(join(parent, 'project', 'dat'))
+  writeFileSync(join(data, 'keys', 'controller.json'), '')
+  for (const [path, hint] of [
+    ['project/dta', `Did you mean --data ${data}?`],
+    ['projct/data', `Did you mean --data ${data}?`],
+    ['project/elsewhere', 'Check the value of --data.'],
+  ] as const) {
+    const errors = `hsmlab: The data folder ${join(parent, path)} does not exist. ${hint}\n`
+    for (const [line, code] of Object.entries({ status: 3, 'chaos heal': 3, events: 1, logs: 1, repair: 1 }))
+      t.like(await hsmlab(data, `${line} --data ${join(parent, path)}`), { code, errors }, line)
+  }
+  t.regex((await hsmlab(join(parent, 'new'), 'status')).errors, /Start it with: hsmlab up/)
+})
+
 test('a folder without a history cannot be replayed or audited', async (t) => {
   const data = temporaryFolder(t)
   for (const line of ['replay', 'replay --verify', 'replay --key 1', 'audit show', 'audit verify']) {
@@ -219,6 +240,12 @@ test('invalid arguments exit with code 2 and a suggestion', async (t) => {
     ['heal', /Did you mean hsmlab chaos heal\?/],
     ['kill-zone', /: hsmlab chaos kill-az ZONE/],
     ['chaos kill-zone us-east-1a', /: hsmlab chaos kill-az ZONE/],
+    ['chaos kill audit-sink', /chaos kill-az ZONE\n.*chaos kill-hsm HSM\n.*chaos kill-service SERVICE\n/],
+    ['chaos pause', /: hsmlab chaos pause-service SERVICE/],
+    ['chaos restart', /: hsmlab chaos restart-hsm HSM/],
+    ['chaos partition us-east-1a', /: hsmlab chaos cut PLACES/],
+    ['chaos slow', /chaos latency .*\n.*chaos slow-hsm .*\n.*chaos disk-slow /],
+    ['chaos disk', /: hsmlab chaos disk-full PLACE/],
     ['audit orders', /: hsmlab audit key NAME/],
     ['replay --from 1h', /: hsmlab events --from POINT/],
     ['docs', /in this folder:\n.*docs\n/],

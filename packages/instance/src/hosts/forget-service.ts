@@ -7,7 +7,7 @@ import type { CallResult } from '@hsmlab/operator'
 import { writeLogsToMake } from '../link/logs-to-make.ts'
 import { emptyHomes } from './empty-homes.ts'
 import { changeRoster, type HostsDeps } from './hosts-deps.ts'
-import { type Member, shortNameOf } from './members.ts'
+import type { Member } from './members.ts'
 import { refuse } from './refusals.ts'
 import { removeFiles } from './service-files.ts'
 
@@ -62,7 +62,7 @@ export const forgetService = async (deps: HostsDeps, member: Member, discardsDat
   if (title in ONLY_COPY && !discardsData) {
     return refuse(
       'NotPossibleHere',
-      `No other service has the logs of ${title}. With a backup of its data folder, run on any host: hsmlab join --restore\nWithout one, this gives up ${ONLY_COPY[title]}: hsmlab forget ${shortNameOf(member)} --discard-data`,
+      `No other service has the logs of ${title}. With a backup of its data folder, run on any host: hsmlab join --restore\nWithout one, this gives up ${ONLY_COPY[title]}: hsmlab forget ${title} --discard-data`,
     )
   }
   const link = deps.links().of(title)

@@ -11,7 +11,7 @@ import { outdatedVolumes } from '../watermarks/outdated-volumes.ts'
 import { admitService, pollWatermarks } from './admit-service.ts'
 import { forgetService } from './forget-service.ts'
 import { changeRoster, credentialsFor, type HostsDeps } from './hosts-deps.ts'
-import { type Member, memberNamed, membersOf, shortNameOf } from './members.ts'
+import { type Member, memberNamed, membersOf } from './members.ts'
 import { fits, invitationOf, refuse } from './refusals.ts'
 import { removeFiles, sendFiles } from './service-files.ts'
 import { tokenText } from './token.ts'
@@ -29,15 +29,19 @@ export const openHosts = (deps: HostsDeps): Hosts & Admission => {
   const mayMove = (member: Member): E.Either<Readonly<{ code: string; message: string }>, void> => {
     const { service, title, isElsewhere } = member
     if (service.isClient === true) return E.right(undefined)
-    if (home === undefined) return refuse('NotPossibleHere', `${title} has a container. Only a proxy can be invited.`)
+    if (home === undefined)
+      return refuse('NotPossibleHere', `${title} has a container. Only a client proxy can be invited.`)
     if (!isElsewhere) return E.right(undefined)
-    const lost = ` If that host is lost: hsmlab forget ${shortNameOf(member)}`
+    const lost = ` If that host is lost: hsmlab forget ${title}`
     const how = 'To move it again, stop it, copy its data folder, and run hsmlab join without a token.'
     return refuse('AlreadyElsewhere', `${title} has moved to another host. ${how}${lost}`)
   }
 
   const noSuchService = (typedName: string, among: ReadonlyArray<Member>) =>
-    refuse('ServiceUnknown', `There is no service ${typedName}. There are: ${among.map(shortNameOf).join(', ')}.`)
+    refuse(
+      'ServiceUnknown',
+      `There is no service ${typedName}. There are: ${among.map(({ title }) => title).join(', ')}.`,
+    )
 
   /** Transfers a service to another host. If this fails before the roster records the move, the service restarts here. */
   const handOver = async ({ client, address }: Caller, invitation: Invitation, service: Service): CallResult<void> => {

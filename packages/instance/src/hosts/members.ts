@@ -20,8 +20,8 @@ export const membersOf = (services: ReadonlyArray<Service>, { joined }: Roster):
     return service === undefined ? [] : [{ service, title, isElsewhere: joined.some((each) => each.title === title) }]
   })
 
-/** A member's name in commands: `us-east-1a`, `audit`, `proxy`, `proxy-2`. */
-export const shortNameOf = ({ service, title }: Member): string =>
+/** Commands also accept a member's short name: `us-east-1a`, `audit`, `proxy`, `proxy-2`. */
+const shortNameOf = ({ service, title }: Member): string =>
   service.zone ?? title.replace(service.name, service.place ?? service.name)
 
 /** Finds a member by its short name or its title. */

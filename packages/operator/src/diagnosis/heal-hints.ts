@@ -5,9 +5,8 @@ import {
   type Fault,
   type OutageCause,
   placesNamedBy,
+  storedName,
 } from '@hsmlab/protocol/local'
-
-const PLACE_OF_SERVICE: Readonly<Record<string, string>> = { 'client-proxy': 'proxy', 'audit-sink': 'audit' }
 
 /** The faults that can put a component into each state, the most certain first. */
 const CAUSES_OF_STATE: Readonly<Record<ComponentState, ReadonlyArray<Fault['fault']>>> = {
@@ -34,7 +33,7 @@ const fitOf = (
       return 'service' in fault && places.includes('nats') ? 1 : []
     // A further client proxy has the network faults of the first, but is not killed with it.
     const name = fault.fault === 'kill-service' ? component : component.replace(/(?<=^client-proxy)-\d+$/, '')
-    if (!places.includes(PLACE_OF_SERVICE[name] ?? name.replace(/^hsm-node-/, ''))) return []
+    if (!places.includes(storedName(name))) return []
     const service = services.find((each) => each.name === component)
     // Network faults leave a service's link to the operator, its connections to NATS and its logs alone.
     if ('places' in fault && (service?.state === 'silent' || /NATS|operator|a log/.test(summary))) return []

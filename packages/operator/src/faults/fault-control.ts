@@ -17,6 +17,8 @@ import {
   faultArguments,
   misspeltError,
   placesNamedBy,
+  printedName,
+  storedName,
   unknownAction,
   type RunMode,
 } from '@hsmlab/protocol/local'
@@ -73,7 +75,7 @@ export interface Chaos {
   readonly journal: Journal
   /** The last faults that have ended since the start or the last reset, the newest last. */
   readonly ended: () => ReadonlyArray<EndedFault>
-  /** Heals the fault with this `id`, or all faults of a place or kind (`what`). Without either, heals all faults. Only the search heals its own. */
+  /** Heals the fault with this `id`, or all faults of a place or kind (`what`). Without either, or with `all`, heals all faults. Only the search heals its own. */
   readonly heal: (
     which: Readonly<{ id?: string; what?: string; by?: ActiveFault['by']; source?: FaultSource; ownOutage?: string }>,
     end?: FaultEnd,
@@ -337,7 +339,7 @@ export const startChaos = ({
     },
     heal: async ({ id, what, by, source = by ?? 'command', ownOutage }, end = 'healed') => {
       const deadline = clock.monotonicMillis() + HEAL_MILLIS_MAX
-      const wanted = id ?? what
+      const wanted = id ?? (what === undefined || what === 'all' ? undefined : storedName(what))
       const healing = inTurn(async () => {
         const chosen = [...active.values()]
           .filter((each) => each.by !== 'search' || by === 'search')
@@ -355,7 +357,7 @@ export const startChaos = ({
           `The heal has not finished within ${HEAL_MILLIS_MAX / 1000} s, and goes on. See: hsmlab status`,
         )
       if (wanted !== undefined && chosen.length + awaited.length === 0)
-        return refusal('NothingToHeal', `No fault affects ${wanted}. hsmlab chaos list shows all faults.`)
+        return refusal('NothingToHeal', `No fault affects ${printedName(wanted)}. hsmlab chaos list shows all faults.`)
       const back = await untilBack(awaited, deadline, ownOutage)
       return E.isLeft(back) ? back : E.right({ healed: chosen.map(viewOf), ...back.right })
     },

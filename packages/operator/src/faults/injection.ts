@@ -1,7 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import { type Clock, inTime, type ProgramLoss } from '@hsmlab/ports'
-import { type Fault, type FaultName, faultArguments, isLasting, type RunMode } from '@hsmlab/protocol/local'
+import {
+  type Fault,
+  type FaultName,
+  faultArguments,
+  isLasting,
+  printedName,
+  type RunMode,
+} from '@hsmlab/protocol/local'
 import { callAny } from '../call-each.ts'
 import type { Harm } from '../local-hsm-node.ts'
 import type { CallResult, ControllerHandle, ProxyHandle, RegionHandle, ServiceHandle } from '../services.ts'
@@ -110,7 +117,7 @@ export const injection = ({
   ): CallResult<InjectionResult> => {
     const power = serviceNamed(fault.service)?.power
     if (power === undefined)
-      return refusal('NotPossibleHere', `${fault.service} cannot be stopped alone: ${WHY_NOT[runMode]}.`)
+      return refusal('NotPossibleHere', `${printedName(fault.service)} cannot be stopped alone: ${WHY_NOT[runMode]}.`)
     await power[what]?.()
     return E.right({ hsmIds: [], text })
   }
@@ -214,14 +221,14 @@ export const injection = ({
           return ofService(
             fault,
             'kill',
-            `${fault.service} is down. Restore it with: hsmlab chaos heal ${fault.service}`,
+            `${printedName(fault.service)} is down. Restore it with: hsmlab chaos heal ${printedName(fault.service)}`,
           )
         case 'restart-service': {
-          const killed = await ofService(fault, 'kill', `${fault.service} was restarted.`)
+          const killed = await ofService(fault, 'kill', `${printedName(fault.service)} was restarted.`)
           return E.isLeft(killed) ? killed : E.right({ ...killed.right, recovery: startService(fault.service) })
         }
         case 'pause-service': {
-          const text = `${fault.service} is paused. Resume it with: hsmlab chaos heal ${fault.service}`
+          const text = `${printedName(fault.service)} is paused. Resume it with: hsmlab chaos heal ${printedName(fault.service)}`
           return pausesByItself(fault) ? ofService(fault, 'pause', text) : broadcastFault(fault, () => text)
         }
         case 'pause-az':

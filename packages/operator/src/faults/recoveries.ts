@@ -21,6 +21,7 @@ import {
   type LocalError,
   type NotBack,
   placesNamedBy,
+  printedName,
 } from '@hsmlab/protocol/local'
 import type { CallResult } from '../services.ts'
 
@@ -101,21 +102,22 @@ const holds = (fault: ActiveFault, progress: Progress): boolean =>
 
 const notBackText = (target: string, cause: string): NotBack => ({
   target,
-  text: `${target} is not back yet, because ${cause}`,
+  text: `${printedName(target)} is not back yet, because ${cause}`,
 })
 const keptDownBy = (target: string, { id, text }: ActiveFault): NotBack =>
   notBackText(target, `${text} is active. End that fault with: hsmlab chaos heal ${id}`)
 
 const failureText = (progress: Progress, faults: ReadonlyArray<ActiveFault>): string => {
   const { recovery, state, error } = progress
+  const name = printedName(recovery.target)
   // A message of a link ends with the same hint.
   const cause = (error?.message ?? 'It is still starting.').replace(/\s*See: hsmlab status$/, '').trim()
-  if (state === 'ended') return `${recovery.target} is not back: ${cause}\nSee: hsmlab status`
+  if (state === 'ended') return `${name} is not back: ${cause}\nSee: hsmlab status`
   const slow = faults.find((each) => SLOWING.includes(each.fault.fault) && isAt(each, progress))
   const fix = slow
     ? `End ${slow.text} with: hsmlab chaos heal ${slow.id}`
-    : `Remove the cause, and then wait for it with: hsmlab chaos heal ${recovery.target}`
-  return `${recovery.target} is not back after ${HEAL_MILLIS_MAX / 1000} s: ${cause}\nhsmlab keeps trying. ${fix}`
+    : `Remove the cause, and then wait for it with: hsmlab chaos heal ${name}`
+  return `${name} is not back after ${HEAL_MILLIS_MAX / 1000} s: ${cause}\nhsmlab keeps trying. ${fix}`
 }
 
 export const startRecoveries = ({ clock, inTurn, faults }: RecoveriesDeps): Recoveries => {

@@ -2,7 +2,7 @@ import * as t from 'io-ts'
 import { AvailabilityZoneCodec, type AvailabilityZone, type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { matches } from '@hsmlab/policy'
 import { DURATION_PATTERN, readDuration } from '@hsmlab/user-files'
-import { isServiceName, orList, type ServiceName, serviceNames } from './service-names.ts'
+import { isServiceName, orList, printedName, type ServiceName, serviceNames, storedName } from './service-names.ts'
 
 /** The form of a value on a command line: `list` has commas, `flag` is the name alone. */
 export type FaultParamKind = 'text' | 'list' | 'number' | 'flag'
@@ -16,18 +16,26 @@ export type FaultParam = Readonly<{
   summary: string
   /** The inclusive range of a number parameter. */
   range?: Readonly<{ least: number; most: number }>
-  /** The pattern of a text parameter, for editors. */
+  /** The pattern of a text parameter, or of the text that a number parameter also accepts, for editors. */
   pattern?: RegExp
   /** Returns a hint for a value that `codec` rejects. */
   hint?: (value: unknown) => string | undefined
 }>
 export type FaultParams = Readonly<Record<string, FaultParam>>
 
-const namedCodec = <A>(name: string, is: (value: unknown) => value is A): t.Type<A> =>
+/** `read` converts the other accepted forms of a value to the stored one. */
+const namedCodec = <A>(
+  name: string,
+  is: (value: unknown) => value is A,
+  read = (value: unknown): unknown => value,
+): t.Type<A> =>
   new t.Type<A>(
     name,
     is,
-    (value, context) => (is(value) ? t.success(value) : t.failure(value, context)),
+    (given, context) => {
+      const value = read(given)
+      return is(value) ? t.success(value) : t.failure(given, context)
+    },
     (value) => value,
   )
 
@@ -112,35 +120,40 @@ export const zoneParam = {
       : undefined,
 } as const
 export const hsmParam = textParam('HSM', 'an HSM, such as hsm-abcdefghijk', HsmIdCodec.is)
-export const serviceParam = textParam(
-  'SERVICE',
-  `${serviceNames.join(', ')}, nats-<zone>, or nats for all its servers`,
-  (value): value is ServiceName | NatsName => isServiceName(value) || isNats(value),
-)
-export const servicePlaceParam = textParam('PLACE', orList(['a zone', ...serviceNames]), isServicePlace)
-export const keeperParam = textParam('PLACE', orList(['a zone', 'an HSM', ...serviceNames]), isPlace)
-export const deviceParam = textParam(
+
+const PRINTED_SERVICES = serviceNames.map(printedName)
+const readPlace = (value: unknown): unknown => (typeof value === 'string' ? storedName(value.trim()) : value)
+const placeParam = <A>(placeholder: string, summary: string, is: (value: unknown) => value is A) =>
+  ({ kind: 'text', codec: namedCodec(summary, is, readPlace), placeholder, summary }) as const
+
+export const serviceParam = {
+  ...placeParam(
+    'SERVICE',
+    `${PRINTED_SERVICES.join(', ')}, hsm-node-<zone>, nats-<zone>, or nats for all its servers`,
+    (value): value is ServiceName | NatsName => isServiceName(value) || isNats(value),
+  ),
+  hint: (value: unknown): string | undefined =>
+    value === 'operator' ? 'The operator injects and heals the faults, so no fault can stop it.' : undefined,
+} as const
+export const servicePlaceParam = placeParam('PLACE', orList(['a zone', ...PRINTED_SERVICES]), isServicePlace)
+export const keeperParam = placeParam('PLACE', orList(['a zone', 'an HSM', ...PRINTED_SERVICES]), isPlace)
+export const deviceParam = placeParam(
   'PLACE',
   'a zone or an HSM',
   (value): value is AvailabilityZone | HsmId => AvailabilityZoneCodec.is(value) || HsmIdCodec.is(value),
 )
 
 /** The description of a list of places. */
-export const PLACES = `${orList(['zones', 'HSMs', ...serviceNames])}, with commas between`
+export const PLACES = `${orList(['zones', 'HSMs', ...PRINTED_SERVICES])}, with commas between`
 
 /** A list of places, or text with commas between them. */
 export const placesParam = (summary: string) =>
   ({
     kind: 'list',
-    codec: new t.Type<ReadonlyArray<FaultTarget>>(
-      PLACES,
-      arePlaces,
-      (value, context) => {
-        const places: unknown = typeof value === 'string' ? value.split(',').map((each) => each.trim()) : value
-        return arePlaces(places) ? t.success(places) : t.failure(value, context)
-      },
-      (places) => places,
-    ),
+    codec: namedCodec(PLACES, arePlaces, (value) => {
+      const places: unknown = typeof value === 'string' ? value.split(',') : value
+      return Array.isArray(places) ? places.map(readPlace) : places
+    }),
     placeholder: 'PLACES',
     summary,
   }) as const
@@ -157,6 +170,19 @@ export const numberParam = (placeholder: string, summary: string, least: number,
     summary,
     range: { least, most },
   }) as const
+
+const readMillis = (value: unknown): unknown => {
+  if (typeof value !== 'string') return value
+  return value.startsWith('-') ? 0 - millisOf(value.slice(1)) : millisOf(value)
+}
+
+/** A number of milliseconds, which may also be given as a duration such as `1.5s`. */
+export const millisParam = (summary: string, least: number, most: number) => {
+  const param = numberParam('MILLIS', summary, least, most)
+  const expected = `from ${least} to ${most} milliseconds, as a whole number or a duration such as 2.5s`
+  const pattern = least < 0 ? new RegExp(`^-?${DURATION_PATTERN.source.slice(1)}`) : DURATION_PATTERN
+  return { ...param, codec: namedCodec(expected, param.codec.is, readMillis), pattern } as const
+}
 
 export const flagParam = (summary: string) =>
   ({

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { AvailabilityZoneCodec } from '@hsmlab/domain'
 import { STALE_ACTIONS } from './aws-fault-facts.ts'
 import {
   callChoice,
@@ -20,6 +21,7 @@ import {
   hsmParam,
   keeperParam,
   latencyParam,
+  millisParam,
   namesAction,
   numberParam,
   PLACES,
@@ -29,7 +31,7 @@ import {
   serviceParam,
   zoneParam,
 } from './fault-params.ts'
-import { orList } from './service-names.ts'
+import { orList, printedName, storedName } from './service-names.ts'
 
 /** How hsmlab runs: as one process, as several processes on one machine over NATS, or in containers. */
 export type RunMode = 'embedded' | 'processes' | 'compose'
@@ -112,16 +114,16 @@ export const FAULTS = {
   cut: lasting('places', 'Block all messages', places, link),
   flap: lasting('places', 'Block and pass messages in turn', places, {
     ...link,
-    down: numberParam('MILLIS', 'milliseconds of each blocked period [200]', 10, 60_000),
-    up: numberParam('MILLIS', 'milliseconds between two blocked periods [200]', 10, 60_000),
+    down: millisParam('milliseconds of each blocked period [200]', 10, 60_000),
+    up: millisParam('milliseconds between two blocked periods [200]', 10, 60_000),
   }),
   latency: lasting(
     'places',
     'Delay messages',
-    { ...places, millis: numberParam('MILLIS', 'the delay in each direction', 1, 60_000) },
+    { ...places, millis: millisParam('the delay in each direction', 1, 60_000) },
     {
       ...link,
-      jitter: numberParam('MILLIS', 'an additional random delay, up to this many milliseconds [0]', 0, 60_000),
+      jitter: millisParam('an additional random delay, up to this many milliseconds [0]', 0, 60_000),
     },
   ),
   loss: lasting('places', 'Lose messages', { ...places, percent }, link),
@@ -130,7 +132,7 @@ export const FAULTS = {
     'places',
     'Deliver messages out of order',
     { ...places, percent },
-    { ...link, millis: numberParam('MILLIS', 'the delay of late messages [20]', 1, 60_000) },
+    { ...link, millis: millisParam('the delay of late messages [20]', 1, 60_000) },
   ),
   alter: lasting('places', 'Flip a bit in messages', { ...places, percent }, link),
   bandwidth: lasting(
@@ -145,8 +147,7 @@ export const FAULTS = {
     'Set a wall clock forward or back',
     {
       ...place,
-      millis: numberParam(
-        'MILLIS',
+      millis: millisParam(
         'the offset of the clock; a negative value sets it back',
         -100 * 365 * 86_400_000,
         100 * 365 * 86_400_000,
@@ -163,7 +164,7 @@ export const FAULTS = {
     'Delay every write',
     {
       ...disk,
-      millis: numberParam('MILLIS', 'the delay of each write', 1, 60_000),
+      millis: millisParam('the delay of each write', 1, 60_000),
     },
     none,
   ),
@@ -181,7 +182,7 @@ export const FAULTS = {
     'Slow down the crypto processor',
     {
       ...device,
-      millis: numberParam('MILLIS', 'the delay of each operation', 1, 60_000),
+      millis: millisParam('the delay of each operation', 1, 60_000),
     },
     none,
   ),
@@ -201,12 +202,12 @@ export const FAULTS = {
     },
   ),
   throttle: lasting(undefined, 'Make the HSMs throttle cryptographic operations', none, {
-    millis: numberParam('MILLIS', 'stop when a client has paused this long after throttled calls [never]', 1, 60_000),
+    millis: millisParam('stop when a client has paused this long after throttled calls [never]', 1, 60_000),
   }),
   'slow-join': lasting(undefined, 'Keep new HSMs in CREATE_IN_PROGRESS after their restore', {}, none),
   'slow-activation': lasting(undefined, 'Keep clusters INITIALIZED after their activation', {}, none),
   'key-sync-delay': lasting(undefined, 'Make new token keys reach one HSM late, so that calls there fail', none, {
-    millis: numberParam('MILLIS', `the time until a new key is on all HSMs [${KEY_SYNC_DELAY_MILLIS}]`, 1, 600_000),
+    millis: millisParam(`the time until a new key is on all HSMs [${KEY_SYNC_DELAY_MILLIS}]`, 1, 600_000),
   }),
 
   call: lasting(
@@ -248,7 +249,7 @@ export const FAULTS = {
   ),
   'expire-credentials': atOnce(undefined, 'Expire the sessions of all IAM roles', {}, none),
   'short-session': lasting(undefined, 'Make the first session of each IAM role expire within seconds', none, {
-    millis: numberParam('MILLIS', `the duration of that session [${SHORT_SESSION_MILLIS}]`, 2000, 60_000),
+    millis: millisParam(`the duration of that session [${SHORT_SESSION_MILLIS}]`, 2000, 60_000),
   }),
   'aws-error': lasting(
     'action',
@@ -321,9 +322,18 @@ const staleError = (fault: Fault): string | undefined => {
   return `The change of ${fault.action} cannot be stale. Choose ${orList(STALE_ACTIONS)}.`
 }
 
+/** An HSM node is the service of a zone, so its faults are those of that zone. */
+const withZoneForNode = (value: unknown): unknown => {
+  const { fault, service: node, ...rest } = Object.fromEntries(entriesOf(value))
+  if (!isFaultName(fault) || faultKind(fault).target !== 'service' || !String(node).startsWith('hsm-node-'))
+    return value
+  const zone = storedName(String(node))
+  return AvailabilityZoneCodec.is(zone) ? { ...rest, fault: fault.replace('-service', '-az'), zone } : value
+}
+
 /** Reads a fault from a scenario or command line. Left: the error, in one sentence. */
 export const readFault = (value: unknown): E.Either<string, Fault> => {
-  const given = new Map(entriesOf(value))
+  const given = new Map(entriesOf(withZoneForNode(value)))
   const name = given.get('fault')
   if (!isFaultName(name)) {
     return E.left(typeof name === 'string' ? `There is no fault ${name}.` : 'A fault has a name: { fault: kill-az }.')
@@ -380,10 +390,18 @@ export const placesNamedBy = (fault: Fault): ReadonlyArray<string> => [
   ...('places' in fault ? [...fault.places, ...(fault.from ?? [])] : []),
 ]
 
+const PLACE_KEYS = ['service', 'place', 'places', 'from']
+
+const valueText = (key: string, value: unknown): string =>
+  [value]
+    .flat()
+    .map((each) => (PLACE_KEYS.includes(key) ? printedName(String(each)) : String(each)))
+    .join(',')
+
 const describeValue = (key: string, value: unknown): string => {
   const flag = key.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
   if (value === true) return ` --${flag}`
-  return ` --${flag} ${Array.isArray(value) ? value.join(',') : String(value)}`
+  return ` --${flag} ${valueText(key, value)}`
 }
 
 /** Formats a fault as the arguments of `hsmlab chaos`. */
@@ -391,5 +409,5 @@ export const faultArguments = (fault: Fault): string => {
   const { target } = faultKind(fault.fault)
   const values = Object.entries(fault).filter(([key, value]) => key !== 'fault' && value !== false)
   const [own, others] = [values.filter(([key]) => key === target), values.filter(([key]) => key !== target)]
-  return `${fault.fault}${own.map(([, value]) => ` ${String(value)}`).join('')}${others.map(([key, value]) => describeValue(key, value)).join('')}`
+  return `${fault.fault}${own.map(([key, value]) => ` ${valueText(key, value)}`).join('')}${others.map(([key, value]) => describeValue(key, value)).join('')}`
 }

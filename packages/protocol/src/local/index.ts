@@ -123,7 +123,7 @@ export { METRICS_CONTENT_TYPE, metricsText } from './metrics-text.ts'
 export { Metric } from './metric-methods.ts'
 export type { EventOf, EventSink, LocalHandler, LocalHandlers, LocalMethods, ParamsOf, ResultOf } from './method.ts'
 export { CallLoss, LogProblem, LogRepair, type LogStatus, type LogStatusMethods } from './log-status.ts'
-export { isServiceName, serviceNames, type ServiceName } from './service-names.ts'
+export { isServiceName, printedName, serviceNames, type ServiceName, storedName } from './service-names.ts'
 export { SignedAuditHead } from './signed-audit-head.ts'
 export {
   AuditSinkKeys,

@@ -45,8 +45,16 @@ for (const [value, validationError] of [
   ],
   [
     { fault: 'kill-service', service: 'nats-' },
-    /^The parameter "service" of the fault kill-service must be controller, proxy, audit, region, nats-<zone>/,
+    /^The parameter "service" of the fault kill-service must be controller, client-proxy, audit-sink, region, hsm-node-<zone>, nats-<zone>/,
   ],
+  [{ fault: 'kill-service', service: 'operator' }, /so no fault can stop it\.$/],
+  [{ fault: 'kill-service', service: 'hsm-node-moon' }, /"service" of the fault kill-service must be/],
+  [
+    { fault: 'disk-slow', place: 'audit', millis: '2m' },
+    /must be from 1 to 60000 milliseconds, as a whole number or a/,
+  ],
+  [{ fault: 'disk-slow', place: 'audit', millis: '-1s' }, /must be from 1 to 60000 milliseconds/],
+  [{ fault: 'disk-slow', place: 'audit', millis: 'soon' }, /must be from 1 to 60000 milliseconds/],
 ] as const) {
   test(`${JSON.stringify(value)} is rejected with a one-sentence error`, (t) => {
     const read = readFault(value)
@@ -66,7 +74,7 @@ test('a fault round-trips through the encoding of the control socket', (t) => {
 test('a fault is formatted as its command-line arguments', (t) => {
   t.is(faultArguments({ fault: 'feed-down' }), 'feed-down')
   const read = readFault({ fault: 'cut', places: 'proxy,us-east-1a', from: 'audit', oneWay: true })
-  t.is(E.isRight(read) ? faultArguments(read.right) : '', 'cut proxy,us-east-1a --from audit --one-way')
+  t.is(E.isRight(read) ? faultArguments(read.right) : '', 'cut client-proxy,us-east-1a --from audit-sink --one-way')
   const aws = { fault: 'aws', action: 'kms:*', error: 'ThrottlingException', rate: '12.5%', latency: '1.5s' } as const
   t.is(faultArguments(aws), 'aws kms:* --error ThrottlingException --rate 12.5% --latency 1.5s')
 })
@@ -77,4 +85,41 @@ test('every fault has a summary, and its target is one of its parameters', (t) =
     t.true(summary.length > 0 && where.length > 0, name)
     t.true(target === undefined || target in required, name)
   }
+})
+
+test('each parameter for a place accepts the printed name of a service, and the fault keeps the stored name', (t) => {
+  for (const [printed, stored] of [
+    ['audit-sink', 'audit'],
+    ['client-proxy', 'proxy'],
+  ] as const) {
+    const faultsOf = (name: string) => [
+      { fault: 'kill-service', service: name },
+      { fault: 'clock-freeze', place: name },
+      { fault: 'disk-full', place: name },
+      { fault: 'cut', places: ['region', name], from: [name] },
+    ]
+    t.deepEqual<unknown, unknown>(faultsOf(printed).map(readFault), faultsOf(stored).map(E.right))
+    for (const fault of faultsOf(stored)) t.regex(faultArguments(fault as Fault), new RegExp(`[ ,]${printed}$`))
+  }
+})
+
+test('an HSM node stands for its zone', (t) => {
+  const [node, zone] = ['hsm-node-us-east-1a', 'us-east-1a']
+  t.deepEqual<unknown, unknown>(
+    readFault({ fault: 'pause-service', service: node }),
+    E.right({ fault: 'pause-az', zone }),
+  )
+  t.like(readFault({ fault: 'cut', places: node }), { right: { places: [zone] } })
+})
+
+test('every parameter in milliseconds accepts a duration', (t) => {
+  const params = faultNames.flatMap((name) =>
+    Object.values({ ...faultKind(name).required, ...faultKind(name).optional }),
+  )
+  for (const { codec } of params.filter(({ placeholder }) => placeholder === 'MILLIS'))
+    t.deepEqual(
+      ['2.5s', '2500ms', 2500].map((value) => codec.decode(value)),
+      Array(3).fill(E.right(2500)),
+    )
+  t.like(readFault({ fault: 'clock-skew', place: 'region', millis: '-1h' }), { right: { millis: -3_600_000 } })
 })

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import { mutex } from '@hsmlab/event-sourcing'
 import { composeZoneOf } from '@hsmlab/instance'
-import { type AsyncResult, type Fault, faultArguments, isLasting, type ServiceName } from '@hsmlab/protocol/local'
+import { type AsyncResult, type Fault, faultArguments, isLasting, printedName } from '@hsmlab/protocol/local'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Composition } from './composition.ts'
@@ -36,13 +36,6 @@ const BACK_MILLIS_MAX = 60_000
 const LISTENING_MILLIS_MAX = 20_000
 const NATS_LISTENS = ['wget', '-Y', 'off', '-q', '-O', '/dev/null', 'http://127.0.0.1:8222/varz']
 
-const COMPOSE_SERVICES: Readonly<Record<ServiceName, string>> = {
-  controller: 'controller',
-  proxy: 'client-proxy',
-  audit: 'audit-sink',
-  region: 'region',
-}
-
 const isNats = (service: string): boolean => service.startsWith('nats')
 
 /** Returns `undefined` also for a zone that the composition lacks. hsmlab then refuses the fault, and lists its zones. */
@@ -56,8 +49,7 @@ const strikeOf = (fault: Fault, all: ReadonlyArray<string>, region: string): Str
   if ('service' in fault) {
     const { service } = fault
     if (service === 'nats') return { harm, services: all.filter(isNats) }
-    const names: Readonly<Record<string, string>> = COMPOSE_SERVICES
-    return inZone(harm, service.replace(/^nats-/, ''), ['nats']) ?? { harm, services: [names[service] ?? service] }
+    return inZone(harm, service.replace(/^nats-/, ''), ['nats']) ?? { harm, services: [printedName(service)] }
   }
   // docker can only disconnect a container from all peers, and in both directions.
   if (fault.fault !== 'cut' || fault.from !== undefined || fault.oneWay === true) return undefined

@@ -8,7 +8,7 @@
 
 import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
-import { faultKind, serviceNames } from '@hsmlab/protocol/local'
+import { faultKind, printedName, serviceNames } from '@hsmlab/protocol/local'
 import { EVERY_MILLIS, OVERLAP, RANDOM_FAULTS, type RandomFault } from './random-step.ts'
 import type { Scenario } from './scenario.ts'
 import type { Step } from './steps.ts'
@@ -110,7 +110,11 @@ const expandStep = (
     const free = targetsOf(kind, targets).filter(isFree)
     const { place, holds } = free[between(0, free.length - 1)] as Target
     const { target, atOnce } = faultKind(kind)
-    const fault = { fault: kind, ...(target !== undefined && { [target]: place }), ...PARAMETERS[kind]?.(between) }
+    const fault = {
+      fault: kind,
+      ...(target !== undefined && { [target]: printedName(place) }),
+      ...PARAMETERS[kind]?.(between),
+    }
     steps.push({ _tag: 'fault', at, fault, ...(!atOnce && { for: lasts }) })
     taken.push({ from: at, to: at + (atOnce ? 1 : lasts), holds })
   }

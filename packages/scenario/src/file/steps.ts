@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { closest, isObject } from '@hsmlab/event-sourcing'
 import { CKR, type CkrName } from '@hsmlab/pkcs11'
-import { faultKind, faultNames, isFaultName, paramSchema, readFault } from '@hsmlab/protocol/local'
+import { faultKind, faultNames, type FaultParam, isFaultName, paramSchema, readFault } from '@hsmlab/protocol/local'
 import { yamlBoolean, yamlNumber } from '@hsmlab/user-files/yaml'
 import { at, duration, type Field, field, flag, type JsonSchema, name, object, text, username, word } from './codecs.ts'
 import { exploreStep } from './explore-step.ts'
@@ -190,9 +190,15 @@ const variant = (
   },
 })
 
+/** A number of milliseconds may also be a duration. */
+const valueSchema = (param: FaultParam): JsonSchema =>
+  param.kind === 'number' && param.pattern !== undefined
+    ? { ...paramSchema(param), type: ['integer', 'string'], pattern: param.pattern.source }
+    : paramSchema(param)
+
 const faultVariant = (own: (typeof faultNames)[number]): JsonSchema => {
   const { required, optional, anyOf } = faultKind(own)
-  const params = Object.entries({ ...required, ...optional }).map(([key, param]) => [key, paramSchema(param)])
+  const params = Object.entries({ ...required, ...optional }).map(([key, param]) => [key, valueSchema(param)])
   return variant('fault', own, { for: true, ...Object.fromEntries(params) }, Object.keys(required), anyOf)
 }
 

@@ -12,6 +12,7 @@ import {
   seconds,
   stacks,
 } from '@hsmlab/html-report'
+import { printedName } from '@hsmlab/protocol/local'
 import type { ClientReport, HsmReport, Report } from './report.ts'
 import { periodText } from './text.ts'
 
@@ -69,7 +70,7 @@ export const faultChart = ({ faults }: Report, frame: Frame): Markup =>
 export const outageChart = ({ outages = [] }: Report, frame: Frame): Markup => {
   const named = outages.map((each) => ({ ...each, text: each.isOutside ? `from outside: ${each.text}` : each.text }))
   const placeOf = ({ zones, services, isOutside }: (typeof outages)[number]): string =>
-    `${isOutside ? 'from outside: ' : ''}${[...zones, ...services][0] ?? 'other faults'}`
+    `${isOutside ? 'from outside: ' : ''}${printedName([...zones, ...services][0] ?? 'other faults')}`
   return periodRows('Outages over time', 'outage', named, placeOf, frame)
 }
 

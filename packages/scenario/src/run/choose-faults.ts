@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult, InstanceStatus } from '@hsmlab/protocol/local'
+import { type AsyncResult, type InstanceStatus, printedName, storedName } from '@hsmlab/protocol/local'
 import { expandRandom, type FaultTargets, hasRandomStep } from '../file/expand-random.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { RunningInstance } from '../ports/instance.ts'
@@ -32,11 +32,16 @@ export const chooseFaults = async (
   const stoppable = await instance.stoppable()
   if (E.isLeft(stoppable)) return stoppable
   const targets = targetsIn(status, stoppable.right)
-  const refused = stopped.find(({ service }) => ![...stoppable.right, ...targets.stoppable].includes(String(service)))
+  const possible = [...stoppable.right, ...targets.stoppable]
+  // Every instance can stop the HSM node of a zone.
+  const refused = stopped.find(
+    ({ service }) => !String(service).startsWith('hsm-node-') && !possible.includes(storedName(String(service))),
+  )
   if (refused !== undefined) {
-    const can = targets.stoppable.length === 0 ? 'no single service' : `only ${targets.stoppable.join(', ')}`
+    const can =
+      targets.stoppable.length === 0 ? 'no single service' : `only ${targets.stoppable.map(printedName).join(', ')}`
     return notRun(
-      `${scenario.name} has the fault ${String(refused['fault'])} ${String(refused['service'])}, and this instance can stop ${can}. ` +
+      `${scenario.name} has the fault ${String(refused['fault'])} ${printedName(String(refused['service']))}, and this instance can stop ${can}. ` +
         'Add "requires: nats" to the scenario and run it with --fresh, or use --docker',
     )
   }

@@ -1,4 +1,10 @@
-import { type FaultHistory, HISTORY_ENTRIES_MAX, placesNamedBy, SOURCE_LABELS } from '@hsmlab/protocol/local'
+import {
+  type FaultHistory,
+  HISTORY_ENTRIES_MAX,
+  placesNamedBy,
+  SOURCE_LABELS,
+  storedName,
+} from '@hsmlab/protocol/local'
 import { RECOVERY_MILLIS, servicesOf } from '../evaluate/disturbances.ts'
 import type { InjectedFault, Outage } from '../ports/events.ts'
 
@@ -11,9 +17,8 @@ export type OutageContext = Readonly<{
   zonesAt: (places: ReadonlyArray<string>) => ReadonlyArray<string>
 }>
 
-/** The diagnosis names these services otherwise than faults do. A second client proxy has a longer name. */
-const serviceOf = (component: string): string =>
-  component.replace(/^client-proxy.*/, 'proxy').replace('audit-sink', 'audit')
+/** A second client proxy has a longer name. */
+const serviceOf = (component: string): string => storedName(component.replace(/(?<=^client-proxy).*/, ''))
 
 /** The operator may see an outage this long after its fault was injected, if it has to wait for timeouts. */
 const DETECTION_MILLIS = 2 * RECOVERY_MILLIS

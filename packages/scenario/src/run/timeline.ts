@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { seconds } from '@hsmlab/html-report'
-import { faultArguments, placesNamedBy, type Problem } from '@hsmlab/protocol/local'
+import { faultArguments, placesNamedBy, printedName, type Problem } from '@hsmlab/protocol/local'
 import { commandText } from '../file/own-programs.ts'
 import type { Action, ExpectedResult, Step } from '../file/steps.ts'
 import { startsCommand } from '../file/uses.ts'
@@ -149,7 +149,7 @@ export const timeline = (deps: TimelineDeps): Timeline => {
       one.span.to = now()
       if (E.isLeft(healed) && healed.left.code === 'NothingToHeal') return endedElsewhere(one)
       if (E.isLeft(healed)) return failure(`${one.span.text} cannot be healed`, healed.left)
-      const down = healed.right.notBack?.map(({ target }) => target).join(', ')
+      const down = healed.right.notBack?.map(({ target }) => printedName(target)).join(', ')
       const text = down ? `ended: ${one.span.text}, but another fault keeps ${down} down` : `healed: ${one.span.text}`
       return emit({ at: now(), kind: 'heal', text })
     })

@@ -42,6 +42,12 @@ test('both the schema and the reader accept a valid scenario', (t) => {
   t.true(E.isRight(readScenario(WHOLE)))
 })
 
+test('both the schema and the reader accept a duration for milliseconds, and the printed name of a service', (t) => {
+  const source = WHOLE.replace(STEP, '{ at: 1s, fault: clock-skew, place: audit-sink, millis: -1.5s }')
+  t.true(fits(parse(source)), JSON.stringify(fits.errors, undefined, 2))
+  t.true(E.isRight(readScenario(source)))
+})
+
 for (const [right, wrong] of [
   ['name: whole', 'nmae: whole'],
   ['name: whole', 'name: 1st'],
@@ -55,6 +61,7 @@ for (const [right, wrong] of [
   [STEP, '{ at: 1s, fault: kill-az, zone: zone-1, millis: 20 }'],
   [STEP, '{ at: 1s, fault: kill-az, zone: zone-1, heal: all }'],
   ['millis: 20', 'millis: 0'],
+  ['millis: 20', 'millis: soon'],
   ['places: [zone-1]', 'places: 3'],
   ['fault: latency', 'fault: latancy'],
   ['do: create-key', 'do: make-key'],

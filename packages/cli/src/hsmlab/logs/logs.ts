@@ -1,10 +1,10 @@
 import { existsSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { isOfContainers } from '@hsmlab/instance'
-import type { Problem } from '@hsmlab/protocol/local'
+import { printedName, type Problem, storedName } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { type FileFollower, followLines } from './follow.ts'
@@ -13,6 +13,8 @@ import { readableLine, timeOf } from './readable-line.ts'
 
 export type LogsOptions = Readonly<{
   dataDirectory: string
+  /** Print only the log of this service. */
+  service: string | undefined
   /** The number of most recent lines to print. */
   lines: number
   follow: boolean
@@ -32,6 +34,11 @@ const logFiles = (dataDirectory: string): ReadonlyArray<string> => {
   const services = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.log')) : []
   return [join(dataDirectory, 'hsmlab.log'), ...services.sort().map((name) => join(folder, name))].filter(existsSync)
 }
+
+const serviceOf = (path: string): string => basename(path, '.log').replace(/^hsmlab$/, 'operator')
+
+const chosenFiles = ({ dataDirectory, service }: LogsOptions): ReadonlyArray<string> =>
+  logFiles(dataDirectory).filter((path) => service === undefined || storedName(serviceOf(path)) === storedName(service))
 
 type TimedLine = Readonly<{ time: string; line: string }>
 
@@ -57,17 +64,25 @@ const noLogs = (dataDirectory: string): Problem => ({
     : `There are no logs in ${dataDirectory}. Start hsmlab with: hsmlab up`,
 })
 
-/** Follows all log files, also new ones. */
+const noLogOf = (service: string, files: ReadonlyArray<string>): Problem => ({
+  code: 'NoLogs',
+  message:
+    files.length === 1
+      ? 'All services ran in one process, and share one log. See: hsmlab logs'
+      : `There is no log of ${JSON.stringify(printedName(service))} here. Choose one of: ${files.map(serviceOf).join(', ')}.`,
+})
+
+/** Follows the chosen log files, also new ones. */
 const followAll = async (
-  { dataDirectory, onStopSignal }: LogsOptions,
+  options: LogsOptions,
   ends: ReadonlyMap<string, number>,
   printLine: (line: string) => void,
 ): Promise<void> => {
   const followed = new Map<string, FileFollower>()
   const stopping = new AbortController()
-  onStopSignal(() => stopping.abort())
+  options.onStopSignal(() => stopping.abort())
   while (!stopping.signal.aborted) {
-    for (const path of logFiles(dataDirectory)) {
+    for (const path of chosenFiles(options)) {
       if (!followed.has(path)) followed.set(path, await followLines(path, ends.get(path) ?? 0, printLine))
     }
     await after(NEW_FILE_MILLIS, undefined, { signal: stopping.signal }).catch(() => undefined)
@@ -77,10 +92,11 @@ const followAll = async (
 
 /** Prints the newest lines of all logs in chronological order. With `follow`, it then prints new lines as they arrive. */
 export const logs = async (options: LogsOptions): Promise<E.Either<Problem, ExitCode>> => {
-  const { dataDirectory, lines, follow, json, colour, print } = options
+  const { dataDirectory, service, lines, follow, json, colour, print } = options
   const printLine = (line: string): void => print(`${json ? line : readableLine(line, colour)}\n`)
-  const files = logFiles(dataDirectory)
-  if (files.length === 0 && (!follow || isOfContainers(dataDirectory))) return E.left(noLogs(dataDirectory))
+  const [all, files] = [logFiles(dataDirectory), chosenFiles(options)]
+  if (all.length === 0 && (!follow || isOfContainers(dataDirectory))) return E.left(noLogs(dataDirectory))
+  if (service !== undefined && all.length > 0 && files.length === 0) return E.left(noLogOf(service, all))
   try {
     const tails = await Promise.all(files.map((path) => lastLines(path, lines)))
     if (lines > 0) inOrder(tails).slice(-lines).forEach(printLine)

@@ -54,14 +54,15 @@ const GROUPS: CommandGroups = {
 
 const EXAMPLES = `
 A place is a zone (us-east-1a), an HSM (hsm-abcdefghijk), or a service such as
-controller, proxy or audit. The help of each fault lists the places it accepts.
+controller or audit-sink. The help of each fault lists the places it accepts.
+MILLIS is a number of milliseconds, or a duration such as 1.5s.
 
 Examples:
   hsmlab chaos explore -- ./your-app
   hsmlab chaos run incidents -- ./your-app
   hsmlab chaos kill-az us-east-1a --for 30s
   hsmlab chaos cut us-east-1a,us-east-1b --from us-east-1c --one-way
-  hsmlab chaos latency proxy --from us-east-1b --millis 200 --jitter 50
+  hsmlab chaos latency client-proxy --from us-east-1b --millis 200 --jitter 50
   hsmlab chaos call C_Sign --error CKR_DEVICE_ERROR --nth 3
   hsmlab chaos aws kms:CreateKey --error KMSInternalException --times 1 --after
   hsmlab chaos heal`
@@ -125,11 +126,11 @@ export const addChaosCommands = (program: Command, context: Context): void => {
       printOutcome(options.available === true ? chaosAvailable() : await chaosList(instance(options)), options),
     )
   commandUnder(chaos, 'heal', 'Heal one fault, the faults of one place, or all faults')
-    .argument('[WHAT]', 'an id from "hsmlab chaos list", a place, or a kind of fault [all faults]')
+    .argument('[WHAT]', 'an id from "hsmlab chaos list", a place, a kind of fault, or all [all]')
     .option('--all', 'heal all faults; the same as leaving out WHAT')
     .addHelpText('after', HEAL_HELP)
     .action(async (what: string | undefined, options: Common & Readonly<{ all?: true }>) =>
-      printOutcome(await heal(instance(options), options.all === true ? undefined : what), options),
+      printOutcome(await heal(instance(options), options.all === true || what === 'all' ? undefined : what), options),
     )
   addScenarioCommands(chaos, context)
   addExploreCommand(chaos, context)

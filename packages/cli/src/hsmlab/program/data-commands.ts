@@ -25,21 +25,25 @@ type Logs = Common & Readonly<{ follow?: true; lines: number; tail?: number | tr
 export const addDataCommands = (program: Command, context: Context): void => {
   const { printOutcome, data, io, end, colour, print } = context
   commandUnder(program, 'logs', "Print hsmlab's own log")
+    .argument('[SERVICE]', 'a service that has its own process, such as audit-sink [all]')
     .option('-f, --follow', 'keep printing new lines')
     .option('-n, --lines <N>', 'number of lines to print', wholeNumber(0, LINES_MAX), LINES_DEFAULT)
     .option('--tail [N]', 'the same as --lines; without N, the same as --follow', wholeNumber(0, LINES_MAX))
     .addHelpText('after', '\nhsmlab does not have to be running. --json prints the lines unchanged.')
-    .action(async (options: Logs) => {
+    .action(async (service: string | undefined, options: Logs) => {
       const { tail, follow = tail === true, json = false } = options
       const lines = typeof tail === 'number' ? tail : options.lines
       // Imported lazily, so that other commands start quickly.
       const { logs } = await import('../logs/logs.ts')
       const { onStopSignal } = io
-      end(await logs({ dataDirectory: data(options), follow, lines, json, colour, print, onStopSignal }), options)
+      end(
+        await logs({ dataDirectory: data(options), service, follow, lines, json, colour, print, onStopSignal }),
+        options,
+      )
     })
 
   commandUnder(program, 'save', 'Save the whole state to a file')
-    .argument('<FILE>', 'the file to write or replace; it contains private keys')
+    .argument('<FILE>', 'a new file, or a saved state to replace; it contains private keys')
     .addHelpText('after', '\nhsmlab may be running or stopped. "hsmlab up --from FILE" starts from the file.')
     .action(async (file: string, options: Common) => {
       io.onStopSignal(() => process.exit(EXIT.interrupted))

@@ -28,9 +28,9 @@ const HOUR_MILLIS = 3_600_000
 
 const INVITE_HELP = `
 The token can be used once. SERVICE is one of:
-  a zone, such as us-east-1b  the zone's HSMs move to the other host
-  proxy                       the other host gets its own client proxy
-  controller, audit, region   this service and its logs move to the other host
+  a zone, such as us-east-1b      the zone's HSMs move to the other host
+  client-proxy                    the other host gets its own client proxy
+  controller, audit-sink, region  the service and its logs move there
 
 Example:
   hsmlab up --nats nats://10.0.0.1:4222 --join-at 10.0.0.1 --detach
@@ -38,10 +38,10 @@ Example:
   hsmlab join TOKEN           on the other host`
 
 const FORGET_HELP = `
-The service then starts on the operator's host, unless it is a proxy:
+The service then starts on the operator's host, unless it is a client proxy:
   a zone              the controller replaces its HSMs, and the new HSMs get the
                       keys from the other zones
-  audit               the audit log is rebuilt from the HSMs
+  audit-sink          the audit log is rebuilt from the HSMs
   controller, region  the service starts empty. If you have a backup of its data
                       folder, use "hsmlab join --restore" instead`
 
@@ -97,7 +97,7 @@ const addJoinCommand = (program: Command, context: Context): void => {
 /** Registers `invite`, `join` and `forget`. */
 export const addHostCommands = (program: Command, context: Context): void => {
   commandUnder(program, 'invite', 'Print a token that lets another host run a service')
-    .argument('<SERVICE>', 'a zone, proxy, controller, audit or region')
+    .argument('<SERVICE>', 'a zone, client-proxy, controller, audit-sink or region')
     .option('--for <TIME>', 'how long the token is valid [1h]', durationArgument(24 * HOUR_MILLIS))
     .addHelpText('after', INVITE_HELP)
     .action(async (service: string, options: Common & Readonly<{ for?: number }>) => {
@@ -106,7 +106,7 @@ export const addHostCommands = (program: Command, context: Context): void => {
     })
   addJoinCommand(program, context)
   commandUnder(program, 'forget', 'Remove a lost host, and take over its service')
-    .argument('<SERVICE>', 'a zone, a proxy such as proxy-2, audit, controller or region')
+    .argument('<SERVICE>', 'a zone, a proxy such as client-proxy-2, audit-sink, controller or region')
     .option(
       '--discard-data',
       'for controller and region: start the service without its data, because there is no backup',

@@ -5,6 +5,20 @@ import { manualText } from './manual.ts'
 
 const INCIDENTS = 'To test your program in the incidents of AWS: hsmlab chaos run incidents -- COMMAND'
 const KILL_ZONE = ['kill-zone stop-zone fail-zone zone az', 'To kill a zone: hsmlab chaos kill-az ZONE'] as const
+const ofAnyPlace = (verb: string): string =>
+  [
+    `To ${verb} a zone: hsmlab chaos ${verb}-az ZONE`,
+    `To ${verb} an HSM: hsmlab chaos ${verb}-hsm HSM`,
+    `To ${verb} a service: hsmlab chaos ${verb}-service SERVICE`,
+  ].join('\n')
+const SLOW = `To delay messages: hsmlab chaos latency PLACES --millis 200
+To slow down an HSM: hsmlab chaos slow-hsm PLACE --millis 200
+To slow down a disk: hsmlab chaos disk-slow PLACE --millis 200`
+const DISK = `To fill a disk: hsmlab chaos disk-full PLACE
+To make its writes fail: hsmlab chaos disk-error PLACE
+To slow it down: hsmlab chaos disk-slow PLACE --millis 200`
+const CLOCK = `To set a clock wrong: hsmlab chaos clock-skew PLACE --millis 5m
+To stop a clock: hsmlab chaos clock-freeze PLACE`
 const PERIOD =
   'To list the events of a period: hsmlab events --from POINT\nTo compare two states: hsmlab replay --diff POINT now'
 const FOR_MANUAL = ['docs', 'doc', 'manual', 'man', 'guide']
@@ -37,6 +51,14 @@ const GUESSES: Readonly<Record<string, ReadonlyArray<readonly [words: string, hi
     ['incidents incident test', INCIDENTS],
     ['search fuzz', 'To find the faults that break your program: hsmlab chaos explore -- COMMAND'],
     KILL_ZONE,
+    ['kill crash fail down', ofAnyPlace('kill')],
+    ['pause freeze suspend', ofAnyPlace('pause')],
+    ['restart reboot', ofAnyPlace('restart')],
+    ['partition split isolate disconnect network', 'To cut a zone or a service off: hsmlab chaos cut PLACES'],
+    ['drop', 'To lose messages: hsmlab chaos loss PLACES --percent 10'],
+    ['slow delay lag', SLOW],
+    ['disk', DISK],
+    ['clock skew', CLOCK],
     ['stop clear reset undo', 'To end all faults: hsmlab chaos heal'],
     ['status ls show', 'To see the active faults: hsmlab chaos list'],
   ],
