@@ -141,7 +141,7 @@ export const compareWithLedger = async (t: ExecutionContext, instance: Instance,
 
   // Each HSM records a change, and the first one stands for all.
   const changeOf = (event: EventJson | undefined) =>
-    /".*" (?:generated|(?:un)?shared|deleted(?= from client))/.exec(event?.text ?? '')?.[0]
+    /".*" (?:generated|(?:un)?shared|deleted)(?=(?: \w+ bob)? by user1$)/.exec(event?.text ?? '')?.[0]
   const changes = listed.filter(changeOf).filter((each, i, all) => changeOf(each) !== changeOf(all[i - 1]))
   t.deepEqual(
     changes.map(changeOf),

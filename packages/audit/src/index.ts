@@ -21,7 +21,7 @@ export { findPoint, findReference, type TypedPoint } from './events/find-point.t
 export { followEvents } from './events/follow-events.ts'
 export { EVENT_LINES } from './events/lines/all-lines.ts'
 export { listEvents } from './events/list-events.ts'
-export type { ListedEvent } from './events/listed-event.ts'
+export { type ListedEvent, namedKeyText } from './events/listed-event.ts'
 export type { EventOutput } from './events/event-reader.ts'
 export { type EventFilter, hidesRoutine } from './events/selection.ts'
 export type { StatementChange } from './diff/policy-diff.ts'
@@ -55,7 +55,16 @@ export { type KeyEventText, keyEventText, supersededText } from './key-life/key-
 export type { KeyEvent } from './key-life/key-event.ts'
 export type { KeyLife, KeyStep } from './key-life/key-life.ts'
 export { type HistoryPoint, pointText } from './replay/history-point.ts'
-export { compareReplay, deletedKeyLabels, historyAt, keyLife, keyNamed, kmsKeyLife, verifyReplay } from './replay.ts'
+export {
+  compareReplay,
+  deletedKeyLabels,
+  historyAt,
+  type KeyIdentity,
+  keyLife,
+  keyNamed,
+  kmsKeyLife,
+  verifyReplay,
+} from './replay.ts'
 export { replayReportText, replaySummary } from './replay/verify-text.ts'
 export type { ReplayedState, ReplayReport, ReplayVerdict } from './replay/verify.ts'
 export { instanceClock } from './replay/instance-clock.ts'

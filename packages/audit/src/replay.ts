@@ -24,16 +24,20 @@ export const historyAt = (instance: InstanceAddress, place?: HistoryPoint): Asyn
 export const keyLife = (instance: InstanceAddress, handle: KeyHandle): AsyncResult<KeyLife> =>
   withLogs(instance, (logs) => keyLifeIn(logs, handle))
 
-/** Finds the key that has or had a name (see `findKey`). For a pair, returns the private key. `arn` is set for a KMS key. */
-export const keyNamed = (
-  instance: InstanceAddress,
-  name: string,
-): AsyncResult<Readonly<{ arn: string } | { handle: KeyHandle }>> =>
+/** `arn` is set for a KMS key. `hsmKeys` has its keys in the HSMs, a private key first. */
+export type KeyIdentity = Readonly<{
+  arn: string | undefined
+  hsmKeys: ReadonlyArray<Readonly<{ clusterId: string; handle: KeyHandle }>>
+}>
+
+/** Finds the key that has or had a name (see `findKey`). */
+export const keyNamed = (instance: InstanceAddress, name: string): AsyncResult<KeyIdentity> =>
   withLogs(instance, async (logs) => {
     const found = findKey(await keyIndexIn(logs), name)
     if (E.isLeft(found)) return found
     const { kms, hsm } = found.right
-    return E.right(kms === undefined ? { handle: hsm[0]?.handle as KeyHandle } : { arn: kms.key.arn })
+    const hsmKeys = hsm.map(({ clusterId, handle }) => ({ clusterId, handle: handle as KeyHandle }))
+    return E.right({ arn: kms?.key.arn, hsmKeys })
   })
 
 /** The labels of the keys that were deleted from the HSMs. */

@@ -44,7 +44,7 @@ const valueText = (name: AttributeChange['name'], value: AttributeChange['to']):
   return name === 'CKA_ID' ? `0x${hexOf(value as Base64)}` : value
 }
 
-const changeText = ({ name, from, to }: AttributeChange): string =>
+export const changeText = ({ name, from, to }: AttributeChange): string =>
   `${name} from ${valueText(name, from)} to ${valueText(name, to)}`
 
 /** A key arrives with its shares, and undoes the changes that its source lacks. */

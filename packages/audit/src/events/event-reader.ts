@@ -21,6 +21,8 @@ export interface EventOutput {
   readonly event: (event: ListedEvent) => void
   /** A message about the listing, such as a log that cannot be read. */
   readonly note: (text: string) => void
+  /** Follows the last event that existed at the start. */
+  readonly caughtUp?: () => Promise<void>
   /** Resolves when the output can take more events. `false` ends the listing. */
   readonly flush: () => Promise<boolean>
 }

@@ -147,6 +147,7 @@ export const followEvents = async (
     const opened = await eventReader(logs, filter, output, true)
     if (E.isLeft(opened)) return opened
     const broken = await opened.right.read(logs)
+    await output.caughtUp?.()
     for (const text of lossNotes(logs, opened.right)) output.note(text)
     if (logs.isRunning) return opened
     for (const log of broken) output.note(unreadText(log))

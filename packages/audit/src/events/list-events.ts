@@ -47,6 +47,7 @@ export const listEventsIn = async (
       ? reader
       : E.left(withResetNote(reader.left, resetsOf(logs, await timeMovesIn(logs))))
   const broken = await reader.right.read(logs)
+  await output.caughtUp?.()
   const fromFolder = (logs.readFromFolder ?? []).map(
     (service) => `The service ${service} does not answer, so its logs were looked up in the data folder.`,
   )

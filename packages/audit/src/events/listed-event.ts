@@ -7,7 +7,8 @@ import type { LogEntry } from './log-decoder.ts'
 export type ListedEvent = Omit<LogEntry, 'at' | 'event' | 'sightings'> &
   Readonly<{ atMicros: number; type: string; description: Description; keys: ReadonlyArray<NamedKey> }>
 
-const namedKeyText = ({ id, names }: NamedKey): string =>
+/** A key as the description of an event names it. */
+export const namedKeyText = ({ id, names }: NamedKey): string =>
   id.startsWith('arn:')
     ? [id.slice(id.indexOf('/') + 1), ...names.map((alias) => `(${alias})`)].join(' ')
     : [id, ...names.map((label) => `"${label}"`)].join(' ')
@@ -27,7 +28,7 @@ export const listedEvent = (
     keys.set(key, named)
     return namedKeyText(named)
   }
-  const description = describe(event, { keyText, inRegion })
+  const description = describe(event, { keyText, inRegion, by, replaced: entry.sightings?.[0]?.replaced })
   const [atMicros, type] = [inRegion(at), event.type]
   return { log, position, atMicros, type, description, keys: [...keys.values()], reference, clusterId, zone, by }
 }

@@ -29,7 +29,7 @@ const changeText = (change: StampedKeyChange | undefined): KeyEventText => {
   return { what: 'changed', detail: attributes.map((name, index) => `${name} to ${values[index]}`).join(', ') }
 }
 
-/** The wording of `replay --key` and `events`. `keyText` names the other keys that take part. */
+/** The wording in the JSON of `replay --key`, which `events` shares for the changes that clients make. `keyText` names the other keys that take part. */
 export const keyEventText = (event: KeyEvent, keyText: KeyText = handleText): KeyEventText => {
   switch (event._tag) {
     case 'Generated': {

@@ -10,11 +10,12 @@ import {
 import { changesOf, type HsmKeyEvent, type KeyCreation, type ShareChange } from './hsm-key.ts'
 import { type Reference, referenceTo } from './reference.ts'
 
-/** The effect of one HSM fact on one key. `record` is the key's new state. `event` is missing if there is no audit record. */
+/** The effect of one HSM fact on one key. `record` is the key's new state, and `replaced` the one before an insertion. `event` is missing if there is no audit record. */
 export type Sighting = Readonly<{
   handle: number
   event?: HsmKeyEvent | undefined
   record?: KeyRecord | undefined
+  replaced?: KeyRecord | undefined
   otherHalf?: number
   isDeleted?: true
 }>
@@ -99,7 +100,7 @@ const sightingsOf = (event: HsmEvent, held: KeysByHandle, backupId: string): Rea
     case 'KeyInserted': {
       const { record, source } = event
       const { handle } = record
-      if (source === 'peer' || held.has(handle)) return [{ handle, record }]
+      if (source === 'peer' || held.has(handle)) return [{ handle, record, replaced: held.get(handle) }]
       return [{ handle, record, event: source === 'backup' ? { _tag: 'Restored', backupId } : { _tag: 'Replicated' } }]
     }
     case 'KeyChanged':

@@ -24,7 +24,7 @@ const MARKER = 'PLANTEDX'
 const plant = (name: string, value: unknown) => (SECRET_MEMBER.test(name) && !isObject(value) ? MARKER : value)
 
 for (const [log = '', file] of GOLDEN) {
-  test(`each event of ${file} has a complete line without its secret members`, async (t) => {
+  test(`each event of ${file} has a complete line that names who acted, without its secret members`, async (t) => {
     const lines = readFileSync(new URL(`../../../../${file}.jsonl`, import.meta.url), 'utf8')
       .trim()
       .split('\n')
@@ -33,6 +33,10 @@ for (const [log = '', file] of GOLDEN) {
     t.deepEqual(right(result), [])
     t.is(events.length, lines.length)
     t.false(JSON.stringify(events).includes(MARKER))
+    t.deepEqual(
+      events.flatMap(({ by, type, description }) => (description.text.includes(by ?? '') ? [] : type)),
+      [],
+    )
     t.deepEqual(
       texts.filter((text) => /undefined|NaN|\[object|^ | $| [ ,]/.test(text)),
       [],

@@ -1,17 +1,53 @@
 import { handleText, type KeyHandle } from '@hsmlab/domain'
-import { HSM_RETURN, type HsmEvent, type KeyRecord } from '@hsmlab/domain/hsm'
+import { HSM_RETURN, type HsmEvent, type KeyRecord, type KeySource, sharedWith } from '@hsmlab/domain/hsm'
+import { changeText } from '../../actions/hsm-key-actions.ts'
 import { keyItem } from '../../diff/cluster-items.ts'
-import { keyEventText } from '../../key-life/key-event-text.ts'
-import { keyEventOf } from '../../key-life/key-event.ts'
+import { keyEventText, supersededText } from '../../key-life/key-event-text.ts'
+import { type KeyEvent, keyEventOf } from '../../key-life/key-event.ts'
+import { changesOf } from '../../keys/hsm-key.ts'
 import { type Description, type LineContext, lineTable } from './line.ts'
 
-/** An event of a key has the wording of `replay --key`, and the fields of `replay --diff`. */
-const keyLine = (event: HsmEvent, { keyText }: LineContext, handle: KeyHandle, record?: KeyRecord): Description => {
-  const key = keyText(handle)
+const ARRIVALS: Readonly<Record<KeySource, string>> = {
+  client: 'replicated',
+  peer: 'replicated from another HSM',
+  backup: 'restored from a backup',
+}
+
+const DELETIONS: Readonly<Record<KeySource, string>> = {
+  client: 'deleted',
+  peer: 'deleted, as on another HSM',
+  backup: 'marked as deleted, as in the backup',
+}
+
+/** A change travels between HSMs as the whole key, so only the record that it replaces shows what has changed. */
+const updateText = (replaced: KeyRecord, record: KeyRecord): string => {
+  const [before, after] = [sharedWith(replaced), sharedWith(record)]
+  const changes = [
+    ...before.filter((user) => !after.includes(user)).map((user) => `unshared from ${user}`),
+    ...after.filter((user) => !before.includes(user)).map((user) => `shared with ${user}`),
+    ...changesOf(replaced, record).map((change) => `changed ${changeText(change)}`),
+  ]
+  return changes.join(', ') || 'updated'
+}
+
+const keyChangeText = (change: KeyEvent, { keyText, by, replaced }: LineContext, record?: KeyRecord): string => {
+  const who = by === undefined ? '' : ` by ${by}`
+  if (change._tag === 'Deleted' || change._tag === 'CertificateDeleted') return DELETIONS[change.source] + who
+  if (change._tag === 'Inserted') {
+    const update = replaced && record ? `${updateText(replaced, record)}, ` : ''
+    return update + ARRIVALS[change.source] + who + supersededText(change.superseded)
+  }
+  const { what, detail } = keyEventText(change, keyText)
+  // The text of a new token key has its owner.
+  return `${what} ${detail}${'owner' in change ? '' : who}`
+}
+
+/** An event of a key has the fields of `replay --diff`. */
+const keyLine = (event: HsmEvent, context: LineContext, handle: KeyHandle, record?: KeyRecord): Description => {
+  const key = context.keyText(handle)
   const change = keyEventOf({ event }, handle)
-  const { what, detail } = change === undefined ? { what: '', detail: '' } : keyEventText(change, keyText)
   return {
-    text: `${key} ${what} ${detail}`,
+    text: change === undefined ? key : `${key} ${keyChangeText(change, context, record)}`,
     // Most listings are text, and the attributes cost more than the rest of the line.
     get data() {
       return {
@@ -35,11 +71,12 @@ const ofTombstone = (event: Extract<HsmEvent, { tombstone: unknown }>, context: 
   keyLine(event, context, event.tombstone.handle)
 
 /** The name of an unknown user is left out, because people type passwords in its place. */
-const ofRefusedLogin = (event: Extract<HsmEvent, { type: 'LoginRefused' }>): Description => {
+const ofRefusedLogin = (event: Extract<HsmEvent, { type: 'LoginRefused' }>, { by }: LineContext): Description => {
   const { username, role, hsmReturn, session } = event
+  const where = by === undefined || by === username ? '' : ` in a session of ${by}`
   return hsmReturn === HSM_RETURN.userUnknown
-    ? { text: 'login of an unknown user refused', data: { role, hsmReturn, session } }
-    : { text: `login of ${username} refused`, data: { username, role, hsmReturn, session } }
+    ? { text: `login of an unknown user refused${where}`, data: { role, hsmReturn, session } }
+    : { text: `login of ${username} refused${where}`, data: { username, role, hsmReturn, session } }
 }
 
 export const HSM_LINES = lineTable<HsmEvent>({
@@ -73,12 +110,12 @@ export const HSM_LINES = lineTable<HsmEvent>({
   OwnChannelOpened: 'session {session} opened by hsmlab',
   LoginSucceeded: '{username} logged in, session {session}',
   LoginRefused: ofRefusedLogin,
-  CommandRefused: '{opcode}[ for user {user.username}][ on {keyHandle}] refused with {code}',
+  CommandRefused: '{opcode}[ by {by}][ for user {user.username}][ on {keyHandle}] refused with {code}',
   LoggedOut: '{username} logged out, session {session}',
   ApplicationFinalized: 'session {session} of {username} closed',
-  UserCreated: 'user {username} created as {role}',
-  UserDeleted: 'user {username} deleted',
-  PasswordChanged: 'password of {username} changed',
+  UserCreated: 'user {username} created as {role}[ by {by}]',
+  UserDeleted: 'user {username} deleted[ by {by}]',
+  PasswordChanged: 'password of {username} changed[ by {by}]',
   HandlesReserved: 'key handles reserved up to {upTo}',
   KeyGenerated: ofRecord,
   KeyPairGenerated: (event, context) => keyLine(event, context, event.privateRecord.handle, event.privateRecord),
@@ -94,7 +131,7 @@ export const HSM_LINES = lineTable<HsmEvent>({
   KeyDeleted: ofTombstone,
   CertificateStored: (event, context) => keyLine(event, context, event.record.handle),
   CertificateDeleted: ofTombstone,
-  UserReplicated: 'user {user.username} replicated from another cluster as {user.role}',
+  UserReplicated: 'user {user.username} replicated from another cluster as {user.role}[ by {by}]',
   QuorumTokenIssued: 'quorum token for the service {service} issued to {username}',
   QuorumTokenApproved: [
     'quorum token of {username} for the service {service}[ on {key}] approved[ by {approvers}]',

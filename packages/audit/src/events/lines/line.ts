@@ -4,6 +4,7 @@
  */
 
 import { handleText } from '@hsmlab/domain'
+import type { KeyRecord } from '@hsmlab/domain/hsm'
 import { type Base64, isObject, isoTime } from '@hsmlab/event-sourcing'
 
 /** The handle of an HSM's key, or the ARN of a KMS key. */
@@ -14,6 +15,10 @@ export interface LineContext {
   readonly keyText: (key: KeyId) => string
   /** Converts a time in the event to the Region's clock, in microseconds. */
   readonly inRegion: (micros: number) => number
+  /** The HSM user who was logged in on the event's session. */
+  readonly by?: string | undefined
+  /** The record that an inserted key replaces on its HSM. */
+  readonly replaced?: KeyRecord | undefined
 }
 
 export type Description = Readonly<{ text: string; data: Readonly<Record<string, unknown>> }>
@@ -38,8 +43,8 @@ type Member<A> = A extends Scalar | ReadonlyArray<unknown>
     }[keyof A & string]
 
 /**
- * A template, which further members for JSON may follow. `{name}` is a member. A part in square brackets is omitted if one of its members
- * is missing or empty.
+ * A template, which further members for JSON may follow. `{name}` is a member, and `{by}` is the user who acted. A part in square
+ * brackets is omitted if one of its members is missing or empty.
  */
 type Line<Event> =
   string | readonly [string, ...Member<Event>[]] | ((event: Event, context: LineContext) => Description)
@@ -55,7 +60,7 @@ export type AnyEvent = Readonly<{ type: string }>
 type Lines<Event extends AnyEvent> = { readonly [Each in Event as Each['type']]: Line<Each> }
 
 type WrongPlaceholder<Event extends AnyEvent, Table> = Event extends unknown
-  ? Exclude<Placeholder<Table[Event['type'] & keyof Table]>, Member<Event>>
+  ? Exclude<Placeholder<Table[Event['type'] & keyof Table]>, Member<Event> | 'by'>
   : never
 
 /** `shared` members are listed for every event that has them. */
@@ -108,9 +113,10 @@ const compile = (line: Line<never>, shared: ReadonlyArray<string>): EventLine['d
     const data = {}
     let text = ''
     for (const [index, part] of parts.entries()) {
-      const pieces = part.map((piece, at) =>
-        at % 2 === 0 ? piece : valueText(piece, copyMember(event, data, piece), context),
-      )
+      const pieces = part.map((piece, at) => {
+        if (at % 2 === 0) return piece
+        return piece === 'by' ? (context.by ?? '') : valueText(piece, copyMember(event, data, piece), context)
+      })
       if (index % 2 === 0 || pieces.every((piece, at) => at % 2 === 0 || piece !== '')) text += pieces.join('')
     }
     for (const path of further) copyMember(event, data, path)
