@@ -6,6 +6,7 @@ import { hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
 import { startInstance, up } from '../support/instance.ts'
 import { followText } from '../support/page.ts'
 import { read } from '../support/repository.ts'
+import { withTerminal } from '../support/terminal.ts'
 import { compareWithClients, outage, recovery } from './client-ledger.ts'
 import { compareWithLedger, eventsOf, startFollower } from './event-ledger.ts'
 
@@ -47,9 +48,9 @@ test.serial('a follower continues through resets and a kill of the instance, and
 
 test.serial('the guide finds the first HSM of a key, its arrival in a lost zone, and its last users', async (t) => {
   const instance = await startInstance(t, { permanent: true })
-  await followText(t, instance, 'replay', read('docs/guides/replay.md'), {
-    tools: ['jq'],
-    varying: /2027\S+|hsm-\w+:\d+ +|us-east-1a/g,
+  await followText(t, instance, 'replay', withTerminal(read('docs/guides/replay.md'), 'events'), {
+    tools: ['jq', 'script'],
+    varying: /2027\S+|^09:\S+|us-east-1a/g,
     checks: `$ TZ=EAST-2 hsmlab replay --at "$(TZ=EAST-2 date +%FT%T)"
 At … (UTC), local time …+02:00
 This moment lies … in the future.…

@@ -22,9 +22,13 @@ const VERBATIM = ownCode('v')
 /** Marks a user's text, such as a label, so that `writeText` does not take a command in it for a hint. */
 export const verbatim = (text: string): string => text.replaceAll('hsmlab ', `hsmlab${VERBATIM} `)
 
-export const withRealCodes = (text: string): string => text.replaceAll(VERBATIM, '').replaceAll(INTRODUCER, '\u001b[')
+/** A code of one small letter is a mark for hsmlab itself, and is not written. */
+const MARK = new RegExp(`${INTRODUCER}[a-z]`, 'g')
+const CODE = new RegExp(`${INTRODUCER}\\d*[A-Za-z]`, 'g')
 
-export const withoutCodes = (text: string): string => text.replaceAll(new RegExp(`${INTRODUCER}\\d*[A-Za-z]`, 'g'), '')
+export const withRealCodes = (text: string): string => text.replaceAll(MARK, '').replaceAll(INTRODUCER, '\u001b[')
+
+export const withoutCodes = (text: string): string => text.replaceAll(CODE, '')
 
 const plain = (text: string): string => text
 const marked = (code: number) => (text: string) => `${ownCode(`${code}m`)}${text}${ownCode('0m')}`

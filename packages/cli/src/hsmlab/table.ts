@@ -1,53 +1,53 @@
-import stringWidth from 'fast-string-width'
 import { visible } from '@hsmlab/user-files'
-import { verbatim, withRealCodes } from './colour.ts'
+import { verbatim } from './colour.ts'
+import { CELL_MARK, COLUMN_GAP, TABLE_MARK, TITLES_MARK } from './layout/fit-table.ts'
+import { widthOf, wrapLine } from './layout/wrap-line.ts'
 
-const COLUMN_GAP = '  '
+type Rows = ReadonlyArray<ReadonlyArray<string>>
 
-/** Formats rows in aligned columns, with control characters escaped. Colour codes have no width. Cells are data, and hold no hints. */
-export const textTable = (rows: ReadonlyArray<ReadonlyArray<string>>, indent = ''): string => {
+/** The width of the narrowest terminal that hsmlab's text is made for. */
+export const LINE_WIDTH = 80
+
+const alignedRows = (rows: Rows, indent: string, firstMark: string): string => {
   const columns: number[] = []
   const measured = rows.map((row) =>
     row.map((cell, column) => {
       const text = verbatim(visible(cell))
-      const width = stringWidth(withRealCodes(text))
+      const width = widthOf(text)
       columns[column] = Math.max(columns[column] ?? 0, width)
       return { text, width }
     }),
   )
-  const lineOf = (row: (typeof measured)[number]): string =>
-    row.map(({ text, width }, column) => text + ' '.repeat((columns[column] ?? 0) - width)).join(COLUMN_GAP)
-  return measured.map((row) => `${indent}${lineOf(row)}`.trimEnd()).join('\n')
-}
-
-export const LINE_WIDTH = 80
-
-/** A space, unless it is inside the command of a hint. */
-const BREAK = / (?<!: hsmlab(?: [\w-]+){0,4} )/
-
-/** Breaks a line without colour codes at spaces, so that it fits a narrow terminal. Later lines are indented further. */
-export const wrapped = (line: string): string => {
-  const indent = line.slice(0, line.length - line.trimStart().length)
-  const [first, ...words] = line.trimStart().split(BREAK)
-  const lines = [`${indent}${first}`]
-  for (const word of words) {
-    const longer = `${lines.at(-1)} ${word}`
-    if (stringWidth(longer) > LINE_WIDTH) lines.push(`${indent}  ${word}`)
-    else lines[lines.length - 1] = longer
+  const isWide = columns.reduce((sum, each) => sum + each + COLUMN_GAP, indent.length - COLUMN_GAP) > LINE_WIDTH
+  const lineOf = (row: (typeof measured)[number], at: number): string => {
+    const cells = row
+      .slice(0, Math.max(1, row.findLastIndex(({ width }) => width > 0) + 1))
+      .map(({ text, width }, column) => text + ' '.repeat((columns[column] ?? 0) - width + COLUMN_GAP))
+    const line = isWide ? [at === 0 ? firstMark : '', ...cells].join(CELL_MARK) : cells.join('')
+    return (indent + line).trimEnd()
   }
-  return lines.join('\n')
+  return measured.map(lineOf).join('\n')
 }
+
+/**
+ * Formats rows in aligned columns, with control characters escaped. Colour codes have no width. Cells are data, and hold no hints. A wide
+ * table has marks for `fitText`.
+ */
+export const textTable = (rows: Rows, indent = ''): string => alignedRows(rows, indent, TABLE_MARK)
+
+/** Like `textTable`, with a first row of titles. */
+export const titledTable = (rows: Rows, indent = ''): string => alignedRows(rows, indent, TABLE_MARK + TITLES_MARK)
+
+/** Breaks a line for the narrowest terminal, also in a pipe. */
+export const wrapped = (line: string): string => wrapLine(line, LINE_WIDTH)
 
 /** Like `textTable`, but leaves out the last columns as far as that is needed to fit a narrow terminal. */
-export const narrowTable = (rows: ReadonlyArray<ReadonlyArray<string>>, indent: string): string => {
+export const narrowTable = (rows: Rows, indent: string): string => {
   const text = textTable(rows, indent)
-  const fits = withRealCodes(text)
-    .split('\n')
-    .every((line) => stringWidth(line) <= LINE_WIDTH)
-  return fits
-    ? text
-    : narrowTable(
+  return text.includes(TABLE_MARK)
+    ? narrowTable(
         rows.map((row) => row.slice(0, -1)),
         indent,
       )
+    : text
 }

@@ -2,11 +2,21 @@ import type { Writable } from 'node:stream'
 import { parseJson } from '@hsmlab/event-sourcing'
 import { visibleJson, visibleLines } from '@hsmlab/user-files'
 import { withRealCodes } from './colour.ts'
+import { fitText } from './layout/fit-text.ts'
+import { LINE_WIDTH } from './table.ts'
 
 type HintFilter = (text: string) => string
 
-/** The filter is kept on the stream, because a light command may load a second copy of this module. */
-type TextStream = Pick<Writable, 'write'> & { hsmlabHintFilter?: HintFilter }
+/** The settings are kept on the stream, because a light command may load a second copy of this module. */
+type TextStream = Pick<Writable, 'write'> &
+  Readonly<{ isTTY?: boolean; columns?: number }> & { hsmlabHintFilter?: HintFilter; hsmlabIsFitted?: true }
+
+/** Makes all further text for this stream fit its width, if it is a terminal. */
+export const fitToTerminal = (stream: TextStream): void => void (stream.hsmlabIsFitted = true)
+
+/** The columns that text for `stream` may take. `undefined`: lines stay whole. A terminal that does not know its size reports 0. */
+export const fittedWidth = (stream: TextStream | undefined): number | undefined =>
+  stream?.isTTY === true && stream.hsmlabIsFitted ? stream.columns || LINE_WIDTH : undefined
 
 /** Sets the function that completes the hints in all further text for this stream. */
 export const setHintFilter = (stream: TextStream, filter: HintFilter): void => void (stream.hsmlabHintFilter = filter)
@@ -18,8 +28,11 @@ export const withHints = (text: string, stream?: TextStream): string =>
 /** Prepares text for a terminal: only line feeds and hsmlab's own codes take effect. A JSON document keeps its values. */
 export const terminalText = (text: string, stream?: TextStream): string => {
   const escaped = visibleLines(text)
-  if (escaped !== text && parseJson(text) !== undefined) return visibleJson(text)
-  return withRealCodes(withHints(escaped, stream))
+  const width = fittedWidth(stream)
+  if ((escaped !== text || width !== undefined) && parseJson(text) !== undefined)
+    return escaped === text ? withRealCodes(text) : visibleJson(text)
+  const completed = withHints(escaped, stream)
+  return withRealCodes(width === undefined ? completed : fitText(completed, width))
 }
 
 /** All text for people is written here, because labels, names and the output of programs can contain any character. */

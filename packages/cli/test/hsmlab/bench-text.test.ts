@@ -1,5 +1,6 @@
 import test from 'ava'
 import { figuresText } from '../../src/hsmlab/bench-text.ts'
+import { terminalText } from '../../src/hsmlab/write-text.ts'
 import type { Figures, HandshakeRate, Rate } from '@hsmlab/bench'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
@@ -57,7 +58,7 @@ const figures: Figures = {
 }
 
 const rowOf = (name: string, more: Partial<Figures>): string | undefined =>
-  figuresText({ ...figures, ...more })
+  terminalText(figuresText({ ...figures, ...more }))
     .split('\n')
     .find((line) => line.startsWith(name))
     ?.slice(name.length)
@@ -154,7 +155,7 @@ test('a run of one section prints only its rows', (t) => {
     importMillis: [90, 20, 30],
     emptyNodeMillis: [40],
   }
-  const tables = figuresText({ machine, rounds, secondsEach, client }).split('\n\n').slice(0, -1)
+  const tables = terminalText(figuresText({ machine, rounds, secondsEach, client })).split('\n\n').slice(0, -1)
   t.deepEqual(
     tables.flatMap((table) => table.replaceAll(/ {2,}/g, '|').split('\n')),
     [

@@ -2,6 +2,7 @@ import test from 'ava'
 import type { Finding, FindingsReport } from '@hsmlab/audit'
 import { findingsText } from '../../src/hsmlab/audit/findings-text.ts'
 import { colourFor } from '../../src/hsmlab/colour.ts'
+import { terminalText } from '../../src/hsmlab/write-text.ts'
 
 const exported = (name: string, clusterId: string): Finding => ({
   id: `exported-key/${clusterId}/${name.length}`,
@@ -16,10 +17,12 @@ const exported = (name: string, clusterId: string): Finding => ({
 })
 
 const textOf = (findings: ReadonlyArray<Finding>, more: Partial<FindingsReport> = {}): string =>
-  findingsText(
-    { atMicros: 0, findings, accepted: [], stale: [], notes: [], broken: [], ...more },
-    {},
-    colourFor(false, {}),
+  terminalText(
+    findingsText(
+      { atMicros: 0, findings, accepted: [], stale: [], notes: [], broken: [], ...more },
+      {},
+      colourFor(false, {}),
+    ),
   )
 
 test('findings start with an overview, share their common text, and keep their own evidence and commands', (t) => {

@@ -50,6 +50,24 @@ test('replay and audit cover a real instance in which a key was created and a zo
   t.true(life.some(({ what }) => what === 'deleted'))
   t.is(new Set(life.map(({ hsmId }) => hsmId)).size, 3)
 
+  // A label of digits is no handle, and at an earlier point it means the key that had it then.
+  const generate = ['key', 'generate-symmetric', 'aes', '--label', '2027', '--key-length-bytes', '32']
+  await runCli(data, generate, user1)
+  const [, point] = (await hsmlab(data, 'replay --key 2027')).output.split(/ +/)
+  await runCli(data, ['key', 'delete', '--filter', 'attr.label=2027'], user1)
+  t.regex((await hsmlab(data, 'replay --key 2027 --at now')).output, /No cluster had this key/)
+  await runCli(data, generate, user1)
+  const keyAt = async (at: string) =>
+    /0x\w+ {2}2027/.exec((await hsmlab(data, `replay --key 2027 --at ${at}`)).output)?.[0]
+  t.is(new Set([await keyAt(`${point}`), await keyAt('now'), undefined]).size, 3)
+  t.is((await hsmlab(data, 'replay --key 2028 --at now')).code, 1)
+  const all = (await hsmlab(data, 'events --key 2027')).output.split(/^/m)
+  for (const count of [0, 1, 2, 99])
+    t.is(
+      (await hsmlab(data, `events --key 2027 -n ${count}`)).output,
+      all.slice(Math.max(0, all.length - count)).join(''),
+    )
+
   const before = (await hsmlab(data, 'replay')).output
   t.regex(before, /user {2}user1 {5}crypto-user/)
   await instance.stop()

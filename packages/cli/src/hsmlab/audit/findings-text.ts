@@ -15,6 +15,7 @@ import {
 import { countText } from '@hsmlab/event-sourcing'
 import { visible } from '@hsmlab/user-files'
 import { type Colour, verbatim } from '../colour.ts'
+import { COMMAND_MARK } from '../layout/wrap-line.ts'
 import { textTable } from '../table.ts'
 
 type NameOf = (finding: Finding) => string
@@ -57,7 +58,12 @@ const groupText = (group: FindingGroup, nameOf: NameOf, colour: Colour, isWhole:
         ...headed('Who', [own.who]),
         ...headed('Evidence', evidence.map(evidenceText).map(verbatim)),
         ...headed('Fix', [own.fix]),
-        ...headed('Run', [...mend.commands, ...(mend.typed ?? []).map((line) => `aws-cloudhsm > ${line}`)]),
+        ...headed(
+          'Run',
+          [...mend.commands, ...(mend.typed ?? []).map((line) => `aws-cloudhsm > ${line}`)].map(
+            (line) => COMMAND_MARK + line,
+          ),
+        ),
       ]),
     ]
   }

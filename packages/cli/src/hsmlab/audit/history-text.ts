@@ -23,14 +23,14 @@ import {
 } from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
 import { verbatim } from '../colour.ts'
-import { textTable } from '../table.ts'
+import { titledTable } from '../table.ts'
 
 /** The maximum number of rows in a table, unless `--all` is given. */
 const ROWS_MAX = 40
 
 const tableText = ({ title, empty = 'nothing', columns, rows }: Table, leftOut = 0, which = ''): string => {
   if (rows.length === 0) return `${title}: ${empty}`
-  const table = textTable([columns.map((column) => column.toUpperCase()), ...rows], '  ')
+  const table = titledTable([columns.map((column) => column.toUpperCase()), ...rows], '  ')
   return `${title}\n${table}${leftOut > 0 ? `\n  and ${leftOut} more${which}: add --all` : ''}`
 }
 

@@ -20,7 +20,7 @@ import { EXIT, type Outcome, lazyResult } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { momentText } from '../replay/moment-text.ts'
 import { placeOf } from '../replay/place.ts'
-import { textTable } from '../table.ts'
+import { titledTable } from '../table.ts'
 import { whileReading } from './reading.ts'
 import { type DocumentFlag, withDocument } from './with-document.ts'
 
@@ -51,7 +51,7 @@ const inventoryText = ({
   const vulnerable = keys.filter(({ algorithm }) => algorithm.isQuantumVulnerable).length
   const counted = since === undefined ? 'were not counted in this history' : `are counted since ${secondText(since)}`
   return [
-    ...(keys.length === 0 ? [] : [textTable([COLUMNS, ...keys.map(rowOf)]), '']),
+    ...(keys.length === 0 ? [] : [titledTable([COLUMNS, ...keys.map(rowOf)]), '']),
     ...incompleteTexts(broken),
     ...gapNotes({ gaps }),
     ...clockNotes({ aheadMicros }),

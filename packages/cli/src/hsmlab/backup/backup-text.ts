@@ -12,7 +12,7 @@ import type { Restored } from '@hsmlab/instance'
 import { awsCommand, visible } from '@hsmlab/user-files'
 import { type Colour, verbatim } from '../colour.ts'
 import { fieldText, valueText } from '../replay/diff-text.ts'
-import { textTable, wrapped } from '../table.ts'
+import { textTable, titledTable } from '../table.ts'
 
 const HEADER = ['BACKUP', 'TAKEN (UTC)', 'KEYS', 'USERS', 'EXPIRES']
 
@@ -39,7 +39,7 @@ export const listText = ({ backups, unchecked }: BackupList, colour: Colour): st
   ]
   const tables = [...new Set(shown.map(titleOf))].map((title) => {
     const rows = shown.filter((each) => titleOf(each) === title).map(rowOf)
-    return `${title}\n${textTable([HEADER.map(colour.faint), ...rows], '  ')}`
+    return `${title}\n${titledTable([HEADER.map(colour.faint), ...rows], '  ')}`
   })
   return [
     ...tables,
@@ -47,7 +47,7 @@ export const listText = ({ backups, unchecked }: BackupList, colour: Colour): st
     ...(shown.some(({ keys }) => keys === undefined)
       ? ["?: The log of the backup's HSM cannot be read. A restore does not need it."]
       : []),
-    ...(unchecked === undefined ? [] : [colour.bad(wrapped(`The backups were not checked for damage. ${unchecked}`))]),
+    ...(unchecked === undefined ? [] : [colour.bad(`The backups were not checked for damage. ${unchecked}`)]),
     shown.length === 0
       ? 'There is no backup. Take one with: hsmlab backup create'
       : 'To see what a restore would do: hsmlab backup show BACKUP',
@@ -119,7 +119,7 @@ export const comparisonText = (comparison: BackupComparison, colour: Colour): st
       ? 'The users, keys and policies are the same.'
       : 'No difference is in the logs that can be read.'
   return [
-    head.map(wrapped).join('\n'),
+    head.join('\n'),
     ...section(colour.bad('Access that would come back'), access.map((each) => `  ${accessText(each)}`).join('\n')),
     ...section(colour.bad('KMS keys that would stop working'), kmsTable(kmsKeysStopping)),
     ...section(colour.strong('Would be lost'), those('removed')),
@@ -127,7 +127,7 @@ export const comparisonText = (comparison: BackupComparison, colour: Colour): st
     ...section(colour.strong('Would change'), those('changed')),
     ...section(colour.strong('KMS keys whose HSM keys would return'), kmsTable(kmsKeysReturning)),
     ...(effects !== undefined && changes.length === 0 ? [same] : []),
-    ...section(colour.bad('Could not be checked'), unchecked.map((text) => wrapped(`  ${text}`)).join('\n')),
+    ...section(colour.bad('Could not be checked'), unchecked.map((text) => `  ${text}`).join('\n')),
   ].join('\n\n')
 }
 
@@ -143,9 +143,7 @@ const resultLines = (restored: Restored): ReadonlyArray<string> => {
   if ('keys' in restored) {
     return restored.keys.flatMap(
       ({ reference, label, class: kind, owner, isRestored, currentLabel, sharedWith, droppedShares, namesakes }) => [
-        wrapped(
-          `The ${kind.replace('-', ' ')} ${quoted(label)} (${reference}) is ${isRestored ? `back in ${clusterId}` : `in ${clusterId} already, and was not changed`}.`,
-        ),
+        `The ${kind.replace('-', ' ')} ${quoted(label)} (${reference}) is ${isRestored ? `back in ${clusterId}` : `in ${clusterId} already, and was not changed`}.`,
         ...(currentLabel === undefined ? [] : [`  Its label is now ${quoted(currentLabel)}.`]),
         ...(isRestored ? [`  Its owner is ${owner}.`] : []),
         ...(sharedWith.length === 0 ? [] : [`  It is shared with ${sharedWith.join(', ')} again.`]),
@@ -165,7 +163,7 @@ const resultLines = (restored: Restored): ReadonlyArray<string> => {
       ? ''
       : ` ${replacedClusterId} is deleted. Restart the programs that used it, and give the new id to clients with settings of their own.`
   return [
-    wrapped(`${clusterId} has the state of ${backupId}.${replaced}`),
+    `${clusterId} has the state of ${backupId}.${replaced}`,
     ...(keyStore === undefined ? [] : [`The key store ${keyStore.storeId} has moved, and is ${keyStore.state}.`]),
     ...(keyStore?.state === 'DISCONNECTED' ? connectLines(keyStore.storeId) : []),
     ...(finalBackupId === undefined

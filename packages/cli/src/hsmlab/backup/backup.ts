@@ -16,7 +16,6 @@ import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
 import { commandResult, EXIT, type Outcome } from '../outcome.ts'
 import type { Common, Context } from '../program/context.ts'
-import { wrapped } from '../table.ts'
 import { confirmed, refuse } from '../while-stopped.ts'
 import { writeText } from '../write-text.ts'
 import { changesTable, comparisonText, listText, restoredText } from './backup-text.ts'
@@ -142,7 +141,7 @@ export const restore = async (context: Context, name: string, options: BackupOpt
       steps.push(step)
       say(`${colour.strong(step.name.padEnd(STEP_WIDTH))}${step.detail}`)
     },
-    onNote: (text) => say(wrapped(text)),
+    onNote: say,
   })
   if (E.isRight(restored)) {
     const text = `${steps.length === 0 ? '' : '\n'}${restoredText(restored.right)}`

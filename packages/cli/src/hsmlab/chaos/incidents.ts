@@ -11,7 +11,7 @@ import {
 } from '@hsmlab/explore'
 import { incidentLines, type RunIo } from '@hsmlab/scenario'
 import { commandResult, EXIT, type ExitCode, type Outcome } from '../outcome.ts'
-import { textTable } from '../table.ts'
+import { titledTable } from '../table.ts'
 
 type Options = Parameters<typeof runIncidents>[0]
 
@@ -34,7 +34,7 @@ const textOf = (table: RanIncidents): string => {
     ...incidents
       .filter(({ outcome, effect, notes }) => outcome !== 'survived' || (effect ?? notes) !== undefined)
       .map(detailText),
-    textTable([TABLE_HEAD, ...rows]),
+    titledTable([TABLE_HEAD, ...rows]),
     closing.join('\n'),
   ].join('\n\n')
 }

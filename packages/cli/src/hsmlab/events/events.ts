@@ -1,11 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
-import { type EventFilter, type EventOutput, followEvents, hidesRoutine, failsView, listEvents } from '@hsmlab/audit'
+import {
+  type EventFilter,
+  type EventOutput,
+  followEvents,
+  hidesRoutine,
+  failsView,
+  type ListedEvent,
+  listEvents,
+} from '@hsmlab/audit'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { typedPoint } from '../replay/place.ts'
+import { fittedWidth } from '../write-text.ts'
 import { eventJson, eventText } from './event-text.ts'
+import { terminalEvents } from './terminal-events.ts'
 
 export type EventsOptions = Readonly<{
   log?: ReadonlyArray<string>
@@ -13,6 +23,7 @@ export type EventsOptions = Readonly<{
   key?: string
   from?: string
   to?: string
+  lines?: number
   all?: true
   follow?: true
   json?: true
@@ -42,11 +53,35 @@ const bufferedOutput = (
   }
 }
 
+/** Passes on only the last `count` of the events that exist at the start, and then each new one. */
+const lastEvents = (output: EventOutput, count: number): EventOutput => {
+  let held: ListedEvent[] | undefined = []
+  return {
+    ...output,
+    event: (event) => {
+      if (held === undefined) output.event(event)
+      else if (held.push(event) > 2 * count) held = held.slice(held.length - count)
+    },
+    caughtUp: async () => {
+      for (const event of held?.slice(Math.max(0, held.length - count)) ?? []) output.event(event)
+      held = undefined
+      await output.flush()
+    },
+  }
+}
+
+const formatOf = ({ json }: EventsOptions, { io, colour }: Context): typeof eventText => {
+  if (json) return eventJson
+  const width = fittedWidth(io.output)
+  return width === undefined ? eventText : terminalEvents(() => fittedWidth(io.output) ?? width, colour)
+}
+
 /** Implements `hsmlab events`. Standard output has only events; all notes go to standard error. */
 export const events = async (
   instance: InstanceAddress,
   options: EventsOptions,
   context: Context,
+  routineNote = ROUTINE_NOTE,
 ): AsyncResult<ExitCode> => {
   const from = options.from === undefined ? E.right(undefined) : typedPoint(options.from, 'from')
   if (E.isLeft(from)) return from
@@ -54,16 +89,17 @@ export const events = async (
   if (E.isLeft(to)) return to
   const { log: logs, type: types, key, all: hasRoutine } = options
   const filter: EventFilter = { logs, types, key, hasRoutine, from: from.right, to: to.right }
-  const output = bufferedOutput(context, options.json ? eventJson : eventText)
+  const buffered = bufferedOutput(context, formatOf(options, context))
+  const output = options.lines === undefined ? buffered : lastEvents(buffered, options.lines)
   if (options.follow) {
     // A call to a paused instance cannot be cancelled, and a reader has nothing to save.
     context.io.onStopSignal(() => process.exit(EXIT.done))
-    if (hidesRoutine(filter)) output.note(ROUTINE_NOTE)
+    if (hidesRoutine(filter)) output.note(routineNote)
     return followEvents(instance, filter, output)
   }
   const broken = await listEvents(instance, filter, output)
   if (E.isLeft(broken)) return broken
-  if (output.count() === 0 && broken.right.length === 0) output.note('No event matches.')
-  if (hidesRoutine(filter)) output.note(ROUTINE_NOTE)
+  if (buffered.count() === 0 && options.lines !== 0 && broken.right.length === 0) output.note('No event matches.')
+  if (hidesRoutine(filter)) output.note(routineNote)
   return E.right(broken.right.some(failsView) ? EXIT.failed : EXIT.done)
 }

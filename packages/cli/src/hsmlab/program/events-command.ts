@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander'
 import type { EventsOptions } from '../events/events.ts'
-import { commandUnder, type Common, type Context } from './context.ts'
+import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
 
 export const POINTS_HELP = `
 A POINT is a time, a position or a reference:
@@ -10,22 +10,26 @@ A POINT is a time, a position or a reference:
   hsm-abcdefghijk/18, cloudtrail/7  a reference, as "hsmlab audit" prints it`
 
 const HELP = `
-Each line has the time in UTC, the log and position, the type, and what
-happened. --json prints one event per line, with its data. No output contains
-key material or a password hash.
+A terminal shows the time in UTC, the zone or log, and what happened. In a pipe,
+each event is one line, which also has its position and its type. --json prints
+one event per line, with its data. No output contains key material or a password
+hash.
 ${POINTS_HELP}
 
 Examples:
   hsmlab events --key orders            the events of one key on all HSMs
+  hsmlab events --since 10m             the last ten minutes
   hsmlab events --follow --from now     new events, as they happen
   hsmlab events --type KeyDeleted       all deletions of keys`
+
+const LINES_MAX = 100_000
 
 const listArgument = (text: string, before: ReadonlyArray<string> = []): ReadonlyArray<string> => [
   ...before,
   ...text.split(',').map((each) => each.trim()),
 ]
 
-export const addEventsCommand = (program: Command, context: Context): void => {
+export const addEventsCommand = (program: Command, context: Context): Command =>
   commandUnder(program, 'events', 'List or follow the events of all logs')
     .option(
       '--log <LOGS>',
@@ -36,6 +40,7 @@ export const addEventsCommand = (program: Command, context: Context): void => {
     .option('--key <NAME>', 'list only the events of this key: a label, a key reference, an alias or an ARN')
     .option('--from <POINT>', 'start at this point')
     .option('--to <POINT>', 'end at this point, including its whole day, minute or second')
+    .option('-n, --lines <N>', 'list only the last N events, before any new ones', wholeNumber(0, LINES_MAX))
     .option('--all', 'include routine events, such as sessions, key uses and AWS calls')
     .addOption(new Option('-f, --follow', 'go on with new events until Ctrl-C').conflicts('to'))
     .addHelpText('after', HELP)
@@ -43,4 +48,3 @@ export const addEventsCommand = (program: Command, context: Context): void => {
       const { events } = await import('../events/events.ts')
       context.end(await events(context.instance(options), options, context), options)
     })
-}

@@ -37,11 +37,26 @@ const AUDIT_GROUPS: CommandGroups = {
   'Prove that the logs are intact:': ['verify', 'checkpoint', 'prove', 'check'],
 }
 
+const USUAL_NAMES = { from: 'since', to: 'until' }
+
+/** Lets the commands under `parent` take the names that Docker and journalctl have for a period. */
+const acceptSinceAndUntil = (parent: Command): void => {
+  for (const [name, usual] of Object.entries(USUAL_NAMES)) {
+    const option = parent.options.find(({ long }) => long === `--${name}`)
+    if (option === undefined) continue
+    option.description += `; also --${usual}`
+    const alias = new Option(option.flags.replace(name, usual)).hideHelp()
+    // The alias stores its value under the option's own name.
+    parent.addOption(Object.assign(alias, { attributeName: () => name, parseArg: option.parseArg }))
+  }
+  parent.commands.forEach(acceptSinceAndUntil)
+}
+
 /** `events`, `replay`, and `audit show`, `tail` and `verify`. */
 export const addHistoryCommands = (program: Command, shared: Context): void => {
   const context = readingEvidence(program, shared)
   const { printOutcome, end, instance, print, warn, io } = context
-  addEventsCommand(program, context)
+  const eventsCommand = addEventsCommand(program, context)
   commandUnder(program, 'replay', 'Show the state at an earlier time, or what has changed')
     .addOption(
       new Option(
@@ -49,23 +64,20 @@ export const addHistoryCommands = (program: Command, shared: Context): void => {
         'verify all logs and backups, and compare their replay with the live state byte for byte',
       ).conflicts(['at', 'key']),
     )
-    .addOption(
-      new Option(
-        '--at <POINT>',
-        'show the users and keys of each cluster, with owners and shares, at this point [now]',
-      ).conflicts('key'),
-    )
+    .option('--at <POINT>', 'show the users and keys of each cluster, with owners and shares, at this point [now]')
     .addOption(
       new Option(
         '--diff <POINTS...>',
         'show what changed between two points, FROM and TO, written as for --at; without TO, until now',
       ).conflicts(['verify', 'at', 'key']),
     )
-    .option('--key <NAME>', 'show the events of one key in the logs of the HSMs or KMS; see also "hsmlab audit key"')
+    .option('--key <NAME>', 'list the events of one key, or with --at show its state; see also "hsmlab audit key"')
     .addHelpText('after', POINTS_HELP)
     .action(async (options: Common & ReplayOptions) => {
-      const { replay } = await import('../replay/replay.ts')
-      printOutcome(await replay(instance(options), options), options)
+      const { key, at, json } = options
+      const { replay, replayKeyEvents } = await import('../replay/replay.ts')
+      if (key === undefined || at !== undefined || json) printOutcome(await replay(instance(options), options), options)
+      else end(await replayKeyEvents(instance(options), key, context), options)
     })
 
   const audit = program.command('audit').description('Show who used a key, find unsafe keys, and verify the audit logs')
@@ -107,5 +119,6 @@ export const addHistoryCommands = (program: Command, shared: Context): void => {
   addAuditProofCommands(audit, context)
   addFindingsCommands(audit, context)
   groupCommands(audit, AUDIT_GROUPS)
+  for (const each of [eventsCommand, audit]) acceptSinceAndUntil(each)
   describeSavedStates(program)
 }

@@ -8,18 +8,19 @@ import { FolderNeeded } from '../instance-address.ts'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'
 import { watchSilence } from '../silent-instance.ts'
-import { writeText } from '../write-text.ts'
+import { fitToTerminal, writeText } from '../write-text.ts'
 import { addBackupCommands } from './backup-commands.ts'
 import { addBenchCommand } from './bench-command.ts'
 import { addCallsCommand } from './calls-command.ts'
 import { addChaosCommands } from './chaos-commands.ts'
 import { addClientCommands } from './client-commands.ts'
 import { addClockCommands } from './clock-commands.ts'
+import { COMMAND_GROUPS } from './command-groups.ts'
 import { CommandRefused } from './command-refused.ts'
 import { addCompletionCommand } from './completion-command.ts'
 import { type Common, type Context, contextOf, type HsmlabIo, withVisibleArguments } from './context.ts'
 import { addDataCommands } from './data-commands.ts'
-import { type CommandGroups, groupCommands, HELP_LAYOUT } from './help.ts'
+import { groupCommands, HELP_LAYOUT } from './help.ts'
 import { addHistoryCommands } from './history-commands.ts'
 import { addHostCommands } from './host-commands.ts'
 import { addInitCommand } from './init-command.ts'
@@ -34,17 +35,6 @@ import { refuseUnknownCommand } from './unknown-command.ts'
 import { addVolumeCommands } from './volume-commands.ts'
 import { addWhyCommand } from './why-command.ts'
 import { withDataOfSettings } from './with-settings.ts'
-
-const GROUPS: CommandGroups = {
-  'Start and stop:': ['up', 'open', 'env', 'status', 'down'],
-  'Test your program:': ['init', 'run', 'temporary', 'chaos', 'clock'],
-  'Debug:': ['why', 'calls', 'logs', 'metrics'],
-  'Audit:': ['events', 'replay', 'audit'],
-  'Manage the data:': ['backup', 'save', 'checkpoint', 'reset', 'repair', 'volume'],
-  'Run on several hosts:': ['invite', 'join', 'forget'],
-  'Learn and set up:': ['learn', 'install-client', 'completion'],
-  'Test hsmlab itself:': ['simulate', 'bench'],
-}
 
 const HELP = `
 Users and keys are managed with a separate program: see "cloudhsm-cli --help".
@@ -65,6 +55,13 @@ Examples:
   hsmlab up --detach                   start a cluster of three HSMs
   hsmlab run -- pytest                 run your tests with a temporary cluster
   hsmlab chaos explore -- ./your-app   find the faults that break your program`
+
+/** These commands print text for people. The others print lines for a shell or a log, or lay out their text themselves. */
+const FITTED = ['status', 'events', 'replay', 'audit', 'why', 'backup', 'chaos']
+
+const fitOutput = ({ io }: Context, group: Command): void => {
+  if (FITTED.includes(group.name())) fitToTerminal(io.output)
+}
 
 const WITHOUT_REQUESTS = ['up', 'join', 'logs']
 
@@ -96,6 +93,7 @@ export const programOf = (context: Context): Command => {
     })
     .showHelpAfterError('(add --help for more)')
     .addHelpText('after', () => `\n${manualText()}\n${HELP}`)
+    .hook('preSubcommand', (_program, group) => fitOutput(context, group))
     .hook('preAction', (_program, command) => expandPathOptions(command))
     .hook('preAction', (root, command) => directHints(context, root, command))
     .hook('preAction', (_program, command) => finishReset(context, command))
@@ -118,13 +116,14 @@ export const programOf = (context: Context): Command => {
   addSimulateCommand(program, context)
   addBenchCommand(program, context)
   addCompletionCommand(program, context)
-  groupCommands(program, GROUPS)
+  groupCommands(program, COMMAND_GROUPS)
   return program
 }
 
 /** Runs `hsmlab` with `args`, and resolves to its exit code. */
 export const runHsmlab = async (args: ReadonlyArray<string>, io: HsmlabIo): Promise<ExitCode> => {
   const context = contextOf(io, await withDataOfSettings(io.environment), args)
+  fitToTerminal(io.errors)
   let endWatch: (() => void) | undefined
   try {
     const program = programOf(context).hook('preAction', (_program, command) => {

@@ -1,7 +1,7 @@
 import { type ClusterContents, type History, type HsmDifference, pointText, type ReplayedCluster } from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
 import { verbatim } from '../colour.ts'
-import { textTable, wrapped } from '../table.ts'
+import { textTable } from '../table.ts'
 import { summaryLines, valueText } from './diff-text.ts'
 
 type Member = ClusterContents['keys'][number]
@@ -13,7 +13,7 @@ const fieldLines = (fields: Member['fields'], name?: string): ReadonlyArray<stri
   })
 
 const indented = (indent: string, lines: ReadonlyArray<string>): ReadonlyArray<string> =>
-  lines.map((line) => verbatim(wrapped(`${indent}${visible(line)}`)))
+  lines.map((line) => verbatim(`${indent}${visible(line)}`))
 
 /** The first line says who can use the key. */
 const keyDetails = ({ name, fields }: Member): ReadonlyArray<string> => {
@@ -42,27 +42,33 @@ const differenceLines = (each: HsmDifference): ReadonlyArray<string> => {
   }
 }
 
-const agreementText = ({ clusterId, hsmIds, differences }: ClusterContents): string => {
+type ClusterKeys = Omit<ClusterContents, 'users' | 'settings'>
+
+const agreementText = ({ clusterId, hsmIds, differences }: ClusterKeys, agreement: string): string => {
   if (differences.length > 0)
     return [`Differences between the HSMs of ${clusterId}`, ...differences.flatMap(differenceLines)].join('\n')
   return hsmIds.length === 1
-    ? `These users and keys are from ${hsmIds[0]} alone.`
-    : `${hsmIds.length} HSMs were compared. They have the same users, keys and settings.`
+    ? `This state is from ${hsmIds[0]} alone.`
+    : `${hsmIds.length} HSMs were compared. ${agreement}`
+}
+
+/** The keys of a cluster, and the differences between its HSMs. `agreement` is the sentence for HSMs without differences. */
+export const keysText = (contents: ClusterKeys, agreement: string): string => {
+  const lines = contents.keys.flatMap((key) => [`  ${titleOf(key)}`, ...indented('      ', keyDetails(key))])
+  return `Keys of ${contents.clusterId}\n${lines.join('\n') || '  none'}\n\n${agreementText(contents, agreement)}`
 }
 
 const contentsSections = (contents: ClusterContents): ReadonlyArray<string> => {
-  const { clusterId, users, keys } = contents
+  const { clusterId, users } = contents
   const userRows = users.map(({ id, fields: { role, 'cluster-coverage': coverage, ...fields } }) => [
     'user',
     id,
     valueText(role),
     fieldLines(coverage === 'full' ? fields : { 'cluster-coverage': coverage, ...fields }).join(', '),
   ])
-  const keyLines = keys.flatMap((key) => [`  ${titleOf(key)}`, ...indented('      ', keyDetails(key))])
   return [
     `Users of ${clusterId}\n${textTable(userRows, '  ')}`,
-    `Keys of ${clusterId}\n${keys.length === 0 ? '  none' : keyLines.join('\n')}`,
-    agreementText(contents),
+    keysText(contents, 'They have the same users, keys and settings.'),
   ]
 }
 

@@ -47,7 +47,11 @@ export const summaryLines = ({ fields, name: known }: Pick<Change, 'fields' | 'n
   return [values, flags].filter(({ length }) => length > 0).map((parts) => parts.join(', '))
 }
 
-const jsonText = (value: unknown): string => (value === undefined ? 'none' : JSON.stringify(value))
+/** JSON on one line, with the spaces at which a terminal's layout can break it. */
+const jsonText = (value: unknown): string =>
+  value === undefined
+    ? 'none'
+    : JSON.stringify(value, undefined, 1).replaceAll(/(,?)\n */g, (_, comma: string) => comma && ', ')
 
 const statementLines = ({ change, sid, members = [], from, to }: StatementChange): ReadonlyArray<string> => {
   const title = `${SIGNS[change]} statement${sid === undefined ? '' : ` ${jsonText(sid)}`}`

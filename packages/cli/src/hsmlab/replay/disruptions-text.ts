@@ -1,8 +1,5 @@
 import { type Disruptions, isoTimeText } from '@hsmlab/audit'
 import { affectedText, SOURCE_LABELS } from '@hsmlab/protocol/local'
-import { wrapped } from '../table.ts'
-
-const indented = (text: string): string => wrapped(`  ${text}`)
 
 /** The faults and outages of a replayed moment. */
 export const disruptionsText = ({ faults, outages, unknown }: Disruptions): string => {
@@ -19,7 +16,5 @@ export const disruptionsText = ({ faults, outages, unknown }: Disruptions): stri
     ),
     ...(newest === undefined ? [] : [affectedText(newest.affected)]),
   ]
-  return lines.length === 0
-    ? 'Faults and outages: none recorded'
-    : ['Faults and outages', ...lines.map(indented)].join('\n')
+  return lines.length === 0 ? 'Faults and outages: none recorded' : ['Faults and outages', ...lines].join('\n  ')
 }

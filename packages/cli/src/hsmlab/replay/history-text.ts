@@ -23,8 +23,8 @@ export const historyJson = ({ clusters, hsms, broken, ...services }: History) =>
   broken,
 })
 
-const kmsText = ({ records, keys, keyStores }: ReplayedService<'kms'>): string => {
-  const keyRows = keys.map(({ arn, state, spec, origin, aliases, description }) => [
+export const kmsKeysText = (keys: ReplayedService<'kms'>['keys']): string => {
+  const rows = keys.map(({ arn, state, spec, origin, aliases, description }) => [
     arn.slice(arn.indexOf('key/') + 4),
     state,
     spec,
@@ -32,8 +32,12 @@ const kmsText = ({ records, keys, keyStores }: ReplayedService<'kms'>): string =
     aliases.join(' '),
     description,
   ])
+  return textTable(rows, '  ')
+}
+
+const kmsText = ({ records, keys, keyStores }: ReplayedService<'kms'>): string => {
   const storeRows = keyStores.map(({ storeId, name, clusterId, connection }) => [storeId, connection, clusterId, name])
-  return [`kms  ${records} records`, textTable(keyRows, '  '), textTable(storeRows, '  ')]
+  return [`kms  ${records} records`, kmsKeysText(keys), textTable(storeRows, '  ')]
     .filter((section) => section !== '')
     .join('\n')
 }

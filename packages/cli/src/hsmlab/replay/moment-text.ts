@@ -1,6 +1,5 @@
 import { isoTimeText, spanText } from '@hsmlab/audit'
 import { isoTime } from '@hsmlab/event-sourcing'
-import { wrapped } from '../table.ts'
 
 /** A moment on the Region's clock, which is `aheadMicros` ahead of the machine's. */
 type UsedMoment = Readonly<{ atMicros: number; aheadMicros?: number | undefined }>
@@ -25,7 +24,7 @@ export const futureNotes = (moment: UsedMoment): ReadonlyArray<string> => {
   if (!isFuture(moment)) return []
   const offset = localText(moment.atMicros).slice(-6)
   const fix = offset === '+00:00' ? '' : ` A time without an offset is in UTC. For local time, append ${offset}.`
-  return [wrapped(`This moment lies ${distanceText(moment)} in the future. The logs end at the present.${fix}`)]
+  return [`This moment lies ${distanceText(moment)} in the future. The logs end at the present.${fix}`]
 }
 
 /** The heading of a view of an earlier state. */

@@ -1,30 +1,28 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
-import type { KeyHandle } from '@hsmlab/domain'
 import {
   type BrokenLog,
   failsView,
-  isoTimeText,
-  keyLife,
-  keyNamed,
-  kmsKeyLife,
   type HistoryPoint,
   replayDiff,
+  type ReplayedInstance,
   replayReportText,
   stateAt,
   verifyReplay,
 } from '@hsmlab/audit'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { events } from '../events/events.ts'
 import { type MovedClock, movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult } from '../outcome.ts'
-import { textTable } from '../table.ts'
+import { ownShell } from '../own-shell.ts'
+import type { Context } from '../program/context.ts'
 import type { Edge } from '../typed-time.ts'
 import { withResets } from '../with-resets.ts'
 import { diffText } from './diff-text.ts'
 import { disruptionsText } from './disruptions-text.ts'
 import { historyJson, historyText } from './history-text.ts'
-import { handleOf } from './key-handle.ts'
-import { keyLifeJson, keyLifeText, keyUnknownText } from './key-life-text.ts'
+import { keyLifeOf } from './key-life.ts'
+import { keyState, type StateView } from './key-state.ts'
 import { isFuture, momentText } from './moment-text.ts'
 import { placeOf } from './place.ts'
 
@@ -32,23 +30,33 @@ export type ReplayOptions = Readonly<{ verify?: boolean; at?: string; key?: stri
 
 const exitOf = (broken: ReadonlyArray<BrokenLog>): ExitCode => (broken.some(failsView) ? EXIT.failed : EXIT.done)
 
-const showState = async (instance: InstanceAddress, { json: clock }: MovedClock, at?: string): Promise<Outcome> => {
+const wholeState = (state: ReplayedInstance): StateView => ({
+  json: () => ({ ...historyJson(state.history), ...(state.contents.length > 0 && { contents: state.contents }) }),
+  text: () => historyText(state),
+})
+
+const showState = async (
+  instance: InstanceAddress,
+  { json: clock }: MovedClock,
+  { at, key }: ReplayOptions,
+): Promise<Outcome> => {
   const place = at === undefined ? E.right(undefined) : await placeOf(instance, at)
   if (E.isLeft(place)) return place
   const state = await stateAt(instance, place.right)
   if (E.isLeft(state)) return state
-  const { atMicros, history, contents, unknown, disruptions } = state.right
+  const view = key === undefined ? E.right(wholeState(state.right)) : await keyState(instance, state.right, key)
+  if (E.isLeft(view)) return view
+  const { atMicros, history, unknown, disruptions } = state.right
   // Position 0 is before the first event, and has no time.
   const moment = at === undefined || atMicros === 0 ? undefined : { atMicros, ...clock }
   const json = (): object => ({
     ...(moment && { atMicros, isFuture: isFuture(moment) }),
-    ...historyJson(history),
-    ...(contents.length > 0 && { contents }),
+    ...view.right.json(),
     ...(unknown.length > 0 && { unknown }),
     ...(moment && { disruptions }),
   })
   const text = (): string =>
-    `${moment === undefined ? '' : `${momentText(moment)}\n\n${disruptionsText(disruptions)}\n\n`}${historyText(state.right)}`
+    `${moment === undefined ? '' : `${momentText(moment)}\n\n${disruptionsText(disruptions)}\n\n`}${view.right.text()}`
   const isIncomplete =
     unknown.length > 0 ||
     (moment !== undefined && ['unreadable', 'records-lost'].includes(disruptions.unknown?.reason ?? ''))
@@ -87,43 +95,6 @@ const showDiff = async (
   )
 }
 
-/** Matches the identifiers of KMS keys. References to HSM keys are numbers instead. */
-const KMS_KEY = /^(?:arn:|alias\/|mrk-|[0-9a-f]{8}-)/
-
-const showKmsKey = async (instance: InstanceAddress, name: string): Promise<Outcome> => {
-  const found = await kmsKeyLife(instance, name)
-  if (E.isLeft(found)) return found
-  const { arn, steps } = found.right
-  if (arn === undefined) return showNamed(instance, name, `KMS never had a key ${name}.`)
-  const rows = steps.map(({ atMicros, reference, what, detail }) => [isoTimeText(atMicros), reference, what, detail])
-  return E.right(commandResult({ arn, life: steps }, [arn, textTable(rows, '  ')].join('\n'), EXIT.done))
-}
-
-const showKey = async (instance: InstanceAddress, handle: KeyHandle): Promise<Outcome> => {
-  const found = await keyLife(instance, handle)
-  if (E.isLeft(found)) return found
-  const life = found.right
-  const exit = exitOf(life.broken)
-  if (life.steps.length === 0 && exit === EXIT.done) {
-    return E.left({ code: 'KeyUnknown', message: keyUnknownText(handle, life) })
-  }
-  return E.right(commandResult(keyLifeJson(handle, life), keyLifeText(handle, life), exit))
-}
-
-/** Finds a key by its label or a former name. `unknown`: the error message if no such key exists. */
-const showNamed = async (instance: InstanceAddress, name: string, unknown?: string): Promise<Outcome> => {
-  const found = await keyNamed(instance, name)
-  if (E.isLeft(found))
-    return found.left.code === 'KeyUnknown' ? E.left({ ...found.left, message: unknown ?? found.left.message }) : found
-  return 'arn' in found.right ? showKmsKey(instance, found.right.arn) : showKey(instance, found.right.handle)
-}
-
-const showLife = (instance: InstanceAddress, name: string): Promise<Outcome> => {
-  if (KMS_KEY.test(name)) return showKmsKey(instance, name)
-  const handle = handleOf(name)
-  return handle === undefined ? showNamed(instance, name) : showKey(instance, handle)
-}
-
 const showVerified = async (instance: InstanceAddress): Promise<Outcome> => {
   const report = await verifyReplay(instance)
   if (E.isLeft(report)) return report
@@ -135,13 +106,26 @@ const showVerified = async (instance: InstanceAddress): Promise<Outcome> => {
   return E.right(commandResult(report.right, replayReportText(report.right), same ? EXIT.done : failure))
 }
 
-const showPast = async (
-  instance: InstanceAddress,
-  clock: MovedClock,
-  { at, key, diff }: ReplayOptions,
-): Promise<Outcome> => {
+const showPast = async (instance: InstanceAddress, clock: MovedClock, options: ReplayOptions): Promise<Outcome> => {
+  const { at, key, diff } = options
   if (diff !== undefined) return showDiff(instance, clock, diff)
-  return key === undefined ? showState(instance, clock, at) : showLife(instance, key)
+  if (key === undefined || at !== undefined) return showState(instance, clock, options)
+  const life = await keyLifeOf(instance, key)
+  // `replayKeyEvents` prints the text.
+  return E.isLeft(life) ? life : E.right(commandResult(life.right.json, '', life.right.exit))
+}
+
+/** Implements the text of `hsmlab replay --key`, which is that of `hsmlab events --key`. */
+export const replayKeyEvents = async (
+  instance: InstanceAddress,
+  key: string,
+  context: Context,
+): AsyncResult<ExitCode> => {
+  const life = await keyLifeOf(instance, key)
+  if (E.isLeft(life)) return withResets(instance, life).then((outcome) => (E.isLeft(outcome) ? outcome : life))
+  const { name } = life.right
+  const note = `Key uses and other routine events are left out. See: hsmlab events --all --key ${ownShell().word(name)}`
+  return events(instance, { key: name }, context, note)
 }
 
 /**

@@ -1,0 +1,67 @@
+import { isoTimeText, type ListedEvent, namedKeyText, pointText } from '@hsmlab/audit'
+import { visible } from '@hsmlab/user-files'
+import { type Colour, withRealCodes } from '../colour.ts'
+import { brokenLines, widthOf } from '../layout/wrap-line.ts'
+import { POINT_WIDTH, TYPE_WIDTH } from './event-text.ts'
+
+const PLACE_WIDTH = 'us-east-1a'.length
+
+/** Terminals of these widths have room for a further column. */
+const WITH_POINT = 110
+const WITH_TYPE = 140
+
+type Disruption = Readonly<{ title: string; paint: 'bad' | 'good' }>
+
+/** The title replaces the log's name and the first word, so that these events stand out also without colours. */
+const DISRUPTIONS: Readonly<Record<string, Disruption>> = {
+  FaultInjected: { title: 'FAULT', paint: 'bad' },
+  FaultEnded: { title: 'FAULT', paint: 'good' },
+  OutageBegan: { title: 'OUTAGE', paint: 'bad' },
+  OutageChanged: { title: 'OUTAGE', paint: 'bad' },
+  OutageEnded: { title: 'OUTAGE', paint: 'good' },
+}
+
+/** Returns a function that shortens descriptions. It leaves out an id only as long as the listing stays unambiguous. */
+const shortener = (): ((event: ListedEvent) => string) => {
+  const firstIds = new Map<string, string>()
+  let firstCluster: string | undefined
+  return ({ description, type, keys, log, clusterId }) => {
+    let text = description.text.replace(/^HSM /, `${log} `).replace(/^(?:fault|outage) /, '')
+    for (const key of type === 'AliasPointed' ? [] : keys) {
+      const [name] = key.names
+      if (name === undefined) continue
+      if (!firstIds.has(name)) firstIds.set(name, key.id)
+      // KMS labels its keys in the HSMs with their ARNs.
+      const short = key.id.startsWith('arn:') ? name : `"${name.replace(/^arn:\S+(?=:key\/)/, '…')}"`
+      if (firstIds.get(name) === key.id) text = text.replace(namedKeyText(key), () => short)
+    }
+    firstCluster ??= clusterId
+    return [undefined, firstCluster].includes(clusterId) || text.includes(`${clusterId}`)
+      ? text
+      : `${text}, in ${clusterId}`
+  }
+}
+
+/** Returns a function that formats the events of one listing for a terminal. `width` gives its current columns. */
+export const terminalEvents = (width: () => number, colour: Colour): ((event: ListedEvent) => string) => {
+  const shorten = shortener()
+  let [lastDay, placeWidth] = ['', PLACE_WIDTH]
+  return (event) => {
+    const { atMicros, log, position, type, zone } = event
+    const [day = '', time = ''] = isoTimeText(atMicros).split('T')
+    const heading = day === lastDay ? [] : [colour.strong(`${day} (UTC)`)]
+    lastDay = day
+    const disruption = DISRUPTIONS[type]
+    const paint = disruption === undefined ? String : colour[disruption.paint]
+    placeWidth = Math.max(placeWidth, zone?.length ?? 0)
+    const columns = [
+      colour.faint(time.slice(0, 'HH:MM:SS.mmm'.length)),
+      ...(width() < WITH_POINT ? [] : [colour.faint(pointText(log, position).padEnd(POINT_WIDTH))]),
+      ...(width() < WITH_TYPE ? [] : [type.padEnd(TYPE_WIDTH)]),
+      paint((disruption?.title ?? zone ?? log).padEnd(placeWidth)),
+      '',
+    ].join('  ')
+    const text = paint(visible(shorten(event)))
+    return withRealCodes([...heading, ...brokenLines(columns + text, width(), widthOf(columns))].join('\n'))
+  }
+}
