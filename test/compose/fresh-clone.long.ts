@@ -1,5 +1,5 @@
 import { cp, mkdir, realpath, rm, symlink } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { temporaryFolder } from '../support/ci/machine.ts'
 import { makeDebianImage } from '../support/compose/debian-image.ts'
@@ -65,9 +65,13 @@ test('the commands of docs/guides/compose.md need only a fresh clone and Compose
   const first = await type(commandsUnder(PAGE, 'Docker Compose'))
   t.regex(first, /added \d+ packages/)
   t.notRegex(first, /Pulling|of this image lacks/)
-  t.regex(first, /All HSMs hold the same keys/)
+  t.regex(first, /Outage: .*us-east-1a/)
   // The first bytes of a DER-encoded ECDSA signature.
   t.regex(first, /Key pair generated[^]*\n 30 4[0-6] 02 /)
+
+  const cutOff = commandsUnder(PAGE, 'Cut off a zone').replaceAll('hsmlab_', `${basename(clone)}_`)
+  t.regex(await type(cutOff), /Outage: .*cut off/)
+  t.regex(await type(commandsUnder(PAGE, 'Run scenarios by docker')), /random: PASSED/)
 
   t.regex(await type(commandsUnder(PAGE, 'From the host')), /label: +application/, 'the key has outlived down')
   t.regex(await type(commandsUnder(PAGE, 'Reach it')), /complete and unaltered/)

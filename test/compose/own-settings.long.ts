@@ -10,9 +10,11 @@ import { hasTools, toolOf } from '../support/tools.ts'
 
 /** A service with the settings and mounts of a real account gets the guide's override file. The daemon's network has no way out. */
 
-const GUIDE = read('docs/guides/compose.md')
-const [OVERRIDE = '', WITHOUT_MOUNTS = ''] = [...GUIDE.matchAll(/^```yaml\n(.*?)^```/gms)].map(([, text]) => text)
-const LINK = /Add the line `(.*?)`/.exec(GUIDE)?.[1] ?? 'false'
+const REFERENCE = read('docs/reference/containers.md')
+const firstYaml = (page: string): string => /^```yaml\n(.*?)^```/ms.exec(page)?.[1] ?? ''
+const OVERRIDE = firstYaml(read('docs/guides/compose.md'))
+const WITHOUT_MOUNTS = firstYaml(REFERENCE)
+const LINK = /Add the line `(.*?)`/.exec(REFERENCE)?.[1] ?? 'false'
 
 const ELSEWHERE = 'http://127.0.0.1:9'
 const OF_IMAGE = {

@@ -65,7 +65,8 @@ const installedFolder = (): string | undefined => {
 const PERMISSION: ReadonlyArray<string> = ['EACCES', 'EPERM']
 const MOUNT_HINTS: Readonly<Record<string, string>> = {
   EROFS: '. A container needs a writable folder there: see docs/guides/compose.md#from-your-container',
-  EBUSY: '. If the file is mounted into a container, leave that mount out: see docs/guides/compose.md#mounted-files',
+  EBUSY:
+    '. If the file is mounted into a container, leave that mount out: see docs/reference/containers.md#mounted-files',
 }
 
 const attempt = async (path: string, rights: string, write: () => Promise<void>): Promise<E.Either<string, void>> => {
