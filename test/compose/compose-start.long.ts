@@ -44,11 +44,11 @@ const containersAreConfined = async (t: ExecutionContext, { docker }: Compositio
   for (const line of inspected) t.regex(line, /^\S+ 1000:1000 true \[ALL\]$/)
 }
 
-/** Types the README's commands between `up` and `down`. */
+/** Types the README's commands of Docker between `up` and `down`. random-chaos.long.ts runs the random faults. */
 const statusFindsKilledContainer = async (t: ExecutionContext, { compose, status }: Composition): Promise<void> => {
   const steps = readSteps(sectionOf(read('README.md'), COMPOSE))
   t.deepEqual([steps[0]?.command, steps.at(-1)?.command], ['docker compose up --wait', 'docker compose down'])
-  for (const { command, documented } of steps.slice(1, -1)) {
+  for (const { command, documented } of steps.slice(1, -1).filter((step) => step.command.startsWith('docker'))) {
     const { text } = await compose(...command.replace(' exec ', ' exec -T ').split(' ').slice(2))
     // The fix repeats the variables of the test's composition.
     t.is(firstMissing(documented, text.replaceAll(/\b[A-Z_]+=\S+ /g, '')), undefined, text)

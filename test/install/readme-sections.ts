@@ -1,17 +1,26 @@
 import { sectionOf } from '../support/page.ts'
 import { read } from '../support/repository.ts'
+import { withTerminal } from '../support/terminal.ts'
 
 /** The README's demonstrations. readme.int.test.ts runs the story, compose-start.long.ts the containers, and start-pages.long.ts the search. */
 export const STORY = 'Follow a key through an outage'
 export const COMPOSE = 'Run it as containers'
 export const SEARCH = 'Find a bug that loses a key'
 
-/** HSM ids, and the two zones that may generate the key. */
-export const VARYING = /hsm-[a-z2-7]{11}|us-east-1[ac]/g
+/** Ids, times, and the two zones that may generate the key. */
+export const VARYING = /(?:hsm|cluster)-[a-z2-7]{11}|0x\w{16}|us-east-1[ac]|^[\d:.-]{10,12}|[\d.]+(?= s:)|(?<=boot )\d+/g
 
-/** The story, with the wait that its text asks for. */
+const waitFor = (...texts: ReadonlyArray<string>): string =>
+  texts.map((text) => `$ until hsmlab events 2>&1 | grep -q '${text}'; do sleep 0.5; done\n`).join('')
+
+/** The story at the pace of a person, in a terminal. The controller and the operator notice the zone's return in any order. */
 export const story = (): string =>
-  sectionOf(read('README.md'), STORY).replace(
-    '$ hsmlab events',
-    '$$ until hsmlab events --key orders | grep -q "from peer"; do sleep 0.5; done\n$&',
+  withTerminal(
+    sectionOf(read('README.md'), STORY)
+      .replace('$ cloudhsm-cli key generate', (line) => waitFor('outage began', 'degraded') + line)
+      .replace('$ hsmlab events', (line) => waitFor('from another HSM', 'outage ended', 'recovered') + line)
+      .replaceAll(/^\S+ +(?:controller|OUTAGE +ended|FAULT .*healed).*\n/gm, (line) => `$ hsmlab events -n 10\n${line}$ hsmlab events -n 10\n`),
+    'events',
+    'replay',
+    'backup',
   )

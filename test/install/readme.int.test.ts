@@ -47,7 +47,7 @@ test('every start page is run by a test', (t) => {
   }
 })
 
-test.serial("the README's key reaches the zone that was down, and replay shows it after its deletion", async (t) => {
+test.serial("the README's key reaches the zone that was down, and returns from a backup after its deletion", async (t) => {
   const instance = await startInstance(t, { permanent: true })
   await followText(
     t,
@@ -55,6 +55,7 @@ test.serial("the README's key reaches the zone that was down, and replay shows i
     'story',
     story(),
     {
+      tools: ['script'],
       preparation: `cd '${root}'`,
       varying: VARYING,
     },

@@ -3,6 +3,7 @@ import { makeHome } from '../support/instance.ts'
 import { ownNetwork } from '../support/own-network.ts'
 import { followText, type PageOptions, sectionOf } from '../support/page.ts'
 import { read, root } from '../support/repository.ts'
+import { withTerminal } from '../support/terminal.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { SEARCH } from './readme-sections.ts'
 
@@ -45,7 +46,8 @@ $ ! hsmlab status`
 })
 
 test("the README's search finds the lost key, and passes the corrected program", async (t) => {
-  await follow(t, sectionOf(read('README.md'), SEARCH), {
+  await follow(t, withTerminal(sectionOf(read('README.md'), SEARCH), 'chaos'), {
+    tools: ['script'],
     preparation: `mkdir examples && cp -R '${root}/examples/data-key' examples/ && ln -s '${root}/node_modules' .`,
     failing: /buggy\.mjs/,
     checks:
