@@ -90,6 +90,20 @@ test('an entry with a damaged sequence number is missing, as it is for the owner
   for (const disk of [readOnlyDisk, levelDisk]) t.is(await contentOf(disk(directory)), 'a=value a\nc=value c')
 })
 
+test('the reader finds the entries of a write-ahead log that is newer than the MANIFEST', async (t) => {
+  const [directory, crashed] = [await temporaryDirectory(t), await temporaryDirectory(t)]
+  const level = new Level(join(directory, 'log'))
+  for (const key of ['a', 'b']) await level.put(key, 'old')
+  await level.close()
+  cpSync(directory, crashed, { recursive: true })
+  await level.open()
+  for (const key of ['b', 'c']) await level.put(key, 'new')
+  await level.close()
+  // LevelDB starts a new log when the memtable is full, and updates the MANIFEST later. A crash in between leaves these files.
+  cpSync(join(directory, 'log', '000006.log'), join(crashed, 'log', '000006.log'))
+  for (const disk of [readOnlyDisk, levelDisk]) t.is(await contentOf(disk(crashed)), 'a=old\nb=new\nc=new')
+})
+
 test('Linux shows the reader that the owner has the log open', async (t) => {
   const directory = await database(t, 1)
   const owner = new Level(join(directory, 'log'))

@@ -179,6 +179,21 @@ test('a client that starts without the controller has the last routes, and not a
   t.true(await answers(restarted, subjects.hello(two)))
 })
 
+test('a client that starts without the controller reaches no HSM if all its routes were revoked', async (t) => {
+  const { clock, serve, allow, client, answers } = network()
+  const stop = serve()
+  allow('subnet-1', one)
+  const first = client(placeIn('subnet-1'))
+  await clock.advance(10)
+  t.true(await answers(first, subjects.hello(one)))
+  allow('subnet-1')
+  await clock.advance(10)
+  stop()
+  const restarted = client(placeIn('subnet-1'))
+  await clock.advance(0)
+  t.false(await answers(restarted, subjects.hello(one)))
+})
+
 test('a stored route does not apply before the controller was asked, or if it is altered, moved or forgotten', async (t) => {
   const { clock, lastKnown, serve, allow, client, answers } = network()
   const stop = serve()
