@@ -12,7 +12,7 @@ export const promisesSettled = (): Promise<void> =>
   new Promise((resolve) => void resolved.then(() => process.nextTick(resolve)))
 const resolved = Promise.resolve()
 
-/** `undefined` in Node 21 and before 22.8, which do not count event loop turns. */
+/** `undefined` in Node 22 before 22.8, which does not count event loop turns. */
 const turnsSoFar = (): number | undefined => (performance.nodeTiming.uvMetricsInfo as UVMetrics | undefined)?.loopCount
 
 /**

@@ -4,16 +4,16 @@ import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
-const OLDEST_NODE = [20, 19]
-
 const home = dirname(dirname(fileURLToPath(import.meta.url)))
 
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-const isTooOld = major < OLDEST_NODE[0] || (major === OLDEST_NODE[0] && minor < OLDEST_NODE[1])
+/** As `engines` in package.json. Node 21 to 22.2 lack `process.getBuiltinModule`, and most of them `zlib.crc32`. */
+const isSupported = (major === 20 && minor >= 19) || (major === 22 && minor >= 3) || major > 22
 
 /** Returns the reason why a command cannot start, with a fix. */
 const obstacle = (bundle) => {
-  if (isTooOld) return `Node ${OLDEST_NODE.join('.')} or newer is needed; ${process.execPath} is ${process.version}.`
+  if (!isSupported)
+    return `Node 20.19 or newer is needed, except 21 to 22.2; ${process.execPath} is ${process.version}.`
   if (existsSync(bundle)) return undefined
   const root = join(home, '../..')
   if (!existsSync(join(root, 'tsconfig.json'))) {
