@@ -17,7 +17,7 @@ import { fileURLToPath } from 'node:url'
  * Builds dist/cloudhsm-jce.jar from java/, and dist/hsmlab-junit.jar from junit/, if their sources have changed. Without a JDK the build is
  * skipped silently: only Java programs need the jars, and the npm package contains prebuilt ones.
  *
- *   --check  fails when there is a JDK that cannot build them, or that warns about the extension
+ *   --check  fails when there is a JDK that cannot build them, or that warns about the extension. Without one it fails only in CI.
  */
 
 const home = dirname(fileURLToPath(import.meta.url))
@@ -105,5 +105,11 @@ for (const each of JARS) {
   if (why !== undefined && why !== '') {
     console.error(`${each.name}.jar is not built: ${why}`)
     if (isCheck) process.exitCode = 1
+  }
+  if (why === '' && isCheck) {
+    console.error(
+      `hsmlab: the sources of ${each.name}.jar are not checked: there is no JDK (Debian: apt-get install openjdk-17-jdk-headless)`,
+    )
+    if (process.env.CI) process.exitCode = 1
   }
 }
