@@ -3,21 +3,37 @@ import ava from 'ava'
 /**
  * Replaces ava inside a pack, which runs the tests of several files in one process (scripts/test-runner/bundle-tests.mjs).
  *
- * The tests run serially, file by file, and each title is prefixed with its file's path. The `before` hooks of a file run with its first
- * test, and its `after.always` hooks with its last. So a file has stopped its instances before the next file needs their hosts. A line
- * `== PATH` tells the runner whose time follows.
+ * Tests and hooks run as with `ava --serial`, file by file, and each title is prefixed with its file's path. ava's own hooks would apply
+ * to the whole pack. So the `before` hooks of a file run with its first test, and its `after` hooks with its last, and a file has stopped
+ * its instances before the next file needs their hosts. A line `== PATH` tells the runner whose time follows.
  */
 
 export { registerCompletionHandler } from 'ava'
 
-/** The files whose `after.always` hooks have not run. */
+const LISTS = ['serial', 'concurrent', 'before', 'beforeEach', 'afterEach', 'afterEachAlways', 'after', 'afterAlways']
+
+/** The files whose `after` hooks have not run. */
 const open = new Set()
 let loading
 
-const addTo =
-  (list) =>
-  (...args) =>
-    void loading[list].push(args)
+const unsupported = (name) => () => {
+  throw new Error(
+    `${name} is not supported in test files that share a process. See "Start hsmlab in a test" in CONTRIBUTING.md.`,
+  )
+}
+
+const declare = (list, entry) => {
+  if (loading === undefined) throw new Error('Tests and hooks must be declared while their file is imported.')
+  loading[list].push(entry)
+}
+
+const hookOf = (list) => {
+  const add = (...all) => {
+    const [run, ...args] = typeof all[0] === 'string' ? all.slice(1) : all
+    declare(list, (t) => run(t, ...args))
+  }
+  return Object.assign(add, { skip: () => {} })
+}
 
 const declarerOf = (list) => {
   const add =
@@ -25,34 +41,84 @@ const declarerOf = (list) => {
     (title, run, ...args) => {
       // The test that looks for forgotten ones could be excluded itself.
       if (modifier === 'only' && process.env.CI) throw new Error(`CI runs all tests. Remove .only from "${title}".`)
-      loading[list].push({ modifier, title, run, args })
+      declare(list, { modifier, title, run, args })
     }
-  return Object.assign(add(), { only: add('only'), skip: add('skip'), todo: add('todo') })
+  const failing = unsupported('test.failing')
+  return Object.assign(add(), {
+    only: add('only'),
+    skip: add('skip'),
+    todo: add('todo'),
+    failing: Object.assign(failing, { only: failing, skip: failing }),
+    before: hookOf('before'),
+    beforeEach: hookOf('beforeEach'),
+    afterEach: Object.assign(hookOf('afterEach'), { always: hookOf('afterEachAlways') }),
+    after: Object.assign(hookOf('after'), { always: hookOf('afterAlways') }),
+  })
 }
 
-export default Object.assign(declarerOf('concurrent'), {
-  serial: declarerOf('serial'),
-  before: addTo('before'),
-  after: { always: addTo('after') },
-  afterEach: { always: addTo('afterEach') },
-})
+export default Object.defineProperty(
+  Object.assign(declarerOf('concurrent'), { serial: declarerOf('serial'), macro: unsupported('test.macro') }),
+  'meta',
+  { get: unsupported('test.meta') },
+)
 
-const runHooks = async (hooks, t) => {
-  for (const [hook] of hooks) await hook(t)
+/** Runs `hooks` until one fails, and then all of `always`. Returns the errors. */
+const runHooks = async (t, hooks, always = []) => {
+  const errors = []
+  for (const [index, hook] of [...hooks, ...always].entries()) {
+    try {
+      if (errors.length === 0 || index >= hooks.length) await hook(t)
+    } catch (error) {
+      errors.push(error)
+    }
+  }
+  return errors
 }
 
-const close = async (file, t) => {
-  if (open.delete(file)) await runHooks(file.after, t)
+/** Runs hooks before a test, and throws if one fails. They run in an attempt, so that their assertions do not count for the test. */
+const prepare = async (t, hooks) => {
+  if (hooks.length === 0) return
+  const attempt = await t.try(async (inHook) => {
+    inHook.teardown = () => inHook.fail('`t.teardown()` is not allowed in hooks')
+    const errors = await runHooks(inHook, hooks)
+    t.context = inHook.context
+    if (errors.length > 0) throw errors[0]
+    inHook.pass()
+  })
+  if (attempt.passed) attempt.discard({ retainLogs: true })
+  else attempt.commit()
+}
+
+const runTest = async (t, file, { run, args }) => {
+  if (!file.isStarted) {
+    file.isStarted = true
+    console.error(`== ${file.source}`)
+    await prepare(t, file.before).finally(() => (file.context = t.context))
+    file.isPrepared = true
+  }
+  if (!file.isPrepared) throw new Error('A `before` hook of this file has failed.')
+  t.context = typeof file.context === 'object' && file.context !== null ? { ...file.context } : file.context
+  // ava would store the snapshot beside the pack's bundle, which each run writes to a new folder.
+  t.snapshot = unsupported('t.snapshot')
+  await prepare(t, file.beforeEach)
+  return run(t, ...args)
+}
+
+const close = (t, file) => {
+  open.delete(file)
+  t.context = file.context
+  // ava runs the `after` hooks even if a serial test has failed.
+  return runHooks(t, file.isPrepared ? file.after : [], file.afterAlways)
 }
 
 /** `files`: the path of each file, and a function that imports it. */
 export const runPack = async (files) => {
   // ava accepts no tests after it has started, so all files are imported first.
   for (const [source, load] of files) {
-    open.add((loading = { source, serial: [], concurrent: [], before: [], after: [], afterEach: [] }))
+    open.add((loading = { source, context: {}, ...Object.fromEntries(LISTS.map((list) => [list, []])) }))
     console.error(`== ${source}`)
     await load().catch((error) =>
-      loading.serial.push({
+      declare('serial', {
         modifier: 'only',
         title: 'the file can be imported',
         run: () => Promise.reject(error),
@@ -60,6 +126,8 @@ export const runPack = async (files) => {
       }),
     )
   }
+  loading = undefined
+  let current
   for (const file of open) {
     // As in ava, serial tests run first, and `only` applies to its own file.
     const all = [...file.serial, ...file.concurrent]
@@ -69,19 +137,23 @@ export const runPack = async (files) => {
       else if (modifier !== wanted) ava.skip(`${file.source} › ${title}`, run)
     }
     const tests = all.filter(({ modifier }) => modifier === wanted)
-    for (const [index, { title, run, args }] of tests.entries()) {
-      ava.serial(`${file.source} › ${title}`, async (t) => {
-        if (index === tests.length - 1) t.teardown(() => close(file, t))
-        t.teardown(() => runHooks(file.afterEach, t))
-        if (file.prepared === undefined) console.error(`== ${file.source}`)
-        // If a `before` hook fails, all tests of its file fail.
-        await (file.prepared ??= runHooks(file.before, t))
-        return run(t, ...args)
+    for (const test of tests) {
+      ava.serial(`${file.source} › ${test.title}`, (t) => {
+        current = { file, isLast: test === tests.at(-1) }
+        return runTest(t, file, test)
       })
     }
   }
+  ava.afterEach.always('a hook', async (t) => {
+    const { file, isLast } = current
+    const errors = file.isPrepared ? await runHooks(t, t.passed ? file.afterEach : [], file.afterEachAlways) : []
+    if (isLast) errors.push(...(await close(t, file)))
+    if (errors.length > 0) throw errors[0]
+  })
   ava.after.always(async (t) => {
     // With --match, the last test of a file may not have run.
-    for (const file of open) await close(file, t)
+    const errors = []
+    for (const file of open) errors.push(...(await close(t, file)))
+    if (errors.length > 0) throw errors[0]
   })
 }

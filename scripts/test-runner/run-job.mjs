@@ -41,13 +41,13 @@ const MODIFIERS = { skip: 'test.skip, or a test.only in the same file', todo: 't
 
 /**
  * Adds the tests in ava's output to `results`. A test that cannot run here logs `left out: REASON`, and ava counts it as passed. Returns
- * whether the only failures are tests of known files. Anything else, such as a crash or a logged bug, may concern every file of a pack.
+ * whether the only failures are tests or hooks of known files. Anything else, such as a crash or a logged bug, may concern every file of a pack.
  * @type {(stdout: string, results: Result[]) => boolean}
  */
 const countTests = (stdout, results) => {
   // ava repeats the failures below this line. Its symbols depend on whether the terminal supports Unicode.
   const [list = '', , totals = ''] = stdout.split(/^ {2}─$/m)
-  let isExplained = /^\d+ tests? failed(?:\s+\d+ tests? (?:skipped|todo))*$/.test(totals.trim())
+  let isExplained = /^(?:\s*\d+ (?:hook|test)s? failed)+(?:\s+\d+ tests? (?:skipped|todo))*$/.test(totals.trim())
   for (const [, cross, modifier, title, logs = ''] of list.matchAll(
     /^ {2}(?:[✔√]|([✘×])|- \[(skip|todo)\])(.*)\n((?:(?: {4}[ℹi] | {6}).*\n)*)/gm,
   )) {

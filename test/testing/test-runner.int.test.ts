@@ -67,6 +67,7 @@ const makeRepository = async (t: ExecutionContext, files: Readonly<Record<string
     write,
     tests,
     testsInCi: () => run(NODE, runner, { cwd, env: { ...options.env, CI: 'true' } }),
+    realAva: (path: string) => run(NODE, ['node_modules/ava/entrypoints/cli.mjs', '--serial', path], options),
     runs: () => read(join(cwd, 'runs')).trim().split('\n'),
     start: (...args: ReadonlyArray<string>) => launch(NODE, [...runner, ...args], options),
     pending: async (...args: ReadonlyArray<string>) => (await tests('--resume', '--list', ...args)).text.match(/\S+/g),
@@ -129,6 +130,58 @@ test('only, skip and todo leave tests out and are counted, and CI refuses only',
   t.regex(text, /2 × test\.skip.*\n +1 × test\.todo\n2 passed, 0 failed, 3 left out/)
   t.deepEqual([status, runs()], [0, ['b']])
   t.regex((await testsInCi()).text, /Remove \.only from "chosen".*^1 passed, 1 failed/ms)
+})
+
+const HOOKS = ['before', 'beforeEach', 'afterEach', 'afterEach.always', 'after', 'after.always']
+
+/** A test file with each hook in both forms. Each step notes its context, and adds itself to it. The step named `failing` fails. */
+const fileWithHooks = (failing: string): string => `import fs from 'node:fs'; import test from 'ava'
+  const step = async (t, name) => {
+    await null
+    const passed = name.includes('afterEach') ? t.passed : ''
+    fs.appendFileSync('runs', ['${failing}:', name, passed, Object.keys(t.context)].join(' ') + '\\n')
+    t.context[name] = true
+    t.not(name, '${failing}')
+  }
+  ${HOOKS.map((hook) => `test.${hook}('a title', step, '${hook}'); test.serial.${hook}((t) => step(t, 'serial ${hook}')); test.${hook}.skip(step, 'skipped')`).join('\n')}
+  test('second', step, 'second')
+  test.serial('first', (t) => {
+    t.plan(1)
+    t.teardown(() => fs.appendFileSync('runs', 'teardown\\n'))
+    return step(t, 'first')
+  })`
+
+test('hooks run in the same order, with the same context and after the same failures as in ava', async (t) => {
+  const failures = ['nothing', 'first', ...HOOKS]
+  const pathOf = (index: number): string => `packages/one/test/${index}.test.ts`
+  const { tests, realAva, runs, write, pending } = await makeRepository(t)
+  for (const [index, failing] of failures.entries()) await write(pathOf(index), fileWithHooks(failing))
+  await tests()
+  const inPack = runs()
+  t.deepEqual(await pending(), [...failures.keys()].slice(1).map(pathOf))
+  await write('runs', '')
+  for (const failing of failures) {
+    await write('dist/tests/real.test.js', fileWithHooks(failing))
+    t.is((await realAva('dist/tests/real.test.js')).status, failing === 'nothing' ? 0 : 1)
+  }
+  t.deepEqual(inPack, runs())
+})
+
+test('a feature of ava that a shared process lacks fails its file with a message', async (t) => {
+  const { tests, write } = await makeRepository(t)
+  const uses = [
+    testFile('a', '', "test.serial['failing']('b', (t) => t.fail());"),
+    testFile('a', '', 'test.macro(() => {});'),
+    testFile('a', '', 'console.log(test.meta.file);'),
+    testFile('a', 't.snapshot(1)'),
+    testFile('a', '', 'test.beforeEach((t) => t.teardown(() => {}));'),
+    testFile('a', 'test.after(() => {})'),
+  ]
+  for (const [index, text] of uses.entries()) await write(`packages/one/test/${index}.test.ts`, text)
+  const { text } = await tests()
+  for (const name of ['test.failing', 'test.macro', 'test.meta', 't.snapshot'])
+    t.true(text.includes(`${name} is not supported`), text)
+  t.regex(text, /not allowed in hooks.*must be declared while.*^0 passed, 6 failed/ms)
 })
 
 test('CI runs only the listed tests of a part, and fails if a title matches none', async (t) => {
