@@ -37,15 +37,15 @@ export const shareBrowser = (test: Pick<TestFn, 'afterEach'>) => {
   }
 }
 
-export type Sizes = Readonly<{ width?: number; height?: number; scheme?: 'light' | 'dark' }>
+export type Sizes = Readonly<{ width?: number; height?: number; scheme?: 'light' | 'dark'; timezoneId?: string }>
 
 /** Opens a page and collects its errors. */
 export const openPage = async (
   browser: Browser,
   url: string,
-  { width = 1440, height = 900, scheme = 'light' }: Sizes = {},
+  { width = 1440, height = 900, scheme = 'light', ...others }: Sizes = {},
 ): Promise<Readonly<{ page: Page; errors: ReadonlyArray<string> }>> => {
-  const page = await browser.newPage({ viewport: { width, height }, colorScheme: scheme })
+  const page = await browser.newPage({ viewport: { width, height }, colorScheme: scheme, ...others })
   page.setDefaultTimeout(TIMEOUT_MILLIS)
   const errors: string[] = []
   page.on('pageerror', (error) => errors.push(error.message))

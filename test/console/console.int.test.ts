@@ -169,6 +169,23 @@ test.serial(
   },
 )
 
+test.serial('the line to each HSM starts at the client proxy, also if the zones need several rows', async (t) => {
+  const browser = await browserFor(t)
+  if (browser === undefined) return
+  const { page } = await openPage(browser, instance.ready.console)
+  await page.getByRole('region', { name: 'us-east-1c', exact: true }).waitFor()
+  for (const width of [390, 600, 760, 1440]) {
+    await page.setViewportSize({ width, height: 3000 })
+    const starts: string[] =
+      await page.evaluate(`[...document.querySelectorAll('.links:not(.of-store) i')].map((line) => {
+      const { x, y } = line.getBoundingClientRect()
+      const above = document.elementFromPoint(x, y - 4)
+      return above.closest('.proxy') ? above.closest('.proxy').innerText : getComputedStyle(above, '::before').content
+    })`)
+    t.is(starts.filter((text) => text.includes('Client proxy')).length, 3, `${width} pixels: ${starts.join()}`)
+  }
+})
+
 test.serial('HTML in a key label is shown as text', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return

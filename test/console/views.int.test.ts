@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import type { History, KeyHistory } from '@hsmlab/audit'
 import { callJson } from '../cloudtrail/calls.ts'
 import { makeKey } from '../support/make-key.ts'
-import { type Instance, startInstance } from '../support/instance.ts'
+import { type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 import { isTooWide, openPage, openView, shareBrowser } from './browser.ts'
@@ -15,10 +15,12 @@ let instance: Instance
 let source: string
 let restored: string
 
-/** Creates a key, moves the clock by three days, which takes a backup, and restores that backup into a cluster with one HSM. */
+/** Creates a key and deletes another, moves the clock by three days, which takes a backup, and restores that backup into a cluster with one HSM. */
 test.before(async (t) => {
   instance = await startInstance(owner)
   await makeKey(t, instance, 'early')
+  await makeKey(t, instance, 'gone')
+  await instance.cloudhsmCli(USER1, 'key', 'delete', '--filter', 'attr.label=gone')
   await instance.hsmlab('clock', 'forward', '3d')
   const { clusters } = await until(
     () => instance.asked<History>('replay'),
@@ -87,6 +89,37 @@ test.serial('rows name their cluster, the selector limits them, and times are on
   await page.setViewportSize({ width: 390, height: 844 })
   t.false(await isTooWide(page))
   t.deepEqual(errors, [])
+})
+
+test.serial("a key's page shows all times in the browser's time zone", async (t) => {
+  const browser = await browserFor(t)
+  if (browser === undefined) return
+  const { page } = await openPage(browser, instance.ready.console, { timezoneId: 'Asia/Kolkata' })
+  await openView(page, 'Keys')
+  await page.getByRole('link', { name: 'early', exact: true }).first().click()
+  const { custody } = await instance.asked<KeyHistory>('audit', 'key', 'early')
+  const ends = (custody?.backups ?? []).map(({ untilMicros = 0 }) =>
+    new Date(untilMicros / 1000).toLocaleString('sv', { timeZone: 'Asia/Kolkata' }),
+  )
+  const table = page.getByRole('region', { name: 'Who could have it now' })
+  t.regex(await table.innerText(), new RegExp(`until (${ends.join('|')})`))
+})
+
+test.serial('after a restore, every link in the list of keys leads to a history', async (t) => {
+  const browser = await browserFor(t)
+  if (browser === undefined) return
+  const { page } = await openPage(browser, instance.ready.console)
+  await openView(page, 'Keys')
+  await rowsOf(page, 'Keys', 'early')
+    .filter({ hasText: short(restored) })
+    .waitFor()
+  t.true((await rowsOf(page, 'Keys', 'gone').count()) > 0)
+  const links: string[] = await page.evaluate(`[...document.querySelectorAll('td a')].map(({ href }) => href)`)
+  for (const link of links) {
+    await page.goto(link)
+    await page.locator('.key[aria-busy=false]', { hasText: decodeURIComponent(link.split('#key/')[1] ?? '') }).waitFor()
+    t.deepEqual(await page.getByRole('alert').allInnerTexts(), [], link)
+  }
 })
 
 const VIEWS = [

@@ -6,4 +6,4 @@ export const OBJECT_CALLS =
 
 /** The note for a data folder whose log of key uses began without requests. `sinceMicros` is on the Region's clock. */
 export const requestsBlindSpot = (sinceMicros: number | null): string =>
-  `Reads of an HSM key in the clear, and refused changes in HSMs, are not on record ${sinceMicros === null ? 'in this data folder' : `before ${timeText(sinceMicros)}`}.`
+  `Reads of an HSM key in the clear, and refused changes in HSMs, are not on record ${sinceMicros === null ? 'in this data folder' : `before ${timeText(sinceMicros)} (UTC)`}.`

@@ -55,7 +55,7 @@ export const exportsIn = async (
     if (requestsSinceMicros === undefined) return ['Reads in the clear were not recorded.']
     const since = inRegion(requestsSinceMicros)
     return [
-      ...(madeMicros < since ? [`Reads in the clear were not recorded before ${timeText(since)}.`] : []),
+      ...(madeMicros < since ? [`Reads in the clear were not recorded before ${timeText(since)} (UTC).`] : []),
       // An unclean stop loses only counts of uses.
       ...losses
         .filter(({ toMicros, isUncleanStop }) => !isUncleanStop && inRegion(toMicros) >= madeMicros)

@@ -1,6 +1,6 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { personText } from '../actions/person.ts'
-import { accountText, EVERY_ACCOUNT, timeText } from '../format.ts'
+import { accountText, EVERY_ACCOUNT, timeText as utcText } from '../format.ts'
 import { groupBy } from '../group-by.ts'
 import type {
   BackupHolder,
@@ -15,6 +15,7 @@ import type { KeyHistory } from '../key-history/history.ts'
 import type { Table } from './action-tables.ts'
 
 type Row = readonly [where: string, who: string, detail: string]
+type TimeFormat = (micros: number) => string
 
 /** A larger group of similar rows is reduced to its last row. */
 const SIMILAR_MAX = 3
@@ -57,12 +58,12 @@ const clusterRow = (holder: ClusterHolder): Row => {
   ]
 }
 
-const sourceRow = ({ how, by, through, atMicros, reference }: KeySource): Row => {
+const sourceRow = ({ how, by, through, atMicros, reference }: KeySource, timeText: TimeFormat): Row => {
   const other = through === undefined ? 'from outside' : `${how === 'derived' ? 'from' : 'under'} ${nameText(through)}`
   return ['its source', personText(by), `${how} ${other}, ${timeText(atMicros)}, ${reference}`]
 }
 
-const exportRow = (each: KeyExport, place: string): Row => {
+const exportRow = (each: KeyExport, place: string, timeText: TimeFormat): Row => {
   const { by, wrappingKey, atMicros, reference, count } = each
   const how = wrappingKey === undefined ? 'read in the clear' : `wrapped under ${nameText(wrappingKey)}`
   return [
@@ -75,7 +76,7 @@ const exportRow = (each: KeyExport, place: string): Row => {
 const backupUsers = ({ keys }: BackupHolder): string =>
   [...new Set(keys?.flatMap(({ owner, sharedWith }) => [owner, ...sharedWith]))].join(', ')
 
-const backupRow = (backup: BackupHolder, verb: string): Row => {
+const backupRow = (backup: BackupHolder, verb: string, timeText: TimeFormat): Row => {
   const { backupId, account, sharedWithAccounts, region, state, keys, untilMicros = 0, keptAs } = backup
   const content = keys === null ? 'may contain the key' : `${verb} for ${backupUsers(backup)}`
   const end = keptAs === undefined ? `until ${timeText(untilMicros)}` : `without an end: ${KEPT_AS[keptAs]}`
@@ -100,7 +101,11 @@ const shortened = <Item>(
 }
 
 /** The section on who could have a key, for the terminal, the report and the console. `isWhole` keeps all similar rows. */
-export const custodyTable = ({ custody, keys }: Pick<KeyHistory, 'custody' | 'keys'>, isWhole = false): Table => {
+export const custodyTable = (
+  { custody, keys }: Pick<KeyHistory, 'custody' | 'keys'>,
+  isWhole = false,
+  timeText: TimeFormat = utcText,
+): Table => {
   const head = { title: 'Who could have it now', columns: ['Where', 'Who', 'Detail'] }
   if (custody === undefined)
     return { ...head, rows: [['unknown', '?', 'The release that wrote this history did not record it.']] }
@@ -127,12 +132,16 @@ export const custodyTable = ({ custody, keys }: Pick<KeyHistory, 'custody' | 'ke
       'in a cluster',
       rowsOf(clusters, clusterRow, (each) => [each.clusterId, usersText(each), each.isDeleted]),
     ),
-    ...rowsOf(sources, sourceRow, ({ how, by, through }) => [how, by, through]),
+    ...rowsOf(
+      sources,
+      (each) => sourceRow(each, timeText),
+      ({ how, by, through }) => [how, by, through],
+    ),
     ...orNone(
       'outside',
       rowsOf(
         exports,
-        (each) => exportRow(each, placeOf(each)),
+        (each) => exportRow(each, placeOf(each), timeText),
         ({ by, clusterId, wrappingKey }) => [by, clusterId, wrappingKey],
       ),
     ),
@@ -140,7 +149,7 @@ export const custodyTable = ({ custody, keys }: Pick<KeyHistory, 'custody' | 'ke
       'in a backup',
       rowsOf(
         backups.toSorted((a, b) => (a.untilMicros ?? Number.MAX_VALUE) - (b.untilMicros ?? Number.MAX_VALUE)),
-        (each) => backupRow(each, verb),
+        (each) => backupRow(each, verb, timeText),
         (each) => [
           each.account,
           each.region,

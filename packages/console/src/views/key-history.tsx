@@ -14,7 +14,7 @@ import { groupedCountText } from '@hsmlab/event-sourcing'
 import { Choice } from '../components/choice.tsx'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { ACTION_KINDS, countedText, durationText, Proofs, whatText } from '../components/action-parts.tsx'
-import { knownTime } from '../time-text.ts'
+import { dateAndClock, knownTime } from '../time-text.ts'
 
 const Table = ({
   label,
@@ -69,7 +69,7 @@ const isInSeveral = (keys: KeyHistory['keys']): boolean =>
 type Props = Readonly<{ history: KeyHistory; omitted: number }>
 
 export const Custody = ({ history }: Pick<Props, 'history'>): JSX.Element => {
-  const { title, columns, rows } = custodyTable(history)
+  const { title, columns, rows } = custodyTable(history, false, dateAndClock)
   return (
     <section>
       <h2>{title}</h2>

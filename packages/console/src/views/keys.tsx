@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
+import { handleText } from '@hsmlab/domain'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import { REPLAY } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
@@ -21,13 +22,16 @@ import { PageList } from './page-list.tsx'
 
 const page = signal<KeyPage | undefined>(undefined)
 
+/** A restored cluster also lists the keys that were deleted before its backup. It never held them, so their names omit the cluster. */
+const pageNameOf = ({ id, handle, isDeleted }: KeyRow): string => (isDeleted ? handleText(handle) : id)
+
 const Cells = ({ row, choose }: Readonly<{ row: KeyRow; choose: () => void }>): JSX.Element => {
   const { id, clusterId, handle, label, alias, type, owner, hsmIds, isDeleted } = row
   const name = alias ?? nameOf(label, handle)
   return (
     <>
       <td class="wide cut">
-        <KeyLink name={id}>{isDeleted ? <s>{name}</s> : name}</KeyLink>
+        <KeyLink name={pageNameOf(row)}>{isDeleted ? <s>{name}</s> : name}</KeyLink>
         <NarrowCluster clusterId={clusterId} />
       </td>
       <td>
@@ -79,7 +83,7 @@ const Pane = ({ row, ask }: Readonly<{ row: KeyRow; ask: Ask }>): JSX.Element =>
     </div>
     <p>{`${row.type} ${row.class} of ${row.owner}`.trim()}</p>
     <KeyLanes key={row.id} handle={row.handle} clusterId={row.clusterId} ask={ask} />
-    <KeyLink name={row.id}>Its history, its attributes, and what depends on it</KeyLink>
+    <KeyLink name={pageNameOf(row)}>Its history, its attributes, and what depends on it</KeyLink>
   </section>
 )
 
