@@ -60,7 +60,7 @@ test.serial('programs see that a key was shared and renamed, also on HSMs that w
   const [, reference = ''] = /"key-reference": "(0x[0-9a-f]+)"/.exec(stdout.toString()) ?? []
   const { text: life } = await instance.hsmlab('replay', '--key', reference)
   t.regex(life, /shared +with user2 /)
-  t.regex(life, /changed +CKA_LABEL to "/)
+  t.regex(life, /changed CKA_LABEL from ".+" to "/)
   const { text: audit } = await instance.hsmlab('audit', 'show')
   t.regex(audit, /CN_SHARE_OBJECT/)
   t.regex(audit, /CN_MODIFY_OBJECT/)

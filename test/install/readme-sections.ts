@@ -8,7 +8,8 @@ export const COMPOSE = 'Run it as containers'
 export const SEARCH = 'Find a bug that loses a key'
 
 /** Ids, times, and the two zones that may generate the key. */
-export const VARYING = /(?:hsm|cluster)-[a-z2-7]{11}|0x\w{16}|us-east-1[ac]|^[\d:.-]{10,12}|[\d.]+(?= s:)|(?<=boot )\d+/g
+export const VARYING =
+  /(?:hsm|cluster)-[a-z2-7]{11}|0x\w{16}|us-east-1[ac]|^[\d:.-]{10,12}|[\d.]+(?= s:)|(?<=boot )\d+/g
 
 const waitFor = (...texts: ReadonlyArray<string>): string =>
   texts.map((text) => `$ until hsmlab events 2>&1 | grep -q '${text}'; do sleep 0.5; done\n`).join('')
@@ -19,7 +20,10 @@ export const story = (): string =>
     sectionOf(read('README.md'), STORY)
       .replace('$ cloudhsm-cli key generate', (line) => waitFor('outage began', 'degraded') + line)
       .replace('$ hsmlab events', (line) => waitFor('from another HSM', 'outage ended', 'recovered') + line)
-      .replaceAll(/^\S+ +(?:controller|OUTAGE +ended|FAULT .*healed).*\n/gm, (line) => `$ hsmlab events -n 10\n${line}$ hsmlab events -n 10\n`),
+      .replaceAll(
+        /^\S+ +(?:controller|OUTAGE +ended|FAULT .*healed).*\n/gm,
+        (line) => `$ hsmlab events -n 10\n${line}$ hsmlab events -n 10\n`,
+      ),
     'events',
     'replay',
     'backup',

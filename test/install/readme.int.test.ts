@@ -47,20 +47,23 @@ test('every start page is run by a test', (t) => {
   }
 })
 
-test.serial("the README's key reaches the zone that was down, and returns from a backup after its deletion", async (t) => {
-  const instance = await startInstance(t, { permanent: true })
-  await followText(
-    t,
-    { data: instance.folder, env: { ...process.env, HSMLAB_DATA: instance.data } },
-    'story',
-    story(),
-    {
-      tools: ['script'],
-      preparation: `cd '${root}'`,
-      varying: VARYING,
-    },
-  )
-})
+test.serial(
+  "the README's key reaches the zone that was down, and returns from a backup after its deletion",
+  async (t) => {
+    const instance = await startInstance(t, { permanent: true })
+    await followText(
+      t,
+      { data: instance.folder, env: { ...process.env, HSMLAB_DATA: instance.data } },
+      'story',
+      story(),
+      {
+        tools: ['script'],
+        preparation: `cd '${root}'`,
+        varying: VARYING,
+      },
+    )
+  },
+)
 
 test.serial('the manual mentions every warning of pkcs11-tool', async (t) => {
   const instance = await startInstance(t)

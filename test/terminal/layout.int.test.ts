@@ -93,6 +93,8 @@ test('on a terminal, the commands of the history break no word, lose none, and k
   t.regex(events, /us-east-1b {2}"orders" unshared from bob, replicated from another\s+HSM/)
   t.regex(events, /us-east-1a {2}"orders" deleted by user1$/m)
   t.regex(await screen('events -n 1', 140), /hsm-\w+:\d+ +[A-Z]\w+ {2}|controller:\d+ +[A-Z]\w+ {2}/)
+  t.regex(await screen('events --type FAULT --log FAULT --tail 1'), /^.*\n.*FAULT .* healed by a command\n$/)
+  t.regex(await screen('events --log hsm-node-us-east-1b --since @1700000000'), /us-east-1b {2}"orders"/)
   t.is(await screen('replay --key orders'), await screen('events --key orders'))
 
   // The time of a line is precise enough to select the state before and after its event.

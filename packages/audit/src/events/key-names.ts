@@ -4,8 +4,8 @@ import { labelText } from '../keys/hsm-key.ts'
 import type { KeyId } from './lines/line.ts'
 import type { LogEntry } from './log-decoder.ts'
 
-/** `id` is a key reference or an ARN. `names` has the key's label, or its aliases. */
-export type NamedKey = Readonly<{ id: string; names: ReadonlyArray<string> }>
+/** `id` is a key reference or an ARN. `names` has the key's label, or its aliases. `isUnique`: no other key has had the first name so far. */
+export type NamedKey = Readonly<{ id: string; names: ReadonlyArray<string>; isUnique: boolean }>
 
 /** The labels and aliases that keys have at the current event. A deleted key keeps its last names. */
 export interface KeyNames {
@@ -22,6 +22,11 @@ export const keyNames = (): KeyNames => {
   const labels = new Map<string, string>()
   const targets = new Map<string, string>()
   const aliases = new Map<string, ReadonlyArray<string>>()
+  /** The only key that has had a name, or `undefined` if several have. */
+  const bearers = new Map<string, KeyId | undefined>()
+
+  const noteName = (name: string, key: KeyId): void =>
+    void bearers.set(name, bearers.has(name) && bearers.get(name) !== key ? undefined : key)
 
   const applyKms = (event: KmsEvent): ReadonlyArray<KeyId> => {
     if (!('aliasArn' in event)) return []
@@ -31,6 +36,7 @@ export const keyNames = (): KeyNames => {
     targets.delete(event.aliasArn)
     if (event.type === 'AliasPointed') {
       targets.set(event.aliasArn, event.keyArn)
+      noteName(name, event.keyArn)
       aliases.set(event.keyArn, [...(aliases.get(event.keyArn) ?? []), name])
     }
     return before === undefined ? [] : [before]
@@ -41,14 +47,19 @@ export const keyNames = (): KeyNames => {
       // After a reset, a log is read again from its start.
       if (log === 'kms' && position === 1) for (const each of [targets, aliases]) each.clear()
       if (log === 'kms') return applyKms(event as KmsEvent)
-      for (const { handle, record } of sightings)
-        if (record !== undefined) labels.set(`${clusterId} ${handle}`, labelText(record.mutable.CKA_LABEL))
+      for (const { handle, record } of sightings) {
+        if (record === undefined) continue
+        const label = labelText(record.mutable.CKA_LABEL)
+        labels.set(`${clusterId} ${handle}`, label)
+        noteName(label, handle)
+      }
       return sightings.map(({ handle }) => handle)
     },
     named: (key, clusterId) => {
-      if (typeof key === 'string') return { id: key, names: aliases.get(key) ?? [] }
-      const label = labels.get(`${clusterId} ${key}`) ?? ''
-      return { id: handleText(key), names: label === '' ? [] : [label] }
+      const label = labels.get(`${clusterId} ${key}`)
+      const names = typeof key === 'string' ? (aliases.get(key) ?? []) : label ? [label] : []
+      const isUnique = names[0] !== undefined && bearers.get(names[0]) === key
+      return { id: typeof key === 'string' ? key : handleText(key), names, isUnique }
     },
   }
 }

@@ -10,7 +10,7 @@ import {
 import { changesOf, type HsmKeyEvent, type KeyCreation, type ShareChange } from './hsm-key.ts'
 import { type Reference, referenceTo } from './reference.ts'
 
-/** The effect of one HSM fact on one key. `record` is the key's new state, and `replaced` the one before an insertion. `event` is missing if there is no audit record. */
+/** The effect of one HSM fact on one key. `record` is the key's new state, and `replaced` the one before a change. `event` is missing if there is no audit record. */
 export type Sighting = Readonly<{
   handle: number
   event?: HsmKeyEvent | undefined
@@ -104,7 +104,14 @@ const sightingsOf = (event: HsmEvent, held: KeysByHandle, backupId: string): Rea
       return [{ handle, record, event: source === 'backup' ? { _tag: 'Restored', backupId } : { _tag: 'Replicated' } }]
     }
     case 'KeyChanged':
-      return [{ handle: event.record.handle, record: event.record, event: changed(held, event) }]
+      return [
+        {
+          handle: event.record.handle,
+          record: event.record,
+          replaced: held.get(event.record.handle),
+          event: changed(held, event),
+        },
+      ]
     case 'KeyDeleted': {
       const deletion = event.source === 'client' ? ({ _tag: 'Deleted' } as const) : undefined
       return [{ handle: event.tombstone.handle, event: deletion, isDeleted: true }]

@@ -64,6 +64,20 @@ test('a revoked share is called unshared', async (t) => {
   t.deepEqual(texts, [`${ORDERS} shared with bob by user1`, `${ORDERS} unshared from bob by user1`])
 })
 
+test('a rename has both labels, and a label is not unique once an unlisted key has had it too', async (t) => {
+  const { events, texts } = await list({ types: ['KeyChanged', 'KeyDeleted'] }, [
+    S.generate(1, 'before'),
+    S.change(1, 'orders', {}, 2),
+    S.generate(2, 'orders'),
+    S.destroy(1),
+  ])
+  t.is(texts[0], `${ORDERS} changed CKA_LABEL from "before" to "orders" by user1`)
+  t.deepEqual(
+    events.map(({ keys }) => keys[0]?.isUnique),
+    [true, false],
+  )
+})
+
 test('a key or a deletion from a peer or a backup says what has changed, and names no user', async (t) => {
   const from = (source: string, type: string, data: object) => S.hsm(type, { source, session: 0, ...data })
   const tombstone = { handle: 1, generation: 1, mac: 'DEAD', maskingKeyId: '0'.repeat(16), stamp: S.stampOf(9) }

@@ -72,7 +72,7 @@ const calendarUnit = (typed: string): Unit | undefined => {
  * Region's clock skipped is taken for the machine's.
  */
 const epochUnit = (text: string): Unit | undefined => {
-  const [, seconds, decimals, digits] = /^(\d{10})(?:\.(\d{1,9})|(\d{3}|\d{6}))?$/.exec(text) ?? []
+  const [, seconds, decimals, digits] = /^@?(\d{10})(?:\.(\d{1,9})|(\d{3}|\d{6}))?$/.exec(text) ?? []
   const start = Number(seconds) * SECOND + fractionMicros(decimals ?? digits)
   if (!Number.isSafeInteger(start)) return undefined
   const micros = fractionUnit(decimals ?? digits)

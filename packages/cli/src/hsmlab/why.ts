@@ -29,7 +29,7 @@ const searchText = (search: ExplainedSearch, { faint, strong }: Colour): string 
   const { atMicros, program, count, caller, sought, cause, cure } = search
   const about = [visible(program), count === 1 ? [] : `${count} times`, 'not counted as a failure'].flat().join(', ')
   return [
-    `${timeText(atMicros)}  ${strong('Search')}  no key found  ${faint(`(${about})`)}`,
+    `${timeText(atMicros)} UTC  ${strong('Search')}  no key found  ${faint(`(${about})`)}`,
     ...rowLines({ Caller: caller, About: verbatim(sought), Cause: cause, Fix: cure }, faint),
   ].join('\n')
 }
@@ -50,7 +50,7 @@ const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string =
     Fix: cure,
   }
   return [
-    `${timeText(atMicros)}  ${strong(visible(call))}  ${bad(visible(code))}  ${faint(`(${about})`)}`,
+    `${timeText(atMicros)} UTC  ${strong(visible(call))}  ${bad(visible(code))}  ${faint(`(${about})`)}`,
     ...rowLines(rows, faint),
   ].join('\n')
 }

@@ -70,6 +70,21 @@ test('a table breaks its text inside the column, and moves a long id below its r
   ])
 })
 
+test('a long word in the first column stands above its row, and the other rows keep their columns', (t) => {
+  const long = 'x'.repeat(120)
+  const rows = [
+    ['NAME', 'TYPE'],
+    [long, 'secret'],
+    ['short', 'public'],
+  ]
+  t.deepEqual(
+    shown(titledTable(rows))
+      .split('\n')
+      .map((line) => line.replace(/ {2,}/, '|')),
+    ['NAME|TYPE', long, '|secret', 'short|public'],
+  )
+})
+
 test('a JSON document stays as it is on a terminal, and a terminal without a size has 80 columns', (t) => {
   const json = JSON.stringify({ text: `${FILL}${FILL}` })
   t.is(shown(json), json)

@@ -27,16 +27,18 @@ const updateText = (replaced: KeyRecord, record: KeyRecord): string => {
     ...after.filter((user) => !before.includes(user)).map((user) => `shared with ${user}`),
     ...changesOf(replaced, record).map((change) => `changed ${changeText(change)}`),
   ]
-  return changes.join(', ') || 'updated'
+  return changes.join(', ')
 }
 
 const keyChangeText = (change: KeyEvent, { keyText, by, replaced }: LineContext, record?: KeyRecord): string => {
   const who = by === undefined ? '' : ` by ${by}`
   if (change._tag === 'Deleted' || change._tag === 'CertificateDeleted') return DELETIONS[change.source] + who
+  const update = replaced && record && updateText(replaced, record)
   if (change._tag === 'Inserted') {
-    const update = replaced && record ? `${updateText(replaced, record)}, ` : ''
-    return update + ARRIVALS[change.source] + who + supersededText(change.superseded)
+    const effect = update === undefined ? '' : `${update || 'updated'}, `
+    return effect + ARRIVALS[change.source] + who + supersededText(change.superseded)
   }
+  if (change._tag === 'AttributesChanged' && update) return update + who + supersededText(change.superseded)
   const { what, detail } = keyEventText(change, keyText)
   // The text of a new token key has its owner.
   return `${what} ${detail}${'owner' in change ? '' : who}`

@@ -17,7 +17,7 @@ export interface LineContext {
   readonly inRegion: (micros: number) => number
   /** The HSM user who was logged in on the event's session. */
   readonly by?: string | undefined
-  /** The record that an inserted key replaces on its HSM. */
+  /** The record that the event's key had on its HSM before. */
   readonly replaced?: KeyRecord | undefined
 }
 

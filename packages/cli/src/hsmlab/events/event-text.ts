@@ -26,7 +26,7 @@ export const eventJson = (event: ListedEvent): string => {
       clusterId,
       availabilityZone: zone,
       by,
-      keys,
+      keys: keys.map(({ id, names }) => ({ id, names })),
       data: description.data,
     }),
   )

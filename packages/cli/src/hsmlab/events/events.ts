@@ -9,13 +9,13 @@ import {
   type ListedEvent,
   listEvents,
 } from '@hsmlab/audit'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import { type AsyncResult, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { typedPoint } from '../replay/place.ts'
 import { fittedWidth } from '../write-text.ts'
 import { eventJson, eventText } from './event-text.ts'
-import { terminalEvents } from './terminal-events.ts'
+import { terminalEvents, typesTitled } from './terminal-events.ts'
 
 export type EventsOptions = Readonly<{
   log?: ReadonlyArray<string>
@@ -87,7 +87,11 @@ export const events = async (
   if (E.isLeft(from)) return from
   const to = options.to === undefined ? E.right(undefined) : typedPoint(options.to, 'to')
   if (E.isLeft(to)) return to
-  const { log: logs, type: types, key, all: hasRoutine } = options
+  const { key, all: hasRoutine } = options
+  const logs = options.log?.map((name) =>
+    typesTitled(name).length > 0 ? OPERATOR_LOG : name.replace(/^hsm-node-/, ''),
+  )
+  const types = options.type?.flatMap((name) => (typesTitled(name).length > 0 ? typesTitled(name) : name))
   const filter: EventFilter = { logs, types, key, hasRoutine, from: from.right, to: to.right }
   const buffered = bufferedOutput(context, formatOf(options, context))
   const output = options.lines === undefined ? buffered : lastEvents(buffered, options.lines)

@@ -21,19 +21,21 @@ const DISRUPTIONS: Readonly<Record<string, Disruption>> = {
   OutageEnded: { title: 'OUTAGE', paint: 'good' },
 }
 
+/** The types that have this title on a terminal, such as FAULT. Empty for any other text. */
+export const typesTitled = (text: string): ReadonlyArray<string> =>
+  Object.entries(DISRUPTIONS).flatMap(([type, { title }]) => (title === text.toUpperCase() ? type : []))
+
 /** Returns a function that shortens descriptions. It leaves out an id only as long as the listing stays unambiguous. */
 const shortener = (): ((event: ListedEvent) => string) => {
-  const firstIds = new Map<string, string>()
   let firstCluster: string | undefined
   return ({ description, type, keys, log, clusterId }) => {
     let text = description.text.replace(/^HSM /, `${log} `).replace(/^(?:fault|outage) /, '')
     for (const key of type === 'AliasPointed' ? [] : keys) {
       const [name] = key.names
-      if (name === undefined) continue
-      if (!firstIds.has(name)) firstIds.set(name, key.id)
+      if (name === undefined || !key.isUnique) continue
       // KMS labels its keys in the HSMs with their ARNs.
       const short = key.id.startsWith('arn:') ? name : `"${name.replace(/^arn:\S+(?=:key\/)/, '…')}"`
-      if (firstIds.get(name) === key.id) text = text.replace(namedKeyText(key), () => short)
+      text = text.replace(namedKeyText(key), () => short)
     }
     firstCluster ??= clusterId
     return [undefined, firstCluster].includes(clusterId) || text.includes(`${clusterId}`)

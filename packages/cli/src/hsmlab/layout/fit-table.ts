@@ -11,6 +11,8 @@ export const TITLES_MARK = ownCode('h')
 export const COLUMN_GAP = 2
 /** Text in a narrower column is hard to read. */
 const TEXT_WIDTH_MIN = 22
+/** A longer word in the first column gets a line above its row, so that it does not displace the other columns. */
+const FIRST_WIDTH_MAX = 40
 const BELOW_INDENT = 4
 
 type Row = ReadonlyArray<string>
@@ -25,7 +27,8 @@ const columnsOf = (rows: ReadonlyArray<Row>): ReadonlyArray<Column> => {
     for (const [at, cell] of row.entries()) {
       const { least = 0, most = 0 } = columns[at] ?? {}
       const width = widthOf(cell)
-      const needed = width <= Math.max(least, TEXT_WIDTH_MIN) ? width : Math.max(TEXT_WIDTH_MIN, leastWidthOf(cell))
+      const whole = width <= Math.max(least, TEXT_WIDTH_MIN) ? width : Math.max(TEXT_WIDTH_MIN, leastWidthOf(cell))
+      const needed = at === 0 && whole > FIRST_WIDTH_MAX ? TEXT_WIDTH_MIN : whole
       columns[at] = { at, least: Math.max(least, needed), most: Math.max(most, width) }
     }
   return columns.filter(({ most }) => most > 0)
@@ -56,19 +59,23 @@ const widthsOf = (columns: ReadonlyArray<Column>, room: number): ReadonlyArray<n
  */
 export const fitTable = (lines: ReadonlyArray<string>, width: number): ReadonlyArray<string> => {
   if (lines.every((line) => widthOf(line) <= width)) return lines
-  const indent = lines[0]?.split(CELL_MARK)[0] ?? ''
+  const start = lines[0]?.split(CELL_MARK)[0] ?? ''
+  const indent = withoutCodes(start)
   const rows = lines.map((line) =>
     line
       .split(CELL_MARK)
       .slice(1)
       .map((cell) => cell.trimEnd()),
   )
-  const titles = indent.includes(TITLES_MARK) ? rows[0] : undefined
-  const [columns, room] = [columnsOf(rows), width - widthOf(indent)]
+  const titles = start.includes(TITLES_MARK) ? rows[0] : undefined
+  const [columns, room] = [columnsOf(rows), width - indent.length]
   const kept = keptColumns(columns, room)
   const [widths, moved] = [widthsOf(kept, room), columns.filter((each) => !kept.includes(each))]
 
   const aligned = (row: Row): ReadonlyArray<string> => {
+    const [first = '', ...others] = row
+    if (first !== '' && kept[0]?.at === 0 && leastWidthOf(first) > (widths[0] ?? 0))
+      return [...brokenLines(indent + first, width), ...aligned(['', ...others]).filter((line) => line !== '')]
     const cells = kept.map(({ at }, index) => brokenLines(row[at] ?? '', widths[index] ?? 0))
     return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) => {
       const padded = cells.map(
@@ -78,7 +85,7 @@ export const fitTable = (lines: ReadonlyArray<string>, width: number): ReadonlyA
     })
   }
   const below = (row: Row): ReadonlyArray<string> => {
-    const lead = ' '.repeat(widthOf(indent) + BELOW_INDENT)
+    const lead = ' '.repeat(indent.length + BELOW_INDENT)
     const packed: string[] = []
     for (const { at } of moved) {
       const [title, cell = '', last] = [withoutCodes(titles?.[at] ?? ''), row[at], packed.at(-1)]

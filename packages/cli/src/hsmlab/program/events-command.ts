@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander'
+import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { EventsOptions } from '../events/events.ts'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
 
@@ -20,7 +20,10 @@ Examples:
   hsmlab events --key orders            the events of one key on all HSMs
   hsmlab events --since 10m             the last ten minutes
   hsmlab events --follow --from now     new events, as they happen
-  hsmlab events --type KeyDeleted       all deletions of keys`
+  hsmlab events --type KeyDeleted       all deletions of keys
+  hsmlab events --type fault,outage     what was broken, and when
+
+For the actions of one person, see "hsmlab audit user".`
 
 const LINES_MAX = 100_000
 
@@ -28,6 +31,11 @@ const listArgument = (text: string, before: ReadonlyArray<string> = []): Readonl
   ...before,
   ...text.split(',').map((each) => each.trim()),
 ]
+
+const oneKey = (name: string, before: string | undefined): string => {
+  if (before === undefined || before === name) return name
+  throw new InvalidArgumentError('Give --key only once.')
+}
 
 export const addEventsCommand = (program: Command, context: Context): Command =>
   commandUnder(program, 'events', 'List or follow the events of all logs')
@@ -37,7 +45,7 @@ export const addEventsCommand = (program: Command, context: Context): Command =>
       listArgument,
     )
     .option('--type <TYPES>', 'list only these types, such as KeyGenerated,KeyDeleted', listArgument)
-    .option('--key <NAME>', 'list only the events of this key: a label, a key reference, an alias or an ARN')
+    .option('--key <NAME>', 'list only the events of this key: a label, a key reference, an alias or an ARN', oneKey)
     .option('--from <POINT>', 'start at this point')
     .option('--to <POINT>', 'end at this point, including its whole day, minute or second')
     .option('-n, --lines <N>', 'list only the last N events, before any new ones', wholeNumber(0, LINES_MAX))

@@ -37,19 +37,19 @@ const AUDIT_GROUPS: CommandGroups = {
   'Prove that the logs are intact:': ['verify', 'checkpoint', 'prove', 'check'],
 }
 
-const USUAL_NAMES = { from: 'since', to: 'until' }
+const USUAL_NAMES = { from: 'since', to: 'until', lines: 'tail' }
 
-/** Lets the commands under `parent` take the names that Docker and journalctl have for a period. */
-const acceptSinceAndUntil = (parent: Command): void => {
+/** Lets the commands under `parent` take the names that Docker and journalctl have for these options. */
+const acceptUsualNames = (parent: Command): void => {
   for (const [name, usual] of Object.entries(USUAL_NAMES)) {
     const option = parent.options.find(({ long }) => long === `--${name}`)
     if (option === undefined) continue
     option.description += `; also --${usual}`
-    const alias = new Option(option.flags.replace(name, usual)).hideHelp()
+    const alias = new Option(`--${usual} <VALUE>`).hideHelp()
     // The alias stores its value under the option's own name.
     parent.addOption(Object.assign(alias, { attributeName: () => name, parseArg: option.parseArg }))
   }
-  parent.commands.forEach(acceptSinceAndUntil)
+  parent.commands.forEach(acceptUsualNames)
 }
 
 /** `events`, `replay`, and `audit show`, `tail` and `verify`. */
@@ -119,6 +119,6 @@ export const addHistoryCommands = (program: Command, shared: Context): void => {
   addAuditProofCommands(audit, context)
   addFindingsCommands(audit, context)
   groupCommands(audit, AUDIT_GROUPS)
-  for (const each of [eventsCommand, audit]) acceptSinceAndUntil(each)
+  for (const each of [eventsCommand, audit]) acceptUsualNames(each)
   describeSavedStates(program)
 }
