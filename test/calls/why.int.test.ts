@@ -21,7 +21,7 @@ test.serial("pkcs11-tool's refusals appear with cause and fix in its log and in 
   const instance = await startInstance(t)
   const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs === undefined) return
-  t.is((await instance.hsmlab('why')).text, 'Nothing was refused since hsmlab started.\n')
+  t.is((await instance.hsmlab('why')).text, 'Nothing was refused since each service last started.\n')
   const { tool, asUser, openssl } = programs
   await instance.configure('configure-pkcs11', '--log-file', instance.file('log'))
   await asUser('--keypairgen', '--key-type', 'rsa:2048', '--id', '01', '--usage-decrypt')

@@ -92,6 +92,10 @@ test('on a terminal, the commands of the history break no word, lose none, and k
   t.regex(events, /^[\d:.]{12} {2}OUTAGE {6}began: /m)
   t.regex(events, /us-east-1b {2}"orders" unshared from bob, replicated from another\s+HSM/)
   t.regex(events, /us-east-1a {2}"orders" deleted by user1$/m)
+  // While the clone exists, each event names its cluster.
+  const sentences = events.replaceAll(/\n +/g, ' ')
+  const clusters = [...sentences.matchAll(/"orders" (?:restored|replicated).*, and shared with bob, in (cluster-\w+)/g)]
+  t.deepEqual([clusters.length, new Set(clusters.map(([, id]) => id)).size], [4, 2])
   t.regex(await screen('events -n 1', 140), /hsm-\w+:\d+ +[A-Z]\w+ {2}|controller:\d+ +[A-Z]\w+ {2}/)
   t.regex(await screen('events --type FAULT --log FAULT --tail 1'), /^.*\n.*FAULT .* healed by a command\n$/)
   t.regex(await screen('events --log hsm-node-us-east-1b --since @1700000000'), /us-east-1b {2}"orders"/)
@@ -100,7 +104,7 @@ test('on a terminal, the commands of the history break no word, lose none, and k
   // The time of a line is precise enough to select the state before and after its event.
   const [, day] = /^(\S+) \(UTC\)$(?![^]*\(UTC\))/m.exec(events.slice(0, events.indexOf('"orders" unshared'))) ?? []
   const [, time] = /^(\S+) .*"orders" unshared/m.exec(events) ?? []
-  const state = await screen(`replay --key orders --at '${day} ${time}'`)
+  const state = await screen(`replay --key orders --at ${day} ${time}`)
   t.regex(state, /owner: user1, shared-users: \[\][^]*differs in key .* orders\n +shared-users: \[bob\]/)
   t.notRegex(state, /invoices|Users of/)
 

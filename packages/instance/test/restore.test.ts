@@ -29,8 +29,8 @@ const KEYS = [
 const chosen = (name: string) => chooseKeys(KEYS, 'backup-a', name).map(({ id }) => Number(id))
 
 test('a label or a reference chooses one key, or both halves of its pair', (t) => {
-  const names = ['release', 'release.pub', '0XB', 'both', '0x000000000000001f', 'alone', '0xff']
-  t.deepEqual(names.map(chosen), [[11, 10], [11, 10], [11, 10], [21, 20], [31], [40], [50]])
+  const names = ['release', 'release.pub', '0XB', 'cluster-a/0xb', 'both', '0x000000000000001f', 'alone', '0xff']
+  t.deepEqual(names.map(chosen), [[11, 10], [11, 10], [11, 10], [11, 10], [21, 20], [31], [40], [50]])
 })
 
 test('an ambiguous label is refused with the references, and an unknown one with the way to find it', (t) => {

@@ -29,6 +29,21 @@ const unavailable = (why: string, isOthers: boolean): E.Either<LocalError, never
 
 const isNoPermission = (why: string): boolean => /\(E(?:ACCES|PERM)\)/.test(why)
 
+/** A container mounts the folder at a different path than its host. */
+const dialIn = async (dataDirectory: string, socket: string): ReturnType<typeof dialUnixSocket> => {
+  const connected = await dialUnixSocket(socket)
+  return E.isLeft(connected) && connected.left._tag === 'NobodyListens' && !existsSync(socket)
+    ? dialUnixSocket(join(dataDirectory, basename(socket)))
+    : connected
+}
+
+/** The code stays that of a stopped instance, because clients connect again after it. */
+const proxyDown = (dataDirectory: string): E.Either<LocalError, never> =>
+  E.left({
+    code: NOT_RUNNING,
+    message: `hsmlab runs on ${dataDirectory}, but its client proxy is down. See: hsmlab status --data ${shellWord(dataDirectory)}`,
+  })
+
 /** Connects to a socket of the instance that runs on `dataDirectory`. */
 export const dialInstance = async (
   dataDirectory: string,
@@ -38,14 +53,15 @@ export const dialInstance = async (
   if (E.isLeft(instance)) return unavailable(instance.left, isNoPermission(instance.left))
   if (instance.right === undefined) return notRunning(dataDirectory)
   const socket = socketOf(instance.right)
-  let connected = await dialUnixSocket(socket)
-  // A container mounts the folder at a different path than its host.
-  const beside = join(dataDirectory, basename(socket))
-  if (E.isLeft(connected) && connected.left._tag === 'NobodyListens' && !existsSync(socket)) {
-    connected = await dialUnixSocket(beside)
-  }
+  const connected = await dialIn(dataDirectory, socket)
   if (E.isRight(connected)) return connected
-  if (connected.left._tag === 'NobodyListens') return notRunning(dataDirectory)
+  if (connected.left._tag === 'NobodyListens') {
+    const { controlSocket } = instance.right
+    const operator = socket === controlSocket ? connected : await dialIn(dataDirectory, controlSocket)
+    if (E.isLeft(operator)) return notRunning(dataDirectory)
+    operator.right.destroy()
+    return proxyDown(dataDirectory)
+  }
   const why = `The socket ${socket} cannot be used: ${systemReason(connected.left.cause)}`
   return isNoPermission(why) ? unavailable(why, true) : E.left({ code: 'SocketUnavailable', message: why })
 }

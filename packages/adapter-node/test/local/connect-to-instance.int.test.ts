@@ -29,4 +29,5 @@ test('the socket of a data folder is found where the folder is mounted', async (
   found.right.close()
   const other = await connectToInstance(folder, ({ clientSocket }) => clientSocket, {})
   t.is(E.isLeft(other) ? other.left.code : '', 'NotRunning')
+  t.regex(E.isLeft(other) ? other.left.message : '', /runs on .* but its client proxy is down/)
 })

@@ -39,12 +39,16 @@ export interface EventReader {
   readonly moves: () => ReadonlyArray<TimeMove>
 }
 
+type Period = { fromMicros: number; toMicros: number }
+
 /** The facts of the controller's log that the other logs need. `length` is that of the log, if it was running. */
 type Overview = Readonly<{
   length: number | undefined
   isComplete: boolean
   moves: ReadonlyArray<TimeMove>
   zones: Map<string, string>
+  /** The periods in which more than one cluster existed, on the Region's clock. */
+  overlaps: ReadonlyArray<Period>
 }>
 
 const controllerOf = ({ sources }: Logs): LogSource | undefined => sources.find(({ log }) => log === 'controller')
@@ -52,7 +56,8 @@ const controllerOf = ({ sources }: Logs): LogSource | undefined => sources.find(
 const overviewOf = async (source: LogSource | undefined): Promise<Overview> => {
   const moves: TimeMove[] = []
   const zones = new Map<string, string>()
-  let isDecoded = true
+  const overlaps: Period[] = []
+  let [isDecoded, clusters] = [true, 0]
   const read =
     source &&
     (await readDecoded(source, decodeControlFact, (_position, fact) => {
@@ -61,9 +66,19 @@ const overviewOf = async (source: LogSource | undefined): Promise<Overview> => {
       if (event.type === 'TimeMoved') moves.push({ atMicros, aheadMicros: event.aheadMicros })
       if (event.type === 'HsmCreationStarted') zones.set(event.hsmId, event.availabilityZone)
       if (event.type === 'HsmReplacementStarted') zones.set(event.replacementId, zones.get(event.hsmId) ?? '')
+      if (event.type === 'ClusterCreationStarted' && ++clusters === 2)
+        overlaps.push({ fromMicros: atMicros, toMicros: Infinity })
+      if (event.type === 'ClusterDeleted' && --clusters === 1)
+        Object.assign(overlaps.at(-1) ?? {}, { toMicros: atMicros })
       return true
     }))
-  return { length: source?.length, isComplete: isDecoded && (read === undefined || E.isRight(read)), moves, zones }
+  return {
+    length: source?.length,
+    isComplete: isDecoded && (read === undefined || E.isRight(read)),
+    moves,
+    zones,
+    overlaps,
+  }
 }
 
 type MergedItem = Readonly<{ atMicros: number; emit: () => void }>
@@ -100,6 +115,10 @@ export const eventReader = async (
   const isListed = (event: ListedEvent): boolean =>
     key?.right(event) !== false && (from?.compare(event) ?? 0) >= 0 && (bounds.right.to?.compare(event) ?? 0) <= 0
 
+  const hasSeveralClusters = ({ atMicros }: ListedEvent): boolean =>
+    !overview.isComplete ||
+    overview.overlaps.some(({ fromMicros, toMicros }) => fromMicros <= atMicros && atMicros <= toMicros)
+
   const openCursor = (log: LogName): LogCursor => {
     let types: ReadonlySet<string> | undefined
     // The first event of an HSM has its zone, also while the controller is away.
@@ -125,7 +144,7 @@ export const eventReader = async (
       const line = isNew ? lines?.get(entry.event.type) : undefined
       if (line === undefined) return void names.apply(entry)
       const event = listedEvent(entry, line, names, inRegion)
-      if (isListed(event)) output.event(event)
+      if (isListed(event)) output.event(hasSeveralClusters(event) ? { ...event, hasSeveralClusters: true } : event)
     }
     return {
       read: async (pace) => {

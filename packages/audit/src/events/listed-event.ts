@@ -5,7 +5,8 @@ import type { LogEntry } from './log-decoder.ts'
 
 /** An event as it may be printed. `atMicros` is on the Region's clock. `keys` are all keys that take part in it. */
 export type ListedEvent = Omit<LogEntry, 'at' | 'event' | 'sightings'> &
-  Readonly<{ atMicros: number; type: string; description: Description; keys: ReadonlyArray<NamedKey> }>
+  Readonly<{ atMicros: number; type: string; description: Description; keys: ReadonlyArray<NamedKey> }> &
+  Readonly<{ /** More than one cluster existed at the event, or that is unknown. */ hasSeveralClusters?: boolean }>
 
 /** A key as the description of an event names it. */
 export const namedKeyText = ({ id, names }: NamedKey): string =>
@@ -28,7 +29,7 @@ export const listedEvent = (
     keys.set(key, named)
     return namedKeyText(named)
   }
-  const description = describe(event, { keyText, inRegion, by, replaced: entry.sightings?.[0]?.replaced })
+  const description = describe(event, { keyText, inRegion, at, by, replaced: entry.sightings?.[0]?.replaced })
   const [atMicros, type] = [inRegion(at), event.type]
   return { log, position, atMicros, type, description, keys: [...keys.values()], reference, clusterId, zone, by }
 }

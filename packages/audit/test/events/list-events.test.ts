@@ -64,6 +64,17 @@ test('a revoked share is called unshared', async (t) => {
   t.deepEqual(texts, [`${ORDERS} shared with bob by user1`, `${ORDERS} unshared from bob by user1`])
 })
 
+test('an outage that was recorded after its start says so', async (t) => {
+  const outage = { components: ['region'], summary: 'region is down', text: 'Down.', affected: [] }
+  const began = (late: number) =>
+    S.step('operator', 'OutageBegan', outage, (at) => ({ fromMicros: at - late, earliestMicros: at - late }))
+  const { texts } = await list({ types: ['OutageBegan'] }, [began(1000), began(3_700_000)])
+  t.deepEqual(
+    texts.map((text) => /first seen (.*) earlier/.exec(text)?.[1]),
+    [undefined, '3.7 s'],
+  )
+})
+
 test('a rename has both labels, and a label is not unique once an unlisted key has had it too', async (t) => {
   const { events, texts } = await list({ types: ['KeyChanged', 'KeyDeleted'] }, [
     S.generate(1, 'before'),

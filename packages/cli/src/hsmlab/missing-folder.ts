@@ -19,6 +19,8 @@ const isMissing = (folder: string): boolean => {
   }
 }
 
+const isDataFolder = (folder: string): boolean => existsSync(instancePaths(folder).controllerKeys)
+
 const namesIn = (folder: string): ReadonlyArray<string> => {
   try {
     return readdirSync(folder)
@@ -32,18 +34,25 @@ const namesIn = (folder: string): ReadonlyArray<string> => {
 const nearFolder = (path: string, rest = ''): string | undefined => {
   const parent = dirname(path)
   if (parent !== path && !existsSync(parent)) return nearFolder(parent, join(basename(path), rest))
-  const names = namesIn(parent).filter((name) => existsSync(instancePaths(join(parent, name, rest)).controllerKeys))
+  const names = namesIn(parent).filter((name) => isDataFolder(join(parent, name, rest)))
   const near = closest(basename(path), names)
   return near === undefined ? undefined : join(parent, near, rest)
 }
 
-/** Returns the message for a problem whose cause is that `folder`, the value of `--data`, does not exist. */
+const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile()
+
+/** Returns the message for a problem whose cause is that `folder`, the value of `--data`, is missing, a file, or the project's folder. */
 export const missingFolderText = ({ code }: Problem, folder: string, environment: Environment): string | undefined => {
-  if (!WITHOUT_INSTANCE.includes(code) || !isMissing(folder)) return undefined
+  if (![...WITHOUT_INSTANCE, 'ENOTDIR'].includes(code)) return undefined
+  const typed = (path: string): string => visible(ownShell().word(typedPath(path, environment)))
+  // The commands that report `NoHistory` also read a saved state.
+  if (isFile(folder) && code !== 'NoHistory')
+    return `${visible(folder)} is a file, and this command needs a data folder. A saved state can be started with: hsmlab up --data NEW_FOLDER --from ${typed(folder)}`
+  const inner = join(folder, '.hsmlab')
+  if (!isDataFolder(folder) && isDataFolder(inner))
+    return `${visible(folder)} is no data folder. Did you mean --data ${typed(inner)}?`
+  if (!isMissing(folder)) return undefined
   const near = nearFolder(folder)
-  const hint =
-    near === undefined
-      ? 'Check the value of --data.'
-      : `Did you mean --data ${visible(ownShell().word(typedPath(near, environment)))}?`
+  const hint = near === undefined ? 'Check the value of --data.' : `Did you mean --data ${typed(near)}?`
   return `The data folder ${visible(folder)} does not exist. ${hint}`
 }

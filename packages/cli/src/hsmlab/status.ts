@@ -29,7 +29,7 @@ import { type Colour, ownCode } from './colour.ts'
 import { durationText, outageTexts, stateText, systemTexts } from './diagnosis-text.ts'
 import { type MovedClock, type StatusOnClock, statusOnClock } from './moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
-import { LINE_WIDTH, narrowTable, textTable, wrapped } from './table.ts'
+import { LINE_WIDTH, narrowTable, titledTable, wrapped } from './table.ts'
 
 const DIGEST_PREFIX_LENGTH = 6
 const HEADER = ['ZONE', 'HSM', 'ADDRESS', 'STATE', 'RECORDS', 'KEYS', 'LAG', 'DIGEST']
@@ -128,7 +128,7 @@ const programsText = ({ namedPrograms = [] }: InstanceStatus, colour: Colour): R
     ...(cause === undefined ? [] : [`  ${name}: ${cause}`]),
     ...(fix === undefined ? [] : [`    Fix: ${fix}`]),
   ])
-  const table = textTable([PROGRAM_HEADER.map(colour.faint), ...rows], '  ')
+  const table = titledTable([PROGRAM_HEADER.map(colour.faint), ...rows], '  ')
   return rows.length === 0 ? [] : [[colour.strong('Programs'), table, ...reasons.map(visible).map(wrapped)].join('\n')]
 }
 
@@ -138,7 +138,7 @@ const awsProgramsText = ({ awsPrograms = [] }: InstanceStatus, colour: Colour): 
     lastFailure ? [`  ${name}: ${lastFailure.call} failed with ${lastFailure.code}.`] : [],
   )
   const notes = failures.length === 0 ? [] : [...failures.map(visible).map(wrapped), '  For the cause: hsmlab why']
-  const table = textTable([['PROGRAM', 'CALLS', 'FAILED', 'CALLER'].map(colour.faint), ...rows], '  ')
+  const table = titledTable([['PROGRAM', 'CALLS', 'FAILED', 'CALLER'].map(colour.faint), ...rows], '  ')
   return rows.length === 0 ? [] : [[colour.strong('AWS clients'), table, ...notes].join('\n')]
 }
 

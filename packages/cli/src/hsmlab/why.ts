@@ -12,7 +12,7 @@ import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 import { ownShell } from './own-shell.ts'
 import { searchFollower, withCauses } from './why-searches.ts'
 
-const NONE = 'Nothing was refused since hsmlab started.'
+const NONE = 'Nothing was refused since each service last started.'
 const LOOK_MILLIS = 250
 
 const probesText = (probes: ReadonlyArray<Refusal>): string => {

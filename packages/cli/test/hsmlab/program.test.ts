@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { DESTRUCTIVE } from '../../src/hsmlab/program/unknown-command.ts'
@@ -207,6 +207,13 @@ test('a --data that does not exist is reported as such, with a similar data fold
     for (const [line, code] of Object.entries({ status: 3, 'chaos heal': 3, events: 1, logs: 1, repair: 1 }))
       t.like(await hsmlab(data, `${line} --data ${join(parent, path)}`), { code, errors }, line)
   }
+  cpSync(data, join(parent, '.hsmlab'), { recursive: true })
+  t.regex(
+    (await hsmlab(data, `status --data ${parent}`)).errors,
+    /is no data folder\. Did you mean --data \S+\.hsmlab\?/,
+  )
+  for (const line of ['status', 'why', 'backup list'])
+    t.regex((await hsmlab(data, `${line} --data ${data}/keys/controller.json`)).errors, /is a file.* --from /, line)
   t.regex((await hsmlab(join(parent, 'new'), 'status')).errors, /Start it with: hsmlab up/)
 })
 

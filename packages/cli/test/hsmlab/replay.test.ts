@@ -1,5 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { withJoinedTimes } from '../../src/hsmlab/program/split-times.ts'
 import { handleOf } from '../../src/hsmlab/replay/key-handle.ts'
 import { momentText } from '../../src/hsmlab/replay/moment-text.ts'
 import { typedPoint } from '../../src/hsmlab/replay/place.ts'
@@ -32,4 +33,18 @@ test('a moment is in the future only if it is ahead of the simulated clock', (t)
   const atMicros = (Date.now() + 7_200_000) * 1000
   t.regex(momentText({ atMicros }), /lies 2 hours in the future/)
   t.notRegex(momentText({ atMicros, aheadMicros: 8e9 }), /future/)
+})
+
+test('a date and a time that were pasted without quotes are one value', (t) => {
+  const joined = (line: string) => withJoinedTimes(line.split(' ')).join('|')
+  t.is(
+    joined('events --since 2027-01-04 05:09:05 UTC+1 --to 2027-01-04 06:00'),
+    'events|--since|2027-01-04 05:09:05 UTC+1|--to|2027-01-04 06:00',
+  )
+  for (const line of [
+    'replay --diff 2027-01-04 05:09',
+    'run -- date --at 2027-01-04 05:09',
+    'audit key --to 2027-01-04 k',
+  ])
+    t.is(joined(line), line.replaceAll(' ', '|'))
 })

@@ -24,7 +24,11 @@ const screen = (events: ReadonlyArray<ListedEvent>, columns = 80, isColoured = f
   events.map(terminalEvents(() => columns, colourFor(isColoured, {}))).flatMap((text) => text.split('\n'))
 
 test('each date stands once, and an id stays wherever a label or a zone would be ambiguous', (t) => {
-  const events = [ofKey('0x1', { atMicros: MIDNIGHT - 1 }), ofKey('0x2'), ofKey('0x1', { clusterId: 'cluster-b' })]
+  const events = [
+    ofKey('0x1', { atMicros: MIDNIGHT - 1 }),
+    ofKey('0x2'),
+    ofKey('0x1', { clusterId: 'cluster-b', hasSeveralClusters: true }),
+  ]
   t.deepEqual(screen([...events, event('HSM zeroized')]), [
     '2027-01-04 (UTC)',
     '23:59:59.999  us-east-1a  "orders" deleted',

@@ -28,9 +28,10 @@ const isBackingKeyOf = ({ name = '', fields }: Item, keyId: string): boolean =>
 /** The key of a backup with this label, key reference or KMS key id, or both halves of its pair. Throws if there is none, or several. */
 export const chooseKeys = (saved: ReadonlyArray<Item>, backupId: string, name: string): ReadonlyArray<Item> => {
   const keys = saved.filter(({ material }) => material !== undefined)
-  const referenced = /^0x[\da-f]{1,16}$/i.test(name)
-    ? keys.filter(({ id }) => BigInt(id) === BigInt(name.toLowerCase()))
-    : []
+  // The audit prints a reference with its cluster.
+  const [, reference] = /^(?:cluster-\w+\/)?(0x[\da-f]{1,16})$/i.exec(name) ?? []
+  const referenced =
+    reference === undefined ? [] : keys.filter(({ id }) => BigInt(id) === BigInt(reference.toLowerCase()))
   const matches =
     referenced.length > 0 ? referenced : keys.filter((key) => key.name === name || isBackingKeyOf(key, name))
   const [first] = matches

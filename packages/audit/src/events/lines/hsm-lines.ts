@@ -36,7 +36,9 @@ const keyChangeText = (change: KeyEvent, { keyText, by, replaced }: LineContext,
   const update = replaced && record && updateText(replaced, record)
   if (change._tag === 'Inserted') {
     const effect = update === undefined ? '' : `${update || 'updated'}, `
-    return effect + ARRIVALS[change.source] + who + supersededText(change.superseded)
+    const users = record === undefined || replaced !== undefined ? [] : sharedWith(record)
+    const shares = users.length === 0 ? '' : `, and shared with ${users.join(', ')}`
+    return effect + ARRIVALS[change.source] + who + shares + supersededText(change.superseded)
   }
   if (change._tag === 'AttributesChanged' && update) return update + who + supersededText(change.superseded)
   const { what, detail } = keyEventText(change, keyText)

@@ -15,6 +15,8 @@ export interface LineContext {
   readonly keyText: (key: KeyId) => string
   /** Converts a time in the event to the Region's clock, in microseconds. */
   readonly inRegion: (micros: number) => number
+  /** The time of the event's record, on the clock of its log, in microseconds. */
+  readonly at?: number
   /** The HSM user who was logged in on the event's session. */
   readonly by?: string | undefined
   /** The record that the event's key had on its HSM before. */

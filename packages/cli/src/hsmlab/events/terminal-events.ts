@@ -25,28 +25,21 @@ const DISRUPTIONS: Readonly<Record<string, Disruption>> = {
 export const typesTitled = (text: string): ReadonlyArray<string> =>
   Object.entries(DISRUPTIONS).flatMap(([type, { title }]) => (title === text.toUpperCase() ? type : []))
 
-/** Returns a function that shortens descriptions. It leaves out an id only as long as the listing stays unambiguous. */
-const shortener = (): ((event: ListedEvent) => string) => {
-  let firstCluster: string | undefined
-  return ({ description, type, keys, log, clusterId }) => {
-    let text = description.text.replace(/^HSM /, `${log} `).replace(/^(?:fault|outage) /, '')
-    for (const key of type === 'AliasPointed' ? [] : keys) {
-      const [name] = key.names
-      if (name === undefined || !key.isUnique) continue
-      // KMS labels its keys in the HSMs with their ARNs.
-      const short = key.id.startsWith('arn:') ? name : `"${name.replace(/^arn:\S+(?=:key\/)/, '…')}"`
-      text = text.replace(namedKeyText(key), () => short)
-    }
-    firstCluster ??= clusterId
-    return [undefined, firstCluster].includes(clusterId) || text.includes(`${clusterId}`)
-      ? text
-      : `${text}, in ${clusterId}`
+/** Leaves out the id of a key whose name is unique, and names the cluster if there are several. */
+const shortText = ({ description, type, keys, log, clusterId = '', hasSeveralClusters }: ListedEvent): string => {
+  let text = description.text.replace(/^HSM /, `${log} `).replace(/^(?:fault|outage) /, '')
+  for (const key of type === 'AliasPointed' ? [] : keys) {
+    const [name] = key.names
+    if (name === undefined || !key.isUnique) continue
+    // KMS labels its keys in the HSMs with their ARNs.
+    const short = key.id.startsWith('arn:') ? name : `"${name.replace(/^arn:\S+(?=:key\/)/, '…')}"`
+    text = text.replace(namedKeyText(key), () => short)
   }
+  return hasSeveralClusters === true && !text.includes(clusterId) ? `${text}, in ${clusterId}` : text
 }
 
 /** Returns a function that formats the events of one listing for a terminal. `width` gives its current columns. */
 export const terminalEvents = (width: () => number, colour: Colour): ((event: ListedEvent) => string) => {
-  const shorten = shortener()
   let [lastDay, placeWidth] = ['', PLACE_WIDTH]
   return (event) => {
     const { atMicros, log, position, type, zone } = event
@@ -63,7 +56,7 @@ export const terminalEvents = (width: () => number, colour: Colour): ((event: Li
       paint((disruption?.title ?? zone ?? log).padEnd(placeWidth)),
       '',
     ].join('  ')
-    const text = paint(visible(shorten(event)))
+    const text = paint(visible(shortText(event)))
     return withRealCodes([...heading, ...brokenLines(columns + text, width(), widthOf(columns))].join('\n'))
   }
 }

@@ -30,6 +30,7 @@ import { manualText } from './manual.ts'
 import { addMetricsCommand } from './metrics-command.ts'
 import { addRunCommands } from './run-commands.ts'
 import { addSimulateCommand } from './simulate-command.ts'
+import { withJoinedTimes } from './split-times.ts'
 import { addTemporaryCommand } from './temporary-command.ts'
 import { refuseUnknownCommand } from './unknown-command.ts'
 import { addVolumeCommands } from './volume-commands.ts'
@@ -125,17 +126,19 @@ export const runHsmlab = async (args: ReadonlyArray<string>, io: HsmlabIo): Prom
   const context = contextOf(io, await withDataOfSettings(io.environment), args)
   fitToTerminal(io.errors)
   let endWatch: (() => void) | undefined
+  let data: string | undefined
   try {
     const program = programOf(context).hook('preAction', (_program, command) => {
+      data = command.opts<Common>().data
       const folder = WITHOUT_REQUESTS.includes(command.name()) ? undefined : folderOf(context, command)
       if (folder !== undefined) endWatch = watchSilence(command.name(), folder, context.warn)
     })
     refuseUnknownCommand(program, args)
-    await program.parseAsync([...args], { from: 'user' })
+    await program.parseAsync([...withJoinedTimes(args)], { from: 'user' })
     return context.exit()
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.usage
-    const options = args.includes('--json') ? ({ json: true } as const) : {}
+    const options: Common = { ...(args.includes('--json') && { json: true }), ...(data !== undefined && { data }) }
     if (error instanceof FolderNeeded) context.fail(error, options)
     else if (error instanceof CommandRefused) context.fail(error.problem, options)
     // A system error that the command did not handle, such as an unreadable file.

@@ -59,9 +59,13 @@ const statementLines = ({ change, sid, members = [], from, to }: StatementChange
   return [title, ...members.map((name) => `    ${name}: ${jsonText(from?.[name])} → ${jsonText(to?.[name])}`)]
 }
 
+/** A cluster without HSMs has no settings, which is no change of a setting that was empty. */
+const isVisible = ({ name, from, to }: FieldChange): boolean =>
+  !name.startsWith('mtls-') || ![from, to].every((value) => ['none', '[]'].includes(valueText(value)))
+
 const changeLines = (each: Change): ReadonlyArray<string> => {
   const { change, id, name, fields, statements } = each
-  const details = change === 'changed' ? fields.map(fieldText) : summaryLines(each)
+  const details = change === 'changed' ? fields.filter(isVisible).map(fieldText) : summaryLines(each)
   return [
     `  ${SIGNS[change]} ${id}${name === undefined ? '' : `  ${name}`}`,
     ...[...details, ...statements.flatMap(statementLines)].map((line) => `      ${line}`),

@@ -16,6 +16,7 @@ import { type MovedClock, movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult } from '../outcome.ts'
 import { ownShell } from '../own-shell.ts'
 import type { Context } from '../program/context.ts'
+import { isSplitTime } from '../program/split-times.ts'
 import type { Edge } from '../typed-time.ts'
 import { withResets } from '../with-resets.ts'
 import { diffText } from './diff-text.ts'
@@ -86,10 +87,13 @@ const showDiff = async (
   if (E.isLeft(to)) return to
   const diff = await replayDiff(instance, from.right, to.right)
   if (E.isLeft(diff)) return diff
+  const note = isSplitTime(first, second)
+    ? `\nThe date was taken for FROM, and the time for TO. For one moment, add quotes: --diff "${first} ${second}"`
+    : ''
   return E.right(
     lazyResult(
       () => diff.right,
-      () => diffText(diff.right, clock.json.aheadMicros),
+      () => diffText(diff.right, clock.json.aheadMicros) + note,
       diff.right.uncompared === undefined ? exitOf(diff.right.broken) : EXIT.failed,
     ),
   )
