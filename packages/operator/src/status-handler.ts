@@ -44,7 +44,7 @@ export type StatusDeps = ServiceApis &
     /** Missing in the playground. */
     monitor?: Monitor | undefined
     /** The operator's log. Missing in the playground. */
-    ownLog?: Readonly<{ problems: () => ReadonlyArray<LogProblem> }> | undefined
+    ownLog?: Readonly<{ problems: () => ReadonlyArray<LogProblem>; loaded: () => Promise<unknown> }> | undefined
     /** Missing if all services are in this process. */
     hosts?: Hosts | undefined
     hostLosses: () => CallResult<ResultOf<ControlMethods['hostLosses']>>
@@ -114,6 +114,8 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
         inSteps(deps.clock, regionSteps, Promise.all([apis.region.logStatus(), apis.region.awsPrograms()])),
         callEach(apis.proxies, (proxy) => proxy.logProblems()),
         mode === 'wait' ? undefined : monitor?.[mode](),
+        // The log opens in the background, and its losses belong into the first status too.
+        deps.ownLog?.loaded(),
       ])
     // The calls above may have taken seconds.
     const diagnosis = mode === 'follow' ? await monitor?.follow() : fresh

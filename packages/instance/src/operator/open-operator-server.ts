@@ -174,7 +174,11 @@ const openOperator = async (
         ? monitor
         : withCompositionHints(monitor, { variables, outdatedVolumes: hosts.outdatedVolumes }),
     hosts,
-    ownLog: { api: logHandlers(journal.owner, opensslPrimitives()), problems: journal.problems },
+    ownLog: {
+      api: logHandlers(journal.owner, opensslPrimitives()),
+      problems: journal.problems,
+      loaded: journal.loaded,
+    },
     hostLosses: async () => {
       const read = await readHostLosses(options.root)
       return E.isLeft(read) ? read : E.right({ losses: read.right })
