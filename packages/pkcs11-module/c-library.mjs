@@ -238,7 +238,7 @@ const buildOwn = async (library) => {
   const isBuilt =
     isFresh(plan) || (portable !== undefined && (isFresh(portable) || (await compile(portable)) === undefined))
   const why = isBuilt ? undefined : await compile(plan)
-  if (why !== undefined) return say(`${titleOf(plan)} is not compiled: ${why}`)
+  if (why !== undefined) return say(`${titleOf(plan)} is not compiled:\n  ${why}`)
   // Remove ready-made libraries that were built from older sources. The locally compiled library replaces them.
   for (const each of shipped) if (!isFresh(each)) rmSync(each.path, { force: true })
 }

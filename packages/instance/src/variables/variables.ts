@@ -5,6 +5,8 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { remoteVariables, type Variable, type Warn } from './remote-variables.ts'
 import { resolvesAccounts, s3ControlUrl } from './s3-control-url.ts'
 
+const MODULE_WARNING = `hsmlab: HSMLAB_PKCS11_MODULE is not set: ${MODULE_HINT}\n`
+
 /** A search starts many instances, and one warning is enough. */
 let hasWarnedOfModule = false
 
@@ -14,7 +16,8 @@ const moduleVariables = (others: ReadonlyArray<Variable>): ReadonlyArray<Variabl
   const value = moduleForPrograms()
   if (value !== undefined) return [{ name: 'HSMLAB_PKCS11_MODULE', value }]
   // Standard output is evaluated by a shell.
-  if (!hasWarnedOfModule) process.stderr.write(`hsmlab: HSMLAB_PKCS11_MODULE is not set: ${MODULE_HINT}\n`)
+  if (!hasWarnedOfModule)
+    process.stderr.write(process.stderr.isTTY ? MODULE_WARNING.replaceAll(/(?<=[.,]) /g, '\n  ') : MODULE_WARNING)
   hasWarnedOfModule = true
   return []
 }

@@ -94,7 +94,8 @@ export const alarmChart = ({ events }: Report, frame: Frame): Markup => {
   return all.length === 0 ? NOTHING : html`${rows('Alarms over time', frame, all)}${explained}`
 }
 
-const short = (hsmId: string): string => hsmId.slice(0, 9)
+/** On a phone, the margin of a chart has room for this many of the widest letters. */
+const short = (hsmId: string): string => hsmId.slice(0, 7)
 
 type Look = HsmReport['series'][number]
 

@@ -10,7 +10,7 @@ export const widthOf = (text: string): number => stringWidth(withoutCodes(text))
 
 const PROGRAM = [
   String.raw`hsmlab (?:(?:${Object.values(COMMAND_GROUPS).flat().join('|')})\b|--)`,
-  '(?:cloudhsm-cli|configure-[a-z1]+|aws|docker|docker-compose|openssl|eval|npm) ',
+  '(?:cloudhsm-cli|configure-[a-z1]+|aws|docker|docker-compose|openssl|eval|npm|apt-get) ',
   'export [A-Z]|(?:kill|rm) -',
 ].join('|')
 const QUOTED = String.raw`"[^"]*"|'[^']*'`

@@ -58,7 +58,7 @@ Examples:
   hsmlab chaos explore -- ./your-app   find the faults that break your program`
 
 /** These commands print text for people. The others print lines for a shell or a log, or lay out their text themselves. */
-const FITTED = ['status', 'events', 'replay', 'audit', 'why', 'backup', 'chaos']
+const FITTED = ['up', 'status', 'events', 'replay', 'audit', 'why', 'backup', 'chaos']
 
 const fitOutput = ({ io }: Context, group: Command): void => {
   if (FITTED.includes(group.name())) fitToTerminal(io.output)

@@ -6,6 +6,7 @@ import { awsCommand } from '@hsmlab/user-files'
 import { ownShell } from '../own-shell.ts'
 import type { StartSummary } from '../start-text.ts'
 import { loginOn } from './logins.ts'
+import { COMMAND_MARK } from '../layout/wrap-line.ts'
 
 /** A command to paste, with its purpose as a shell comment. */
 type Try = readonly [command: string, remark: string]
@@ -118,4 +119,7 @@ const tryText = ([command, remark]: Try): string => {
 
 /** Example commands for the current clusters. `data` is the value of `--data`, if commands need it to find the instance. */
 export const nextCommands = (started: StartSummary, data: string | undefined): string =>
-  tries(started, data).filter(isInstalled).map(tryText).join('\n')
+  tries(started, data)
+    .filter(isInstalled)
+    .map((each) => tryText(each).replace('  ', `  ${COMMAND_MARK}`))
+    .join('\n')
