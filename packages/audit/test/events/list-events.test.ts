@@ -75,17 +75,30 @@ test('an outage that was recorded after its start says so', async (t) => {
   )
 })
 
+test('a change of a user names who made it', async (t) => {
+  const types = ['UserCreated', 'PasswordChanged', 'UserDeleted']
+  const { texts } = await list(
+    {},
+    types.map((type) => S.hsm(type, S.user('bob'))),
+  )
+  t.deepEqual(
+    texts.map((text) => text.endsWith(' by user1')),
+    [true, true, true],
+  )
+})
+
 test('a rename has both labels, and a label is not unique once an unlisted key has had it too', async (t) => {
   const { events, texts } = await list({ types: ['KeyChanged', 'KeyDeleted'] }, [
     S.generate(1, 'before'),
     S.change(1, 'orders', {}, 2),
     S.generate(2, 'orders'),
     S.destroy(1),
+    S.destroy(2),
   ])
   t.is(texts[0], `${ORDERS} changed CKA_LABEL from "before" to "orders" by user1`)
   t.deepEqual(
     events.map(({ keys }) => keys[0]?.isUnique),
-    [true, false],
+    [true, false, false],
   )
 })
 
