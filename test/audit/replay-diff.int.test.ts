@@ -120,7 +120,7 @@ test.serial('keys of KMS, aliases, grants and the statements of policies are com
   })
   const { text } = await instance.hsmlab('replay', '--diff', from, 'now')
   t.regex(text, /~ statement "Use"\n +Action: "kms:Encrypt" → "kms:Decrypt"\n/)
-  t.regex(text, /\+ statement "Read": \{"Effect":"Allow"/)
+  t.regex(text, /\+ statement "Read": \{"Effect": "Allow", "/)
 })
 
 test.serial(
