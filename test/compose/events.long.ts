@@ -17,7 +17,7 @@ test('events --follow prints each event once while Docker kills a zone and cuts 
     await end(zone)
     await agreement(instance, 3)
     const inside = await instance.compose('exec', '-T', 'operator', 'hsmlab', 'events', '--log', zone)
-    t.regex(inside.text, new RegExp(`"without-${zone}" replicated from another HSM`))
+    t.regex(inside.text, new RegExp(`"without-${zone}" replicated from peer HSM`))
   }
   const listed = (await eventsOf(t, instance, '--all')).map(({ point }) => point)
   for (const point of listed) await follower.waitFor('output', `"${point}"`)

@@ -19,7 +19,7 @@ export const story = (): string =>
   withTerminal(
     sectionOf(read('README.md'), STORY)
       .replace('$ cloudhsm-cli key generate', (line) => waitFor('outage began', 'degraded') + line)
-      .replace('$ hsmlab events', (line) => waitFor('from another HSM', 'outage ended', 'recovered') + line)
+      .replace('$ hsmlab events', (line) => waitFor('from peer', 'outage ended', 'recovered') + line)
       .replaceAll(
         /^\S+ +(?:controller|OUTAGE +ended|FAULT .*healed).*\n/gm,
         (line) => `$ hsmlab events -n 10\n${line}$ hsmlab events -n 10\n`,

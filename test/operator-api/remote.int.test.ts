@@ -48,7 +48,7 @@ test.serial('replay and audit print the same over TLS as in the data folder, als
     ['audit', 'show', '--hsm', hsmId],
   ]) {
     const [here, there] = [await instance.hsmlab(...args), await far.hsmlab(...args)]
-    t.deepEqual([there.status, there.text], [0, here.text])
+    t.deepEqual([there.status, there.stdout.toString()], [0, here.stdout.toString()])
   }
   const { findings } = await far.asked<FindingsReport>('audit', 'findings')
   t.true(findings.some(({ rule }) => rule === 'availability-check-off'))

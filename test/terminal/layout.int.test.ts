@@ -90,7 +90,7 @@ test('on a terminal, the commands of the history break no word, lose none, and k
   t.is(events.match(/^\d{4}-\d\d-\d\d \(UTC\)$/gm)?.length, new Set(events.match(/^\d{4}-\d\d-\d\d/gm)).size)
   t.regex(events, /^[\d:.]{12} {2}FAULT {7}f1: kill-az us-east-1b, injected by a command$/m)
   t.regex(events, /^[\d:.]{12} {2}OUTAGE {6}began: /m)
-  t.regex(events, /us-east-1b {2}"orders" unshared from bob, replicated from another\s+HSM/)
+  t.regex(events, /us-east-1b {2}"orders" unshared from bob, replicated from peer HSM/)
   t.regex(events, /us-east-1a {2}"orders" deleted by user1$/m)
   // While the clone exists, each event names its cluster.
   const sentences = events.replaceAll(/\n +/g, ' ')

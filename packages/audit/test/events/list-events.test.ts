@@ -113,8 +113,8 @@ test('a key or a deletion from a peer or a backup says what has changed, and nam
     from('backup', 'KeyDeleted', { tombstone }),
   ])
   t.deepEqual(texts, [
-    `${ORDERS} unshared from bob, changed CKA_EXTRACTABLE from false to true, replicated from another HSM`,
-    '0x0000000000000002 "kek" replicated from another HSM',
+    `${ORDERS} unshared from bob, changed CKA_EXTRACTABLE from false to true, replicated from peer HSM`,
+    '0x0000000000000002 "kek" replicated from peer HSM',
     `${ORDERS} deleted, as on another HSM`,
     `${ORDERS} marked as deleted, as in the backup`,
   ])

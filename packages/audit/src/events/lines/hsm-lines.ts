@@ -9,7 +9,7 @@ import { type Description, type LineContext, lineTable } from './line.ts'
 
 const ARRIVALS: Readonly<Record<KeySource, string>> = {
   client: 'replicated',
-  peer: 'replicated from another HSM',
+  peer: 'replicated from peer HSM',
   backup: 'restored from a backup',
 }
 
