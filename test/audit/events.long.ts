@@ -17,12 +17,8 @@ const FAULTS = [
   'kill-service audit',
 ]
 
-test.serial('events agree with a ledger through paused services and a replaced HSM, in one process', async (t) => {
-  await compareWithLedger(
-    t,
-    await startInstance(t, { permanent: true }),
-    FAULTS.map((fault) => fault.replace('kill-service', 'pause-service')),
-  )
+test.serial('events agree with a ledger through killed services and a replaced HSM, in one process', async (t) => {
+  await compareWithLedger(t, await startInstance(t, { permanent: true }), FAULTS)
 })
 
 test.serial('events agree with a ledger over NATS, and a follower names the unreachable logs', async (t) => {

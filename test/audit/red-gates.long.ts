@@ -1,4 +1,3 @@
-/** `hsmlab run` has no NATS, so the loss of a client proxy is left to the tests of packages/audit. */
 import { join } from 'node:path'
 import test from 'ava'
 import { faultNames } from '@hsmlab/protocol/local'
@@ -10,7 +9,7 @@ import { FAULT_PLANS, type FaultPlan } from './under-faults/fault-plans.ts'
 const SCRIPT = join(root, 'test/audit/under-faults/red-gates.sh')
 const PLACEHOLDERS = { hsm: 'HSM', zone: 'ZONE' } as Parameters<FaultPlan['values']>[0]
 
-for (const name of faultNames.filter((each) => !FAULT_PLANS[each].needsNats)) {
+for (const name of faultNames) {
   test.serial(`${name} turns neither the findings gate nor a limit of the profile green`, async (t) => {
     if (!hasTools(t, 'curl', 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return
     const { values, replaces } = FAULT_PLANS[name]

@@ -12,11 +12,16 @@ const startRound = auditRounds(sharedOwner(test))
 
 for (const name of faultNames) {
   test.serial(`${name} changes no verdict of the audit`, async (t) => {
-    const { needsNats, loses } = FAULT_PLANS[name]
     // A loss of evidence outlasts a reset, so it would affect the later rounds of a shared instance.
-    const own = needsNats ? await startOverNats(t) : loses && (await startInstance(t))
-    if (needsNats && own === undefined) return
-    const round = await startRound(t, own)
+    const round = await startRound(t, FAULT_PLANS[name].loses && (await startInstance(t)))
+    if (round !== undefined) await checkUnder(t, round, name)
+  })
+}
+
+for (const name of faultNames.filter((each) => FAULT_PLANS[each].alsoOverNats)) {
+  test.serial(`${name} changes no verdict of the audit over NATS`, async (t) => {
+    const own = await startOverNats(t)
+    const round = own && (await startRound(t, own))
     if (round !== undefined) await checkUnder(t, round, name)
   })
 }

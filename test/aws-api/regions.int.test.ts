@@ -37,6 +37,14 @@ test('the first HSM in a zone of any Region starts an HSM node, which accepts fa
   t.regex((await instance.hsmlab('metrics')).text, /us-west-2d/)
   t.regex((await instance.hsmlab('chaos', 'kill-az', 'us-west-2a')).text, /There is no zone us-west-2a/)
   await succeeds(t, instance, 'chaos', 'restart-az', 'us-west-2d')
+  await succeeds(t, instance, 'chaos', 'restart-service', 'controller')
+  await aws(`cloudhsmv2 delete-hsm --cluster-id ${clusterId} --hsm-id ${(await hsmsOf(instance))[0]?.hsmId}`)
+  await until(
+    () => hsmsOf(instance),
+    ({ length }) => length === 0,
+  )
+  await aws(`${hsm} us-west-2d`)
+  await runs()
   await instance.kill()
   await up(t, instance, '--empty')
   await runs()

@@ -165,9 +165,9 @@ test.serial('random faults run on a running instance, and their file repeats the
 
   await writeFile(
     instance.file('kill.yaml'),
-    'name: kill\nduration: 1h\ntimeline: [{ at: 59m, fault: kill-service, service: audit }]',
+    'name: kill\nduration: 1h\ntimeline: [{ at: 59m, fault: kill-service, service: nats }]',
   )
   const refused = await instance.hsmlab('chaos', 'run', instance.file('kill.yaml'), '--report', instance.folder)
   t.is(refused.status, 2)
-  t.regex(refused.text, /this instance can stop no single service/)
+  t.regex(refused.text, /requires: nats/)
 })

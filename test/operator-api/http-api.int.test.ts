@@ -128,7 +128,12 @@ test.serial('an invalid request gets an error status, a code and a reason, and c
     [['POST', '/v1/faults', { ...kill, forMillis: '5s' }], 400, 'InvalidArgument', /forMillis must be/],
     [['POST', '/v1/faults', { fault: 'lose-feed', forMillis: 5 }], 400, 'InvalidArgument', /at once/],
     [['POST', '/v1/faults', { ...kill, zone: 'eu-west-1a' }], 400, 'ZoneUnknown', /there are us-east-1a/],
-    [['POST', '/v1/faults', { fault: 'kill-service', service: 'proxy' }], 409, 'NotPossibleHere', /--nats/],
+    [
+      ['POST', '/v1/faults', { fault: 'call', function: 'cloudhsm-cli:*', lose: 'login' }],
+      409,
+      'NotPossibleHere',
+      /--lose/,
+    ],
     [['POST', '/v1/reset?slot=start'], 400, 'InvalidArgument', /slot must be/],
     [['POST', '/v1/clock/forward', {}], 400, 'InvalidArgument', /millis must be/],
     [['GET', '/v1/key-story'], 400, 'InvalidArgument', /name must be/],

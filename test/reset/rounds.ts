@@ -28,8 +28,7 @@ export const leaveBehind = async (scene: Scene, faults: ReadonlyArray<Fault>, wo
       continue
     }
     const done = await injected
-    // Services can be killed only if they are processes.
-    if (E.isLeft(done) && done.left.code !== 'NotPossibleHere') throw new Error(done.left.message)
+    if (E.isLeft(done)) throw new Error(done.left.message)
   }
   for (const step of steps) step()
   await after(ARRIVAL_MILLIS)

@@ -3,10 +3,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import type { ClusterClient } from '@hsmlab/client'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import { faultHandlers, type HsmNodeHandle, observeHandler, type Observer } from '@hsmlab/operator'
-import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
+import type { Logger, Tracer } from '@hsmlab/ports'
 import type { InstanceFile } from '@hsmlab/protocol/local'
-import { closeAll, type Closers } from './closers.ts'
+import type { Closers } from './closers.ts'
 import { instanceFileOf } from './data-folder/instance-file.ts'
 import { clearUnfinished, keepInstance, openInstance } from './data-folder/instance-folder.ts'
 import { instanceSockets, type SocketFolders } from './data-folder/instance-sockets.ts'
@@ -15,12 +14,14 @@ import type { ControlledServices } from './operator/open-operator-server.ts'
 import type { ConsolePort } from './operator/serve-console.ts'
 import { withClusterKeyAhead } from './ready-made/cluster-key-ahead.ts'
 import type { ReadyMade } from './ready-made/make-ready-made.ts'
+import { controlServices, type ServiceControl } from './runtime/control-services.ts'
 import { type SharedHostState, openServices } from './runtime/open-services.ts'
-import { allApis } from './services/all-apis.ts'
+import { NO_FAULTS } from './runtime/service-power.ts'
+import { clientProxy } from './services/client-proxy.ts'
 import { drawOwnKey } from './services/open-iam.ts'
 import type { OpenService, ServiceOptions } from './services/open-service.ts'
 import { region } from './services/region.ts'
-import { type Service, titleOf } from './services/service.ts'
+import { titleOf } from './services/service.ts'
 import { type SetUp, setUp } from './set-up.ts'
 import type { StartFailure } from './start-failure.ts'
 import { reportMissingHsms } from './watermarks/report-missing-hsms.ts'
@@ -52,13 +53,13 @@ export type EmbeddedOptions = Omit<ServiceOptions, 'ownKey' | 'isShared' | 'home
 export type EmbeddedServices = Readonly<{
   root: string
   file: InstanceFile
-  controlled: () => ControlledServices
+  controlled: ControlledServices
   /** Closes the Region and its endpoint, and leaves the other services running. */
   closeRegion: () => Promise<void>
   /** Opens them again, at the same address. */
   openRegion: () => Promise<E.Either<StartFailure, unknown>>
-  /** Returns one client for each cluster that PKCS#11 programs see. */
-  clients: () => Promise<ReadonlyArray<ClusterClient>>
+  /** Returns one client for each cluster that PKCS#11 programs see, or `undefined` while the client proxy is killed. */
+  clients: () => Promise<ReadonlyArray<ClusterClient> | undefined>
   /** Resolves when the resources that start in the background, such as databases, can be used. */
   ready: () => Promise<unknown>
   /** Ends the pauses and delays of faults for good. */
@@ -67,12 +68,10 @@ export type EmbeddedServices = Readonly<{
   makeReady: (wanted: SetUp) => Promise<E.Either<StartFailure, ReadyMade | undefined>>
 }>
 
-const NO_FAULTS = { faults: [], hsms: [] }
-
 /** Opens the services of a data folder in this process. The caller runs `closers`, also after a failure. */
 export const openEmbeddedServices = async (
   options: EmbeddedOptions,
-  lasting: SharedHostState,
+  { dropPrograms, ...lasting }: SharedHostState & Readonly<{ dropPrograms: () => Promise<void> }>,
   closers: Closers,
 ): Promise<E.Either<StartFailure, EmbeddedServices>> => {
   const plainEngine = opensslEngine()
@@ -90,12 +89,7 @@ export const openEmbeddedServices = async (
   const { root } = instance.paths
   const socket = instanceSockets(root, options)
   const ownKey = options.iam === undefined ? undefined : drawOwnKey(systemRandom)
-  // The operator keeps references to both lists. They grow when another zone gets an HSM node.
-  const [hsmNodes, metrics]: [HsmNodeHandle[], MetricSource[]] = [[], []]
-  const register = (service: OpenService): void => {
-    hsmNodes.push(...(service.apis.hsmNodes ?? []))
-    metrics.push(service.metrics)
-  }
+  let control: ServiceControl | undefined = undefined
   const open = await openServices(
     {
       instance,
@@ -106,67 +100,26 @@ export const openEmbeddedServices = async (
       faults: NO_FAULTS,
       socket,
       lasting,
-      onAdded: register,
+      onAdded: (service) => control?.add(service),
     },
     closers,
   )
   if (E.isLeft(open)) return open
   const { running } = open.right
   const all = (): ReadonlyArray<OpenService> => [...running.values()]
-  for (const service of all()) register(service)
   await keepInstance(instance)
 
-  let endpoint = ''
-  const ofEndpoint: Closers = []
-  const serve = async (service: Service): Promise<E.Either<StartFailure, unknown>> => {
-    const served = await running.get(service)?.serve?.()
-    if (served === undefined || E.isLeft(served)) return served ?? E.right(undefined)
-    const list = service === region ? ofEndpoint : closers
-    list.push(served.right.close)
-    endpoint = served.right.endpoint ?? endpoint
-    return served
-  }
-  for (const service of instance.services) {
-    if (service === region) closers.push(() => closeAll(ofEndpoint))
-    const served = await serve(service)
-    if (E.isLeft(served)) return served
-  }
+  const served = await controlServices({ open: open.right, root, dropPrograms }, closers)
+  if (E.isLeft(served)) return served
+  control = served.right
+  const { endpoint, controlled, stop, start } = control
   const release = (): void => {
     for (const service of all()) service.release()
   }
   closers.push(async () => release())
   const file = instanceFileOf(socket, endpoint, options.listen, instance.region)
 
-  const observers = new WeakMap<OpenService, Observer>()
-  const observerOf = ([service, own]: readonly [Service, OpenService]): Observer => {
-    const identity = { name: titleOf(service), kind: service.name, zone: service.zone }
-    const observer = observers.get(own) ?? {
-      ...identity,
-      observe: observeHandler(systemClock, own),
-      link: () => 'open',
-    }
-    observers.set(own, observer)
-    return observer
-  }
-  const controlled = (): ControlledServices => ({
-    apis: { ...allApis(all().map((service) => service.apis)), hsmNodes },
-    services: [...running].flatMap(([{ place }, { setFaults }]) =>
-      place === undefined ? [] : [{ name: place, ...faultHandlers(setFaults) }],
-    ),
-    metrics,
-    observers: () => [...running].map(observerOf),
-  })
-  const closeRegion = async (): Promise<void> => {
-    running.get(region)?.release()
-    await closeAll(ofEndpoint)
-    await open.right.close(region)
-  }
-  const openRegion: EmbeddedServices['openRegion'] = async () => {
-    const reopened = await open.right.reopen(region, { port: options.port || Number(new URL(endpoint).port) })
-    metrics.splice(0, Infinity, ...all().map((service) => service.metrics))
-    return E.isLeft(reopened) ? reopened : serve(region)
-  }
-  const { apis } = controlled()
+  const { apis } = controlled
   const reported = await reportMissingHsms(instance.paths, apis).then(E.right, E.left)
   if (E.isLeft(reported)) return E.left({ _tag: 'FolderUnavailable', path: root, cause: reported.left })
   const deps = {
@@ -178,8 +131,7 @@ export const openEmbeddedServices = async (
     key: ownKey,
     onChange: all().find(({ onChange }) => onChange !== undefined)?.onChange,
   }
-  const clients = async (): Promise<ReadonlyArray<ClusterClient>> =>
-    (await Promise.all(all().map(async (service) => (await service.clients?.()) ?? []))).flat()
+  const clients: EmbeddedServices['clients'] = async () => open.right.live(clientProxy)?.clients?.()
   const makeReady: EmbeddedServices['makeReady'] = async (wanted) => {
     const created = await setUp(wanted, deps, apis)
     if (E.isLeft(created)) return created
@@ -189,5 +141,15 @@ export const openEmbeddedServices = async (
     return created
   }
   const ready = () => Promise.all(all().map(async (service) => service.ready?.()))
-  return E.right({ root, file, controlled, closeRegion, openRegion, clients, ready, release, makeReady })
+  return E.right({
+    root,
+    file,
+    controlled,
+    closeRegion: () => stop(region),
+    openRegion: () => start(region),
+    clients,
+    ready,
+    release,
+    makeReady,
+  })
 }

@@ -18,6 +18,7 @@ import { resetControl } from './reset/reset-control.ts'
 import { snapshotRequests } from './reset/snapshot-requests.ts'
 import { openActivity } from './services/activity.ts'
 import { nodeCallMemory } from './services/node-call-memory.ts'
+import { removeRunMarkers } from './services/run-marker.ts'
 import type { StartFailure } from './start-failure.ts'
 
 /** The size that our module and the JCE provider expect. */
@@ -36,8 +37,8 @@ export interface EmbeddedInstance {
 export type EmbeddedHere = EmbeddedInstance &
   Pick<EmbeddedServices, 'clients'> &
   Readonly<{
-    /** Adds a listener for resets, which close the clients. */
-    onReset: (listener: () => void) => void
+    /** Adds a listener for a reset or a kill of the client proxy, which close the clients. */
+    onClientsEnded: (listener: () => void) => void
     /** Runs a call of one of these clients, which passes no listener, and reports it like a request. */
     runClientCall: <A>(method: string, run: () => Promise<A>) => Promise<A>
   }>
@@ -65,7 +66,14 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   // Counting slows the calls until a fault is hit, so only instances for tests do it.
   const hits = options.allowReset === true || options.requireHit === true ? faultHits(() => isStarting) : undefined
   const activity = openActivity((event) => hits?.note(event))
+  const endListeners: Array<() => void> = []
+  const endClients = (): void => endListeners.forEach((listener) => listener())
+  const dropPrograms = (): Promise<void> => {
+    endClients()
+    return programs.close()
+  }
   const lasting = {
+    dropPrograms,
     activity,
     logs,
     isStarting: () => isStarting,
@@ -99,7 +107,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   })
   const resets = resetControl(options.allowReset === true, options.requireHit === true)
   const operator = await openOperatorServer({
-    ...current.controlled(),
+    ...current.controlled,
     logs,
     onCall: activity.noteOperatorCall,
     requestCount: activity.count,
@@ -124,7 +132,6 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
 
   const created = await current.makeReady(options)
   if (E.isLeft(created)) return abandon(closers, created.left)
-  const resetListeners: Array<() => void> = []
   resets.open({
     root,
     logger: options.logger,
@@ -143,15 +150,16 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
       isDiscarding = true
       await (scope === 'all' ? closeServices() : current.closeRegion())
       isDiscarding = false
+      if (scope === 'all') await removeRunMarkers(root)
       for (const { counts } of Object.values(lasting.callMemories)) {
         for (const text of counts.keys()) if (!continued.includes(text)) counts.delete(text)
       }
     },
     openServices: async (scope) => {
-      if (scope === 'region') return E.map(current.controlled)(await current.openRegion())
+      if (scope === 'region') return E.map(() => current.controlled)(await current.openRegion())
       isStarting = true
       resetId = systemRandom.bytes(RESET_ID_BYTES)
-      for (const listener of resetListeners) listener()
+      endClients()
       const port = options.port || Number(new URL(file.endpoint).port)
       const next = await openEmbeddedServices({ ...options, port }, lasting, ofServices)
       if (E.isLeft(next)) return next
@@ -159,7 +167,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
       // Fixtures and switches are part of the checkpoint.
       const check = () => current.makeReady({ empty: options.empty })
       const remade = await (options.empty ? check() : activity.ignoringOwn(check))
-      return E.isLeft(remade) ? remade : E.right(current.controlled())
+      return E.isLeft(remade) ? remade : E.right(current.controlled)
     },
     untilReady: (wait) => wait(current.ready()).finally(() => (isStarting = false)),
   })
@@ -173,7 +181,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     readyMade: created.right,
     stopRequested,
     clients: () => current.clients(),
-    onReset: (listener) => void resetListeners.push(listener),
+    onClientsEnded: (listener) => void endListeners.push(listener),
     runClientCall: (method, run) => {
       activity.noteChange()
       hits?.noteCall(KIT_CALL + method)

@@ -178,3 +178,32 @@ export const remoteControllerSide = (env: HasRandom, client: LocalClient<AwsMeth
     },
   }
 }
+
+/** For a controller in the same process that can be killed and started. `current` returns `undefined` while it is killed. */
+export const switchedControllerSide = (
+  first: ControllerSide,
+  current: () => ControllerSide | undefined,
+): ControllerSide => {
+  const switched =
+    (at: number) =>
+    ([operation, row]: readonly [string, Row]): readonly [string, Row] => {
+      const now = (): Row | undefined => current()?.services[at]?.rows[operation]
+      return [
+        operation,
+        {
+          ...row,
+          ...(row.asks && { asks: async (input, call) => now()?.asks?.(input, call) ?? AWAY }),
+          run: async (input, call) => now()?.run(input, call) ?? E.left(AWAY),
+        },
+      ]
+    }
+  return {
+    services: first.services.map((service, at) => ({
+      ...service,
+      rows: Object.fromEntries(Object.entries(service.rows).map(switched(at))),
+    })),
+    causes: async () => current()?.causes(),
+    view: async () => current()?.view() ?? E.left(AWAY),
+    metrics: () => current()?.metrics() ?? [],
+  }
+}

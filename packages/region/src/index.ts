@@ -5,6 +5,7 @@ export {
   controllerSideHandlers,
   remoteControllerSide,
   stoppedControllerSide,
+  switchedControllerSide,
 } from './controller-side.ts'
 export { openRegion, type Region } from './open-region.ts'
 export type { StateLogFailed } from './open-services.ts'

@@ -18,8 +18,8 @@ export type FaultPlan<Values = object> = Readonly<{
   loses?: true
   /** The fault has an effect only while an HSM is replaced. */
   needsNewHsm?: true
-  /** Services must be processes. */
-  needsNats?: true
+  /** The case also runs over NATS, where the fault hits a process. */
+  alsoOverNats?: true
 }>
 
 type Plans = Readonly<{ [Name in FaultName]: FaultPlan<Omit<Extract<Fault, Readonly<{ fault: Name }>>, 'fault'>> }>
@@ -31,7 +31,7 @@ const inZone = <A>(values: A) => ({ values: ({ zone }: Target) => ({ ...values, 
 const onLinks = <A>(values: A) => ({ values: ({ zone }: Target) => ({ ...values, places: [zone] }) })
 const outage = { blocks: ['users'] } as const
 const damage = { ...onHsm, replaces: true, loses: true } as const
-const onProxy = { values: () => ({ service: 'proxy' }) as const, needsNats: true, loses: true } as const
+const onProxy = { values: () => ({ service: 'proxy' }) as const, alsoOverNats: true, loses: true } as const
 
 /** How the audit cases meet each fault. The type requires every row of `FAULTS`. */
 export const FAULT_PLANS: Plans = {

@@ -1,7 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { clientOver } from '@hsmlab/adapter-node/link'
-import { LOCAL_ERROR, type LocalClient, type LocalMethods } from '@hsmlab/protocol/local'
+import { LOCAL_ERROR, type LocalClient, type LocalMethods, serviceAway } from '@hsmlab/protocol/local'
 import { STREAMS } from './greet-operator.ts'
 import type { Links } from './hub.ts'
 
@@ -26,7 +26,7 @@ export const linkClient = <Methods extends LocalMethods>(
   methods: Methods,
   { isPaused = () => false, isStarting = () => false, reconnectTimeoutMillis = 0 }: LinkClientOptions = {},
 ): LocalClient<Methods> => {
-  const away = E.left({ code: LOCAL_ERROR.serviceAway, message: `${title} does not answer. See: hsmlab status` })
+  const away = E.left(serviceAway(title))
   const running = new Set<() => void>()
   let isClosed = false
 

@@ -8,7 +8,7 @@ import {
 } from '@hsmlab/protocol/local'
 
 type Result = E.Either<LocalError, unknown>
-type AnyHandler = (params: unknown, events: EventSink<unknown>) => Promise<Result>
+type AnyHandler = (params: unknown, events?: EventSink<unknown>) => Promise<Result>
 
 /** Handlers whose implementation can be replaced while their clients stay connected. */
 export interface HandlerSwitch<Methods extends LocalMethods> {
@@ -18,18 +18,19 @@ export interface HandlerSwitch<Methods extends LocalMethods> {
   readonly attach: (next: LocalHandlers<Methods>) => void
 }
 
-const ENDED = E.left({ code: LOCAL_ERROR.connectionClosed, message: 'hsmlab was reset during this call.' })
+const RESET: LocalError = { code: LOCAL_ERROR.connectionClosed, message: 'hsmlab was reset during this call.' }
 
-/** `onCall` gets each call when it begins to run. */
+/** `onCall` gets each call when it begins to run. `ended` is the error of the calls that `detach` ends. */
 export const handlerSwitch = <Methods extends LocalMethods>(
   first: LocalHandlers<Methods>,
   onCall?: (method: string, params: unknown) => void,
+  ended = RESET,
 ): HandlerSwitch<Methods> => {
   let current: LocalHandlers<Methods> | undefined = first
   const waiting: Array<() => void> = []
   const cancels = new Set<() => void>()
 
-  const run = (handler: AnyHandler, params: unknown, events: EventSink<unknown>): Promise<Result> =>
+  const run = (handler: AnyHandler, params: unknown, events?: EventSink<unknown>): Promise<Result> =>
     new Promise((resolve, reject) => {
       const listeners = new Set<() => void>()
       let isCancelled = false
@@ -37,9 +38,9 @@ export const handlerSwitch = <Methods extends LocalMethods>(
       const cancel = (): void => {
         isCancelled = true
         listeners.forEach(notify)
-        resolve(ENDED)
+        resolve(E.left(ended))
       }
-      const sink: EventSink<unknown> = {
+      const sink: EventSink<unknown> | undefined = events && {
         emit: async (event) => !isCancelled && events.emit(event),
         onGone: (listener) => {
           if (isCancelled) return listener()
@@ -52,7 +53,7 @@ export const handlerSwitch = <Methods extends LocalMethods>(
       void result.then(resolve, reject).finally(() => cancels.delete(cancel))
     })
 
-  const forward = async (name: string, params: unknown, events: EventSink<unknown>): Promise<Result> => {
+  const forward = async (name: string, params: unknown, events?: EventSink<unknown>): Promise<Result> => {
     if (current !== undefined) {
       onCall?.(name, params)
       return run(current[name] as AnyHandler, params, events)

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
 import { strictnessOf } from '@hsmlab/ports'
+import { serviceAway } from '@hsmlab/protocol/local'
 import type { UpOptions } from '../launch/start-here.ts'
 import { allowedRulesOf } from '../allowed-rules.ts'
 import type { EmbeddedInstance, EmbeddedHere } from '../start-embedded.ts'
@@ -11,7 +12,7 @@ type ClientFailure = Readonly<{ _tag: string; message: string }>
 
 const ENDED = E.left({
   code: 'CKR_SESSION_HANDLE_INVALID',
-  message: 'This client ended with a reset. Call cluster.login() again.',
+  message: 'This client ended with a reset, or with a kill of the client proxy. Call cluster.login() again.',
 })
 
 /** Serves the typed clients of `hsmlab/testing`. The method `openClient` returns the number of a new client, or `proxy` over NATS. */
@@ -35,11 +36,13 @@ export const clientCalls = (
   }
   const applications = new Map<Call['target'], Application>()
   let lastId = 0
-  if ('onReset' in instance) instance.onReset(() => applications.clear())
+  if ('onClientsEnded' in instance) instance.onClientsEnded(() => applications.clear())
 
   const openClient = async (): Promise<CallResult> => {
     if (!('clients' in instance)) return E.right('proxy')
-    const [cluster] = await instance.clients()
+    const clients = await instance.clients()
+    if (clients === undefined) return E.left(serviceAway('client-proxy'))
+    const [cluster] = clients
     if (cluster === undefined) return E.left({ code: 'NoCluster', message: 'There is no cluster.' })
     applications.set((lastId += 1), cluster.openApplication('tests', settings))
     return E.right(lastId)

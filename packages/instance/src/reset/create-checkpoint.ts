@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { LogsSnapshot } from '@hsmlab/adapter-leveldb'
 import { systemClock } from '@hsmlab/adapter-node'
 import { readResetRecord } from '@hsmlab/adapter-node/local'
+import { faultArguments } from '@hsmlab/protocol/local'
 import { flushRecords } from '../saved-state/flush-records.ts'
 import { writeCheckpoint } from './checkpoint-folder.ts'
 import type { QueuedWork } from './reset-state.ts'
@@ -25,6 +26,12 @@ const PASSES_MIN = 4
 export const createCheckpoint: QueuedWork = async (state, instance, { name, arrivedAt }) => {
   const { checkpoints, stopping } = state
   const { root, operator, memory, hits, takeSnapshots } = instance
+  // A killed service has yet to record what it has lost.
+  const kill = operator.saveFaults().faults.find(({ fault }) => fault.fault === 'kill-service')
+  if (kill !== undefined) {
+    const message = `A checkpoint needs all services, and ${faultArguments(kill.fault)} is active. End that fault with: hsmlab chaos heal ${kill.id}`
+    return E.left({ code: 'NotPossibleHere', message })
+  }
   state.clean = undefined
   // The time counts from the arrival, so that any number of queued checkpoints delays a reset no longer than one does.
   const millisLeft = (): number => arrivedAt + SETTLE_MILLIS_MAX - performance.now()

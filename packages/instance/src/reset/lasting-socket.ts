@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type SocketListener, serveUnixSocket } from '@hsmlab/adapter-node/local'
 import { serverSwitch } from '@hsmlab/client-proxy'
 
-/** The PKCS#11 socket of an instance that can be reset. It stays open while one set of services replaces another. */
+/** The PKCS#11 socket of an instance that can be reset. It stays open while one set of services replaces another. After `close`, `serve` opens it again. */
 export const lastingSocket = (): Readonly<{ serve: typeof serveUnixSocket; close: () => Promise<void> }> => {
   const servers = serverSwitch()
   let listening: SocketListener | undefined
@@ -16,6 +16,10 @@ export const lastingSocket = (): Readonly<{ serve: typeof serveUnixSocket; close
       servers.attach(server)
       return E.right({ close: async () => servers.detach() })
     },
-    close: async () => listening?.close(),
+    close: async () => {
+      const closing = listening?.close()
+      listening = undefined
+      await closing
+    },
   }
 }

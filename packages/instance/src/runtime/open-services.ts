@@ -18,6 +18,7 @@ import { type ServiceHost, type ServiceOptions, type OpenService, readOwnKeys } 
 import type { Service } from '../services/service.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { closableClock } from './closable-clock.ts'
+import { localNeighbours } from './local-neighbours.ts'
 
 /** A small feed is enough: its consumers are in this process, and fetch missed records from the HSMs. */
 const FEED_RETENTION = { entriesMax: 1024, bytesMax: 2 * 1024 * 1024, lasting: false } as const
@@ -41,12 +42,16 @@ export type ServicesToOpen = Readonly<{
   socket: (name: string) => string
   lasting: SharedHostState
   /** Called for each service that opens later: the HSM node of a zone that gets its first HSM. */
-  onAdded: (service: OpenService) => void
+  onAdded: (service: Service) => void
 }>
 
 /** The services that run in this process. */
 export type OpenServices = Readonly<{
   running: ReadonlyMap<Service, OpenService>
+  /** Returns `undefined` for a service that is killed. */
+  live: (service: Service) => OpenService | undefined
+  /** From now on the service logs nothing, other services do not call it, and it closes without finishing its work. */
+  markKilled: (service: Service) => void
   /** Closes one service ahead of the others. No other service may call it. */
   close: (service: Service) => Promise<void>
   /** Opens that service again. */
@@ -56,6 +61,11 @@ export type OpenServices = Readonly<{
 /** Groups the services by name, so that the HSM nodes form one group. */
 const byService = (services: ReadonlyArray<Service>): ReadonlyArray<ReadonlyArray<Service>> =>
   [...new Set(services.map(({ name }) => name))].map((name) => services.filter((service) => service.name === name))
+
+const mutedWhile = (isMuted: () => boolean, logger: Logger): Logger => ({
+  log: (...line) => void (isMuted() || logger.log(...line)),
+  with: (fields) => mutedWhile(isMuted, logger.with(fields)),
+})
 
 /** Opens all services of an instance in this process, in list order. They communicate over an in-memory bus. */
 export const openServices = async (
@@ -73,11 +83,14 @@ export const openServices = async (
   const bus = memoryBus({ clock, turn: turnWhenStuck(), feedRetention: FEED_RETENTION })
   const open = new Map<Service, OpenService>()
   const sources: MetricSource[] = [processMetrics()]
-  const provided = <Name extends 'auditReader' | 'controllerSide'>(name: Name): NonNullable<OpenService[Name]> => {
-    const found = [...open.values()].find((service) => service[name] !== undefined)?.[name]
-    invariant(found !== undefined, 'a service is opened before its callers')
-    return found
+  const killed = new WeakSet<OpenService>()
+  const all = (): ReadonlyArray<OpenService> => [...open.values()]
+  const live: OpenServices['live'] = (service) => {
+    const running = open.get(service)
+    return running === undefined || killed.has(running) ? undefined : running
   }
+  /** It grows by the zones that get their first HSM. */
+  let latest = instance
   const common = {
     env: { bus, clock, random: systemRandom, logger, tracer, engine, certificates: nodeCertificateVerifier },
     paths,
@@ -85,11 +98,11 @@ export const openServices = async (
     faults,
     loseFeed: async () => bus.loseFeed(),
     hardware: instance.roots,
-    neighbours: { audit: () => provided('auditReader'), controllerSide: () => provided('controllerSide') },
+    neighbours: localNeighbours(all, () => all().filter((each) => !killed.has(each))),
     metrics: () => sources,
     ...lasting,
   }
-  const hostOf = (service: Service, { keys }: Instance = instance): ServiceHost => ({
+  const hostOf = (service: Service, { keys }: Instance = latest): ServiceHost => ({
     ...common,
     startHsmNode: (zone) => {
       const started = startHsmNode(zone)
@@ -105,14 +118,26 @@ export const openServices = async (
   const close = (service: Service): Promise<void> => closeAll(ownClosers.get(service) ?? [])
   const keep = (service: Service, running: OpenService): void => {
     open.set(service, running)
-    sources.push(() => (open.get(service) ?? running).metrics())
+    sources.push(() => live(service)?.metrics() ?? [])
     closers.push(() => close(service))
   }
-  /** The Region can restart alone, so its timers end with it. */
+  /** A service other than an HSM node can restart alone, so its timers end with it. */
   const start = async (service: Service, host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
-    const own = service.hasEndpoint === true ? closableClock(clock) : undefined
-    const running = await service.open({ ...host, env: { ...host.env, clock: own?.clock ?? clock } })
-    if (E.isRight(running)) ownClosers.set(service, [async () => own?.close(), running.right.close])
+    const own = service.place === undefined ? undefined : closableClock(clock)
+    let self: OpenService | undefined = undefined
+    const isKilled = (): boolean => self !== undefined && killed.has(self)
+    const running = await service.open({
+      ...host,
+      env: { ...host.env, clock: own?.clock ?? clock, logger: mutedWhile(isKilled, logger) },
+      isKilled,
+      isDiscarding: () => isKilled() || lasting.isDiscarding(),
+    })
+    if (E.isLeft(running)) {
+      own?.close()
+      return running
+    }
+    self = running.right
+    ownClosers.set(service, [async () => own?.close(), self.close])
     return running
   }
   const reopen: OpenServices['reopen'] = async (service, changes) => {
@@ -126,6 +151,7 @@ export const openServices = async (
     const failed = (failure: StartFailure) => E.left(describeStartFailure(failure, paths.root))
     const grown = await openInstance(paths.root, engine, systemRandom, [zone])
     if (E.isLeft(grown)) return failed(grown.left)
+    latest = grown.right
     const service = grown.right.services.find((each) => each.zone === zone)
     invariant(service !== undefined, 'an instance has the zones that it is opened with')
     const host = hostOf(service, grown.right)
@@ -134,7 +160,7 @@ export const openServices = async (
     const running = await start(service, host)
     if (E.isLeft(running)) return failed(running.left)
     keep(service, running.right)
-    onAdded(running.right)
+    onAdded(service)
     return E.right(fromBase64(keys.right.channelKey.publicKey))
   }
 
@@ -152,5 +178,9 @@ export const openServices = async (
     }
     if (failure !== undefined) return failure
   }
-  return E.right({ running: open, close, reopen })
+  const markKilled = (service: Service): void => {
+    const running = open.get(service)
+    if (running !== undefined) killed.add(running)
+  }
+  return E.right({ running: open, live, markKilled, close, reopen })
 }

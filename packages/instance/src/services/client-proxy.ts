@@ -52,7 +52,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   }
   setPortFaults(host.faults)
   const storage = host.logs.storageIn(paths.keyUses)
-  const marker = await openRunMarker(paths, KEY_USES_LOG, env.logger)
+  const marker = await openRunMarker(host, KEY_USES_LOG)
   // Key uses are counted with the system clock, which injected clock faults do not affect.
   const uses = await openKeyUses(
     {

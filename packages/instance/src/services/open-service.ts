@@ -102,8 +102,10 @@ export type ServiceHost = Readonly<{
   metrics: () => ReadonlyArray<MetricSource>
   /** Whether the instance is still starting. */
   isStarting?: () => boolean
-  /** Whether the state is being thrown away, so that a closing service need not complete it. */
+  /** Whether the state is being thrown away, or the service is killed. A closing service then does not complete its work. */
   isDiscarding?: () => boolean
+  /** Whether a fault has killed the service inside a process that goes on. */
+  isKilled?: () => boolean
   /** Identifies the latest reset, if there was one. */
   resetId?: () => Uint8Array | undefined
   /** Opens the PKCS#11 socket. It is set if that socket must outlive the services. */

@@ -95,7 +95,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const dataPoints = join(paths.regionLog('cloudwatch'), 'data-points')
   const hold = callHold(env.clock)
   const keyStores = keyStorePorts(host, faulty, controller, keys.right, { hold, throttle, noteHsmOfCall })
-  const runMarker = await openRunMarker(paths, EVENTS_LOG, env.logger)
+  const runMarker = await openRunMarker(host, EVENTS_LOG)
   const opened = await openRegion({
     ...env,
     runMarker,
@@ -158,7 +158,8 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     const endpoint = await serveHttp(reported, { host: address, port, logger: env.logger, tls })()
     if (E.isLeft(endpoint)) return E.left({ _tag: 'EndpointUnavailable', host: address, port, cause: endpoint.left })
     server = endpoint.right
-    const close = () => endpoint.right.close(isDiscarding?.() === true ? RESET_GRACE_MILLIS : undefined)
+    const graceMillis = () => (isDiscarding?.() === true ? RESET_GRACE_MILLIS : undefined)
+    const close = () => endpoint.right.close(host.isKilled?.() === true ? 0 : graceMillis())
     return E.right({ close, endpoint: server.url })
   }
 

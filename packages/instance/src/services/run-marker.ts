@@ -1,10 +1,15 @@
 import { existsSync } from 'node:fs'
 import { rm, writeFile } from 'node:fs/promises'
-import { type InstancePaths, readRunMarker, system, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import type { Logger, RunMarker } from '@hsmlab/ports'
+import { instancePaths, readRunMarker, system, systemErrorMessage } from '@hsmlab/adapter-node/local'
+import type { RunMarker } from '@hsmlab/ports'
+import { BUFFERED_LOGS } from '../data-folder/data-contents.ts'
+import type { ServiceHost } from './open-service.ts'
 
-/** A log's marker as a file. A full disk leaves an empty file, which still marks the run. */
-export const openRunMarker = async (paths: InstancePaths, log: string, logger: Logger): Promise<RunMarker> => {
+/** A log's marker as a file. A full disk leaves an empty file, which still marks the run. A killed service leaves its marker. */
+export const openRunMarker = async (
+  { paths, env: { logger }, isKilled }: ServiceHost,
+  log: string,
+): Promise<RunMarker> => {
   const path = paths.runMarker(log)
   const report = (cause: unknown): void =>
     logger.log('warn', 'the marker of a running log cannot be changed', { log, why: systemErrorMessage(cause) })
@@ -17,6 +22,13 @@ export const openRunMarker = async (paths: InstancePaths, log: string, logger: L
     set: async (sinceMicros) => {
       if (!existsSync(path)) await create(sinceMicros).catch(report)
     },
-    remove: () => rm(path, { force: true }).catch(report),
+    remove: async () => {
+      if (isKilled?.() !== true) await rm(path, { force: true }).catch(report)
+    },
   }
+}
+
+/** Removes the markers that killed services have left, when their history is discarded. */
+export const removeRunMarkers = async (root: string): Promise<void> => {
+  await Promise.all(BUFFERED_LOGS.map((log) => rm(instancePaths(root).runMarker(log), { force: true })))
 }

@@ -116,6 +116,11 @@ export const capabilitiesOf = (
   return [
     ...(hasCluster || evidence.expectedHsms === undefined ? ofClusters : []),
     { name: 'useStandardKeys', ...through('region', (seen) => unlessKmsFails(seen, YES)) },
-    { name: 'manageClusters', ...through('region', (seen) => throughController(evidence, seen)) },
+    {
+      name: 'manageClusters',
+      ...through('region', (seen) =>
+        stateOf('controller') === 'down' ? NO_CONTROLLER : throughController(evidence, seen),
+      ),
+    },
   ]
 }

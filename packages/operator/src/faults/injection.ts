@@ -24,7 +24,7 @@ export type InjectionResult = Readonly<{ hsmIds: ReadonlyArray<HsmId>; text: str
 const named = (hsmIds: ReadonlyArray<HsmId>): string => (hsmIds.length === 0 ? 'no HSM' : hsmIds.join(', '))
 
 const WHY_NOT: Readonly<Record<RunMode, string>> = {
-  embedded: 'all services share one process here; use pause-service, or start the instance with --nats local',
+  embedded: 'use pause-service',
   processes: 'hsmlab did not start it; stop it yourself',
   compose: 'use docker compose',
 }

@@ -48,3 +48,9 @@ export const LOCAL_ERROR = {
   serviceAway: 'ServiceAway',
   internalError: 'InternalError',
 } as const
+
+/** The error of a call to the service with this title, which is down or cannot be reached. */
+export const serviceAway = (title: string): LocalError => ({
+  code: LOCAL_ERROR.serviceAway,
+  message: `${title} does not answer. See: hsmlab status`,
+})
