@@ -64,7 +64,7 @@ test.serial(
   },
 )
 
-test.serial('a killed client proxy loses its unwritten counts, and the audit states the gap', async (t) => {
+test.serial('the audit states the gap that a killed client proxy leaves', async (t) => {
   const instance = await startInstance(t, { permanent: true })
   const programs = ownModule(t, instance)
   if (programs === undefined) return
@@ -85,4 +85,14 @@ test.serial('a reset starts killed services, and discards their gaps', async (t)
   await succeeds(t, instance, 'reset', '--to-checkpoint')
   t.deepEqual(await probe(), ALL_WORK)
   t.notRegex((await instance.hsmlab('audit', 'verify')).text, /INCOMPLETE|NOT CHECKED/)
+})
+
+test.serial('the logs of a temporary instance are intact while their services are killed', async (t) => {
+  const instance = await startInstance(t)
+  const probe = await probeOf(t, instance)
+  for (const service of ['client-proxy', 'region', 'controller'])
+    await succeeds(t, instance, 'chaos', 'kill-service', service)
+  await succeeds(t, instance, 'audit', 'verify')
+  await succeeds(t, instance, 'chaos', 'heal')
+  t.deepEqual(await probe(), ALL_WORK)
 })

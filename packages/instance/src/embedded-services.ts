@@ -14,7 +14,7 @@ import type { ControlledServices } from './operator/open-operator-server.ts'
 import type { ConsolePort } from './operator/serve-console.ts'
 import { withClusterKeyAhead } from './ready-made/cluster-key-ahead.ts'
 import type { ReadyMade } from './ready-made/make-ready-made.ts'
-import { controlServices, type ServiceControl } from './runtime/control-services.ts'
+import { controlServices, type KillHooks, type ServiceControl } from './runtime/control-services.ts'
 import { type SharedHostState, openServices } from './runtime/open-services.ts'
 import { NO_FAULTS } from './runtime/service-power.ts'
 import { clientProxy } from './services/client-proxy.ts'
@@ -71,7 +71,7 @@ export type EmbeddedServices = Readonly<{
 /** Opens the services of a data folder in this process. The caller runs `closers`, also after a failure. */
 export const openEmbeddedServices = async (
   options: EmbeddedOptions,
-  { dropPrograms, ...lasting }: SharedHostState & Readonly<{ dropPrograms: () => Promise<void> }>,
+  { dropPrograms, writeLogs, ...lasting }: SharedHostState & KillHooks,
   closers: Closers,
 ): Promise<E.Either<StartFailure, EmbeddedServices>> => {
   const plainEngine = opensslEngine()
@@ -109,7 +109,7 @@ export const openEmbeddedServices = async (
   const all = (): ReadonlyArray<OpenService> => [...running.values()]
   await keepInstance(instance)
 
-  const served = await controlServices({ open: open.right, root, dropPrograms }, closers)
+  const served = await controlServices({ open: open.right, root, dropPrograms, writeLogs }, closers)
   if (E.isLeft(served)) return served
   control = served.right
   const { endpoint, controlled, stop, start } = control

@@ -74,6 +74,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   }
   const lasting = {
     dropPrograms,
+    writeLogs,
     activity,
     logs,
     isStarting: () => isStarting,

@@ -83,6 +83,8 @@ export interface LogOwner {
 
 /** Kills, pauses and starts the process of a service. */
 export interface ServicePower {
+  /** Runs before each `kill`. Left refuses the fault. */
+  readonly prepareKill?: (() => CallResult<unknown>) | undefined
   /** The service stays down until `start`. */
   readonly kill: () => Promise<void>
   /** Left: why the latest attempt has failed. The attempts go on until the service runs or is killed. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
-import { type HsmNodeHandle, observeHandler, type Observer } from '@hsmlab/operator'
+import { type CallResult, type HsmNodeHandle, observeHandler, type Observer } from '@hsmlab/operator'
 import type { MetricSource } from '@hsmlab/ports'
 import { type FaultState, serviceAway } from '@hsmlab/protocol/local'
 import { closeAll, type Closers } from '../closers.ts'
@@ -24,8 +24,15 @@ export type ServiceControl = Readonly<{
   start: (service: Service) => Promise<E.Either<StartFailure, unknown>>
 }>
 
-/** `dropPrograms` closes the connections of programs that outlive the client proxy in a reset. */
-type ControlDeps = Readonly<{ open: OpenServices; root: string; dropPrograms: () => Promise<void> }>
+/** What a kill needs from the instance around the services. */
+export type KillHooks = Readonly<{
+  /** Closes the connections of programs, which outlive the client proxy in a reset. */
+  dropPrograms: () => Promise<void>
+  /** Set if the instance keeps logs in memory. Readers look for the logs of a killed service in the data folder. */
+  writeLogs: (() => CallResult<unknown>) | undefined
+}>
+
+type ControlDeps = KillHooks & Readonly<{ open: OpenServices; root: string }>
 
 const observerOf = (open: OpenServices, service: Service): Observer => {
   const name = titleOf(service)
@@ -47,7 +54,7 @@ const observerOf = (open: OpenServices, service: Service): Observer => {
 
 /** Opens the listeners of all services. The caller runs `closers`, also after a failure. */
 export const controlServices = async (
-  { open, root, dropPrograms }: ControlDeps,
+  { open, root, dropPrograms, writeLogs }: ControlDeps,
   closers: Closers,
 ): Promise<E.Either<StartFailure, ServiceControl>> => {
   const listeners = new Map<Service, Closers>()
@@ -104,6 +111,7 @@ export const controlServices = async (
       place: service.place,
       away,
       running: () => open.live(service),
+      prepareKill: writeLogs,
       kill: () => kill(service),
       start: async (faults) =>
         E.mapLeft((failure: StartFailure) => describeStartFailure(failure, root))(await start(service, faults)),

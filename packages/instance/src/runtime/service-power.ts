@@ -8,7 +8,7 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import { mutex } from '@hsmlab/event-sourcing'
-import type { ServiceHandle } from '@hsmlab/operator'
+import type { ServiceHandle, ServicePower } from '@hsmlab/operator'
 import type { FaultState, LocalError, ServiceName } from '@hsmlab/protocol/local'
 import type { OpenService } from '../services/open-service.ts'
 
@@ -20,6 +20,7 @@ type PowerDeps = Readonly<{
   away: LocalError
   /** `undefined` while the service is killed. */
   running: () => Pick<OpenService, 'setFaults'> | undefined
+  prepareKill?: ServicePower['prepareKill']
   kill: () => Promise<void>
   /** Opens the service from its logs, and applies these faults before it listens. Left: the cause. */
   start: (faults: FaultState) => Promise<E.Either<string, unknown>>
@@ -30,6 +31,7 @@ export const servicePower = ({
   place,
   away,
   running,
+  prepareKill,
   kill,
   start,
 }: PowerDeps): Readonly<{ handle: ServiceHandle; close: () => Promise<void> }> => {
@@ -59,7 +61,7 @@ export const servicePower = ({
         running()?.setFaults(next)
         return E.right({})
       },
-      power: { kill: () => inTurn(killNow), start: () => inTurn(startNow), resume: async () => undefined },
+      power: { prepareKill, kill: () => inTurn(killNow), start: () => inTurn(startNow), resume: async () => undefined },
     },
     close: () => {
       isClosed = true

@@ -118,6 +118,8 @@ export const injection = ({
     const power = serviceNamed(fault.service)?.power
     if (power === undefined)
       return refusal('NotPossibleHere', `${printedName(fault.service)} cannot be stopped alone: ${WHY_NOT[runMode]}.`)
+    const prepared = what === 'kill' ? await power.prepareKill?.() : undefined
+    if (prepared !== undefined && E.isLeft(prepared)) return prepared
     await power[what]?.()
     return E.right({ hsmIds: [], text })
   }
