@@ -167,7 +167,7 @@ test.serial('an invalid fault is rejected with its cause', async (t) => {
     ],
     [['flip-bit', hsmId], /is switched off\. Switch it on first/],
     [['restart-hsm', hsmId], /is switched off\. Switch it on first/],
-    [['kill-service', 'nats-us-east-1a'], /hsmlab did not start nats-us-east-1a/],
+    [['kill-service', 'nats-us-east-1a'], /runs in one process, without NATS/],
     [['heal', 'us-east-1b'], /No fault affects us-east-1b/],
     [['heal', 'f99'], /No fault affects f99/],
   ] as const) {

@@ -1,9 +1,12 @@
+import { once } from 'node:events'
+import { createServer } from 'node:net'
 import { CloudHSMV2Client, DescribeClustersCommand } from '@aws-sdk/client-cloudhsm-v2'
 import { CreateKeyCommand, DecryptCommand, EncryptCommand, KMSClient } from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
 import { ownModule, signer } from '../audit/key-uses-setup.ts'
 import { makeKey, succeeds } from '../support/cluster.ts'
 import { type Instance, startInstance, USER1 } from '../support/instance.ts'
+import { until } from '../support/until.ts'
 
 const SERVICES = ['client-proxy', 'region', 'controller', 'audit-sink'] as const
 
@@ -93,6 +96,25 @@ test.serial('the logs of a temporary instance are intact while their services ar
   for (const service of ['client-proxy', 'region', 'controller'])
     await succeeds(t, instance, 'chaos', 'kill-service', service)
   await succeeds(t, instance, 'audit', 'verify')
+  t.regex((await instance.hsmlab('replay', '--verify')).text, /Not compared: 9 intact logs/)
   await succeeds(t, instance, 'chaos', 'heal')
   t.deepEqual(await probe(), ALL_WORK)
+})
+
+test.serial('a killed region waits for a port that another program has taken, and leaves one gap', async (t) => {
+  const instance = await startInstance(t, { permanent: true })
+  const probe = await probeOf(t, instance)
+  await succeeds(t, instance, 'chaos', 'kill-service', 'region', '--for', '2s')
+  const other = createServer().listen(Number(new URL(instance.ready.endpoint).port), '127.0.0.1')
+  t.teardown(() => void other.close())
+  await once(other, 'listening')
+  await until(
+    () => instance.hsmlab('logs'),
+    ({ text }) => text.includes('Another program has taken port'),
+  )
+  await succeeds(t, instance, 'audit', 'verify')
+  other.close()
+  await succeeds(t, instance, 'chaos', 'heal', 'region')
+  t.deepEqual(await probe(), ALL_WORK)
+  t.regex((await instance.hsmlab('audit', 'verify')).text, /cloudtrail-events .* with 1 gap$/m)
 })

@@ -66,6 +66,34 @@ test('the Node kit checks the fault of a block at its end, and that of a plain s
   t.is(status, 1)
 })
 
+const KILLING_SUITE = `import assert from 'node:assert/strict'
+import * as runner from 'node:test'
+import { isolateTests, startCluster } from 'hsmlab/testing'
+const cluster = await startCluster({ requireHit: true })
+isolateTests(cluster, runner)
+runner.after(() => cluster.stop())
+for (const service of ['region', 'controller', 'audit-sink'])
+  runner.test(service, async () => {
+    await cluster.inject({ fault: 'kill-service', service })
+    await cluster.login()
+  })
+runner.test('client-proxy', async () => {
+  const hsm = await cluster.login()
+  await cluster.inject({ fault: 'kill-service', service: 'client-proxy' })
+  await assert.rejects(hsm.random(1), /kill of the client proxy/)
+  await assert.rejects(cluster.login(), { code: 'ServiceAway' })
+  await cluster.heal()
+  await cluster.login()
+})`
+
+test('a test of the Node kit passes while a service is killed, and the next test has that service again', async (t) => {
+  const project = await makeProject(t)
+  await project.write('suite.mjs', KILLING_SUITE)
+  const { status, text } = await project.run(NODE, '--test-reporter=tap', 'suite.mjs')
+  t.is(status, 0, text)
+  t.regex(text, /^# pass 4$/m)
+})
+
 test('the recipe for Go fails a test whose fault hits nothing', async (t) => {
   if (!hasTools(t, 'go')) return
   const project = await makeProject(t, { GO: toolOf(t, 'go') })

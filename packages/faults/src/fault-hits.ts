@@ -88,6 +88,10 @@ const hintOf = ({ text, trigger, calls }: PendingFault): string => {
     : HINTS[trigger]
 }
 
+/** The calls that a killed listener fails never reach hsmlab, so nobody can count them. */
+const hidesCalls = (fault: Fault): boolean =>
+  fault.fault === 'kill-service' && (fault.service === 'region' || fault.service === 'proxy')
+
 /** `isStarting`: true while hsmlab makes calls of its own. */
 export const faultHits = (isStarting = (): boolean => false): FaultHits => {
   const pending = new Set<PendingFault>()
@@ -106,6 +110,7 @@ export const faultHits = (isStarting = (): boolean => false): FaultHits => {
   return {
     isOn,
     add: (fault, isVoid = false) => {
+      if (hidesCalls(fault)) return
       const text = faultArguments(fault)
       remove((each) => each.text === text && each.owner === undefined)
       if (present.size >= PENDING_MAX) return

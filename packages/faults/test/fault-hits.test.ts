@@ -61,3 +61,8 @@ test('a loss of sessions that found no program is missed, whatever follows', (t)
   hits.noteCall('C_Sign')
   t.regex(hits.take()[0]?.hint ?? '', /No PKCS#11 program was running/)
 })
+
+test('the kill of a service is reported as missed only if hsmlab still sees the calls', (t) => {
+  const missed = (service: string) => open(faultOf({ fault: 'kill-service', service })).hits.take().length
+  t.deepEqual(['region', 'client-proxy', 'controller', 'audit-sink'].map(missed), [0, 0, 1, 1])
+})

@@ -109,7 +109,10 @@ export const openEmbeddedServices = async (
   const all = (): ReadonlyArray<OpenService> => [...running.values()]
   await keepInstance(instance)
 
-  const served = await controlServices({ open: open.right, root, dropPrograms, writeLogs }, closers)
+  const served = await controlServices(
+    { open: open.right, root, logger: options.logger, dropPrograms, writeLogs },
+    closers,
+  )
   if (E.isLeft(served)) return served
   control = served.right
   const { endpoint, controlled, stop, start } = control

@@ -14,11 +14,11 @@ import type { ReadyMade } from './ready-made/make-ready-made.ts'
 import { dropCheckpoint } from './reset/checkpoint-folder.ts'
 import { lastingSocket } from './reset/lasting-socket.ts'
 import { logLengths } from './reset/log-lengths.ts'
+import { removeRunMarkers } from './reset/remove-run-markers.ts'
 import { resetControl } from './reset/reset-control.ts'
 import { snapshotRequests } from './reset/snapshot-requests.ts'
 import { openActivity } from './services/activity.ts'
 import { nodeCallMemory } from './services/node-call-memory.ts'
-import { removeRunMarkers } from './services/run-marker.ts'
 import type { StartFailure } from './start-failure.ts'
 
 /** The size that our module and the JCE provider expect. */

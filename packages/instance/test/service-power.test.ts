@@ -1,5 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { memoryLogger } from '@hsmlab/ports/memory'
 import { type FaultState, serviceAway } from '@hsmlab/protocol/local'
 import { servicePower } from '../src/runtime/service-power.ts'
 import { switchedApis } from '../src/runtime/switched-apis.ts'
@@ -14,6 +15,7 @@ const scene = () => {
   const service = { setFaults: (state: FaultState) => void steps.push(`faults ${namesIn(state)}`) }
   const { handle, close } = servicePower({
     place: 'audit',
+    logger: memoryLogger(),
     away,
     running: () => (isRunning ? service : undefined),
     kill: async () => {

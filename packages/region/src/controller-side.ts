@@ -109,6 +109,7 @@ const AWAY = awsError(
   'The controller does not answer, or NATS is away. If the call changes something, look whether it did before you repeat it.',
   503,
 )
+const KILLED = { ...AWAY, message: 'The controller is down. See: hsmlab status' }
 
 /** A placeholder for building the operation tables. The handlers that need a controller are never called with it. */
 const ELSEWHERE = {} as Controller
@@ -192,8 +193,8 @@ export const switchedControllerSide = (
         operation,
         {
           ...row,
-          ...(row.asks && { asks: async (input, call) => now()?.asks?.(input, call) ?? AWAY }),
-          run: async (input, call) => now()?.run(input, call) ?? E.left(AWAY),
+          ...(row.asks && { asks: async (input, call) => now()?.asks?.(input, call) ?? KILLED }),
+          run: async (input, call) => now()?.run(input, call) ?? E.left(KILLED),
         },
       ]
     }
@@ -203,7 +204,7 @@ export const switchedControllerSide = (
       rows: Object.fromEntries(Object.entries(service.rows).map(switched(at))),
     })),
     causes: async () => current()?.causes(),
-    view: async () => current()?.view() ?? E.left(AWAY),
+    view: async () => current()?.view() ?? E.left(KILLED),
     metrics: () => current()?.metrics() ?? [],
   }
 }

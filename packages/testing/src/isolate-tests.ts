@@ -7,7 +7,15 @@
  * failures.
  */
 
-import { checkpointIn, type ControlMethods, type MissedFaults, type ResultOf, revisionOf } from '@hsmlab/protocol/local'
+import {
+  checkpointIn,
+  type ControlMethods,
+  LOCAL_ERROR,
+  type MissedFaults,
+  type ResultOf,
+  revisionOf,
+} from '@hsmlab/protocol/local'
+import type { HsmError } from './hsm-error.ts'
 import { openRoute, type Route } from './route.ts'
 import { fileEndOf, isTopOfNodeTest, registerLast, type RunningTest, runningTest } from './running-test.ts'
 import { internalsOf, reportMissed } from './start-cluster.ts'
@@ -28,7 +36,8 @@ type Snapshot = Readonly<{
   requests: number
   revision: string
   faults: ReadonlyMap<string, string>
-  aheadMicros: number
+  /** `undefined` while a service that keeps the time is killed. */
+  aheadMicros: number | undefined
 }>
 
 /** The default of jest, 5 s, is too short for a start on a busy machine. */
@@ -40,10 +49,12 @@ const FIX = 'Move that set-up into the test, or into the beforeAll that isolateT
 const snapshotOf = async (cluster: TestCluster): Promise<Snapshot> => {
   const read = <Method extends keyof ControlMethods>(method: Method) =>
     internalsOf(cluster).operator<ResultOf<ControlMethods[Method]>>(method, {})
-  const [faults, logs, { aheadMicros }, { count }] = await Promise.all([
+  const [faults, logs, clock, { count }] = await Promise.all([
     read('chaosList'),
     read('logs'),
-    read('clock'),
+    read('clock').catch((error: HsmError) =>
+      error.code === LOCAL_ERROR.serviceAway ? undefined : Promise.reject(error),
+    ),
     read('requestCount'),
   ])
   const ofSuite = [...faults.active, ...faults.ended].filter(({ by }) => by === undefined)
@@ -51,7 +62,7 @@ const snapshotOf = async (cluster: TestCluster): Promise<Snapshot> => {
     requests: count,
     revision: revisionOf(logs, faults),
     faults: new Map(ofSuite.map(({ id, text }) => [id, text])),
-    aheadMicros,
+    aheadMicros: clock?.aheadMicros,
   }
 }
 
@@ -77,7 +88,8 @@ const scopesOf = async (cluster: TestCluster, route: Route) => {
     const now = await snapshotOf(cluster)
     hasDroppedChanges ||= now.revision !== before.revision
     const faults = [...now.faults].filter(([id]) => !before.faults.has(id)).map(([, text]) => text)
-    return now.aheadMicros - before.aheadMicros > JUMP_MICROS_MIN ? [...faults, 'clock forward'] : faults
+    const [from, to] = [before.aheadMicros, now.aheadMicros]
+    return from !== undefined && to !== undefined && to - from > JUMP_MICROS_MIN ? [...faults, 'clock forward'] : faults
   }
   await push()
   return {

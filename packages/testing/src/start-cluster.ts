@@ -141,7 +141,7 @@ const launchCluster = async ({
   const takeMissed = async (name?: string): Promise<Omit<MissedFaults, 'faults'>> =>
     hasInjected && !isStopped
       ? operator<MissedFaults>('takeMissedFaults', name === undefined ? {} : { name }).catch(({ message }: Error) => ({
-          summary: `hsmlab: It is unknown whether the faults hit a call. ${message}`,
+          summary: `hsmlab: It is unknown whether the faults hit a call: ${message}`,
           isFailure: isHitRequired,
         }))
       : { summary: '', isFailure: false }

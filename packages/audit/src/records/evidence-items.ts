@@ -234,7 +234,9 @@ export const checkedTexts = ({
     `Checked: the logs of ${countText(hsmLogs.length, 'HSM')} (${countText(sum('records'), 'event')}), against the controller's history and the audit sink's signed records.`,
     ...(sum('uncollected') === 0
       ? []
-      : [`Not compared: ${countText(sum('uncollected'), 'audit record')} that the audit sink has not collected.`]),
+      : [
+          `Not compared: ${countText(sum('uncollected'), 'audit record')} that the audit sink has not collected. It never gets those of a deleted HSM.`,
+        ]),
     ...(repairs.length === 0
       ? []
       : ['The audit log was rebuilt from the HSMs, so it cannot reveal an earlier rollback of their logs.']),

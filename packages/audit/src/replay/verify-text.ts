@@ -1,3 +1,4 @@
+import { countText } from '@hsmlab/event-sourcing'
 import { brokenText, readFromFolderText } from './broken-text.ts'
 import type { ReplayedState, ReplayReport, ReplayVerdict } from './verify.ts'
 
@@ -35,7 +36,9 @@ export const replaySummary = ({ compared, logs, evidence }: ReplayReport): strin
   const away =
     ['', ' One HSM does not run; its log is intact.'][unchecked] ??
     ` ${unchecked} HSMs do not run; their logs are intact.`
-  return `Replay and live state are the same, byte for byte.${away}${left}`
+  const others = count('unchecked') - unchecked
+  const ofServices = others === 0 ? '' : ` Not compared: ${countText(others, 'intact log')} without a live state.`
+  return `Replay and live state are the same, byte for byte.${away}${ofServices}${left}`
 }
 
 /** One line for each log, then the summary. */

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { type CallResult, type HsmNodeHandle, observeHandler, type Observer } from '@hsmlab/operator'
-import type { MetricSource } from '@hsmlab/ports'
+import type { Logger, MetricSource } from '@hsmlab/ports'
 import { type FaultState, serviceAway } from '@hsmlab/protocol/local'
 import { closeAll, type Closers } from '../closers.ts'
 import type { ControlledServices } from '../operator/open-operator-server.ts'
@@ -9,6 +9,7 @@ import { allApis } from '../services/all-apis.ts'
 import { type Service, titleOf } from '../services/service.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import type { OpenServices } from './open-services.ts'
+import { portProblem } from './port-problem.ts'
 import { NO_FAULTS, servicePower } from './service-power.ts'
 import { type SwitchedApis, switchedApis } from './switched-apis.ts'
 
@@ -32,7 +33,7 @@ export type KillHooks = Readonly<{
   writeLogs: (() => CallResult<unknown>) | undefined
 }>
 
-type ControlDeps = KillHooks & Readonly<{ open: OpenServices; root: string }>
+type ControlDeps = KillHooks & Readonly<{ open: OpenServices; root: string; logger: Logger }>
 
 const observerOf = (open: OpenServices, service: Service): Observer => {
   const name = titleOf(service)
@@ -54,7 +55,7 @@ const observerOf = (open: OpenServices, service: Service): Observer => {
 
 /** Opens the listeners of all services. The caller runs `closers`, also after a failure. */
 export const controlServices = async (
-  { open, root, dropPrograms, writeLogs }: ControlDeps,
+  { open, root, logger, dropPrograms, writeLogs }: ControlDeps,
   closers: Closers,
 ): Promise<E.Either<StartFailure, ServiceControl>> => {
   const listeners = new Map<Service, Closers>()
@@ -67,7 +68,7 @@ export const controlServices = async (
     endpoint = served.right.endpoint ?? endpoint
     return served
   }
-  for (const service of [...open.running.keys()]) {
+  for (const service of open.running.keys()) {
     closers.push(() => closeListeners(service))
     const served = await serve(service)
     if (E.isLeft(served)) return served
@@ -94,6 +95,12 @@ export const controlServices = async (
     else switches.get(service)?.switchTo(reopened.right.apis)
     return served
   }
+  const startKilled = async (service: Service, faults: FaultState): Promise<E.Either<string, unknown>> => {
+    // A start that cannot listen ends like a kill, so each attempt would lock the logs and leave a gap in them.
+    const problem = service.hasEndpoint === true ? await portProblem(endpoint) : undefined
+    if (problem !== undefined) return E.left(problem)
+    return E.mapLeft((failure: StartFailure) => describeStartFailure(failure, root))(await start(service, faults))
+  }
 
   // The operator keeps references to these lists. They grow when another zone gets an HSM node.
   const [hsmNodes, metrics, observers]: [HsmNodeHandle[], MetricSource[], Observer[]] = [[], [], []]
@@ -113,8 +120,8 @@ export const controlServices = async (
       running: () => open.live(service),
       prepareKill: writeLogs,
       kill: () => kill(service),
-      start: async (faults) =>
-        E.mapLeft((failure: StartFailure) => describeStartFailure(failure, root))(await start(service, faults)),
+      start: (faults) => startKilled(service, faults),
+      logger: logger.with({ service: titleOf(service) }),
     })
     closers.push(power.close)
     return [power.handle]
@@ -126,7 +133,8 @@ export const controlServices = async (
     add,
     stop,
     start: async (service) => {
-      await services.find(({ name }) => name === service.place)?.setFaults?.(NO_FAULTS)
+      // The call cannot fail in this process.
+      void (await services.find(({ name }) => name === service.place)?.setFaults?.(NO_FAULTS))
       return start(service, NO_FAULTS)
     },
   })

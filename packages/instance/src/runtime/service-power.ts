@@ -9,6 +9,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { mutex } from '@hsmlab/event-sourcing'
 import type { ServiceHandle, ServicePower } from '@hsmlab/operator'
+import type { Logger } from '@hsmlab/ports'
 import type { FaultState, LocalError, ServiceName } from '@hsmlab/protocol/local'
 import type { OpenService } from '../services/open-service.ts'
 
@@ -16,6 +17,7 @@ export const NO_FAULTS: FaultState = { faults: [], hsms: [] }
 
 type PowerDeps = Readonly<{
   place: ServiceName
+  logger: Logger
   /** The error of calls to the killed service. */
   away: LocalError
   /** `undefined` while the service is killed. */
@@ -29,6 +31,7 @@ type PowerDeps = Readonly<{
 /** `close` resolves when no kill or start is under way, and refuses later ones. */
 export const servicePower = ({
   place,
+  logger,
   away,
   running,
   prepareKill,
@@ -38,6 +41,8 @@ export const servicePower = ({
   const inTurn = mutex()
   let state = NO_FAULTS
   let isClosed = false
+  /** The operator repeats a failed start, so each cause is logged once. */
+  let lastFailure: string | undefined
 
   const killNow = async (): Promise<void> => {
     const service = running()
@@ -49,7 +54,11 @@ export const servicePower = ({
   const startNow = async (): Promise<E.Either<LocalError, Record<string, never>>> => {
     if (isClosed) return E.left(away)
     const started = running() === undefined ? await start(state) : E.right(undefined)
-    if (E.isLeft(started)) return E.left({ code: away.code, message: started.left })
+    const failure = E.isLeft(started) ? started.left : undefined
+    if (failure !== undefined && failure !== lastFailure)
+      logger.log('error', 'the service cannot start', { cause: failure })
+    lastFailure = failure
+    if (failure !== undefined) return E.left({ code: away.code, message: failure })
     running()?.setFaults(state)
     return E.right({})
   }

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs'
 import { rm, writeFile } from 'node:fs/promises'
-import { instancePaths, readRunMarker, system, systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { readRunMarker, system, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import type { RunMarker } from '@hsmlab/ports'
-import { BUFFERED_LOGS } from '../data-folder/data-contents.ts'
 import type { ServiceHost } from './open-service.ts'
 
 /** A log's marker as a file. A full disk leaves an empty file, which still marks the run. A killed service leaves its marker. */
@@ -26,9 +25,4 @@ export const openRunMarker = async (
       if (isKilled?.() !== true) await rm(path, { force: true }).catch(report)
     },
   }
-}
-
-/** Removes the markers that killed services have left, when their history is discarded. */
-export const removeRunMarkers = async (root: string): Promise<void> => {
-  await Promise.all(BUFFERED_LOGS.map((log) => rm(instancePaths(root).runMarker(log), { force: true })))
 }

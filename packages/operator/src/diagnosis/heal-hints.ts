@@ -10,7 +10,8 @@ import {
 
 /** The faults that can put a component into each state, the most certain first. */
 const CAUSES_OF_STATE: Readonly<Record<ComponentState, ReadonlyArray<Fault['fault']>>> = {
-  down: ['kill-az', 'kill-hsm', 'kill-service'],
+  // A killed service starts only after its pause has ended too.
+  down: ['kill-az', 'kill-hsm', 'kill-service', 'pause-service'],
   paused: ['pause-az', 'pause-service'],
   silent: ['pause-az', 'pause-hsm', 'pause-service', 'cut', 'flap'],
   'cut-off': ['cut', 'flap'],
@@ -27,12 +28,14 @@ const fitOf = (
   fault: Fault,
 ): number => {
   const places = placesNamedBy(fault)
+  const isDown = (component: string): boolean =>
+    services.some(({ name, state }) => name === component && state === 'down')
   const ranks = components.flatMap((component) => {
     // A stopped NATS server is as silent as a paused one.
     if (natsServers.some(({ name, state }) => name === component && state === 'silent'))
       return 'service' in fault && places.includes('nats') ? 1 : []
     // A further client proxy has the network faults of the first, but is not killed with it.
-    const name = fault.fault === 'kill-service' ? component : component.replace(/(?<=^client-proxy)-\d+$/, '')
+    const name = 'service' in fault && isDown(component) ? component : component.replace(/(?<=^client-proxy)-\d+$/, '')
     if (!places.includes(storedName(name))) return []
     const service = services.find((each) => each.name === component)
     // Network faults leave a service's link to the operator, its connections to NATS and its logs alone.

@@ -114,7 +114,7 @@ export const startChaos = ({
   awsErrors,
   onUserFault,
 }: ChaosDeps): Chaos => {
-  const places = placesOf(clock, hsmNodes, controller, services)
+  const places = placesOf(clock, hsmNodes, controller, services, runMode === 'embedded')
   const {
     inject: begin,
     follow,

@@ -26,6 +26,7 @@ export const placesOf = (
   hsmNodes: ReadonlyArray<HsmNodeHandle>,
   controller: ControllerHandle,
   services: ReadonlyArray<ServiceHandle>,
+  isOneProcess: boolean,
 ): Places => {
   let last: ReadonlyArray<HsmSummary> = []
   let controllerError: LocalError | undefined
@@ -52,6 +53,11 @@ export const placesOf = (
     }
     if (place.startsWith('nats') && services.some(({ name }) => name === 'nats'))
       return refusal('ServiceUnknown', `This instance has one NATS server for all zones. Use nats instead of ${place}.`)
+    if (place.startsWith('nats') && isOneProcess)
+      return refusal(
+        'ServiceUnknown',
+        'This instance runs in one process, without NATS. To add it, start with: hsmlab up --nats local',
+      )
     if (place.startsWith('nats'))
       return refusal('ServiceUnknown', `hsmlab did not start ${place}: stop and start it yourself.`)
     const zones = hsmNodes.map(({ availabilityZone }) => availabilityZone).join(', ')

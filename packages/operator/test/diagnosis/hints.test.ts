@@ -21,6 +21,7 @@ const FAULTS = {
   cutZone: { fault: 'cut', places: ['controller'], from: ['us-east-1a'] },
   pauseProxy: { fault: 'pause-service', service: 'proxy' },
   killProxy: { fault: 'kill-service', service: 'proxy' },
+  pauseSink: { fault: 'pause-service', service: 'audit' },
   killZone: { fault: 'kill-az', zone: 'us-east-1a' },
 }
 const ACTIVE = Object.entries(FAULTS).map(([id, fault]) => ({ id, fault }) as unknown as ActiveFault)
@@ -29,6 +30,7 @@ const NODE = 'hsm-node-us-east-1a'
 for (const [title, diagnosis, expected] of [
   ['a service that is down', outage(['client-proxy'], 'down'), 'killProxy'],
   ['a paused service', outage(['client-proxy'], 'paused'), 'pauseProxy'],
+  ['a killed service that its pause keeps down', outage(['audit-sink'], 'down'), 'pauseSink'],
   ['a zone without power', outage([NODE], 'down'), 'killZone'],
   ['a path with two ends', outage(['controller', NODE], 'impaired'), 'cutZone'],
   ['a service that has crashed during a cut', outage(['controller'], 'down')],

@@ -127,4 +127,4 @@ export const affectedText = (affected: ReadonlyArray<Capability>): string =>
     const calls = affected.filter(({ verdict }) => verdict === effect)
     const limits = new Set(calls.flatMap(({ limit }) => (effect === 'partly' ? (limit ?? []) : [])))
     return calls.length === 0 ? [] : [`${title}: ${calls.map(({ name }) => CALL_NAMES[name]).join(', ')}.`, ...limits]
-  }).join(' ') || 'No calls are affected.'
+  }).join(' ') || 'Calls with keys and clusters are not affected.'
