@@ -19,6 +19,8 @@ const LIVE_GROWTH_MIB_MAX = 8
 const NATIVE_GROWTH_MIB_MAX = 64
 /** The copy for the next reset may be in progress. */
 const MORE_DESCRIPTORS_MAX = 20
+/** The operator's log opens in the background after a reset, and LevelDB then adds a few files. */
+const MORE_FILES_MAX = 5
 
 const call = async ({ data }: Instance, method: 'checkpoint' | 'reset'): Promise<void> => {
   const done = await withControl(data, (control) => control.call(method, {}))
@@ -65,7 +67,7 @@ test('memory, descriptors and files do not grow over a thousand resets', async (
     t.true(now.liveMib <= warm.liveMib + LIVE_GROWTH_MIB_MAX, 'the live objects and buffers have grown')
     t.true(now.nativeMib <= warm.nativeMib + NATIVE_GROWTH_MIB_MAX, 'the memory outside the heap has grown')
     t.true(now.descriptors <= warm.descriptors + MORE_DESCRIPTORS_MAX, 'more descriptors are open')
-    t.is(now.files, warm.files)
+    t.true(now.files <= warm.files + MORE_FILES_MAX, 'the data folder has more files')
   }
   t.deepEqual((await kms.listKeys()).Keys, [])
 })
