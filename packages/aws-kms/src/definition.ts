@@ -14,7 +14,7 @@ export const KMS: KmsDefinition = {
   facts: kmsFacts,
   empty: emptyState,
   evolve: evolveKms,
-  stateVersion: 3,
+  stateVersion: 4,
   canonical: canonicalKms,
   summary: kmsSummary,
   internalError: { code: 'KMSInternalException', status: 500 },

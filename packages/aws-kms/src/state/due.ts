@@ -21,3 +21,9 @@ const workOn = (key: KmsKey): ReadonlyArray<Due> => {
 
 /** The next scheduled task of a key. */
 export const nextWorkOn = (key: KmsKey): Due | undefined => workOn(key).toSorted((a, b) => a.at - b.at)[0]
+
+/** The time at which the first imported material of a key expires, in microseconds of the Region's time. */
+export const firstExpiryOf = ({ materials }: KmsKey): number | undefined => {
+  const dates = materials.flatMap(({ sealed, expiresAt }) => (sealed === undefined ? [] : (expiresAt ?? [])))
+  return dates.length === 0 ? undefined : Math.min(...dates)
+}

@@ -1,6 +1,6 @@
 import { type Index, type IndexEntry, numberKey, scopeOf } from '@hsmlab/aws-kit'
 import { normalName } from '@hsmlab/policy'
-import { nextWorkOn } from './due.ts'
+import { firstExpiryOf, nextWorkOn } from './due.ts'
 import type { Alias, KmsGrant, KmsKey } from './state.ts'
 
 /** Indexes for lists and lookups. They are derived from the rest of the state. */
@@ -11,6 +11,8 @@ export type KmsIndexes = Readonly<{
   keysByStore: Index
   /** ARNs of the keys with scheduled tasks, in a single group, ordered by the date of the next task. */
   keysByDueDate: Index
+  /** ARNs of the keys whose imported material will expire, in a single group. */
+  expiringKeys: Index
   /** ARNs of multi-Region keys by account and key id, the oldest first. */
   relatedKeys: Index
   /** ARNs of aliases by account and Region, in the order of their names. */
@@ -29,6 +31,7 @@ export const emptyIndexes = (): KmsIndexes => ({
   keysByScope: new Map(),
   keysByStore: new Map(),
   keysByDueDate: new Map(),
+  expiringKeys: new Map(),
   relatedKeys: new Map(),
   aliasesByScope: new Map(),
   aliasesByKey: new Map(),
@@ -52,6 +55,7 @@ export const keyEntries = (indexes: KmsIndexes, key: KmsKey): ReadonlyArray<Inde
   if (backing !== undefined) entries.push([indexes.keysByStore, backing.storeId, arn])
   const due = nextWorkOn(key)
   if (due !== undefined) entries.push([indexes.keysByDueDate, '', arn, `${numberKey(Math.floor(due.at))} ${arn}`])
+  if (due !== undefined && firstExpiryOf(key) !== undefined) entries.push([indexes.expiringKeys, '', arn])
   if (primaryRegion !== undefined) {
     entries.push([indexes.relatedKeys, `${account} ${keyId}`, arn, `${numberKey(createdAt)} ${arn}`])
   }

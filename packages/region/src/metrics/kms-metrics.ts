@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Gauge, KMS_NAMESPACE, type NewSamples, samplesOf, type SeriesId } from '@hsmlab/aws-cloudwatch'
 import type { CallRecord } from '@hsmlab/aws-front'
 import { itemsIn } from '@hsmlab/aws-kit'
-import { isCryptographic, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
+import { firstExpiryOf, isCryptographic, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 
 /**
  * The metrics of `AWS/KMS` ("Monitor KMS keys with Amazon CloudWatch", AWS KMS Developer Guide). They belong to the key owner's account.
@@ -65,13 +65,11 @@ export const kmsMetrics = (state: () => KmsState | undefined, now: () => number)
     },
     gauges: () => {
       const kms = state()
-      return (kms === undefined ? [] : itemsIn(kms.indexes.keysByDueDate, '', kms.keys)).flatMap(
+      return (kms === undefined ? [] : itemsIn(kms.indexes.expiringKeys, '', kms.keys)).flatMap(
         (key): ReadonlyArray<Gauge> => {
-          const dates = key.materials.flatMap(({ sealed, expiresAt }) =>
-            sealed === undefined ? [] : (expiresAt ?? []),
-          )
-          if (dates.length === 0) return []
-          const value = Math.max(Math.floor((Math.min(...dates) - now()) / 1e6), 0)
+          const expiresAt = firstExpiryOf(key)
+          if (expiresAt === undefined) return []
+          const value = Math.max(Math.floor((expiresAt - now()) / 1e6), 0)
           return [
             {
               of: [idOf(key, 'SecondsUntilKeyMaterialExpiration', 'Seconds', { KeyId: key.keyId })],
