@@ -1,11 +1,12 @@
+import { randomBytes } from 'node:crypto'
 import { CloudWatch } from '@aws-sdk/client-cloudwatch'
 import { KMS } from '@aws-sdk/client-kms'
 import test from 'ava'
+import { importInto } from '../kms/clients.ts'
 import { succeeds } from '../support/cluster.ts'
 import { startInstance, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
-import { until } from '../support/until.ts'
 import { firesAndClears, optionsOf, unhealthy } from './alarms-setup.ts'
 
 /** A time range that covers the clock jumps in these tests. */
@@ -127,11 +128,7 @@ test('KMS counts successful and throttled calls by key', async (t) => {
   await succeeds(t, instance, 'chaos', 'aws', 'kms:Encrypt', '--error', 'ThrottlingException')
   await t.throwsAsync(kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext }), { name: 'ThrottlingException' })
 
-  // A read directly after a collection does not collect again, so it can miss the latest calls.
-  const Metrics = await until(
-    async () => (await cloudwatch.listMetrics({ Namespace: 'AWS/KMS' })).Metrics ?? [],
-    (listed) => listed.some(({ MetricName }) => MetricName === 'CloudHSMKeyStoreThrottle'),
-  )
+  const { Metrics = [] } = await cloudwatch.listMetrics({ Namespace: 'AWS/KMS' })
   const sums = Metrics.map(async ({ Namespace, MetricName, Dimensions = [] }) => {
     const input = { Namespace, MetricName, Dimensions, ...around(), Period: 7200 }
     const { Datapoints } = await cloudwatch.getMetricStatistics({ ...input, Statistics: ['Sum'] })
@@ -146,4 +143,21 @@ test('KMS counts successful and throttled calls by key', async (t) => {
     `SuccessfulRequest SourceKeyArn=${own},DestinationKeyArn=${stored},Operation=ReEncrypt 1`,
     `SuccessfulRequest KeyArn=${own},Operation=Encrypt 2`,
   ])
+})
+
+test('only a key whose imported material expires has a countdown', async (t) => {
+  const instance = await startInstance(t, { args: ['--empty'] })
+  const [cloudwatch, kms] = [new CloudWatch(optionsOf(instance)), new KMS(optionsOf(instance))]
+  const create = async () => (await kms.createKey({ Origin: 'EXTERNAL' })).KeyMetadata?.KeyId
+  const [expiring, lasting] = [await create(), await create()]
+  const ValidTo = new Date(Date.now() + 86_400_000)
+  await importInto(kms, lasting, randomBytes(32))
+  await importInto(kms, expiring, randomBytes(32), { ExpirationModel: 'KEY_MATERIAL_EXPIRES', ValidTo })
+
+  const metric = { Namespace: 'AWS/KMS', MetricName: 'SecondsUntilKeyMaterialExpiration' }
+  const Dimensions = [{ Name: 'KeyId', Value: expiring }]
+  t.deepEqual((await cloudwatch.listMetrics(metric)).Metrics, [{ ...metric, Dimensions }])
+  const input = { ...metric, Dimensions, ...around(), Period: 7200 }
+  const { Datapoints = [] } = await cloudwatch.getMetricStatistics({ ...input, Statistics: ['Maximum'] })
+  t.is(Math.round((Datapoints[0]?.Maximum ?? 0) / 3600), 24)
 })

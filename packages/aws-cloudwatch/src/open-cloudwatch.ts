@@ -35,7 +35,6 @@ export const models: ReadonlyArray<ServiceModel> = [MODEL]
 
 /** The collection interval. A fault that lasts at least this long appears in the metrics. */
 const COLLECT_SECONDS = 5
-const FRESH_MILLIS = 1000
 /** The request size limit of PutMetricData. */
 const BODY_SIZE_MAX = 1_048_576
 
@@ -43,24 +42,22 @@ const BODY_SIZE_MAX = 1_048_576
 const DATA_EVENTS = new Set(['PutMetricData', 'GetMetricData', 'GetMetricStatistics', 'ListMetrics'])
 
 export const open = async (env: CloudWatchEnv, log: CloudWatch['log']): Opening<RunningCloudWatch> => {
-  const { clock, now, gunzip } = env
+  const { now, gunzip } = env
   const stored = storedHistories(env, env.historyDisk)
   const sources = collector(env)
   const inTurn = mutex()
   const kept = async (): Promise<History> => (await stored.get()).aws
   let evaluatedAt = secondsOf(now())
-  let collectedMillis = -Infinity
 
+  // Callers share a collection only until it starts, because a running one may have missed their latest calls.
+  let waiting: Promise<number> | undefined
   const collect = (): Promise<number> =>
-    inTurn(async () => {
-      const at = await sources.collect(await kept())
-      collectedMillis = clock.monotonicMillis()
-      return at
-    })
-  let refreshing: Promise<unknown> | undefined
+    (waiting ??= inTurn(async () => {
+      waiting = undefined
+      return sources.collect(await kept())
+    }))
   const history = async (): Promise<History> => {
-    if (clock.monotonicMillis() - collectedMillis > FRESH_MILLIS)
-      await (refreshing ??= collect().finally(() => (refreshing = undefined)))
+    await collect()
     return kept()
   }
   const run = async (): Promise<ReadonlyArray<string>> => {

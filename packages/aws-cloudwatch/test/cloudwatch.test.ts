@@ -30,6 +30,28 @@ const sums = async ({ call, now }: World, metric: typeof ORDERS) => {
   return Datapoints.map(({ Sum }) => Sum)
 }
 
+test('a read directly after a collection or another read shows the latest change', async (t) => {
+  const world = await cloudWatchWorld()
+  await world.forward(0)
+  setHealth(world, 0)
+  t.deepEqual(await sums(world, UNHEALTHY), [0])
+  setHealth(world, 1)
+  t.deepEqual(await sums(world, UNHEALTHY), [1])
+})
+
+test('reads during a collection show a change that it missed, and share the next collection', async (t) => {
+  let [collections, during] = [0, [] as Array<ReturnType<typeof sums>>]
+  const world: World = await cloudWatchWorld(async () => {
+    if (++collections > 1) return
+    setHealth(world, 1)
+    during = [sums(world, UNHEALTHY), sums(world, UNHEALTHY), sums(world, UNHEALTHY)]
+    await new Promise((resolve) => void setImmediate(resolve))
+  })
+  await sums(world, UNHEALTHY)
+  t.deepEqual(await Promise.all(during), [[1], [1], [1]])
+  t.is(collections, 2)
+})
+
 test('within one time jump, an alarm fires and clears at the correct minutes', async (t) => {
   const world = await cloudWatchWorld()
   const { call, forward, now, stateOf } = world

@@ -10,7 +10,7 @@ export const OWNER = { account: '000000000000', region: 'us-east-1' }
 const CALL = { caller: { accountRegion: OWNER } } as Call
 
 /** CloudWatch on in-memory disks. The Region's clock is frozen 10 s after a full hour until a test advances it. */
-export const cloudWatchWorld = async () => {
+export const cloudWatchWorld = async (afterReading = async () => {}) => {
   const random = seededRandom('cloudwatch')
   const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
   const [disk, gauges] = [memoryDisk(), [] as Gauge[]]
@@ -25,7 +25,14 @@ export const cloudWatchWorld = async () => {
     rootKey: new Uint8Array(32),
     now,
     gunzip: async (bytes: Uint8Array) => bytes,
-    metricSources: { gauges: async () => gauges, occurred: async () => [] },
+    metricSources: {
+      gauges: async () => {
+        const read = [...gauges]
+        await afterReading()
+        return read
+      },
+      occurred: async () => [],
+    },
     historyDisk: {
       open: (create: boolean) => async () => {
         const opened = await points.disk.open(create)()
