@@ -8,7 +8,7 @@ export type CloudWatch = Readonly<{
   log: ServiceLog<AlarmsState, AlarmEvent>
   /** The Region's time in microseconds. */
   now: () => number
-  /** The data points. The metrics of AWS services include everything that happened before this call. */
+  /** The data points. Each call first collects the metrics of AWS services. */
   history: () => Promise<History>
   /** Changes the data points. Returns false if the change could not be written to the disk. */
   store: (change: (history: History) => void) => Promise<boolean>

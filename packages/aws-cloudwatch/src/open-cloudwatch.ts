@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { service, type ServiceModel } from '@hsmlab/aws-front'
 import { type Opening, type RunningService, type ServiceEnv, serviceOn } from '@hsmlab/aws-kit'
-import { mutex } from '@hsmlab/event-sourcing'
+import { coalesced, mutex } from '@hsmlab/event-sourcing'
 import { alarmRows } from './alarms/alarm-rows.ts'
 import { describeRows } from './alarms/describe-rows.ts'
 import { evaluateAlarms } from './alarms/evaluate-alarms.ts'
@@ -49,13 +49,7 @@ export const open = async (env: CloudWatchEnv, log: CloudWatch['log']): Opening<
   const kept = async (): Promise<History> => (await stored.get()).aws
   let evaluatedAt = secondsOf(now())
 
-  // Callers share a collection only until it starts, because a running one may have missed their latest calls.
-  let waiting: Promise<number> | undefined
-  const collect = (): Promise<number> =>
-    (waiting ??= inTurn(async () => {
-      waiting = undefined
-      return sources.collect(await kept())
-    }))
+  const collect = coalesced(async () => sources.collect(await kept()), inTurn)
   const history = async (): Promise<History> => {
     await collect()
     return kept()
@@ -90,6 +84,8 @@ export const open = async (env: CloudWatchEnv, log: CloudWatch['log']): Opening<
     // `hsmlab clock forward` need not stop at each evaluation, because `run` catches up on them.
     due: {
       nextDue: () => undefined,
+      // The skipped time needs the gauges from before the tasks at its end, such as the expiry of key material.
+      runsFirst: true,
       wakeAt: () => (roundDown(secondsOf(now()), COLLECT_SECONDS) + COLLECT_SECONDS) * 1e6,
       run,
     },

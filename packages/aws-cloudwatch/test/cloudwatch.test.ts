@@ -52,6 +52,22 @@ test('reads during a collection show a change that it missed, and share the next
   t.is(collections, 2)
 })
 
+test('a countdown has no gap in a long jump, and triggers an alarm at most one step late', async (t) => {
+  const { call, forward, gauges, now } = await cloudWatchWorld()
+  const id = { ...OWNER, namespace: ORDERS.Namespace, name: ORDERS.MetricName, dimensions: [], unit: 'Seconds' }
+  const [day, start] = [86_400, now()]
+  const rule = { Statistic: 'Minimum', ComparisonOperator: 'LessThanThreshold', Threshold: 30 * day } as const
+  await call('PutMetricAlarm', { ...ALARM, ...ORDERS, ...rule })
+  gauges[0] = { of: [id], value: 0, kind: 'countdown' }
+  t.deepEqual(await forward(90 * day), [
+    'The alarm lost went from INSUFFICIENT_DATA to OK.',
+    'The alarm lost went from OK to ALARM.',
+  ])
+  const firedAt = (await call('DescribeAlarms', {})).MetricAlarms?.[0]?.StateUpdatedTimestamp ?? 0
+  const lateSeconds = (firedAt - start) / 1e6 - 60 * day
+  t.true(lateSeconds >= 0 && lateSeconds <= 0.003 * 90 * day, `${lateSeconds} s late`)
+})
+
 test('within one time jump, an alarm fires and clears at the correct minutes', async (t) => {
   const world = await cloudWatchWorld()
   const { call, forward, now, stateOf } = world

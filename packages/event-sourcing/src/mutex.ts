@@ -9,3 +9,13 @@ export const mutex = (): Mutex => {
     return result
   }
 }
+
+/** Runs `work` in turn. Callers share a run only until it starts, so a result is never older than its call. */
+export const coalesced = <Result>(work: () => Promise<Result>, inTurn: Mutex = mutex()): (() => Promise<Result>) => {
+  let waiting: Promise<Result> | undefined
+  return () =>
+    (waiting ??= inTurn(() => {
+      waiting = undefined
+      return work()
+    }))
+}

@@ -41,7 +41,9 @@ export const regionDueWork = (
       if (E.isLeft(moved)) return [moved.left.message]
     }
     const done: string[] = []
-    for (const { due } of services()) done.push(...((await due?.run()) ?? []))
+    const runners = services().flatMap(({ due }) => due ?? [])
+    for (const { run } of runners.toSorted((a, b) => Number(b.runsFirst) - Number(a.runsFirst)))
+      done.push(...(await run()))
     return done
   },
 })

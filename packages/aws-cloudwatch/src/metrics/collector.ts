@@ -31,8 +31,8 @@ export interface Collector {
   readonly finish: (history: () => Promise<History>) => Promise<void>
 }
 
-/** After a time jump, a countdown is backfilled for at most this long. */
-const COUNTDOWN_SECONDS = 6 * 3600
+/** A countdown is exact in this many last minutes of a time jump. Before them, it falls in at most as many steps, to save memory. */
+const COUNTDOWN_STEPS = 360
 
 type Env = HasClock & Readonly<{ now: () => number; metricSources: MetricSources }>
 
@@ -72,9 +72,13 @@ export const collector = ({ clock, now, metricSources }: Env): Collector => {
     record(history, steady, from)
     if (to > from + MINUTE) holdAll(history, steady, from + MINUTE, (to - from) / MINUTE - 1)
     const falling = gauges.filter(({ kind }) => kind === 'countdown')
-    for (let minute = Math.max(from + MINUTE, to - COUNTDOWN_SECONDS); minute < to; minute += MINUTE) {
+    const exactFrom = to - COUNTDOWN_STEPS * MINUTE
+    const stepMinutes = Math.ceil((exactFrom - from) / MINUTE / COUNTDOWN_STEPS)
+    for (let minute = from + MINUTE; minute < to && falling.length > 0;) {
+      const times = minute < exactFrom ? Math.min(stepMinutes, (exactFrom - minute) / MINUTE) : 1
       const then = falling.map((gauge) => ({ ...gauge, value: gauge.value + at - minute - MINUTE }))
-      holdAll(history, then, minute, 1)
+      holdAll(history, then, minute, times)
+      minute += times * MINUTE
     }
   }
 

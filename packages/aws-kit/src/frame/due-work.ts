@@ -7,6 +7,8 @@ export type DueTasks = Readonly<{
   nextDue: () => number | undefined
   /** The date at which to call `run`, for a service whose `nextDue` is slow. */
   wakeAt?: () => number | undefined
+  /** After the Region's time was moved, these tasks run before those of other services. */
+  runsFirst?: boolean
   /** Runs the tasks that are due, and returns one sentence for each. Tasks that are still due afterwards are retried. */
   run: () => Promise<ReadonlyArray<string>>
 }>
@@ -14,6 +16,7 @@ export type DueTasks = Readonly<{
 /** The timer that runs the due work of one service, one run at a time. */
 export interface DueRunner {
   readonly nextDue: () => number | undefined
+  readonly runsFirst: boolean
   /** Runs the due tasks immediately, after the Region's time was moved. */
   readonly run: () => Promise<ReadonlyArray<string>>
   /** Starts the timer, and reschedules it as the state changes. */
@@ -66,6 +69,7 @@ export const dueRunner = ({ clock, logger, now }: Env, title: string, log: Log, 
 
   return {
     nextDue: tasks.nextDue,
+    runsFirst: tasks.runsFirst === true,
     run,
     start: () => {
       isStarted = true

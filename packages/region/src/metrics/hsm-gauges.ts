@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { CLOUDHSM_NAMESPACE, type Gauge, MONITORING_SESSIONS } from '@hsmlab/aws-cloudwatch'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
+import { coalesced } from '@hsmlab/event-sourcing'
 import { CLOUDWATCH_NAMES } from '@hsmlab/operator'
 import { type Clock, inTime, type Strictness } from '@hsmlab/ports'
 import type { ControllerSide } from '../controller-side.ts'
@@ -41,7 +42,6 @@ export const hsmGauges = (
       return [{ of: [ofHsm, ofCluster, ofRegion], value, kind: name === 'HsmUnhealthy' ? 'peak' : undefined }]
     })
   }
-  let asking: Promise<ReadonlyArray<Gauge>> | undefined
-  return async () =>
-    (await inTime(clock, TIMEOUT_MILLIS, (asking ??= read().finally(() => (asking = undefined))))) ?? []
+  const readInTurn = coalesced(read)
+  return async () => (await inTime(clock, TIMEOUT_MILLIS, readInTurn())) ?? []
 }
