@@ -135,6 +135,8 @@ export interface Controller extends BackupRequests {
   readonly sighting: (hsmId: HsmId) => HsmSighting | undefined
   /** Updates the sightings of restarted HSMs, which usually serve long before the next poll. */
   readonly refreshJoining: () => Promise<void>
+  /** Updates the sightings of all HSMs that answer within a second. */
+  readonly refreshAll: () => Promise<void>
   /** The newest signed membership of a cluster. */
   readonly membership: (clusterId: ClusterId) => SignedMembership | undefined
   /** Polls a zone's hsm-node immediately. */

@@ -160,6 +160,7 @@ const runController = (
     },
     viewOf,
     refreshJoining: watch.refreshJoining,
+    refreshAll: watch.refreshAll,
     showsTransitions: settings.showsTransitions,
     settings,
     backUp,
@@ -199,7 +200,7 @@ const runController = (
     },
     sighting: (hsmId) => {
       const { description, silentMillis } = sight(hsmId)
-      return { description, isSilent: silentMillis >= settings.silenceMillis }
+      return { description, isSilent: silentMillis >= settings.silenceMillis && seen.isMissed(hsmId) }
     },
     membership: (clusterId) => {
       const cluster = log.durable().plane.clusters[clusterId]

@@ -23,6 +23,10 @@ export interface Sightings {
   /** The newest description of every HSM that an hsm-node has reported. */
   readonly descriptions: () => ReadonlyArray<HsmDescription>
   readonly describe: (description: HsmDescription) => void
+  /** Notes that a poll has ended without a description of the HSM. */
+  readonly miss: (hsmId: HsmId) => void
+  /** Whether the HSM has missed a poll since its last description. A controller that was paused has not polled it at all. */
+  readonly isMissed: (hsmId: HsmId) => boolean
   /** Notes that an hsm-node has answered. */
   readonly hearHsmNode: () => void
   readonly hasMembership: (hsmId: HsmId, version: number) => void
@@ -36,6 +40,7 @@ type HsmObservation = {
   membershipVersion: number | undefined
   activatedMicros?: number | undefined
   heardAt: number
+  isMissed?: boolean
   troubles: number
   hindrance?: Readonly<{ why: string; since: number }> | undefined
 }
@@ -79,7 +84,10 @@ export const sightings = (clock: Clock, pollMillis: number, nowMicros = clock.wa
       entry.membershipVersion = description.membershipVersion
       if (description.activated) entry.activatedMicros ??= nowMicros()
       entry.heardAt = clock.monotonicMillis()
+      entry.isMissed = false
     },
+    miss: (hsmId) => void (keptOf(hsmId).isMissed = true),
+    isMissed: (hsmId) => keptOf(hsmId).isMissed === true,
     hearHsmNode: () => {
       const now = clock.monotonicMillis()
       if (now - hsmNodeHeardAt > BREAK_POLLS * pollMillis) hearingSince = now

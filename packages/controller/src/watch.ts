@@ -9,6 +9,7 @@ import type { HsmNodes } from './hsm-nodes.ts'
 import type { Sighting, Sightings } from './sightings.ts'
 
 const REFRESH_MILLIS_MAX = 250
+const REFRESH_ALL_MILLIS_MAX = 1000
 /** The state message of an HSM that the controller has not heard from. */
 export const SILENT = 'The HSM does not answer.'
 
@@ -50,6 +51,8 @@ export interface Watch {
   readonly look: (zone: AvailabilityZone) => void
   /** Polls the ACTIVE HSMs that were last seen joining, as after a restart, and waits briefly for the answers. */
   readonly refreshJoining: () => Promise<void>
+  /** Polls all hsm-nodes, and waits up to a second for the answers. */
+  readonly refreshAll: () => Promise<void>
   readonly stop: () => void
 }
 
@@ -96,15 +99,23 @@ export const watchHsmNodes = (
     }
   }
 
-  const ask = async (zone: AvailabilityZone): Promise<void> => {
+  /** With `onlyAnswers`, a poll without a reply has no effect: it may have timed out because the controller itself is paused. */
+  const ask = async (zone: AvailabilityZone, onlyAnswers = false): Promise<void> => {
     const answer = await hsmNodes.ask(zone, 'describeHsmNode', {})
     if (E.isRight(answer)) sightings.hearHsmNode()
+    else if (onlyAnswers) return
     // Without a reply there is no new sighting, so the zone's HSMs count as silent.
     const seen: ReadonlyArray<HsmDescription> = E.isRight(answer) ? answer.right.hsms : []
+    for (const { hsmId, place } of allClusters(log.durable().plane).flatMap(hsmsOf))
+      if (place.availabilityZone === zone) sightings.miss(hsmId)
     for (const description of seen) sightings.describe(description)
     if (isStopped) return
     await report(zone)
     onSight()
+  }
+  const refresh = async (zones: ReadonlyArray<AvailabilityZone>, millisMax: number): Promise<void> => {
+    if (zones.length > 0 && !isStopped)
+      await inTime(clock, millisMax, Promise.all(zones.map((zone) => ask(zone, true))))
   }
 
   const look = (zone: AvailabilityZone): void => {
@@ -135,9 +146,9 @@ export const watchHsmNodes = (
         .flatMap(hsmsOf)
         .filter(({ hsmId, state }) => state === 'ACTIVE' && sightings.of(hsmId).description?.condition === 'joining')
         .map(({ place }) => place.availabilityZone)
-      if (zones.length > 0 && !isStopped)
-        await inTime(clock, REFRESH_MILLIS_MAX, Promise.all([...new Set(zones)].map(ask)))
+      await refresh([...new Set(zones)], REFRESH_MILLIS_MAX)
     },
+    refreshAll: () => refresh(hsmNodes.zones(), REFRESH_ALL_MILLIS_MAX),
     stop: () => {
       isStopped = true
       for (const cancel of timers.values()) cancel()

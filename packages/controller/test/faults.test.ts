@@ -75,6 +75,32 @@ test('an HSM whose hsm-node is silent is DEGRADED, and ACTIVE again when it answ
   await lab.close()
 })
 
+test('a refresh finds that a DEGRADED HSM is back, before the next poll', async (t) => {
+  const lab = await virtualLab()
+  const { clusterId } = await activeCluster(lab)
+  const second = await createHsm(lab, clusterId, zoneB)
+  lab.hsmNode(zoneB).down()
+  await lab.until(() => lab.cluster(clusterId).hsms[second]?.state === 'DEGRADED')
+  lab.hsmNode(zoneB).up()
+  await Promise.all([lab.controller().refreshAll(), lab.clock.advance(50)])
+  t.is(lab.cluster(clusterId).hsms[second]?.state, 'ACTIVE')
+  t.false(lab.controller().sighting(second)?.isSilent)
+  await lab.close()
+})
+
+test('an HSM is silent only after it has missed a regular poll', async (t) => {
+  const lab = await virtualLab({ settings: { pollMillis: 60_000 } })
+  const { clusterId, first } = await activeCluster(lab)
+  const seen = () => [lab.cluster(clusterId).hsms[first]?.state, lab.controller().sighting(first)?.isSilent]
+  await lab.clock.advance(10_000)
+  lab.hsmNode(zoneA).down()
+  await Promise.all([lab.controller().refreshAll(), lab.clock.advance(5000)])
+  t.deepEqual(seen(), ['ACTIVE', false])
+  await lab.clock.advance(60_000)
+  t.deepEqual(seen(), ['DEGRADED', true])
+  await lab.close()
+})
+
 test('a zeroized HSM is replaced by a new HSM at a new address, restored from a live peer', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)

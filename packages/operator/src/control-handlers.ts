@@ -149,7 +149,7 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
       const held = await callAny([...proxies, region], (service) => service.holdCall(params))
       return E.isLeft(held) ? held : E.right({ isHeld: held.right.some(({ isHeld }) => isHeld) })
     },
-    ...clockHandlers({ clock, dueWork, proxies }),
+    ...clockHandlers({ clock, dueWork, proxies, controller }),
     ...everyLogHandlers(deps),
     clientSettings: async () => {
       const { results, failures } = await callEach(proxies, (proxy) => proxy.clientSettings())

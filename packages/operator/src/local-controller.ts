@@ -73,6 +73,10 @@ export const localController = (
     const certificate = allClusters(controller.state().plane).find((each) => each.clusterId === clusterId)?.trustAnchor
     return E.right(certificate === undefined ? {} : { certificate })
   },
+  pollHsms: async () => {
+    await controller.refreshAll()
+    return E.right({})
+  },
   loseFeed: async () => {
     try {
       await loseFeed()

@@ -35,7 +35,7 @@ import {
 import { answeringRegion } from './service-calls.ts'
 import type { Service } from './service.ts'
 
-/** While the controller is paused, its calls wait. */
+/** While the controller is paused, its calls wait. It has no metrics then, because it hears from no HSM. */
 const gatedSide = (gate: FaultyService['gate'], side: ControllerSide): ControllerSide => {
   const gated =
     <Args extends ReadonlyArray<unknown>, A>(ask: (...args: Args) => A | Promise<A>) =>
@@ -46,6 +46,7 @@ const gatedSide = (gate: FaultyService['gate'], side: ControllerSide): Controlle
   return {
     ...side,
     view: gated(side.view),
+    metrics: () => (gate.isClosed() ? [] : side.metrics()),
     services: side.services.map((service) => ({
       ...service,
       rows: Object.fromEntries(

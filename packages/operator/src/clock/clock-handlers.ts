@@ -10,10 +10,11 @@ const BUSY = E.left({
   message: "Another command moves the Region's time. Wait until it has ended.",
 })
 
-/** How long to wait for a client proxy, which may be paused. */
-const FLUSH_TIMEOUT_MILLIS = 2000
+/** How long to wait for a client proxy or the controller, which may be paused. */
+const TIMEOUT_MILLIS = 2000
 
-type ClockDeps = Pick<ServiceApis, 'proxies'> & Readonly<{ clock: Clock; dueWork: ReadonlyArray<DueWorkHandle> }>
+type ClockDeps = Pick<ServiceApis, 'proxies' | 'controller'> &
+  Readonly<{ clock: Clock; dueWork: ReadonlyArray<DueWorkHandle> }>
 
 const keepingSessions = (owner: DueWorkHandle): DueWorkHandle => ({
   ...owner,
@@ -25,6 +26,7 @@ export const clockHandlers = ({
   clock,
   dueWork,
   proxies,
+  controller,
 }: ClockDeps): Pick<LocalHandlers<ControlMethods>, 'clock' | 'clockForward'> => {
   let isMoving = false
 
@@ -39,7 +41,7 @@ export const clockHandlers = ({
 
   /** A cut writes the pending counts of key uses, so that no count spans the move. A proxy that fails here does not stop the move. */
   const closeCounts = (): Promise<unknown> =>
-    Promise.all(proxies.map((proxy) => inTime(clock, FLUSH_TIMEOUT_MILLIS, proxy.logs({ cut: true }))))
+    Promise.all(proxies.map((proxy) => inTime(clock, TIMEOUT_MILLIS, proxy.logs({ cut: true }))))
 
   return {
     clock: timeNow,
@@ -51,7 +53,8 @@ export const clockHandlers = ({
         isGone = true
       })
       try {
-        await closeCounts()
+        // The metrics of HSMs keep their values throughout the skipped time, so they must be current.
+        await Promise.all([closeCounts(), inTime(clock, TIMEOUT_MILLIS, controller.pollHsms())])
         const owners = keepSessions === true ? dueWork.map(keepingSessions) : dueWork
         const moved = await forward(clock, owners, millis * 1000, emit, () => !isGone)
         await closeCounts()

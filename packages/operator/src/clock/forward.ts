@@ -21,7 +21,7 @@ export const timesOf = async (owners: ReadonlyArray<DueWorkHandle>): CallResult<
       continue
     }
     const { code, message } = answer.left
-    return E.left({ code, message: `The ${owner} does not answer, so the Region's time is not known. ${message}` })
+    return E.left({ code, message: `The Region's time is not known without the ${owner}: ${message}` })
   }
   return E.right(times)
 }

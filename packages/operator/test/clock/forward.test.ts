@@ -93,7 +93,7 @@ test('an unreachable service fails the command before any time advances', async 
     answer,
     E.left({
       code: 'ServiceAway',
-      message: "The controller does not answer, so the Region's time is not known. Nobody answers.",
+      message: "The Region's time is not known without the controller: Nobody answers.",
     }),
   )
   t.deepEqual(work, [])

@@ -190,6 +190,8 @@ export const CONTROLLER_METHODS = {
   replaceHsm: { params: OneHsm, result: HsmReplacement },
   hsmReplacement: { params: OneHsm, result: HsmReplacement },
   ...BACKUP_METHODS,
+  /** Updates the controller's view of the HSMs, which is otherwise as old as its last poll. */
+  pollHsms: { params: Nothing, result: Nothing },
   /** Discards all feed messages of all HSMs. */
   loseFeed: { params: Nothing, result: Nothing },
 } as const
