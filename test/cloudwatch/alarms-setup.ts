@@ -1,4 +1,5 @@
 import { CloudWatch, type PutMetricAlarmInput } from '@aws-sdk/client-cloudwatch'
+import { CloudWatchLogs } from '@aws-sdk/client-cloudwatch-logs'
 import type { ExecutionContext } from 'ava'
 import { succeeds } from '../support/cluster.ts'
 import type { Instance } from '../support/instance.ts'
@@ -11,6 +12,9 @@ export const optionsOf = ({ ready: { endpoint } }: Pick<Instance, 'ready'>) => (
   region: 'us-east-1',
   credentials: { accessKeyId: 'test', secretAccessKey: 'test' },
 })
+
+/** A time range that covers the clock jumps in these tests. */
+export const around = () => ({ StartTime: new Date(Date.now() - 3_600_000), EndTime: new Date(Date.now() + 3_600_000) })
 
 export const unhealthy = (clusterId: string): PutMetricAlarmInput => ({
   AlarmName: 'hsm-lost',
@@ -48,4 +52,25 @@ export const firesAndClears = async (t: ExecutionContext, instance: Instance): P
   await succeeds(t, instance, 'chaos', 'heal')
   await healthIs(/^(?![^]*hsm_unhealthy_average\{.*\} 1)/)
   t.is(await stateAfter('3m'), 'OK')
+}
+
+/** Puts a filter for failed logins, and fails one login. `records` is the number of audit records that match. */
+export const failsOneLogin = async (instance: Instance) => {
+  const logs = new CloudWatchLogs(optionsOf(instance))
+  const logGroupName = `/aws/cloudhsm/${(await instance.status()).clusters[0]?.clusterId}`
+  const [filter, filterPattern] = [{ logGroupName, filterName: 'failed' }, 'CN_LOGIN "HSM Error"']
+  const metricTransformations = [{ metricNamespace: 'Hsm', metricName: 'FailedLogins', metricValue: '1' }]
+  await logs.putMetricFilter({ ...filter, filterPattern, metricTransformations })
+  await instance.cloudhsmCli({ role: 'crypto-user', pin: 'mallory:password1' }, 'key', 'list')
+  const { events = [] } = await logs.filterLogEvents({ logGroupName, filterPattern })
+  return { logs, filter, records: events.length }
+}
+
+export const failedLogins = async (instance: Pick<Instance, 'ready'>): Promise<number> => {
+  const input = { Namespace: 'Hsm', MetricName: 'FailedLogins', ...around(), Period: 7200 }
+  const { Datapoints } = await new CloudWatch(optionsOf(instance)).getMetricStatistics({
+    ...input,
+    Statistics: ['Sum'],
+  })
+  return Datapoints?.[0]?.Sum ?? 0
 }

@@ -7,10 +7,8 @@ import { succeeds } from '../support/cluster.ts'
 import { startInstance, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
-import { firesAndClears, optionsOf, unhealthy } from './alarms-setup.ts'
-
-/** A time range that covers the clock jumps in these tests. */
-const around = () => ({ StartTime: new Date(Date.now() - 3_600_000), EndTime: new Date(Date.now() + 3_600_000) })
+import { until } from '../support/until.ts'
+import { around, failedLogins, failsOneLogin, firesAndClears, optionsOf, unhealthy } from './alarms-setup.ts'
 
 test('an alarm fires while a zone is down and then clears, and alarms and data survive kill -9', async (t) => {
   const instance = await startInstance(t, { permanent: true })
@@ -145,7 +143,7 @@ test('KMS counts successful and throttled calls by key', async (t) => {
   ])
 })
 
-test('only a key whose imported material expires has a countdown', async (t) => {
+test('only a key whose imported material expires has a countdown, which triggers an alarm in a jump past the expiry', async (t) => {
   const instance = await startInstance(t, { args: ['--empty'] })
   const [cloudwatch, kms] = [new CloudWatch(optionsOf(instance)), new KMS(optionsOf(instance))]
   const create = async () => (await kms.createKey({ Origin: 'EXTERNAL' })).KeyMetadata?.KeyId
@@ -160,4 +158,27 @@ test('only a key whose imported material expires has a countdown', async (t) => 
   const input = { ...metric, Dimensions, ...around(), Period: 7200 }
   const { Datapoints = [] } = await cloudwatch.getMetricStatistics({ ...input, Statistics: ['Maximum'] })
   t.is(Math.round((Datapoints[0]?.Maximum ?? 0) / 3600), 24)
+
+  const rule = { Statistic: 'Minimum', ComparisonOperator: 'LessThanThreshold', Threshold: 600 } as const
+  await cloudwatch.putMetricAlarm({ ...unhealthy(''), ...metric, Dimensions, ...rule })
+  t.regex((await instance.hsmlab('clock', 'forward', '2d')).text, /from OK to ALARM[^]*from ALARM to INSUFFICIENT_DATA/)
+})
+
+test('a metric filter counts the records that arrived directly before its deletion', async (t) => {
+  const instance = await startInstance(t)
+  const { logs, filter, records } = await failsOneLogin(instance)
+  await logs.deleteMetricFilter(filter)
+  t.is(
+    await until(
+      () => failedLogins(instance),
+      (count) => count > 0,
+    ),
+    records,
+  )
+})
+
+test('a paused controller reports no HSM as unhealthy', async (t) => {
+  const instance = await startInstance(t)
+  await succeeds(t, instance, 'chaos', 'pause-service', 'controller')
+  t.notRegex((await instance.hsmlab('metrics')).text, /hsm_unhealthy_average/)
 })

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { bareClient } from '@hsmlab/adapter-nats/testing'
 import { isRunning } from '@hsmlab/adapter-node/local'
+import { failedLogins, failsOneLogin } from '../cloudwatch/alarms-setup.ts'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { type Home, makeHome, type PermanentInstance, type Running, startInstance, up } from '../support/instance.ts'
 import { auditIsComplete, labelsOf } from '../support/nats-services.ts'
@@ -108,4 +109,13 @@ test.serial('keys outlast a change of mode, a damaged access file, and a save', 
   t.deepEqual((await labelsOf(copy)).toSorted(), ['embedded', 'local'])
   t.false((await accessOf(copy)).token === (await accessOf(instance)).token)
   await auditIsComplete(t, copy)
+})
+
+test.serial('a metric filter counts the records that arrived directly before the stop', async (t) => {
+  const instance = await startLocal(t)
+  if (instance === undefined) return
+  const { records } = await failsOneLogin(instance)
+  await instance.stop()
+  t.true(records > 0)
+  t.is(await failedLogins(await up(t, instance, ...LOCAL)), records)
 })

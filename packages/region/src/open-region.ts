@@ -78,6 +78,7 @@ type DerivedMember =
   | 'network'
   | 'profileNamed'
   | 'clusterGroups'
+  | 'updateFilterCounts'
   | 'uniqueId'
   | 'causes'
   | 'controllerCauses'
@@ -226,13 +227,14 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
       invariant(audit !== undefined, 'calls come after `serve`')
       return clusterGroups(controller, audit)(accountRegion)
     },
+    updateFilterCounts: async () => ofFilters?.update(),
     uniqueId: sessions.uniqueId,
     causes: [...services.logs].flatMap(([other, log]) => (other.name === name ? [] : log.causes())),
     controllerCauses: controller.causes,
     metricSources: {
       gauges: async () => [...(await ofHsms()), ...ofKms.gauges()],
       occurred: async () => {
-        const filtered = ((await ofFilters?.()) ?? []).map(({ value, count, ...metric }) => ({
+        const filtered = ((await ofFilters?.take()) ?? []).map(({ value, count, ...metric }) => ({
           id: { ...metric, dimensions: [] },
           samples: samplesOf([[value, count]]),
         }))

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
+import { coalesced } from '@hsmlab/event-sourcing'
 import { parseArn } from '@hsmlab/policy'
 import { type Clock, inTime } from '@hsmlab/ports'
 import type { AuditReader, AuditStream } from '@hsmlab/protocol/local'
@@ -12,6 +13,13 @@ import type { GroupsState, MetricFilter } from './state.ts'
 /** A metric filter has published `value` `count` times. */
 export type FilterCount = AccountRegion &
   Readonly<{ namespace: string; name: string; unit: string; value: number; count: number }>
+
+export interface FilterCounts {
+  /** Applies the metric filters to the audit records that are new since the previous call. */
+  readonly update: () => Promise<void>
+  /** Updates the counts, and returns those that it has not returned before. */
+  readonly take: () => Promise<ReadonlyArray<FilterCount>>
+}
 
 type Env = Readonly<{
   clock: Clock
@@ -42,16 +50,8 @@ const countsOf = (
   )
 }
 
-/**
- * Each call applies the metric filters to the audit records that are new since the previous call. Records from before startup are not
- * counted.
- */
-export const filterCounts = ({
-  clock,
-  audit,
-  clusterGroups,
-  madeGroups,
-}: Env): (() => Promise<ReadonlyArray<FilterCount>>) => {
+/** Counts the matches of metric filters. Records from before startup are not counted. */
+export const filterCounts = ({ clock, audit, clusterGroups, madeGroups }: Env): FilterCounts => {
   const startMillis = Math.floor(clock.wallMicros() / 1000)
   /** The number of records read so far, by HSM. */
   const places = new Map<string, number>()
@@ -85,9 +85,13 @@ export const filterCounts = ({
       for (const stream of streams) await follow({ account, region }, filters, stream)
     }
   }
-  let reading: Promise<void> | undefined
-  return async () => {
-    await inTime(clock, TIMEOUT_MILLIS, (reading ??= readAll().finally(() => (reading = undefined))))
-    return counted.splice(0)
+  const readInTurn = coalesced(readAll)
+  const update = (): Promise<void> => inTime(clock, TIMEOUT_MILLIS, readInTurn())
+  return {
+    update,
+    take: async () => {
+      await update()
+      return counted.splice(0)
+    },
   }
 }

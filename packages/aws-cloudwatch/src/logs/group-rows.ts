@@ -35,7 +35,13 @@ import type { GroupEvent, GroupSettings, GroupsState, CreatedGroup } from './sta
 
 /** The dependencies of the operations that change log groups. */
 export type Groups = HasCallService &
-  Readonly<{ log: ServiceLog<GroupsState, GroupEvent>; clusterGroups: ClusterGroups; strictness: Strictness }>
+  Readonly<{
+    log: ServiceLog<GroupsState, GroupEvent>
+    clusterGroups: ClusterGroups
+    /** Applies the metric filters to the audit records that they have not seen yet. */
+    updateFilterCounts: () => Promise<void>
+    strictness: Strictness
+  }>
 
 type EmptyOutcome = Promise<Outcome<Readonly<Record<string, unknown>>>>
 type TagMap = Readonly<Record<string, string>>
@@ -98,6 +104,8 @@ const decideOn = async (
 ): EmptyOutcome => {
   const others = await ofClusters(groups, identifier, call)
   if (E.isLeft(others)) return others
+  // The change may replace or delete a filter.
+  if (others.right.length > 0) await groups.updateFilterCounts()
   return change(groups, (state) => decide(ownGroups(state, call.caller.accountRegion, others.right).find(identifier)))
 }
 

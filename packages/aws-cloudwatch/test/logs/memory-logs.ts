@@ -28,7 +28,14 @@ export const memoryLogs = async (t: ExecutionContext) => {
   }
   const clusterGroups = async () => E.right([])
   const ports = { clock, random, logger: memoryLogger(), engine: nobleEngine({ random }) }
-  const env = { ...ports, rootKey: new Uint8Array(32), now: clock.wallMicros, callService, clusterGroups }
+  const env = {
+    ...ports,
+    rootKey: new Uint8Array(32),
+    now: clock.wallMicros,
+    callService,
+    clusterGroups,
+    updateFilterCounts: async () => {},
+  }
   const opened = await openService(LOG_GROUPS, env, { disk: memoryDisk(), create: true })
   if (E.isLeft(opened)) throw new Error(opened.left._tag)
   const { services, log, close } = opened.right

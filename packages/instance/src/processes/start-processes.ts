@@ -208,8 +208,10 @@ export const startProcesses = async (options: ProcessesRequest): Promise<E.Eithe
   closers.push(async () => {
     isStopping = true
     await server?.resume()
-    // Clients stop first, so that the HSMs still receive their closing requests.
-    await Promise.all([...processes].map(async ([{ isClient }, child]) => isClient === true && child.stop()))
+    // Clients stop first, so that the HSMs still receive their closing requests. So does the Region, whose metric filters
+    // then read the last audit records.
+    const first = [...processes].filter(([{ isClient, hasEndpoint }]) => isClient === true || hasEndpoint === true)
+    await Promise.all(first.map(([, child]) => child.stop()))
     await Promise.all([...processes.values()].map((child) => child.stop()))
   })
   const here = links
