@@ -1,4 +1,5 @@
 import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import { RECONNECT_MILLIS_MAX } from '../src/faults/until-reconnected.ts'
 import { HSM_B, memoryOperator, sinkOf, ZONE_B } from './support/memory-operator.ts'
@@ -87,4 +88,19 @@ test('only the search heals the faults that it has injected', async (t) => {
   t.like(await chaos.heal({}), { right: { healed: [] } })
   t.is(chaos.active().length, 1)
   t.like(await chaos.heal({ by: 'search' }), { right: { hsmIds: [HSM_B] } })
+})
+
+test('a closed operator sends no faults to services that outlive it, as in a reset', async (t) => {
+  const { chaos, services, clock } = memoryOperator()
+  let broadcasts = 0
+  const setFaults = async () => {
+    broadcasts += 1
+    return E.right({})
+  }
+  services.push({ name: 'region', setFaults })
+  await chaos.inject({ fault: 'throttle', millis: 100 })
+  t.is(broadcasts, 1)
+  chaos.close()
+  await clock.advance(5000)
+  t.is(broadcasts, 1)
 })

@@ -140,6 +140,8 @@ export const startChaos = ({
 
   const broadcast = async (): Promise<void> => {
     const hsms = await places.hsms()
+    // After a reset of the Region, the same services belong to the next operator.
+    if (isClosed) return
     state = faultState(faults().filter(isBroadcast), hsms)
     const everybody = Promise.all([...hsmNodes, ...services].map(async (each) => each.setFaults?.(state)))
     const results = await inTime(clock, BROADCAST_TIMEOUT_MILLIS, everybody)
