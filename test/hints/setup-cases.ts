@@ -115,9 +115,7 @@ export const SETUP_CASES: ReadonlyArray<HintCase> = [
     command: 'configure-pkcs11 --cluster-id',
     up: ['--strict'],
     setup: `configure-pkcs11 -a 10.0.1.10
-      hsmlab chaos replace-hsm "$(hsmlab status --json | grep -o 'hsm-[a-z2-7]\\{11\\}' | head -n 1)"
-      # The client proxy learns of the replacement a moment after the controller.
-      for _ in $(seq 50); do p11 -O >/dev/null 2>&1 || break; sleep 0.1; done`,
+      hsmlab chaos replace-hsm "$(hsmlab status --json | grep -o 'hsm-[a-z2-7]\\{11\\}' | head -n 1)"`,
     call: 'p11 -O',
   },
   {

@@ -1,5 +1,6 @@
 import test from 'ava'
-import { scriptedCluster } from './scripted/scripted-cluster.ts'
+import type { ClusterFollower } from '../src/follow-clusters.ts'
+import { CLUSTER_ID, scriptedCluster } from './scripted/scripted-cluster.ts'
 import { right } from './scripted/scripts.ts'
 
 const ENFORCED = { level: 'cluster', anchors: [{ reference: 1, certificate: 'trusted' }] } as const
@@ -16,6 +17,19 @@ test('a greeting reports silent HSMs, and waits for them only while its caller n
     { address: '10.0.0.10', isReachable: true },
     { address: '10.0.1.10', isReachable: false },
   ])
+})
+
+test('an HSM that the controller has deleted is unreachable for a new program, although its link is still open', async (t) => {
+  const listed = new Map()
+  const clusters = { list: () => ({ clusters: listed }), learn: () => undefined } as unknown as ClusterFollower
+  const { client, settled } = scriptedCluster({ hsms: 2, clusters })
+  const reachable = async () => (await settled(client.greetHsms(() => false, 1000))).map((hsm) => hsm.isReachable)
+  t.deepEqual(await reachable(), [true, true])
+  const members = client.connections().slice(1)
+  listed.set(CLUSTER_ID, { membership: { version: 1, members } })
+  t.deepEqual(await reachable(), [true, true], 'the list is not newer')
+  listed.set(CLUSTER_ID, { membership: { version: 2, members } })
+  t.deepEqual(await reachable(), [false, true])
 })
 
 test('a refused client learns the policy, and tries again only for a program', async (t) => {

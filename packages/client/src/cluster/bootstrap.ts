@@ -31,7 +31,8 @@ export const askMemberships = async ({ env }: Cluster): Promise<ClusterMembershi
   return E.isRight(answer) ? readBytes(ClusterMemberships, answer.right) : undefined
 }
 
-const lastKnown = ({ env }: Cluster, clusterId: string): Membership | undefined =>
+/** The newest membership that this service has got from the controller or from any HSM. */
+export const lastKnown = ({ env }: Cluster, clusterId: string): Membership | undefined =>
   env.clusters?.list()?.clusters.get(clusterId)?.membership
 
 /** Requests the membership from the controller, for clients without an address. The cluster must be unambiguous. */

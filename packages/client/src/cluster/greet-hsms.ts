@@ -5,6 +5,7 @@ import { unreachableFailure } from '../failure.ts'
 import { ABSENT_MILLIS } from '../limits.ts'
 import { ask, type AskResult } from '../link/ask.ts'
 import type { Cluster, Link } from '../state.ts'
+import { lastKnown } from './bootstrap.ts'
 import { isReachable, isReachSettled } from './reach.ts'
 import { notifyWaiters, waitUntil } from './waiters.ts'
 
@@ -35,6 +36,14 @@ const askPolicies = (cluster: Cluster): ReadonlyMap<Link, ListenerIdentity> => {
   return answers
 }
 
+/** A link outlives the deletion of its HSM until another HSM announces that. The controller's list may be ahead. */
+const isDeleted = (cluster: Cluster, { member }: Link): boolean => {
+  const { membership } = cluster
+  const known = membership && lastKnown(cluster, membership.clusterId)
+  if (membership === undefined || known === undefined || known.version <= membership.version) return false
+  return !known.members.some(({ hsmId }) => hsmId === member.hsmId)
+}
+
 /**
  * Reports the HSMs as a client that starts now would find them. Resolves as soon as `isEnough` accepts the list, when every HSM has had
  * its time to respond and at least one did, or after `millis`.
@@ -52,6 +61,7 @@ export const greetHsms = async (
 
   const greeted = (link: Link): GreetedHsm => {
     const address = link.member.eniIp
+    if (isDeleted(cluster, link)) return { address, isReachable: false }
     const mtls = earlier.has(link.refusal) ? answers?.get(link)?.mtls : link.refusal?.mtls
     if (mtls !== undefined) return { address, isReachable: true, mtls }
     const awaitsPolicy = hasCertificate && known.get(link) === link.generation

@@ -10,6 +10,7 @@ import { callHold } from '../../src/call-hold.ts'
 import { connectCluster } from '../../src/connect-cluster.ts'
 import type { Application, ClusterSettings } from '../../src/api.ts'
 import { openCallTracker } from '../../src/calls/open-call-tracker.ts'
+import type { ClusterFollower } from '../../src/follow-clusters.ts'
 import type { UseCounter } from '../../src/use-counter.ts'
 import { type LossRates, lossyBus } from './lossy-bus.ts'
 import type { ScriptedHsm, SharedByHsms } from './scripted-api.ts'
@@ -25,6 +26,7 @@ export type ScriptedClusterOptions = Readonly<{
   settings?: Partial<ClusterSettings>
   network?: LossRates
   uses?: UseCounter
+  clusters?: ClusterFollower
   tracksCalls?: boolean
   /** The bus has `afterInput`, as NATS does. */
   gathers?: boolean
@@ -45,6 +47,7 @@ export const scriptedCluster = ({
   onSeal,
   network,
   uses,
+  clusters,
   tracksCalls = false,
   gathers = false,
   strict,
@@ -111,7 +114,14 @@ export const scriptedCluster = ({
   const syncDelay = keySyncDelay(clock)
   const tracker = openCallTracker(env)
   const client = connectCluster(
-    { ...env, hold, uses, keySyncDelay: syncDelay, callTracker: tracksCalls ? tracker.callTracker : undefined },
+    {
+      ...env,
+      hold,
+      uses,
+      clusters,
+      keySyncDelay: syncDelay,
+      callTracker: tracksCalls ? tracker.callTracker : undefined,
+    },
     {
       servers: members.slice(0, 1).map(({ eniIp }) => eniIp),
       hsmCaCertificate: CA,
