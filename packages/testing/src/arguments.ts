@@ -1,4 +1,4 @@
-import { types } from 'node:util'
+import { isDeepStrictEqual, types } from 'node:util'
 import { closest } from '@hsmlab/event-sourcing'
 
 /** Checks an argument or option, and returns a value that later changes by the caller cannot affect. Throws a `TypeError`. */
@@ -14,6 +14,7 @@ const ALIASES: Readonly<Record<string, string>> = {
   name: 'label',
 }
 const NAME_LENGTH_MAX = 32
+const TOO_MANY = 'There are too many arguments.'
 
 const refuse = (message: string): never => {
   throw new TypeError(message)
@@ -73,15 +74,39 @@ const withoutIndex = (args: ReadonlyArray<unknown>): ReadonlyArray<unknown> => {
   return typeof index === 'number' && Array.isArray(all) && all[index] === first ? [first] : args
 }
 
-const readOptions = (readers: Readers, given: unknown, values: Record<string, unknown>): void => {
-  if (!isPlainObject(given)) return refuse('The last argument is not an object of options.')
+/** A record may supply the arguments and the options, as in `generateKey(spec.type, spec)`. Its members may therefore repeat arguments. */
+const checkOptionNames = (
+  parameters: Readers,
+  options: Readers,
+  args: ReadonlyArray<unknown>,
+  given: Readonly<Record<string, unknown>>,
+): void => {
+  const [parameterNames, optionNames] = [Object.keys(parameters), Object.keys(options)]
   for (const name in given) {
-    if (Object.hasOwn(readers, name)) continue
-    const meant = Object.hasOwn(ALIASES, name) ? ALIASES[name] : closest(name, Object.keys(readers))
-    refuse(`There is no option ${name}.${meant !== undefined && meant in readers ? ` Did you mean ${meant}?` : ''}`)
+    if (optionNames.includes(name)) continue
+    const value = given[name]
+    if (parameterNames.includes(name)) {
+      if (value === undefined || isDeepStrictEqual(value, args[parameterNames.indexOf(name)])) continue
+      refuse(`The option ${name} differs from the argument ${name}.`)
+    }
+    const meant = Object.hasOwn(ALIASES, name) ? ALIASES[name] : closest(name, optionNames)
+    if (meant !== undefined && meant in options) refuse(`There is no option ${name}. Did you mean ${meant}?`)
+    if (!args.slice(0, parameterNames.length).includes(value))
+      refuse(optionNames.length === 0 ? TOO_MANY : `There is no option ${name}.`)
   }
-  for (const [name, read] of Object.entries(readers))
+}
+
+const readOptions = (parameters: Readers, options: Readers, args: ReadonlyArray<unknown>): Record<string, unknown> => {
+  const [given, ...others] = args.slice(Object.keys(parameters).length)
+  if (others.some((each) => each !== undefined)) refuse(TOO_MANY)
+  if (given === undefined) return {}
+  if (!isPlainObject(given))
+    return refuse(Object.keys(options).length === 0 ? TOO_MANY : 'The last argument is not an object of options.')
+  checkOptionNames(parameters, options, args, given)
+  const values: Record<string, unknown> = {}
+  for (const [name, read] of Object.entries(options))
     if (given[name] !== undefined) values[name] = read(given[name], name)
+  return values
 }
 
 /** Builds a method that reads all its arguments at once, in the order of `parameters`. An object of `options` may follow them. */
@@ -97,8 +122,7 @@ export const method = <Parameters extends Readers, Options extends Readers, A>(
     const [args, values] = [withoutIndex(given), {} as Record<string, unknown>]
     try {
       readers.forEach(([name, read], index) => (values[name] = read(args[index], name)))
-      if (args.findLastIndex((each) => each !== undefined) >= usage.length) refuse('There are too many arguments.')
-      if (args[readers.length] !== undefined) readOptions(options, args[readers.length], values)
+      Object.assign(values, readOptions(parameters, options, args))
     } catch (error) {
       throw error instanceof TypeError ? new TypeError(`${error.message} Usage: ${title}(${usage.join(', ')})`) : error
     }

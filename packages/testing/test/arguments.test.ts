@@ -100,6 +100,23 @@ for (const [client, open] of Object.entries(CLIENTS)) {
       }
     })
 
+    test(`${client}: ${name} accepts options that repeat its arguments, and refuses those that contradict them`, async (t) => {
+      const expected = await observe(name, [...args, options])
+      t.is(expected.error, undefined)
+      const usage = (await observe(name, [...args, true])).error?.message ?? ''
+      const parameters = /Usage: \w+\(([^{)]*)/.exec(usage)?.[1]?.match(/\w+/g) ?? []
+      t.is(parameters.length, args.length)
+      for (const [index, parameter] of parameters.entries()) {
+        for (const repeated of [{ [parameter]: structuredClone(args[index]) }, { ownName: args[index] }])
+          t.deepEqual(await observe(name, [...args, { ...options, ...repeated }]), expected)
+        const { error, requests } = await observe(name, [...args, { [parameter]: SECRET }])
+        t.deepEqual(
+          [error?.message.split('.')[0], requests],
+          [`The option ${parameter} differs from the argument ${parameter}`, []],
+        )
+      }
+    })
+
     test(`${client}: ${name} uses each option, and sends nothing for a wrong argument`, async (t) => {
       const plain = await observe(name, args)
       const wrong: Arguments[] = [
