@@ -49,7 +49,8 @@ runner.describe('is hit', () => {
   beforeAll(() => cluster.inject({ fault: 'slow-hsm', place: 'us-east-1a', millis: 1 }))
   runner.test('expects no call', async () => {
     await cluster.inject({ fault: 'aws', action: 'kms:*', error: 'ThrotlingException' })
-    assert.equal((await cluster.missedFaults()).length, 1)
+    await cluster.inject({ fault: 'disk-slow', place: 'audit', millis: 1 })
+    assert.deepEqual(await cluster.missedFaults(), ['aws kms:* --error ThrotlingException', 'disk-slow audit --millis 1'])
   })
   runner.test('logs in', () => cluster.login())
 })

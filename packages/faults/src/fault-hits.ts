@@ -18,14 +18,15 @@ type Trigger = 'strike' | 'request' | 'call' | 'hsm' | 'pkcs11' | 'start' | 'ses
 
 type PendingFault = {
   readonly text: string
+  readonly written: string
   readonly trigger: Trigger
   readonly calls: Map<string, number>
   owner?: string
 }
 
 export interface FaultHits {
-  /** `isVoid`: the fault found nothing to act on. */
-  readonly add: (fault: Fault, isVoid?: boolean) => void
+  /** `isVoid`: the fault found nothing to act on. `written`: the fault as the test wrote it, which `take` returns. */
+  readonly add: (fault: Fault, isVoid?: boolean, written?: string) => void
   /** False while no fault waits for a call. */
   readonly isOn: () => boolean
   readonly noteCall: (name: string, details?: CallDetails) => void
@@ -109,13 +110,13 @@ export const faultHits = (isStarting = (): boolean => false): FaultHits => {
   }
   return {
     isOn,
-    add: (fault, isVoid = false) => {
+    add: (fault, isVoid = false, written = faultArguments(fault)) => {
       if (hidesCalls(fault)) return
       const text = faultArguments(fault)
       remove((each) => each.text === text && each.owner === undefined)
       if (present.size >= PENDING_MAX) return
       const usual = TRIGGERS[fault.fault] ?? (placesNamedBy(fault).includes('region') ? 'call' : 'hsm')
-      const added: PendingFault = { text, trigger: isVoid ? 'never' : usual, calls: new Map() }
+      const added: PendingFault = { text, written, trigger: isVoid ? 'never' : usual, calls: new Map() }
       for (const set of [pending, present]) set.add(added)
     },
     noteCall: (name, details = {}) => {
@@ -137,7 +138,7 @@ export const faultHits = (isStarting = (): boolean => false): FaultHits => {
     },
     take: (checkpoint) =>
       remove(({ owner }) => owner === checkpoint).map((each) => ({
-        text: each.text,
+        text: each.written,
         calls: [...each.calls].map(([name, count]) => ({ name, count })),
         hint: hintOf(each),
       })),

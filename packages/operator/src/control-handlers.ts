@@ -128,8 +128,8 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
     requestCount: notEmbedded,
     followSuite: notEmbedded,
     continueSuite: notEmbedded,
-    chaosInject: async ({ fault, forMillis, whileConnected, by, source, ownOutage }, { onGone }) => {
-      const injected = await chaos.inject(fault, forMillis, by, source, ownOutage)
+    chaosInject: async ({ fault, forMillis, whileConnected, by, source, ownOutage, written }, { onGone }) => {
+      const injected = await chaos.inject(fault, forMillis, by, source, ownOutage, written)
       if (whileConnected === true && E.isRight(injected))
         onGone(() => void chaos.heal({ id: injected.right.id }, 'abandoned'))
       return injected

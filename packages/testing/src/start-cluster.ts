@@ -11,6 +11,7 @@ import {
   readFault,
   refusalSummary,
   type WorkDone,
+  writtenArguments,
 } from '@hsmlab/protocol/local'
 import { flag, method, number } from './arguments.ts'
 import { HsmError } from './hsm-error.ts'
@@ -41,10 +42,10 @@ const shortened = (name: string): string =>
     : `${name.slice(0, 400).replace(/\p{Surrogate}$/u, '')}...${createHash('sha256').update(name).digest('hex').slice(0, 16)}`
 
 /** The operator checks a fault too, but its refusal would not name the wrong parameter. */
-const checkedFault = (value: unknown): Fault => {
+const checkedFault = (value: unknown): Readonly<{ fault: Fault; written: string }> => {
   const read = readFault(value)
   if (E.isLeft(read)) throw new HsmError('MalformedParams', read.left)
-  return read.right
+  return { fault: read.right, written: writtenArguments(value) }
 }
 
 type ClusterHost = HostProcess<ClusterOptions, ClusterFacts>
@@ -167,13 +168,13 @@ const launchCluster = async ({
       await client.login(role, username, new TextEncoder().encode(password))
       return client
     },
-    inject: method('inject', { fault: checkedFault }, { forMillis: number }, async ({ fault, forMillis }) => {
+    inject: method('inject', { fault: checkedFault }, { forMillis: number }, async ({ fault: request, forMillis }) => {
       const result = await operator<ChaosResult>('chaosInject', {
-        fault,
+        ...request,
         source: 'kit',
         ...(forMillis !== undefined && { forMillis }),
       })
-      setUp.add(fault.fault)
+      setUp.add(request.fault.fault)
       hasInjected = true
       if (result.warning !== undefined) warn(`hsmlab: ${result.warning}`)
       return result

@@ -37,6 +37,7 @@ class HitsTest {
   @Test
   void noCallIsExpected() {
     HSMLAB.inject("aws", Map.of("action", "kms:*", "error", "ThrotlingException"));
-    assertEquals(List.of("aws kms:* --error ThrotlingException"), HSMLAB.missedFaults());
+    HSMLAB.inject("disk-slow", Map.of("place", "audit", "millis", 1));
+    assertEquals(List.of("aws kms:* --error ThrotlingException", "disk-slow audit --millis 1"), HSMLAB.missedFaults());
   }
 }

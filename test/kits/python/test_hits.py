@@ -23,7 +23,8 @@ def test_an_early_client_reaches_the_cluster():
 
 def test_no_call_is_expected(hsmlab):
     hsmlab.inject("aws", action="kms:*", error="ThrotlingException")
-    assert len(hsmlab.missed_faults()) == 1
+    hsmlab.inject("disk-slow", place="audit", millis=1)
+    assert hsmlab.missed_faults() == ["aws kms:* --error ThrotlingException", "disk-slow audit --millis 1"]
 
 
 def test_is_skipped(hsmlab):

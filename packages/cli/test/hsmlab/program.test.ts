@@ -125,12 +125,23 @@ test('chaos sends faults, their durations and heals to the instance', async (t) 
   await hsmlab(data, 'chaos heal us-east-1b --all')
   await hsmlab(data, 'chaos heal all')
   t.deepEqual(shown.asked, [
-    { fault: { fault: 'kill-az', zone: 'us-east-1a' } },
-    { fault: { fault: 'kill-hsm', hsm: 'hsm-aaaaaaaaaaa' }, forMillis: 500 },
-    { fault: { fault: 'cut', places: ['us-east-1a', 'proxy'], from: ['audit'], oneWay: true }, forMillis: 30_000 },
-    { fault: { fault: 'latency', places: ['us-east-1a'], millis: 20, jitter: 5 }, forMillis: 300_000 },
-    { fault: { fault: 'clock-skew', place: 'controller', millis: -3_600_000 } },
-    { fault: { fault: 'feed-down' } },
+    { fault: { fault: 'kill-az', zone: 'us-east-1a' }, written: 'kill-az us-east-1a' },
+    { fault: { fault: 'kill-hsm', hsm: 'hsm-aaaaaaaaaaa' }, forMillis: 500, written: 'kill-hsm hsm-aaaaaaaaaaa' },
+    {
+      fault: { fault: 'cut', places: ['us-east-1a', 'proxy'], from: ['audit'], oneWay: true },
+      forMillis: 30_000,
+      written: 'cut us-east-1a,proxy --from audit --one-way',
+    },
+    {
+      fault: { fault: 'latency', places: ['us-east-1a'], millis: 20, jitter: 5 },
+      forMillis: 300_000,
+      written: 'latency us-east-1a --millis 20ms --jitter 5',
+    },
+    {
+      fault: { fault: 'clock-skew', place: 'controller', millis: -3_600_000 },
+      written: 'clock-skew controller --millis -3600000',
+    },
+    { fault: { fault: 'feed-down' }, written: 'feed-down' },
     { what: 'us-east-1b' },
     {},
     {},

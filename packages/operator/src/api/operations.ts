@@ -14,6 +14,7 @@ import {
   refusalSummary,
   revisionOf,
   type WorkDone,
+  writtenArguments,
 } from '@hsmlab/protocol/local'
 import type { CallResult } from '../services.ts'
 
@@ -56,12 +57,13 @@ export const apiOperations = (
   injectFault: async ({ forMillis, ...values }) => {
     const fault = readFault(values)
     if (E.isLeft(fault)) return invalid(fault.left)
-    if (forMillis === undefined) return handlers.chaosInject({ fault: fault.right, source: 'api' }, collecting())
+    const request = { fault: fault.right, source: 'api', written: writtenArguments(values) } as const
+    if (forMillis === undefined) return handlers.chaosInject(request, collecting())
     const name = fault.right.fault
     if (faultKind(name).atOnce) return invalid(`${name} happens at once, so it takes no forMillis.`)
     const { codec } = FOR_MILLIS_PARAM
     if (!codec.is(forMillis)) return invalid(`forMillis must be ${codec.name}.`)
-    return handlers.chaosInject({ fault: fault.right, forMillis, source: 'api' }, collecting())
+    return handlers.chaosInject({ ...request, forMillis }, collecting())
   },
   healAll: () => handlers.chaosHeal({ source: 'api' }, collecting()),
   heal: ({ what }) => handlers.chaosHeal({ what: String(what), source: 'api' }, collecting()),

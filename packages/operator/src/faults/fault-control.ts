@@ -44,7 +44,7 @@ export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies' 
     /** The error codes in the models of its services. */
     awsErrors?: () => Promise<ReadonlyArray<string>>
     /** Gets each fault of a user, before the services apply it to a call. */
-    onUserFault?: ((fault: Fault, isVoid?: boolean) => void) | undefined
+    onUserFault?: ((fault: Fault, isVoid?: boolean, written?: string) => void) | undefined
   }>
 
 /** Faults, each with the time that it had left, and the number of the last id. */
@@ -68,6 +68,7 @@ export interface Chaos {
     by?: ActiveFault['by'],
     source?: FaultSource,
     ownOutage?: string,
+    written?: string,
   ) => CallResult<InjectedFault>
   readonly active: () => ReadonlyArray<ActiveFault>
   /** The names of the services that can be killed. */
@@ -211,7 +212,7 @@ export const startChaos = ({
   }
 
   const injectNow = async (
-    ...[fault, forMillis, by, source = by ?? 'command']: Parameters<Chaos['inject']>
+    ...[fault, forMillis, by, source = by ?? 'command', , written]: Parameters<Chaos['inject']>
   ): CallResult<InjectedFault & Readonly<{ progress?: Progress }>> => {
     const { where, atOnce } = faultKind(fault.fault)
     if (!where.includes(runMode)) return refusal('NotPossibleHere', `${fault.fault} is not possible in ${runMode}.`)
@@ -232,7 +233,7 @@ export const startChaos = ({
       : begun)
     if (done !== undefined && E.isLeft(done)) return done
     const { isVoid, recovery, ...result } = done?.right ?? { hsmIds: [], text }
-    if (by === undefined) onUserFault?.(fault, isVoid)
+    if (by === undefined) onUserFault?.(fault, isVoid, written)
     if (before === undefined) lastId += 1
     const end = atOnce ? { toMicros: clock.wallMicros() } : forMillis !== undefined && { forMillis }
     journal.record({ type: 'FaultInjected', id, fault, source, fromMicros: askedMicros, ...end }, askedMicros)
@@ -324,9 +325,9 @@ export const startChaos = ({
       }
       return { zones, hsms }
     },
-    inject: async (fault, forMillis, by, source, ownOutage) => {
+    inject: async (fault, forMillis, by, source, ownOutage, written) => {
       const deadline = clock.monotonicMillis() + HEAL_MILLIS_MAX
-      const begun = await inTurn(() => injectNow(fault, forMillis, by, source))
+      const begun = await inTurn(() => injectNow(fault, forMillis, by, source, ownOutage, written))
       if (E.isLeft(begun)) return begun
       const { progress, ...injected } = begun.right
       if (progress !== undefined) {

@@ -276,7 +276,8 @@ export const CONTROL_METHODS = {
 
   /**
    * Starts a fault for a time in milliseconds, or until it is healed. `hsmIds` are the affected HSMs. `whileConnected`:
-   * the fault ends with this connection at the latest, so a killed program leaves no fault behind.
+   * the fault ends with this connection at the latest, so a killed program leaves no fault behind. `written`: its name in a
+   * report of missed faults.
    */
   chaosInject: {
     isImmediate: true,
@@ -288,6 +289,7 @@ export const CONTROL_METHODS = {
         by: Injector,
         source: FaultSource,
         ownOutage: t.string,
+        written: t.string,
       }),
     ]),
     result: t.intersection([

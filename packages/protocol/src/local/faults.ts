@@ -392,22 +392,38 @@ export const placesNamedBy = (fault: Fault): ReadonlyArray<string> => [
 
 const PLACE_KEYS = ['service', 'place', 'places', 'from']
 
-const valueText = (key: string, value: unknown): string =>
+type ValueText = (key: string, value: unknown) => string
+
+const printedText: ValueText = (key, value) =>
   [value]
     .flat()
     .map((each) => (PLACE_KEYS.includes(key) ? printedName(String(each)) : String(each)))
     .join(',')
 
-const describeValue = (key: string, value: unknown): string => {
-  const flag = key.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
-  if (value === true) return ` --${flag}`
-  return ` --${flag} ${valueText(key, value)}`
+const writtenText: ValueText = (key, value) =>
+  PLACE_KEYS.includes(key) ? String(value).replaceAll(/\s/g, '') : String(value)
+
+const argumentsOf = (name: FaultName, entries: ReturnType<typeof entriesOf>, textOf: ValueText): string => {
+  const { target } = faultKind(name)
+  const values = entries.filter(([key, value]) => key !== 'fault' && value !== false && value !== undefined)
+  const own = values.filter(([key]) => key === target).map(([key, value]) => textOf(key, value))
+  const options = values
+    .filter(([key]) => key !== target)
+    .map(([key, value]) => {
+      const flag = `--${key.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
+      return value === true ? flag : `${flag} ${textOf(key, value)}`
+    })
+  return [name, ...own, ...options].join(' ')
 }
 
 /** Formats a fault as the arguments of `hsmlab chaos`. */
-export const faultArguments = (fault: Fault): string => {
-  const { target } = faultKind(fault.fault)
-  const values = Object.entries(fault).filter(([key, value]) => key !== 'fault' && value !== false)
-  const [own, others] = [values.filter(([key]) => key === target), values.filter(([key]) => key !== target)]
-  return `${fault.fault}${own.map(([key, value]) => ` ${valueText(key, value)}`).join('')}${others.map(([key, value]) => describeValue(key, value)).join('')}`
+export const faultArguments = (fault: Fault): string => argumentsOf(fault.fault, Object.entries(fault), printedText)
+
+/** Like `faultArguments`, but keeps the user's spelling of names and durations. `request` is a value that `readFault` accepts. */
+export const writtenArguments = (request: unknown): string => {
+  const given = new Map(entriesOf(request))
+  const name = given.get('fault') as FaultName
+  const { required, optional } = faultKind(name)
+  const entries = Object.keys({ ...required, ...optional }).map((key) => [key, given.get(key)] as const)
+  return argumentsOf(name, entries, writtenText)
 }

@@ -79,6 +79,7 @@ export {
   faultNames,
   FAULTS,
   faultArguments,
+  writtenArguments,
   placesNamedBy,
   isFaultName,
   isLasting,

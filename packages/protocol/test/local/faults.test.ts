@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { Fault, faultKind, faultNames, faultArguments, readFault } from '../../src/local/index.ts'
+import { Fault, faultKind, faultNames, faultArguments, readFault, writtenArguments } from '../../src/local/index.ts'
 
 test('a fault is parsed with its required and optional parameters', (t) => {
   const killed = { fault: 'kill-az', zone: 'us-east-1a' }
@@ -122,4 +122,19 @@ test('every parameter in milliseconds accepts a duration', (t) => {
       Array(3).fill(E.right(2500)),
     )
   t.like(readFault({ fault: 'clock-skew', place: 'region', millis: '-1h' }), { right: { millis: -3_600_000 } })
+})
+
+test('the written arguments of a fault keep the spelling of its names and durations', (t) => {
+  for (const [request, text] of [
+    [{ fault: 'pause-service', service: 'audit' }, 'pause-service audit'],
+    [{ fault: 'pause-service', service: 'audit-sink' }, 'pause-service audit-sink'],
+    [{ fault: 'kill-service', service: 'hsm-node-us-east-1a' }, 'kill-service hsm-node-us-east-1a'],
+    [
+      { oneWay: true, from: ['proxy'], millis: '1.5s', places: 'audit, us-east-1a', fault: 'latency' },
+      'latency audit,us-east-1a --millis 1.5s --from proxy --one-way',
+    ],
+  ] as const) {
+    t.true(E.isRight(readFault(request)))
+    t.is(writtenArguments(request), text)
+  }
 })

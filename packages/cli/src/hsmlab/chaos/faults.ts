@@ -14,10 +14,15 @@ import { textTable } from '../table.ts'
 import { type Outcome, commandResult } from '../outcome.ts'
 
 /** Injects a fault. It lasts `forMillis`, or until it is healed. */
-export const inject = (instance: InstanceAddress, fault: Fault, forMillis: number | undefined): Promise<Outcome> =>
+export const inject = (
+  instance: InstanceAddress,
+  fault: Fault,
+  written: string,
+  forMillis: number | undefined,
+): Promise<Outcome> =>
   withControl(instance, async (control): Promise<Outcome> => {
     const limit = forMillis === undefined ? {} : { forMillis }
-    const answer = await control.call('chaosInject', { fault, ...limit })
+    const answer = await control.call('chaosInject', { fault, written, ...limit })
     if (E.isLeft(answer)) return answer
     const lasts = faultKind(fault.fault).atOnce ? {} : { id: answer.right.id }
     const { hsmIds, text, notBack } = answer.right

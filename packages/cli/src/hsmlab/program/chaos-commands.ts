@@ -9,6 +9,7 @@ import {
   HEAL_MILLIS_MAX,
   readFault,
   valueFromArgument,
+  writtenArguments,
 } from '@hsmlab/protocol/local'
 import { chaosAvailable, chaosList, heal, inject } from '../chaos/faults.ts'
 import { addExploreCommand } from './explore-command.ts'
@@ -106,9 +107,10 @@ const addFault = (chaos: Command, name: FaultName, { printOutcome, instance }: C
       (key) => [key, valueOf(key, key === target ? argument : options[key])] as const,
     )
     const given = values.filter(([, value]) => value !== undefined)
-    const fault = readFault({ fault: name, ...Object.fromEntries(given) })
+    const request = { fault: name, ...Object.fromEntries(given) }
+    const fault = readFault(request)
     if (E.isLeft(fault)) return printOutcome(E.left({ code: 'InvalidArgument', message: fault.left }), options)
-    printOutcome(await inject(instance(options), fault.right, options.for), options)
+    printOutcome(await inject(instance(options), fault.right, writtenArguments(request), options.for), options)
   }
   command.action(own === undefined ? (options: FaultOptions) => act(undefined, options) : act)
 }
