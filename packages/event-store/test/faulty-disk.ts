@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Disk, KeyValueStore, StoreFailure, StoreOperation } from '@hsmlab/ports'
 
 type Write = Readonly<{ what: 'batch' | 'cell'; operations: ReadonlyArray<StoreOperation> }>
@@ -27,6 +28,54 @@ export const interfering = (disk: Disk, interfere: Interference): Disk => {
         return failure === undefined ? await disk.nvram.write(cell)() : E.left(failure)
       },
     },
+  }
+}
+
+export type DiskCall = 'open' | 'get' | 'iterate' | 'batch' | 'close' | 'readCell' | 'writeCell'
+
+export const IO_ERROR: StoreFailure = { _tag: 'StoreUnavailable', cause: 'EIO' }
+
+/** Wraps `disk` so that any call can be failed. A failed call has no effect, except that `close` still releases the lock. */
+export const failing = (disk: Disk, failureOf: (call: DiskCall) => StoreFailure | undefined): Disk => {
+  const unlessFailed =
+    <A>(call: DiskCall, run: TaskEither<StoreFailure, A>): TaskEither<StoreFailure, A> =>
+    async () => {
+      const failure = failureOf(call)
+      return failure === undefined ? run() : E.left(failure)
+    }
+  const store = (inner: KeyValueStore): KeyValueStore => ({
+    get: (key) => unlessFailed('get', inner.get(key)),
+    iterate: (range, visit) => unlessFailed('iterate', inner.iterate(range, visit)),
+    batch: (operations) => unlessFailed('batch', inner.batch(operations)),
+    close: () => async () => {
+      const closed = await inner.close()()
+      return unlessFailed('close', async () => closed)()
+    },
+  })
+  return {
+    open: (create) => async () => E.map(store)(await unlessFailed('open', disk.open(create))()),
+    nvram: {
+      read: () => unlessFailed('readCell', disk.nvram.read()),
+      write: (cell) => unlessFailed('writeCell', disk.nvram.write(cell)),
+    },
+  }
+}
+
+type FailedRun<Result> = Readonly<{ failed: DiskCall; result: Result; disk: Disk }>
+
+/** Calls `run` once for each of its calls to a new disk, and fails that call with `IO_ERROR`. */
+export const withEachFailure = async <Result>(
+  newDisk: () => Disk | Promise<Disk>,
+  run: (disk: Disk) => Promise<Result>,
+): Promise<ReadonlyArray<FailedRun<Result>>> => {
+  const runs: Array<FailedRun<Result>> = []
+  for (;;) {
+    const [disk, calls] = [await newDisk(), [] as DiskCall[]]
+    const position = runs.length
+    const result = await run(failing(disk, (call) => (calls.push(call) === position + 1 ? IO_ERROR : undefined)))
+    const failed = calls[position]
+    if (failed === undefined) return runs
+    runs.push({ failed, result, disk })
   }
 }
 

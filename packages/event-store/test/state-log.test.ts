@@ -7,9 +7,10 @@ import { isDamage, mayPass } from '../src/failure.ts'
 import { keepSnapshots } from '../src/keep-snapshots.ts'
 import { snapshotKey } from '../src/layout.ts'
 import { openStateLog, type StateLogEnv, type StateLogOptions } from '../src/open-state-log.ts'
+import { PAYLOAD_BYTES_MAX } from '../src/record.ts'
 import { startReplay } from '../src/state-fold.ts'
 import { causedBy, damagedLog, logProblem, type StateLog } from '../src/state-log.ts'
-import { gate, type Interference, interfering } from './faulty-disk.ts'
+import { failing, gate, type Interference, interfering, IO_ERROR } from './faulty-disk.ts'
 import { append, left, open, payload, primitives, reopen, right, textOf } from './fixture.ts'
 import { diskWith, factText, OWNER, removeRecords, snapshotText, storedValue, textFold } from './stored-logs.ts'
 
@@ -91,17 +92,17 @@ test('refusals, empty decisions and reads wait for the write that they have seen
   t.deepEqual(await results, [UNAVAILABLE, UNAVAILABLE, UNAVAILABLE, false, false])
 })
 
-for (const [failing, recovered] of [
+for (const [failed, recovered] of [
   ['batch', 'abc'],
   ['cell', 'abcd'],
 ] as const) {
-  test(`after a failed write of a ${failing}, the confirmed state is readable until the log has reopened`, async (t) => {
+  test(`after a failed write of a ${failed}, the confirmed state is readable until the log has reopened`, async (t) => {
     const { start, storage, clock } = machine(await diskWith(ABC, { 2: snapshotText('ab') }))
     const log = await start()
     const durable: string[] = []
     log.onDurable(({ state }) => durable.push(state))
     t.true(storage.hasReserve)
-    storage.onWrite = ({ what }) => (what === failing ? FULL : undefined)
+    storage.onWrite = ({ what }) => (what === failed ? FULL : undefined)
     t.deepEqual(await add(log, 'd'), UNAVAILABLE)
     await clock.advance(60_000)
     t.deepEqual(
@@ -118,6 +119,40 @@ for (const [failing, recovered] of [
     t.deepEqual([right(await add(log, 'e')), storage.hasReserve], [recovered, true])
   })
 }
+
+test('after a failed write, a log that cannot read its confirmed records does not offer a partial state', async (t) => {
+  let isBroken = false
+  const { start, clock } = machine(failing(await diskWith(ABC), () => (isBroken ? IO_ERROR : undefined)))
+  const log = await start()
+  isBroken = true
+  t.deepEqual(await add(log, 'd'), UNAVAILABLE)
+  await clock.advance(1000)
+  t.false(log.readable())
+  isBroken = false
+  await clock.advance(5000)
+  t.deepEqual([log.readable(), log.state()], [true, 'abc'])
+})
+
+test('a command whose record is too large is not confirmed, and leaves the state unchanged', async (t) => {
+  const log = await machine(await diskWith(ABC)).start()
+  const events = ['x'.repeat(PAYLOAD_BYTES_MAX)]
+  t.deepEqual(await log.submit(() => E.right({ events, reply: 'done' })), UNAVAILABLE)
+  t.is(log.state(), 'abc')
+})
+
+test('a log that is closed while it reopens releases its store', async (t) => {
+  const { start, storage, clock, disk } = machine(await diskWith(ABC))
+  const [log, slow] = [await start(), gate()]
+  const writes = [FULL, slow.opened]
+  storage.onWrite = () => writes.shift()
+  left(await add(log, 'd'))
+  await clock.advance(0)
+  const closing = log.close()
+  slow.release()
+  await closing
+  await clock.advance(0)
+  t.is(left(await open(disk)), 'no failure')
+})
 
 const afterFailedWrite = async () => {
   const { start, storage, clock, disk } = machine(await diskWith(ABC))
