@@ -65,7 +65,6 @@ export const SLOW_PACKAGE_TESTS = [
   'packages/cli/test/hsmlab/whole.int.test.ts',
   'packages/cloudhsm-cli/test/cloudhsm/pseudo-terminal.int.test.ts',
   'packages/console/test/playground/region.test.ts',
-  'packages/controller/test/type-change.test.ts',
   'packages/crypto/test/noble-wycheproof.test.ts',
   'packages/pkcs11-module/test/memory.int.test.ts',
   'packages/pkcs11-module/test/module.int.test.ts',

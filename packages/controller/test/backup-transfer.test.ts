@@ -3,18 +3,21 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, BackupId, HsmId } from '@hsmlab/domain'
 import { toBase64 } from '@hsmlab/event-sourcing'
+import { BACKUP_SIZE_MAX } from '@hsmlab/protocol'
 import { takeBackup } from '../src/backups.ts'
 
 const BACKUP = Uint8Array.of(1, 2, 3, 4, 5)
 const sha256 = (bytes: Uint8Array): Uint8Array => createHash('sha256').update(bytes).digest()
 
-/** Takes a backup from an HSM node that announces `BACKUP`, and delivers `delivered` in chunks of two bytes. */
-const transfer = async (delivered: Uint8Array) => {
+/** Takes a backup from an HSM node that announces `BACKUP`, and delivers `delivered` in chunks of two bytes, or stops answering. */
+const transfer = async (delivered: Uint8Array | undefined, size = BACKUP.length) => {
   const stored: Uint8Array[] = []
   const ask = async (_zone: string, method: string, { offset = 0 }) =>
     method === 'takeBackup'
-      ? E.right({ size: BACKUP.length, digest: toBase64(sha256(BACKUP)), position: 7 })
-      : E.right({ bytes: toBase64(delivered.subarray(offset, offset + 2)) })
+      ? E.right({ size, digest: toBase64(sha256(BACKUP)), position: 7 })
+      : delivered === undefined
+        ? E.left({ _tag: 'HsmNodeUnreachable' })
+        : E.right({ bytes: toBase64(delivered.subarray(offset, offset + 2)) })
   const put = (_id: BackupId, bytes: Uint8Array) => async () => E.right(void stored.push(bytes))
   const result = await takeBackup(
     { engine: { sha256 }, hsmNodes: { ask }, vault: { put } } as never,
@@ -33,4 +36,10 @@ test('a backup with a changed, missing or extra byte is not stored', async (t) =
   for (const delivered of [...changed, BACKUP.slice(0, -1), Uint8Array.of(...BACKUP, 6)]) {
     t.deepEqual(await transfer(delivered), ['BackupTransferFailed', []])
   }
+})
+
+test('a backup is not stored if its HSM node stops answering, or announces an impossible size', async (t) => {
+  t.deepEqual(await transfer(undefined), ['HsmNodeUnreachable', []])
+  for (const size of [-1, 1.5, BACKUP_SIZE_MAX + 1])
+    t.deepEqual(await transfer(undefined, size), ['BackupTransferFailed', []])
 })

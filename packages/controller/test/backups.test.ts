@@ -2,9 +2,8 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { BackupId, ClusterId } from '@hsmlab/domain'
 import { backupArn, findBackup, type AccountRegion } from '@hsmlab/domain/cluster'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { LAB_REGION } from './lab/controller-lab.ts'
-import { activeCluster, createHsm, right, subnetIds, type VirtualLab, virtualLab, zoneA, zoneB } from './lab.ts'
+import { activeCluster, createHsm, harm, right, subnetIds, type VirtualLab, virtualLab, zoneA, zoneB } from './lab.ts'
 
 const DAY_MILLIS = 2000
 const elsewhere: AccountRegion = { ...LAB_REGION, region: 'eu-west-1' }
@@ -23,16 +22,6 @@ const clone = (lab: VirtualLab, backupId: BackupId) =>
     subnetIds: subnetIds(lab),
     source: { backupId },
   })()
-
-/** Overwrites a backup in the vault. */
-const harm = async (lab: VirtualLab, backupId: BackupId): Promise<void> => {
-  await lab.close()
-  const store = right(await lab.vault.open(false)())
-  const value = utf8Bytes('something else')
-  right(await store.batch([{ type: 'put', key: utf8Bytes(`${backupId}/00000000`), value }])())
-  await store.close()()
-  await lab.open()
-}
 
 test('a cluster from a backup is ACTIVE without HSMs, and its first HSM gets the content of the backup', async (t) => {
   const lab = await virtualLab()

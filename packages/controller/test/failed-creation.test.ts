@@ -133,3 +133,14 @@ test("a new HSM is reported as DEGRADED when the controller's disk is full", asy
   await lab.until(() => lab.cluster(clusterId).hsms[hsmId]?.state === 'DEGRADED')
   await lab.close()
 })
+
+test('the keys of an HSM whose creation failed are replicated before it is destroyed, because it may have served clients', async (t) => {
+  const lab = await virtualLab({ settings: { hindranceMillisMax: 1000 } })
+  const { clusterId } = await activeCluster(lab)
+  isolated(lab)
+  const hsmId = await begin(lab, clusterId)
+  await lab.until(() => lab.cluster(clusterId).hsms[hsmId]?.state === 'DEGRADED')
+  await remove(lab, clusterId, hsmId)
+  t.deepEqual([lab.hsmNode(zoneA).commands.includes('takeInHsm'), lab.hsmNode(zoneB).hsms.size], [true, 0])
+  await lab.close()
+})

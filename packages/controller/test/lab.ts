@@ -2,7 +2,8 @@ import { quickEngine } from '@hsmlab/crypto/testing'
 import { memoryBus, memoryDisk, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import type { Disk } from '@hsmlab/ports'
 import type { Cluster } from '@hsmlab/domain/cluster'
-import type { ClusterId, HsmId } from '@hsmlab/domain'
+import type { BackupId, ClusterId, HsmId } from '@hsmlab/domain'
+import { utf8Bytes } from '@hsmlab/event-sourcing'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControllerLab, LAB_REGION, LAB_ZONES } from './lab/controller-lab.ts'
 import { controllerLab, type LabOptions } from './lab/index.ts'
@@ -78,4 +79,17 @@ export const activeCluster = async (lab: VirtualLab, hsmType?: string) => {
   lab.hsmNode(zoneA).activate(first)
   await lab.until(() => lab.cluster(clusterId).backups.length === 1)
   return { clusterId, first }
+}
+
+export const deleteHsm = async (lab: VirtualLab, clusterId: ClusterId, hsmId: HsmId): Promise<void> =>
+  void right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: hsmId } })())
+
+/** Overwrites a backup in the vault. */
+export const harm = async (lab: VirtualLab, backupId: BackupId): Promise<void> => {
+  await lab.close()
+  const store = right(await lab.vault.open(false)())
+  const value = utf8Bytes('something else')
+  right(await store.batch([{ type: 'put', key: utf8Bytes(`${backupId}/00000000`), value }])())
+  await store.close()()
+  await lab.open()
 }

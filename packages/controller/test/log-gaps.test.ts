@@ -9,6 +9,7 @@ import { logGapProblems, withLogGaps } from '../src/log-gaps.ts'
 import { NORMAL_PACE } from '../src/pace.ts'
 import { plan } from '../src/plan.ts'
 import type { Sighting } from '../src/sightings.ts'
+import { activeCluster, virtualLab } from './lab.ts'
 
 /** The golden logs of `domain` have every type of event. */
 const goldenLog = (path: string): ReadonlyArray<ControlFact> =>
@@ -62,4 +63,21 @@ test('with any one record missing, the controller still plans and reports no unv
       }
     }
   }
+})
+
+test('running HSMs reveal that the log has lost their cluster, their creation or a newer membership', async (t) => {
+  const lab = await virtualLab()
+  const { clusterId, first } = await activeCluster(lab)
+  const { plane } = lab.controller().state()
+  const { description } = lab.controller().sighting(first)!
+  const { version } = lab.cluster(clusterId).membership
+  const gapsWith = (changes: object) => logGapProblems(plane, [{ ...description!, ...changes }]).length
+  t.deepEqual([{ membershipVersion: version }, { clusterId: undefined }].map(gapsWith), [0, 0])
+  t.deepEqual(
+    [{ clusterId: 'cluster-aaaaaaaaaaa' }, { hsmId: 'hsm-aaaaaaaaaaa' }, { membershipVersion: version + 1 }].map(
+      gapsWith,
+    ),
+    [1, 1, 1],
+  )
+  await lab.close()
 })

@@ -1,13 +1,24 @@
 import test from 'ava'
 import type { BackupId, ClusterId } from '@hsmlab/domain'
-import { DEFAULT_LIMITS, type Hsm, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
+import { DEFAULT_LIMITS, type Hsm, hsmsOf, rollbackBackup, stateOf } from '@hsmlab/domain/cluster'
 import {
   type ControllerSettings,
   DEFAULT_CONTROLLER_SETTINGS,
   REAL_TIME_CONTROLLER_SETTINGS,
 } from '../src/controller-env.ts'
 import { LAB_REGION } from './lab/controller-lab.ts'
-import { activeCluster, createHsm, right, type VirtualLab, virtualLab, zoneA, zoneB, zoneC } from './lab.ts'
+import {
+  activeCluster,
+  createHsm,
+  deleteHsm,
+  harm,
+  right,
+  type VirtualLab,
+  virtualLab,
+  zoneA,
+  zoneB,
+  zoneC,
+} from './lab.ts'
 
 const ZONES = [zoneA, zoneB, zoneC]
 const limits = { ...DEFAULT_LIMITS, allowsRetiredTypes: true }
@@ -177,12 +188,46 @@ test('a cluster whose rollback is blocked can be deleted', async (t) => {
   await lab.close()
 })
 
+test('a rollback whose backup is damaged is refused before an HSM is replaced', async (t) => {
+  const { lab, clusterId } = await oldCluster()
+  await modify(lab, clusterId, 'hsm2m.medium')
+  await lab.until(isActive(lab, clusterId))
+  const { backupId } = rollbackBackup(lab.cluster(clusterId))!
+  await harm(lab, backupId)
+  const refused = await lab.controller().changeHsmType(LAB_REGION, { clusterId, hsmType: 'hsm1.medium' })()
+  t.like(refused, { left: { _tag: 'BackupDamaged', backupId } })
+  t.is(stateOf(lab.cluster(clusterId)), 'ACTIVE')
+  await lab.close()
+})
+
+test('after a rollback, a deleted HSM that returns does not bring back the keys that the rollback has dropped', async (t) => {
+  const { lab, clusterId } = await oldCluster()
+  await modify(lab, clusterId, 'hsm2m.medium')
+  await lab.until(isActive(lab, clusterId))
+  await lab.until(isCleared(lab, clusterId))
+  const [hsmId] = lab.hsmNode(zoneC).hsms.keys()
+  lab.hsmNode(zoneC).down()
+  await deleteHsm(lab, clusterId, hsmId!)
+  await lab.until(() => lab.cluster(clusterId).gone[hsmId!] !== undefined)
+  await modify(lab, clusterId, 'hsm1.medium')
+  await lab.until(isActive(lab, clusterId))
+  const before = lab.hsmNode(zoneA).commands.length
+  lab.hsmNode(zoneC).up()
+  await lab.until(isCleared(lab, clusterId))
+  t.false(lab.hsmNode(zoneA).commands.slice(before).includes('takeInHsm'))
+  await lab.close()
+})
+
 test('in real time the change of an HSM takes half an hour and shows its state', async (t) => {
   const { delays, typeChangeMillisMax } = REAL_TIME_CONTROLLER_SETTINGS
   const { changeHsmType } = delays
   const { lab, clusterId } = await oldCluster({
     delays: { ...DEFAULT_CONTROLLER_SETTINGS.delays, changeHsmType },
     typeChangeMillisMax,
+    // A poll in each second of 90 minutes would take seconds of processor time.
+    pollMillis: 60_000,
+    silenceMillis: 180_000,
+    giveUpMillis: 300_000,
   })
   await modify(lab, clusterId, 'hsm2m.medium')
   const started = lab.clock.monotonicMillis()

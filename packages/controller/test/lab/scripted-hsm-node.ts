@@ -27,6 +27,8 @@ export type ScriptedHsm = {
   certificate: string | undefined
   /** A stand-in for the HSM's users and keys. Backups contain it. */
   content: string
+  /** The hsm-node does not list an HSM that is switched off, and refuses to describe it. */
+  isOff?: boolean
 }
 
 export type ScriptedHsmNode = Readonly<{
@@ -162,9 +164,11 @@ export const scriptedHsmNode = (
       }),
     describeHsm: async ({ hsmId }) => {
       const hsm = hsms.get(hsmId)
+      if (hsm?.isOff === true) return refusal('damaged', `${hsmId} is switched off.`)
       return hsm === undefined ? refusal('unknownHsm', `This zone has no ${hsmId}.`) : E.right(describe(hsm))
     },
-    describeHsmNode: async () => E.right({ hsms: [...hsms.values()].map(describe) }),
+    describeHsmNode: async () =>
+      E.right({ hsms: [...hsms.values()].filter(({ isOff }) => isOff !== true).map(describe) }),
     handOverHsm: ({ hsmId }) =>
       onHsm('handOverHsm', hsmId, (hsm) => {
         hsm.condition = 'draining'
