@@ -72,7 +72,6 @@ export const SLOW_PACKAGE_TESTS = [
   'packages/pkcs11-server/test/attribute-tables.test.ts',
   'packages/pkcs11-server/test/reasons.test.ts',
   'packages/instance/test/link.int.test.ts',
-  'packages/instance/test/stored-logs.int.test.ts',
   'packages/protocol/test/peer/anti-entropy.test.ts',
   'packages/explore/test/planted-bugs.test.ts',
   'packages/profile/test/habits.test.ts',

@@ -1,7 +1,8 @@
-import { readdirSync, rmSync } from 'node:fs'
+import { chownSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { isLevelDamaged } from '@hsmlab/adapter-leveldb'
 import { instancePaths } from '@hsmlab/adapter-node/local'
 import { verifyAudit } from '@hsmlab/audit'
 import { repairLogs, type RepairOptions } from '../src/repair/repair-logs.ts'
@@ -59,7 +60,10 @@ test('only the named log of an AWS service is emptied, and emptying the trails k
 test('a log whose folder is missing is repaired, unless the logs were in memory', async (t) => {
   const root = await usedFolder(t)
   rmSync(join(root, 's3'), { recursive: true })
+  // Containers run as the owner of the folder, so a repair by root must not leave files of root.
+  if (process.getuid?.() === 0) chownSync(root, 1000, 1000)
   t.like(right(await repair(root)).repaired, [{ log: 's3', kept: 0 }])
+  t.is(statSync(join(root, 's3/head')).uid, statSync(root).uid)
 
   writeFiles(root, { 'logs-in-memory': '' })
   t.like(await repair(root), refusedWith('LogsLost'))
@@ -73,4 +77,18 @@ test('files that a log does not name are protected only if the log has no curren
     t.is(readdirSync(join(root, 's3')).includes('objects.unverified'), isProtected)
     rmSync(join(root, 'heads'), { recursive: true, force: true })
   }
+})
+
+test("a repair makes a damaged store of backups usable again, although the controller's log is intact", async (t) => {
+  const root = await usedFolder(t)
+  const { vault } = instancePaths(root)
+  writeFiles(vault, { 'log/CURRENT': 'damaged' })
+  t.true(await isLevelDamaged(vault))
+  t.like(right(await repair(root)).repaired, [{ log: 'controller', lost: 0, isLossUnknown: undefined }])
+  t.false(await isLevelDamaged(vault))
+
+  rmSync(join(instancePaths(root).operatorLog, 'head'))
+  t.like(right(await repair(root)).repaired, [{ log: 'operator' }])
+  writeFiles(root, { 'keys/region.json': '' })
+  t.like(await repair(root), refusedWith('KeysUnreadable'))
 })

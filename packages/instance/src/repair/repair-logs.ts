@@ -161,7 +161,8 @@ const repairLog = async (env: Env, trails: StoredLog, planned: PlannedRepair): R
   return E.isLeft(finished) ? logFailure(identity, finished.left) : E.right({ ...reportOf(planned), keptIn })
 }
 
-const planAndRepair = async (
+/** Repairs those of `logs` that need it. They must include the log of trails. */
+export const planAndRepair = async (
   env: Env,
   logs: ReadonlyArray<StoredLog>,
   options: RepairOptions,
