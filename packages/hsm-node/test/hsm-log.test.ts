@@ -2,15 +2,15 @@ import { createHash } from 'node:crypto'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmEvent, HsmIdentity } from '@hsmlab/domain/hsm'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Disk } from '@hsmlab/ports'
 import { memoryDisk, virtualClock } from '@hsmlab/ports/memory'
 import { openEventStore } from '@hsmlab/event-store'
-import { gate, interfering } from '@hsmlab/event-store/testing'
+import { failing, gate, interfering, IO_ERROR } from '@hsmlab/event-store/testing'
 import type { KeyHandle } from '@hsmlab/domain'
 import { plainRecord } from '@hsmlab/domain/arbitrary'
 import { handleAllocator } from '../src/keys/handle-allocator.ts'
-import { hsmFold, hsmLog } from '../src/log/hsm-log.ts'
+import { hsmFold, type HsmLog, hsmLog } from '../src/log/hsm-log.ts'
 
 const primitives = { sha256: (bytes: Uint8Array) => new Uint8Array(createHash('sha256').update(bytes).digest()) }
 
@@ -127,4 +127,44 @@ test('only the durable phase is reported to other services', async (t) => {
   if (appending._tag === 'Taken') await appending.durable
   t.is(log.durablePhase(), 'ACTIVE')
   await close()
+})
+
+const versionsFrom = async ({ follow }: HsmLog, from: number) => {
+  const versions: number[] = []
+  const followed = await follow(from, ({ event }) => {
+    if (event.type === 'MembershipInstalled') versions.push(event.membershipVersion)
+  })
+  return E.isLeft(followed) ? followed.left._tag : versions
+}
+
+test('a follower gets each event once, from memory or from the disk, and a failed read is reported', async (t) => {
+  let isBroken = false
+  const { log } = await openLog(failing(memoryDisk(), () => (isBroken ? IO_ERROR : undefined)))
+  const versions = Array.from({ length: 1001 }, (_, version) => version)
+  await log.commit({ events: versions.map((version) => membership(version, 1)), reply: E.right(undefined) })
+  for (const from of [0, 500, 501, 1000]) t.deepEqual(await versionsFrom(log, from), versions.slice(from))
+  isBroken = true
+  t.deepEqual([await versionsFrom(log, 500), await versionsFrom(log, 501)], ['StoreUnavailable', versions.slice(501)])
+})
+
+test('a log with an event of a later version is neither followed past that event, nor opened', async (t) => {
+  const disk = memoryDisk()
+  const { log, close } = await openLog(disk)
+  const later = utf8Bytes(JSON.stringify({ at: 0, type: 'KeyTeleported', version: 1, data: {} }))
+  log.store.append(0, [later, later])
+  await log.settled()
+  const reader = await hsmLog(log.store, hsmFold(), virtualClock())()
+  t.is(E.isRight(reader) && (await versionsFrom(reader.right, 0)), 'FactUnreadable')
+  await close()
+  await t.throwsAsync(openLog(disk, false), { message: 'FactUnreadable' })
+})
+
+test('a snapshot that cannot be decoded is skipped, and the state comes from the records', async (t) => {
+  const disk = memoryDisk()
+  const { log, close } = await openLog(disk)
+  await log.commit({ events: [membership(7, 1)], reply: E.right(undefined) })
+  t.true(E.isRight(await log.store.saveSnapshot(1, utf8Bytes('of a later version'))()))
+  await close()
+  const { state, base } = (await openLog(disk, false)).log
+  t.deepEqual([state.membership?.version, base.covered], [7, 0])
 })

@@ -1,118 +1,10 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { quickEngine } from '@hsmlab/crypto/testing'
-import type { AvailabilityZone, ClusterId, CommandId, HsmId } from '@hsmlab/domain'
-import { toBase64 } from '@hsmlab/event-sourcing'
-import type { DeviceHome, DeviceStorage, Disk, Nvram, StoreFailure } from '@hsmlab/ports'
-import { memoryBus, memoryDisk, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'
-import type { ControlRequestOf } from '@hsmlab/protocol'
-import type { HsmEnv } from '../src/device/hsm-env.ts'
-import { controlClient } from '@hsmlab/control-channel'
-import { createHsm, openHsm } from '../src/device/open-hsm.ts'
-import { passwordCache } from '../src/operations/password-cache.ts'
-import { startHsmNode } from '../src/node/hsm-node.ts'
-
-const hsmId = 'hsm-aaaaaaaaaaa' as HsmId
-const availabilityZone = 'us-east-1a' as AvailabilityZone
-const full: E.Either<StoreFailure, never> = E.left({ _tag: 'StoreFull' })
-
-/** A disk that fails the batches for which `isFull` is true. Batches are numbered from 0. */
-const fullDisk = (disk: Disk, isFull: (batch: number) => boolean): Disk => {
-  let batches = 0
-  return {
-    ...disk,
-    open: (create) => async () => {
-      const opened = await disk.open(create)()
-      if (E.isLeft(opened)) return opened
-      const store = opened.right
-      return E.right({
-        ...store,
-        batch: (operations) => async () => (isFull(batches++) ? full : await store.batch(operations)()),
-      })
-    },
-  }
-}
-
-const lab = () => {
-  const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
-  const working = seededRandom('rack')
-  const generator = { isStuck: false }
-  const random = { bytes: (count: number) => (generator.isStuck ? new Uint8Array(count) : working.bytes(count)) }
-  const engine = quickEngine({ random })
-  const unasked = () => {
-    throw new Error('nobody asks for certificates here')
-  }
-  const env: HsmEnv = {
-    bus: memoryBus({ clock }),
-    clock,
-    random,
-    engine,
-    logger: memoryLogger(),
-    certificates: {
-      verifyChain: unasked,
-      verifyClusterCertificate: unasked,
-      verifySignature: unasked,
-      verifyTrustAnchor: unasked,
-      verifyClient: unasked,
-      certifiesKey: unasked,
-    },
-    hardware: { roots: { aws: '', manufacturer: '' }, issueIdentity: unasked, certifyListener: unasked },
-    settings: { passwordIterations: 1, syncPeriodMillis: 1000, clusterKey: 'ec' },
-    passwordCache: passwordCache(engine),
-    backupAuthorities: { manufacturerKey: new Uint8Array(32).fill(1), awsKey: new Uint8Array(32).fill(2) },
-  }
-  const request: ControlRequestOf<'provisionHsm'> = {
-    commandId: 'provision' as CommandId,
-    hsmId,
-    clusterId: 'cluster-aaaaaaaaaaa' as ClusterId,
-    lane: 1,
-    availabilityZone,
-    eniIp: '10.0.0.10',
-    hsmType: 'hsm2m.medium',
-    mode: 'FIPS',
-    first: false,
-    controllerKey: toBase64(engine.ed25519.generate().publicKey),
-  }
-  const provision = (home: DeviceHome) => createHsm(env, home, request)
-  let removed = 0
-  const start = async (home: DeviceHome) => {
-    const storage: DeviceStorage = {
-      list: () => Promise.resolve([hsmId]),
-      home: () => home,
-      remove: () => {
-        removed += 1
-        return Promise.resolve()
-      },
-    }
-    const controllerKey = engine.x25519.generate()
-    const hsmNodeKey = engine.x25519.generate()
-    const hsmNode = await startHsmNode(env, {
-      availabilityZone,
-      hsmNodeKey,
-      controllerKey: controllerKey.publicKey,
-      storage,
-    })
-    const client = controlClient(env, {
-      availabilityZone,
-      controllerKey,
-      hsmNodeKey: hsmNodeKey.publicKey,
-      onNotification: () => undefined,
-    })
-    const ask: typeof client.request = async (name, asked, millis) => {
-      let done = false
-      const answer = client.request(name, asked, millis)
-      void answer.finally(() => {
-        done = true
-      })
-      for (let i = 0; i < 1000 && !done; i += 1) await clock.advance(5)
-      return answer
-    }
-    return { ...hsmNode, ask }
-  }
-  return { clock, env, generator, request, provision, start, removed: () => removed }
-}
-
-const homeOn = (disk: Disk): DeviceHome => ({ disk, deviceKey: memoryDisk().nvram })
+import type { CommandId } from '@hsmlab/domain'
+import type { Disk } from '@hsmlab/ports'
+import { memoryDisk } from '@hsmlab/ports/memory'
+import { openHsm } from '../src/device/open-hsm.ts'
+import { decommission, fullDisk, homeOn, hsmId, isKeyGone, lab, stuckCell } from './node-lab.ts'
 
 test('restarts and crashes of an HSM run in the order in which they were requested', async (t) => {
   const { provision, start } = lab()
@@ -217,19 +109,6 @@ const damage = async (disk: Disk): Promise<void> => {
   if (key !== undefined) await store.right.batch([{ type: 'del', key }])()
   await store.right.close()()
 }
-
-const isKeyGone = async ({ deviceKey }: DeviceHome): Promise<boolean> => {
-  const cell = await deviceKey.read()()
-  return E.isRight(cell) && cell.right !== undefined && cell.right.subarray(32).every((byte) => byte === 0)
-}
-
-/** A cell that refuses writes while `isStuck` is true. */
-const stuckCell = (cell: Nvram, isStuck: () => boolean): Nvram => ({
-  ...cell,
-  write: (bytes) => async () => (isStuck() ? full : await cell.write(bytes)()),
-})
-
-const decommission = { commandId: 'd' as CommandId, hsmId }
 
 test('an HSM with damaged storage is reported as failed, and decommissioning destroys its key', async (t) => {
   const { clock, provision, start } = lab()

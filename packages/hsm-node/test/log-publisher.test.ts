@@ -1,8 +1,15 @@
 import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { auditOf, firstAuditCursor } from '@hsmlab/domain/hsm'
+import { parseJsonBytes } from '@hsmlab/event-sourcing'
+import { failing, IO_ERROR } from '@hsmlab/event-store/testing'
 import { subject } from '@hsmlab/ports'
-import { decodeLogRun, subjects } from '@hsmlab/protocol'
+import { memoryDisk } from '@hsmlab/ports/memory'
+import { decodeLogRun, encodeLogRequest, LOG_NONCE_SIZE, RUN_BYTES_MAX, subjects } from '@hsmlab/protocol'
+import type { SignedAuditHead } from '@hsmlab/protocol/local'
 import { LINGER_MILLIS } from '../src/log/log-publisher.ts'
-import { rawChannel } from './raw-channel.ts'
+import { right } from './client/key-steps.ts'
+import { loggedEvents, rawChannel } from './raw-channel.ts'
 import { type RealCluster, realCluster } from './real-cluster.ts'
 
 /** The positions of all records of one HSM's log that are in the feed. */
@@ -78,3 +85,55 @@ for (const how of ['stop', 'crash'] as const) {
     t.true(batches.length > 0)
   })
 }
+
+test('a log that is longer than one message reaches the feed and a reader whole, in several runs', async (t) => {
+  const cluster = await realCluster()
+  const { bus, clock, settled, members } = cluster
+  const hsmType = 'x'.repeat(RUN_BYTES_MAX * 0.6)
+  const installing = [3, 4].map((version) =>
+    cluster.hsms[0]!.installMembership(...cluster.membershipOf(version, [0, 1, 2], { hsmType })),
+  )
+  ;(await settled(Promise.all(installing))).forEach(right)
+  await clock.advance(6000)
+  const { revision } = cluster.hsms[0]!.store.durableHead()
+  t.deepEqual(await publishedOf(cluster, 0), upTo(revision))
+  bus.loseFeed()
+  await clock.advance(6000)
+  t.deepEqual(await publishedOf(cluster, 0), upTo(revision))
+
+  const runFrom = async (from: number) => {
+    const request = encodeLogRequest({ from, nonce: new Uint8Array(LOG_NONCE_SIZE) })
+    const run = decodeLogRun(
+      right(await settled(bus.request(subject(subjects.logRecords(members[0]!)), request, 1000)())),
+    )
+    return [run?.records.length, run?.head.length]
+  }
+  t.deepEqual(await runFrom(0), [revision - 1, revision - 1])
+  t.deepEqual(await runFrom(revision - 1), [1, revision])
+  await cluster.close()
+})
+
+test('an HSM signs the head of its whole audit log, and signs nothing while it cannot read its log', async (t) => {
+  let isBroken = false
+  const cluster = await realCluster(1, () =>
+    failing(memoryDisk(), (call) => (isBroken && call === 'iterate' ? IO_ERROR : undefined)),
+  )
+  const { bus, settled, members } = cluster
+  // After a restart, the older events are only on the disk.
+  await settled(cluster.hsms[0]!.crash())
+  await settled(cluster.open(0))
+  const ask = (to: string, message: Uint8Array) => settled(bus.request(subject(to), message, 1000)())
+  const signedHead = () => ask(subjects.auditHead(members[0]!), new Uint8Array(0))
+  const records = () =>
+    ask(subjects.logRecords(members[0]!), encodeLogRequest({ from: 0, nonce: new Uint8Array(LOG_NONCE_SIZE) }))
+  isBroken = true
+  t.deepEqual([await signedHead(), await records()].map(E.isLeft), [true, true])
+  isBroken = false
+  const { head } = parseJsonBytes(right(await signedHead())) as SignedAuditHead
+  const events = await loggedEvents(cluster, 0)
+  t.is(
+    head.length,
+    events.reduce((cursor, event) => auditOf(cursor, { at: 0, event }).cursor, firstAuditCursor).sequence,
+  )
+  await cluster.close()
+})

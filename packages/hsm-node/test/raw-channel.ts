@@ -38,8 +38,8 @@ let commands = 0
 /** Returns a new, unique command id. */
 export const freshId = () => `test-${commands++}` as RequestOf<'deleteUser'>['commandId']
 
-/** A channel to one HSM without any client logic. It sends only the requests of the test. */
-export const rawChannel = async (cluster: RealCluster, zone: number) => {
+/** A channel to one HSM without any client logic. It sends only the requests of the test. `proof` goes into its handshake. */
+export const rawChannel = async (cluster: RealCluster, zone: number, proof?: Uint8Array) => {
   const { bus, settled } = cluster
   const { hsmId, availabilityZone } = cluster.members[zone] ?? { hsmId: 'hsm-none', availabilityZone: 'none' }
   const answered = await settled(
@@ -48,7 +48,11 @@ export const rawChannel = async (cluster: RealCluster, zone: number) => {
   const hello = HsmHello.decode(E.isRight(answered) ? parse(answered.right) : undefined)
   if (E.isLeft(hello)) throw new Error('the HSM says no hello')
   const { clusterId, staticKey } = hello.right
-  const channel = await shakeHands(cluster, { clusterId, hsmId, availabilityZone, staticKey: fromBase64(staticKey) })
+  const channel = await shakeHands(
+    cluster,
+    { clusterId, hsmId, availabilityZone, staticKey: fromBase64(staticKey) },
+    proof,
+  )
   if (channel === undefined) throw new Error('the HSM takes no channel')
   const { post } = channel
 

@@ -13,8 +13,8 @@ import { createHsm, openHsm } from '../src/device/open-hsm.ts'
 import { passwordCache } from '../src/operations/password-cache.ts'
 
 const CLUSTER_ID = 'cluster-aaaaaaaaaaa' as ClusterId
-const CERTIFICATE = 'certificate of the cluster'
-const CA = 'certificate of the customer'
+export const CERTIFICATE = 'certificate of the cluster'
+export const CA = 'certificate of the customer'
 /** One HSM's view of the bus. While its zone is cut off, no message passes in either direction. */
 const busOf = (bus: Bus, isCut: () => boolean): Bus => ({
   ...bus,
@@ -86,8 +86,8 @@ export const realCluster = async (
   const hsms: Hsm[] = []
   const members: Member[] = []
 
-  const open = async (zone: number): Promise<Hsm> => {
-    const opened = await openHsm(envOf(zone), homes[zone]!, hsmIds[zone]!, {
+  const open = async (zone: number, ports: Partial<HsmEnv> = {}): Promise<Hsm> => {
+    const opened = await openHsm({ ...envOf(zone), ...ports }, homes[zone]!, hsmIds[zone]!, {
       failed: () => undefined,
       notify: () => undefined,
     })
@@ -119,7 +119,7 @@ export const realCluster = async (
   const membershipOf = (
     version: number,
     of: ReadonlyArray<number>,
-    more: Pick<Membership, 'limitedWrite'> = {},
+    more: Partial<Membership> = {},
   ): readonly [document: string, signature: Base64] => {
     const membership: Membership = {
       clusterId: CLUSTER_ID,
@@ -212,3 +212,11 @@ export const realCluster = async (
 }
 
 export type RealCluster = Awaited<ReturnType<typeof realCluster>>
+
+/** A backup of a new cluster, which has users but no keys. */
+export const backupOfCluster = async (): Promise<Uint8Array> => {
+  const cluster = await realCluster()
+  const { backup } = right(await cluster.settled(cluster.hsms[0]!.takeBackup('backup-bbbbbbbbbbb' as BackupId)))
+  await cluster.close()
+  return backup
+}

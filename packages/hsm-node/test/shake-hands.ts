@@ -21,7 +21,11 @@ type HsmIdentity = Readonly<{ clusterId: string; hsmId: string; availabilityZone
 
 const names = seededRandom('proxies')
 
-const opening = ({ engine }: Lab, { clusterId, hsmId, staticKey }: HsmIdentity) => {
+const opening = (
+  { engine }: Lab,
+  { clusterId, hsmId, staticKey }: HsmIdentity,
+  payload: Uint8Array = new Uint8Array(0),
+) => {
   const shake = handshake(engine, {
     pattern: 'NK',
     role: 'initiator',
@@ -29,7 +33,7 @@ const opening = ({ engine }: Lab, { clusterId, hsmId, staticKey }: HsmIdentity) 
     remoteStatic: staticKey,
   })
   const proxyId = names.bytes(PROXY_ID_SIZE)
-  const message = Uint8Array.of(...proxyId, ...(shake.write(new Uint8Array(0)) ?? []))
+  const message = Uint8Array.of(...proxyId, ...(shake.write(payload) ?? []))
   return { shake, proxyId, message }
 }
 
@@ -37,13 +41,14 @@ const opening = ({ engine }: Lab, { clusterId, hsmId, staticKey }: HsmIdentity) 
 export const handshakeMessage = (lab: Lab, named: HsmIdentity): Uint8Array => opening(lab, named).message
 
 /** Opens a channel to an HSM. Returns `undefined` if the HSM does not accept it. */
-export const shakeHands = async (lab: Lab, named: HsmIdentity) => {
+export const shakeHands = async (lab: Lab, named: HsmIdentity, payload?: Uint8Array) => {
   const { bus, engine, settled } = lab
-  const { shake, proxyId, message } = opening(lab, named)
+  const { shake, proxyId, message } = opening(lab, named, payload)
   const reply = await settled(bus.request(subject(subjects.handshake(named)), message, 1000)())
   if (E.isLeft(reply) || shake.read(reply.right.subarray(CHANNEL_ID_SIZE)) === undefined) return undefined
   const keys = shake.result()
-  if (keys === undefined) return undefined
+  // A refusal has the channel number 0.
+  if (keys === undefined || reply.right.subarray(0, CHANNEL_ID_SIZE).every((byte) => byte === 0)) return undefined
   return framed(bus, named, proxyId, reply.right.slice(0, CHANNEL_ID_SIZE), channel(engine, keys))
 }
 
