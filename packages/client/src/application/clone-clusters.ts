@@ -5,7 +5,6 @@ import type { Base64 } from '@hsmlab/event-sourcing'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { byRule } from '@hsmlab/ports'
 import type { Role } from '@hsmlab/protocol'
-import { outcomeUnknownFailure } from '../failure.ts'
 import type { ClientResult, ClusterUser } from '../api.ts'
 import { CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import { type AskFailure, type AskResult, ask } from '../link/ask.ts'
@@ -73,7 +72,6 @@ export const adoptKey = async (application: ApplicationState, record: KeyRecord)
   const hsmSessions = await sessionsWhere(application, isReady)
   if (E.isLeft(hsmSessions)) return hsmSessions
   const [first, ...others] = hsmSessions.right
-  if (first === undefined) return E.left(outcomeUnknownFailure(application.cluster, 'The key was not replicated'))
   const request = { commandId: commandId(cluster), record, keepsOutdated: strictness.enforces('replicate-changed-key') }
   const adopted = await persist(application, first, TIMEOUT, ({ link }, options) =>
     ask(cluster, link, 'adoptKey', request, options),
@@ -100,7 +98,6 @@ export const maskedUser = async (
   const hsmSessions = await sessionsWhere(application, isReady)
   if (E.isLeft(hsmSessions)) return hsmSessions
   const [hsmSession] = hsmSessions.right
-  if (hsmSession === undefined) return E.left(outcomeUnknownFailure(application.cluster, 'The user was not read'))
   const answer = await persist(application, hsmSession, TIMEOUT, ({ link }, options) =>
     ask(application.cluster, link, 'extractUser', { username, role }, options),
   )

@@ -19,7 +19,7 @@ export const reachSettled = async ({ cluster }: ApplicationState): Promise<void>
 export const sessionsWhere = async (
   application: ApplicationState,
   can: (application: ApplicationState, hsmSession: HsmSession) => boolean,
-): Promise<E.Either<Rejection, ReadonlyArray<HsmSession>>> => {
+): Promise<E.Either<Rejection, readonly [HsmSession, ...ReadonlyArray<HsmSession>]>> => {
   const { cluster } = application
   if (application.closed) return E.left(closedFailure)
   const deadline = cluster.now + CALL_MILLIS
@@ -37,7 +37,7 @@ export const sessionsWhere = async (
     () => !application.hsmSessions.some(isAwaited),
     Math.min(deadline, cluster.now + ABSENT_MILLIS),
   )
-  const found = usable()
+  const [first, ...others] = usable()
   if (application.closed) return E.left(closedFailure)
-  return found.length === 0 ? E.left(unreachableFailure(application.cluster)) : E.right(found)
+  return first === undefined ? E.left(unreachableFailure(application.cluster)) : E.right([first, ...others])
 }
