@@ -7,6 +7,7 @@ import type { Progress } from '../../src/logs/progress.ts'
 import { hsmLogs } from '../../src/provable/provable-logs.ts'
 import { attributedRecords } from '../../src/records/attributed-records.ts'
 import { auditRecords } from '../../src/records/records.ts'
+import { storedAudit } from '../../src/records/stored-audit.ts'
 import { verifyAuditBatch } from '../../src/records/verdicts.ts'
 import { auditReportText } from '../../src/records/evidence-items.ts'
 import { withVerdicts } from '../../src/records/kept-audit.ts'
@@ -15,7 +16,7 @@ import { auditCsv } from '../../src/report/audit-csv.ts'
 import { auditPage } from '../../src/report/page.ts'
 import { auditPeriod } from '../../src/report/period.ts'
 import { auditChainOf, dataFolder, put, signed } from '../support/data-folder.ts'
-import { FIRST, SECOND } from '../support/memory-logs.ts'
+import { CLUSTER, FIRST, SECOND } from '../support/memory-logs.ts'
 import { DAMAGE, right } from '../support/results.ts'
 import {
   call,
@@ -71,6 +72,19 @@ test('a record is attributed to the user of its session, until a logout or a res
   t.is(lastBy(hsm('LoginSucceeded', { ...user('bob'), session: 2 })), 'user1')
   t.is(lastBy(hsm('LoggedOut', user('user1'))), undefined)
   t.is(lastBy(hsm('HsmBooted', { bootCounter: 2 })), undefined)
+})
+
+test("an operation on another user's account names both users", (t) => {
+  const [login, creation] = attributedRecords(auditChainOf([hsm('UserCreated', user('bob'))]).records).slice(-2)
+  t.deepEqual([login?.by, login?.about, creation?.by, creation?.about], ['user1', undefined, 'user1', 'bob'])
+})
+
+test('records behind a gap are read unless the sink has received them again, and only with its key', async (t) => {
+  const kept = step('audit-sink', 'RecordsKept', { clusterId: CLUSTER, hsmId: FIRST, audit: records.slice(2) })
+  const root = await dataFolder(t, [generate(1, 'key'), kept], records.slice(0, 3))
+  t.deepEqual(right(await storedAudit(root)).records, records)
+  put(root, 'keys/audit-sink.json', '')
+  t.like(await storedAudit(root), { left: { code: 'MacKeyMissing' } })
 })
 
 const REPAIR = { why: 'Damaged.', keptIn: 'damaged-1' }
