@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { randomUUID } from 'node:crypto'
 
 /**
- * ava loads this in each test process. The process fails if an instance that it started has logged a bug, even if a client retried and no
- * test noticed.
+ * ava loads this in each test process. The process fails if it, or an instance that it started, has reported a bug, even if a client
+ * retried and no test noticed.
  */
 
 const path = join(tmpdir(), `hsmlab-bugs-${randomUUID()}`)
@@ -13,7 +13,7 @@ process.env.HSMLAB_BUG_FILE = path
 
 process.on('exit', () => {
   if (!existsSync(path)) return
-  console.error(`An instance of these tests has logged a bug:\n${readFileSync(path, 'utf8').replaceAll('\\n', '\n')}`)
+  console.error(`A process of these tests has reported a bug:\n${readFileSync(path, 'utf8').replaceAll('\\n', '\n')}`)
   rmSync(path)
   process.exitCode = 1
 })

@@ -22,6 +22,11 @@ const { NODE_EXTRA_CA_CERTS: HSMLAB_REGISTRY_CA_CERTS, ...inherited } = process.
 const PATH = [join(import.meta.dirname, 'bin'), inherited.PATH].join(delimiter)
 const ENVIRONMENT = { HSMLAB_REGISTRY_CA_CERTS, ...inherited, PATH, AWS_EC2_METADATA_DISABLED: 'true' }
 
+/** Long parts do not get this, because they also start Node in other root folders and under Wine, where the script is missing. */
+const WITH_FILE_CHECK = {
+  NODE_OPTIONS: `${inherited.NODE_OPTIONS ?? ''} --require ${JSON.stringify(join(import.meta.dirname, 'report-dropped-files.cjs'))}`,
+}
+
 /** @type {(job: Job, settings: Settings) => string[]} */
 const argumentsOf = ({ name, files: [{ args, tier, source, cases }] }, { seed, match, isVerbose, inspect }) => {
   if (args !== undefined) return args.map((each) => each.replace('$SEED', String(seed)))
@@ -76,7 +81,12 @@ export const runJob = async (job, settings) => {
   const isUnattended = file.tier === 'long' && !settings.inspect
   let { isGood, isLate, stopped } = await supervise(command, {
     // With CI=true a missing tool fails its test.
-    env: { ...ENVIRONMENT, HSMLAB_SEED: String(settings.seed), ...(isUnattended && { CI: 'true' }) },
+    env: {
+      ...ENVIRONMENT,
+      ...(file.tier !== 'long' && WITH_FILE_CHECK),
+      HSMLAB_SEED: String(settings.seed),
+      ...(isUnattended && { CI: 'true' }),
+    },
     // ava stops the other jobs after five minutes without a result.
     secondsMax: isUnattended ? file.usualSeconds * settings.timeoutFactor : Infinity,
     onTime: (seconds, processorSeconds) => {

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
-import { constants, type FileHandle, mkdir, open } from 'node:fs/promises'
+import { constants, type FileHandle, mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as TE from 'fp-ts/lib/TaskEither.js'
-import { needsSync, system } from '@hsmlab/adapter-node/system'
+import { handOverFile, needsSync, system, withFile } from '@hsmlab/adapter-node/system'
 import { mutex } from '@hsmlab/event-sourcing'
 import type { Nvram, StoreFailure } from '@hsmlab/ports'
 import { storeFailure } from './failure.ts'
@@ -76,14 +76,15 @@ const headFailure = (error: unknown): StoreFailure =>
 const openForWriting = async (path: string): Promise<HeadHandle> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const synced = needsSync() ? (system.files.syncedWrites ?? 0) : 0
-  const handle = await open(path, constants.O_RDWR | constants.O_CREAT | synced, 0o600)
-  const { size } = await handle.stat()
-  if (size < 2 * SLOT_BYTES) {
-    await handle.truncate(2 * SLOT_BYTES)
-    if (needsSync()) await handle.sync()
-    await system.files.sync(dirname(path))
-  }
-  return { handle, counter: currentSlot(await readFile(handle), path)?.counter ?? 0n }
+  return handOverFile(path, constants.O_RDWR | constants.O_CREAT | synced, async (handle) => {
+    const { size } = await handle.stat()
+    if (size < 2 * SLOT_BYTES) {
+      await handle.truncate(2 * SLOT_BYTES)
+      if (needsSync()) await handle.sync()
+      await system.files.sync(dirname(path))
+    }
+    return { handle, counter: currentSlot(await readFile(handle), path)?.counter ?? 0n }
+  })
 }
 
 /** The HSM's NVRAM: one small file, written in place. Each write is synced before it returns. */
@@ -93,12 +94,7 @@ export const headFile = (path: string): HeadFile => {
 
   const read = async (): Promise<Uint8Array | undefined> => {
     try {
-      const handle = await open(path, 'r')
-      try {
-        return currentSlot(await readFile(handle), path)?.cell
-      } finally {
-        await handle.close()
-      }
+      return currentSlot(await withFile(path, 'r', readFile), path)?.cell
     } catch (error) {
       if (isMissing(error)) return undefined
       throw error
@@ -114,13 +110,16 @@ export const headFile = (path: string): HeadFile => {
   const write = async (cell: Uint8Array): Promise<void> => {
     if (cell.length > CELL_BYTES_MAX) throw new Error(`a cell holds at most ${CELL_BYTES_MAX} bytes`)
     opened ??= await openForWriting(path)
-    const counter = opened.counter + 1n
-    const slot = encodeSlot({ counter, cell })
-    const { bytesWritten } = await opened.handle.write(slot, 0, slot.length, offsetOf(counter))
-    if (bytesWritten !== slot.length) throw new Error(`${path}: ${bytesWritten} of ${slot.length} bytes were written`)
-    if (needsSync() && system.files.syncedWrites === undefined) await opened.handle.datasync()
-    opened.counter = counter
-    if (!held) await close()
+    try {
+      const counter = opened.counter + 1n
+      const slot = encodeSlot({ counter, cell })
+      const { bytesWritten } = await opened.handle.write(slot, 0, slot.length, offsetOf(counter))
+      if (bytesWritten !== slot.length) throw new Error(`${path}: ${bytesWritten} of ${slot.length} bytes were written`)
+      if (needsSync() && system.files.syncedWrites === undefined) await opened.handle.datasync()
+      opened.counter = counter
+    } finally {
+      if (!held) await close()
+    }
   }
 
   /** Writes are serialized, because two concurrent writes could tear both slots. */
@@ -147,10 +146,8 @@ export const headFile = (path: string): HeadFile => {
  * may be the newest.
  */
 export const intactHeadCell = async (path: string): Promise<Uint8Array | undefined> => {
-  const handle = await open(path, 'r').catch(() => undefined)
-  if (handle === undefined) return undefined
-  const file = await readFile(handle).catch(() => Buffer.alloc(2 * SLOT_BYTES))
-  await handle.close()
+  const file = await withFile(path, 'r', readFile).catch(() => undefined)
+  if (file === undefined) return undefined
   const [first, second] = [decodeSlot(file.subarray(0, SLOT_BYTES)), decodeSlot(file.subarray(SLOT_BYTES))]
   const isIntact = first !== undefined && (second !== undefined || first.counter === 1n)
   return isIntact ? newestSlot(file)?.cell : undefined

@@ -63,7 +63,10 @@ export const levelStore = (database: Database, release: () => Promise<void>): Ke
   iterate: (range, visit) => TE.tryCatch(() => iterate(database, range, visit), storeFailure),
   close: () =>
     TE.tryCatch(async () => {
-      await database.close()
-      await release()
+      try {
+        await database.close()
+      } finally {
+        await release()
+      }
     }, storeFailure),
 })

@@ -1,7 +1,8 @@
 import { constants } from 'node:fs'
-import { chmod, chown, copyFile, lchown, mkdir, open, readdir, readFile, stat } from 'node:fs/promises'
+import { chmod, chown, copyFile, lchown, mkdir, readdir, readFile, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { isSystemError } from '@hsmlab/adapter-node/local'
+import { withFile } from '@hsmlab/adapter-node/system'
 import { postgresAccount } from './account.ts'
 import { pageAt, RUN_BYTES, withOtherKey } from './file-format.ts'
 
@@ -11,22 +12,19 @@ export type Keys = Readonly<{ from: Key; to: Key }>
 const isSame = ({ from, to }: Keys): boolean =>
   from === to || (from !== undefined && to !== undefined && Buffer.compare(from, to) === 0)
 
-const copyUnderOtherKey = async (path: string, source: string, target: string, keys: Keys): Promise<void> => {
-  const [from, to] = [await open(source, 'r'), await open(target, 'wx', 0o600)]
-  try {
-    const bytes = Buffer.alloc(RUN_BYTES)
-    for (let at = 0; ;) {
-      const { bytesRead } = await from.read(bytes, 0, RUN_BYTES, at)
-      if (bytesRead === 0) break
-      // Unlike `write`, this never does a partial write without an error.
-      await to.appendFile(withOtherKey(path, pageAt(at), bytes.subarray(0, bytesRead), keys.from, keys.to))
-      at += bytesRead
-    }
-  } finally {
-    await from.close()
-    await to.close()
-  }
-}
+const copyUnderOtherKey = (path: string, source: string, target: string, keys: Keys): Promise<void> =>
+  withFile(source, 'r', (from) =>
+    withFile(target, 'wx', async (to) => {
+      const bytes = Buffer.alloc(RUN_BYTES)
+      for (let at = 0; ;) {
+        const { bytesRead } = await from.read(bytes, 0, RUN_BYTES, at)
+        if (bytesRead === 0) break
+        // Unlike `write`, this never does a partial write without an error.
+        await to.appendFile(withOtherKey(path, pageAt(at), bytes.subarray(0, bytesRead), keys.from, keys.to))
+        at += bytesRead
+      }
+    }),
+  )
 
 export const giveToPostgres = async (path: string): Promise<void> => {
   const account = postgresAccount()
@@ -85,14 +83,7 @@ export const copyFiles = async (
 /** Syncs a folder and its contents to disk. Files are synced one at a time, because logs also need Node's thread pool. */
 export const syncFiles = async (folder: string): Promise<void> => {
   const inner = (await readdir(folder, { recursive: true })).map((path) => join(folder, path))
-  for (const path of [...inner, folder, dirname(folder)]) {
-    const file = await open(path, 'r')
-    try {
-      await file.sync()
-    } finally {
-      await file.close()
-    }
-  }
+  for (const path of [...inner, folder, dirname(folder)]) await withFile(path, 'r', (file) => file.sync())
 }
 
 /** Checks that the files of a new server are encrypted, in case the library was prevented from loading. */

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { invariant } from '@hsmlab/event-sourcing'
 import {
+  closeBody,
   fingerprintOf,
   type HasRandom,
   type HttpHandler,
@@ -146,11 +147,6 @@ const failureOf = ({ status, headers }: HttpResponse, { errorCode }: CallContext
   return (headers['smithy-protocol'] === undefined ? headers['x-amzn-errortype'] : errorCode) ?? String(status)
 }
 
-/** Closes the source of a body that nobody will read. */
-const discard = async ({ body }: HttpResponse): Promise<void> => {
-  if (typeof body === 'object' && Symbol.asyncIterator in body) await body[Symbol.asyncIterator]().return?.()
-}
-
 /**
  * The AWS endpoint. For each request it finds the service and operation, authenticates the caller, reads the input, authorizes and runs the
  * call, records it and responds. Requests for services that hsmlab does not have are refused in their own protocol. An exception in any
@@ -214,7 +210,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     reportAnswer(env, { ...answered, input }, lost ?? (E.isLeft(outcome) ? outcome.left : undefined), watched)
     if (lost === undefined) return response
     reportRefusal(env, answered, lost)
-    await discard(response)
+    await closeBody(response.body)
     return responseTo(service, id, form, known, E.left(lost))
   }
   return async (incoming) => {

@@ -93,3 +93,18 @@ test('the file of a PUT whose log write failed is removed once the log is writab
   await close()
   t.is(files.kept.size, 2)
 })
+
+test('a copy that cannot create its target releases its source', async (t) => {
+  const { open, files } = memoryS3()
+  const { ask, close } = await open(true)
+  await ask('CreateBucket', { Bucket: 'bucket' })
+  await ask('PutObject', { ...object, Body })
+  const target = { Bucket: 'bucket', Key: 'copy', CopySource: 'bucket/key' }
+  const { UploadId } = (await ask('CreateMultipartUpload', { Bucket: 'bucket', Key: 'copy' })) as Record<string, string>
+  files.fail({ _tag: 'StoreFull' })
+  t.is(await ask('CopyObject', target), 'InternalError')
+  t.is(await ask('UploadPartCopy', { ...target, UploadId, PartNumber: 1 }), 'InternalError')
+  await ask('DeleteObject', object)
+  await close()
+  t.is(files.kept.size, 0)
+})

@@ -42,6 +42,11 @@ export type HttpResponse = Readonly<{
   body: string | Uint8Array | AsyncIterable<Uint8Array>
 }>
 
+/** Closes a streamed body, so that its source frees what it holds. The body may be unread, or read to its end. */
+export const closeBody = async (body: HttpResponse['body'] | undefined): Promise<void> => {
+  if (typeof body === 'object' && Symbol.asyncIterator in body) await body[Symbol.asyncIterator]().return?.()
+}
+
 /** Answers one request; never rejects. */
 export type HttpHandler<Request extends HttpHead = HttpRequest> = (request: Request) => Promise<HttpResponse>
 

@@ -11,7 +11,7 @@ export type {
   Unsubscribe,
 } from './bus.ts'
 export { MESSAGE_BYTES_MAX, subject } from './bus.ts'
-export type { ByteFiles, GrowingFile, HasByteFiles, ReadableFile } from './byte-files.ts'
+export type { ByteFiles, GrowingFile, HasByteFiles } from './byte-files.ts'
 export type { ByteConnection, ByteReceiver, ByteServer } from './byte-connection.ts'
 export type {
   CertificateRejection,
@@ -80,6 +80,7 @@ export type { DueWork } from './due-work.ts'
 export {
   bucketOfHost,
   ClientGone,
+  closeBody,
   type HttpHandler,
   type HttpHead,
   type HttpIncoming,

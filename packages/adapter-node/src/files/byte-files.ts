@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto'
-import { type FileHandle, mkdir, open, readdir, rm } from 'node:fs/promises'
+import { type FileHandle, mkdir, readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import type { ByteFiles, GrowingFile, StoreFailure } from '@hsmlab/ports'
-import { system } from '../system/index.ts'
+import type { ByteFiles, StoreFailure } from '@hsmlab/ports'
+import { handOverFile, system, withFile } from '../system/index.ts'
 import { discardUnnamed } from './unnamed-files.ts'
 
 /** The number of files that are created in advance as a batch, so that one sync of the folder covers all of them. */
@@ -36,6 +36,17 @@ const writeAll = async (handle: FileHandle, parts: ReadonlyArray<Uint8Array>): P
   while (end < size) end += (await handle.write(bytes, end)).bytesWritten
 }
 
+const readAll = async (handle: FileHandle, at: number, length: number): Promise<Uint8Array> => {
+  const bytes = Buffer.allocUnsafe(length)
+  let end = 0
+  while (end < length) {
+    const { bytesRead } = await handle.read(bytes, end, length - end, at + end)
+    if (bytesRead === 0) break
+    end += bytesRead
+  }
+  return bytes.subarray(0, end)
+}
+
 /**
  * Stores files below `directory`, private to this user. They are spread over 256 folders, because a folder with a million entries is slow.
  * The first digits of an id select the folder.
@@ -56,7 +67,7 @@ export const nodeByteFiles = (directory: string): ByteFiles => {
     try {
       for (let count = 0; count < SPARE_FILES; count += 1) {
         const id = `${first}${randomBytes(9).toString('hex')}`
-        created.push({ id, handle: await open(pathOf(id), 'wx', 0o600) })
+        created.push(await handOverFile(pathOf(id), 'wx', async (handle) => ({ id, handle })))
       }
       await system.files.sync(folder)
       spares.push(...created)
@@ -76,48 +87,36 @@ export const nodeByteFiles = (directory: string): ByteFiles => {
     }))
   const take = async (): Promise<Spare> => {
     for (;;) {
+      // Nothing would close the spare files of a later batch.
+      if (isClosed) throw new Error(`the files in ${root} are closed`)
       const found = spares.shift()
       if (found === undefined) {
         await refill()
         continue
       }
       // If this fails, the next caller tries again and gets the reason.
-      if (spares.length === 0 && !isClosed) refill().catch(() => undefined)
+      if (spares.length === 0) refill().catch(() => undefined)
       return found
     }
   }
 
-  const growing = (spare: Spare): GrowingFile => ({
-    id: spare.id,
-    append: (parts) => attempt(() => writeAll(spare.handle, parts)),
-    keep: () =>
-      attempt(async () => {
-        await spare.handle.datasync()
-        await spare.handle.close()
-      }),
-    discard: () => drop(spare),
-  })
-
   return {
-    create: () => attempt(async () => growing(await take())),
-    open: (id) =>
-      attempt(async () => {
-        const handle = await open(pathOf(id), 'r')
-        return {
-          read: (at, length) =>
-            attempt(async () => {
-              const bytes = Buffer.allocUnsafe(length)
-              let end = 0
-              while (end < length) {
-                const { bytesRead } = await handle.read(bytes, end, length - end, at + end)
-                if (bytesRead === 0) break
-                end += bytesRead
-              }
-              return bytes.subarray(0, end)
-            }),
-          close: () => handle.close().catch(() => undefined),
-        }
-      }),
+    write: async (fill) => {
+      const taken = await attempt(take)
+      if (E.isLeft(taken)) return taken
+      const { id, handle } = taken.right
+      let isKept = false
+      try {
+        const filled = await fill({ id, append: (parts) => attempt(() => writeAll(handle, parts)) })
+        if (E.isLeft(filled)) return filled
+        const kept = await attempt(() => handle.datasync().then(() => handle.close()))
+        isKept = E.isRight(kept)
+        return E.isLeft(kept) ? kept : filled
+      } finally {
+        if (!isKept) await drop(taken.right)
+      }
+    },
+    read: (id, at, length) => attempt(() => withFile(pathOf(id), 'r', (handle) => readAll(handle, at, length))),
     remove: async (ids) => {
       for (const id of ids) await rm(pathOf(id), { force: true }).catch(() => undefined)
     },

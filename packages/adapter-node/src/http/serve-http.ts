@@ -8,6 +8,7 @@ import * as TE from 'fp-ts/lib/TaskEither.js'
 import { joinBytes, type Tagged } from '@hsmlab/event-sourcing'
 import {
   ClientGone,
+  closeBody,
   type HttpHandler,
   type HttpHead,
   type HttpIncoming,
@@ -214,7 +215,12 @@ const receive =
     const isWhole = typeof response.body === 'string' || response.body instanceof Uint8Array
     if (!isContinued) outgoing.setHeader('connection', 'close')
     else if (isWhole) await untilSent(incoming, sender)
-    await send(response, outgoing)
+    try {
+      await send(response, outgoing)
+    } finally {
+      // `pipeline` leaves its source open if the client has already disconnected.
+      if (!isWhole) await closeBody(response.body)
+    }
   }
 
 /** Clients cannot connect to a wildcard address (RFC 1122 §3.2.1.3, RFC 4291 §2.5.2). */

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
-import { open, rm, writeFile } from 'node:fs/promises'
-import { needsSync, system } from '../system/index.ts'
+import { rm, writeFile } from 'node:fs/promises'
+import { needsSync, system, withFile } from '../system/index.ts'
 
 /**
  * Atomically writes and syncs a file. `mode` applies regardless of the umask. The folder must exist. On failure, rejects with the system's
@@ -12,18 +12,16 @@ export const writeWholeFile = async (
   mode: number,
 ): Promise<void> => {
   const draft = `${path}.${randomBytes(6).toString('hex')}`
-  const file = await open(draft, 'wx', 0o600)
   try {
-    try {
+    await withFile(draft, 'wx', async (file) => {
       await writeFile(file, content)
       await file.chmod(mode)
       if (needsSync()) await file.sync()
-    } finally {
-      await file.close()
-    }
+    })
     await system.files.rename(draft, path)
   } catch (cause) {
-    await rm(draft, { force: true })
+    // The draft may never have been created, and the first error is the one that explains why.
+    await rm(draft, { force: true }).catch(() => undefined)
     throw cause
   }
 }

@@ -6,3 +6,4 @@ import { windows } from './windows.ts'
 export const system: System = process.platform === 'win32' ? windows : process.platform === 'linux' ? linux : macos
 
 export { needsSync } from './durability.ts'
+export { handOverFile, withFile } from './with-file.ts'

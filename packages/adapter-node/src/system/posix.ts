@@ -1,11 +1,12 @@
 import { execFile, spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { chmod, constants, lstat, mkdir, open, rename, unlink } from 'node:fs/promises'
+import { chmod, constants, lstat, mkdir, rename, unlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { needsSync } from './durability.ts'
 import { kill, startOf } from './running-process.ts'
 import type { Files, Processes, Sockets, SocketUsers, System } from './system.ts'
+import { withFile } from './with-file.ts'
 
 const SOCKET_MODES = { owner: 0o600, everybody: 0o666 } as const satisfies Record<SocketUsers, number>
 
@@ -32,12 +33,7 @@ const socketFiles = (pathBytesMax: number): Sockets => ({
 const files: Files = {
   sync: async (path) => {
     if (!needsSync()) return
-    const handle = await open(path, 'r')
-    try {
-      await handle.sync()
-    } finally {
-      await handle.close()
-    }
+    await withFile(path, 'r', (file) => file.sync())
   },
   syncedWrites: constants.O_DSYNC,
   rename,

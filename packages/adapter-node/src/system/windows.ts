@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { createHash, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { open, rename, stat } from 'node:fs/promises'
+import { rename, stat } from 'node:fs/promises'
 import { connect, createServer } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -9,6 +9,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import { needsSync } from './durability.ts'
 import { kill } from './running-process.ts'
 import type { Files, Processes, Sockets, System } from './system.ts'
+import { withFile } from './with-file.ts'
 
 const codeOf = (cause: unknown): unknown => (cause instanceof Error && 'code' in cause ? cause.code : undefined)
 
@@ -52,12 +53,7 @@ const files: Files = {
   sync: async (path) => {
     if (!needsSync()) return
     if ((await stat(path)).isDirectory()) return
-    const handle = await open(path, 'r+')
-    try {
-      await handle.sync()
-    } finally {
-      await handle.close()
-    }
+    await withFile(path, 'r+', (file) => file.sync())
   },
   syncedWrites: undefined,
   rename: async (from, to) => {

@@ -254,7 +254,8 @@ test('closing completes requests in progress and does not wait for idle connecti
   incomplete.on('error', () => undefined).resume()
   const response = fetch(server.url)
   await isAsked
-  const closing = server.close()
+  // The grace period is longer than the limit of a test, so a wait for an idle connection would fail it.
+  const closing = server.close(3_600_000)
   go()
   t.is((await response).status, 418)
   await closing
@@ -326,4 +327,27 @@ test('with a certificate, one port serves HTTP and TLS, and a silent client does
   t.regex(await text(secure), /\r\n\r\nTLS true TLSv1\.3 TLS_\w+$/)
   t.is(await (await fetch(url)).text(), 'TLS false')
   await Promise.all([close(), once(silent, 'close')])
+})
+
+test('a streamed body is closed if its client has disconnected before the response', async (t) => {
+  let closes = 0
+  const iterator: AsyncIterableIterator<Uint8Array> = {
+    next: async () => ({ done: false, value: Uint8Array.of(1) }),
+    return: async () => {
+      closes += 1
+      return { done: true, value: undefined }
+    },
+    [Symbol.asyncIterator]: () => iterator,
+  }
+  const server = await served(async (request) => {
+    socket.destroy()
+    await t.throwsAsync(readWhole(request, LIMIT))
+    return { status: 200, headers: {}, body: iterator }
+  })
+  const socket = connect(server.port, '127.0.0.1')
+  socket.write('PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\nhalf')
+  await once(socket, 'close')
+  await server.idle()
+  t.not(closes, 0)
+  await server.close()
 })

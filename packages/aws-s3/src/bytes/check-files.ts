@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Primitives } from '@hsmlab/crypto'
 import { type FileState, type NamedFile, sameBytes, stateAfter } from '@hsmlab/event-store'
-import type { HasByteFiles, HasChecksums, ReadableFile } from '@hsmlab/ports'
+import type { HasByteFiles, HasChecksums } from '@hsmlab/ports'
 import { ownDataKey } from '../encryption/data-keys.ts'
 import type { Seal } from '../state/events.ts'
 import { textOf } from '../state/key-order.ts'
@@ -23,42 +23,30 @@ type Piece = Readonly<{ file: string; size: number; seal: Seal | undefined }>
 const READ_BYTES = 1 << 20
 
 /** Files written by hsmlab 0.2.0 have no checksum. Those that use SSE-S3 are verified by decrypting them instead. */
-const checkChunks = async (
-  { engine, rootKey }: Env,
-  { read }: ReadableFile,
-  { file, size }: Piece,
-): Promise<FileState> => {
+const checkChunks = async ({ engine, rootKey, files }: Env, { file, size }: Piece): Promise<FileState> => {
   const { sealedBytes, open } = chunkForm(engine, [ownDataKey(engine, rootKey)], file)
   const count = Math.ceil(size / CHUNK_BYTES)
   for (let index = 0; index < count; index += 1) {
-    const sealed = await read(index * sealedBytes, sealedBytes)
+    const sealed = await files.read(file, index * sealedBytes, sealedBytes)
     if (E.isLeft(sealed)) return stateAfter(sealed.left)
     if (open(index, index === count - 1, sealed.right) === undefined) return 'damaged'
   }
   return 'sound'
 }
 
-const checkOpen = async (env: Env, opened: ReadableFile, piece: Piece): Promise<FileState> => {
+const check = async (env: Env, piece: Piece): Promise<FileState> => {
   const end = sealedSize(piece.size, piece.seal?.type === 'aws:kms:dsse' ? 2 : 1)
   // Reads the last byte of the chunks, the checksum, and one more byte to detect trailing data.
-  const tail = await opened.read(end - 1, SUM_BYTES + 2)
+  const tail = await env.files.read(piece.file, end - 1, SUM_BYTES + 2)
   if (E.isLeft(tail)) return stateAfter(tail.left)
-  if (tail.right.length === 1) return piece.seal === undefined ? checkChunks(env, opened, piece) : 'unchecked'
+  if (tail.right.length === 1) return piece.seal === undefined ? checkChunks(env, piece) : 'unchecked'
   const sum = await startFileSum(env, piece.file)
   for (let at = 0; at < end; at += READ_BYTES) {
-    const bytes = await opened.read(at, Math.min(READ_BYTES, end - at))
+    const bytes = await env.files.read(piece.file, at, Math.min(READ_BYTES, end - at))
     if (E.isLeft(bytes)) return stateAfter(bytes.left)
     sum.update(bytes.right)
   }
   return sameBytes(sum.digest(), tail.right.subarray(1)) ? 'sound' : 'damaged'
-}
-
-const check = async (env: Env, piece: Piece): Promise<FileState> => {
-  const opened = await env.files.open(piece.file)
-  if (E.isLeft(opened)) return stateAfter(opened.left)
-  const state = await checkOpen(env, opened.right, piece)
-  await opened.right.close()
-  return state
 }
 
 /** The files of all versions of all objects, and of the parts of uploads. */

@@ -1,14 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { filesInUse } from '@hsmlab/event-store'
-import type {
-  ByteFiles,
-  GrowingFile,
-  HasChecksums,
-  HasCryptoEngine,
-  HasLogger,
-  ReadableFile,
-  StoreFailure,
-} from '@hsmlab/ports'
+import type { ByteFiles, GrowingFile, HasChecksums, HasCryptoEngine, HasLogger, StoreFailure } from '@hsmlab/ports'
 import { CHUNK_BYTES, chunkForm, sealedSize } from './chunk-form.ts'
 import { chunksOf, type OnPiece } from './chunks-of.ts'
 import { startFileSum } from './file-sum.ts'
@@ -35,7 +27,7 @@ export interface ObjectFiles {
   ) => Promise<E.Either<StoreFailure, StoredBytes>>
   /**
    * Streams the concatenated pieces, from `from` (inclusive) to `to` (exclusive). The first bytes are read eagerly, and the result is a
-   * Left if that fails. Files that are dropped meanwhile are removed only after the read.
+   * Left if that fails. Files that are dropped meanwhile are removed only after the read, so a stream that is not read must be closed.
    */
   readonly read: (
     pieces: ReadonlyArray<StoredBytes>,
@@ -124,53 +116,37 @@ export const objectFiles = ({
   }
 
   async function* readSlice({ file, size, from, to }: Slice, dataKeys: DataKeys): AsyncGenerator<Uint8Array> {
-    const opened = await files.open(file)
-    if (E.isLeft(opened)) throw new ReadingFailed(opened.left._tag)
-    const { read, close }: ReadableFile = opened.right
     const { sealedBytes, open } = chunkForm(engine, dataKeys, file)
     const lastIndex = Math.ceil(size / CHUNK_BYTES) - 1
     const end = Math.ceil(to / CHUNK_BYTES)
     const endByte = Math.min(end * sealedBytes, sealedSize(size, dataKeys.length))
     const batchAt = (index: number) =>
-      read(index * sealedBytes, Math.min(BATCH_CHUNKS * sealedBytes, endByte - index * sealedBytes))
-    try {
-      const first = Math.floor(from / CHUNK_BYTES)
-      let next = batchAt(first)
-      for (let index = first; index < end;) {
-        const sealed = await next
-        if (E.isLeft(sealed)) throw new ReadingFailed(sealed.left._tag)
-        const after = index + BATCH_CHUNKS
-        if (after < end) next = batchAt(after)
-        for (let at = 0; index < Math.min(after, end); at += sealedBytes, index += 1) {
-          const bytes = open(index, index === lastIndex, sealed.right.subarray(at, at + sealedBytes))
-          if (bytes === undefined) throw new ReadingFailed('StoreDamaged')
-          const start = index * CHUNK_BYTES
-          yield bytes.subarray(Math.max(from - start, 0), Math.min(to - start, bytes.length))
-        }
+      files.read(file, index * sealedBytes, Math.min(BATCH_CHUNKS * sealedBytes, endByte - index * sealedBytes))
+    const first = Math.floor(from / CHUNK_BYTES)
+    let next = batchAt(first)
+    for (let index = first; index < end;) {
+      const sealed = await next
+      if (E.isLeft(sealed)) throw new ReadingFailed(sealed.left._tag)
+      const after = index + BATCH_CHUNKS
+      if (after < end) next = batchAt(after)
+      for (let at = 0; index < Math.min(after, end); at += sealedBytes, index += 1) {
+        const bytes = open(index, index === lastIndex, sealed.right.subarray(at, at + sealedBytes))
+        if (bytes === undefined) throw new ReadingFailed('StoreDamaged')
+        const start = index * CHUNK_BYTES
+        yield bytes.subarray(Math.max(from - start, 0), Math.min(to - start, bytes.length))
       }
-      // An empty range never awaits its read, which must finish before the file is closed.
-      void (await next)
-    } finally {
-      await close()
     }
   }
 
   return {
     store: async (source, dataKeys, onPiece) => {
-      const created = await files.create()
-      if (E.isLeft(created)) return created
-      const file = created.right
-      try {
-        const filled = await fill(file, source, dataKeys, onPiece)
-        const size = E.isRight(filled) ? filled.right : 0
-        const kept = size > 0 ? await file.keep() : E.map(() => undefined)(filled)
-        if (E.isRight(kept) && size > 0) return E.right({ file: file.id, size })
-        await file.discard()
-        return E.isLeft(kept) ? kept : E.right({ size: 0 })
-      } catch (error) {
-        await file.discard()
-        throw error
-      }
+      const stored = await files.write(async (file): Promise<E.Either<StoreFailure | 'empty', StoredBytes>> => {
+        const size = await fill(file, source, dataKeys, onPiece)
+        if (E.isLeft(size)) return size
+        return size.right === 0 ? E.left('empty') : E.right({ file: file.id, size: size.right })
+      })
+      if (E.isRight(stored)) return stored
+      return stored.left === 'empty' ? E.right({ size: 0 }) : E.left(stored.left)
     },
     read: async (pieces, dataKeys, from, to) => {
       const slices = slicesOf(pieces, from, to)

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { awsError, type Call, type Outcome } from '@hsmlab/aws-front'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
-import type { ChecksumKind } from '@hsmlab/ports'
+import { type ChecksumKind, closeBody } from '@hsmlab/ports'
 import { ReadingFailed, type StoredBytes } from '../bytes/object-files.ts'
 import { type ChecksumRequest, givenChecksum, isWellFormed, kindOf, trailingChecksum } from '../checksums/requested.ts'
 import { startChecksums } from '../checksums/running.ts'
@@ -35,11 +35,7 @@ type BodyRequest = ChecksumRequest &
     keptKind?: ChecksumKind | undefined
   }>
 
-/**
- * Stores a request's body, and verifies the checksums that the client sent. The ETag is the MD5 for SSE-S3 objects, and random for other
- * objects ("ETag", Amazon S3 API Reference).
- */
-export const storeBody = async (
+const storeAndVerify = async (
   { env, files }: Pick<S3, 'env' | 'files'>,
   body: Body,
   { dataKeys, seal }: ObjectKeys,
@@ -100,4 +96,16 @@ export const storeBody = async (
     etag: bytesToHex(md5 === undefined ? env.random.bytes(MD5_BYTES) : fromBase64(md5)),
     checksum: { kind: keptKind, value: digests.get(keptKind) ?? '' },
   })
+}
+
+/**
+ * Stores a request's body, and verifies the checksums that the client sent. The ETag is the MD5 for SSE-S3 objects, and random for other
+ * objects ("ETag", Amazon S3 API Reference). The body is closed also if it is refused unread, because the source of a copy holds its files.
+ */
+export const storeBody: typeof storeAndVerify = async (s3, body, ...rest) => {
+  try {
+    return await storeAndVerify(s3, body, ...rest)
+  } finally {
+    await closeBody(body)
+  }
 }

@@ -100,8 +100,10 @@ test('a file that is dropped during a read is removed only after the read', asyn
 
 test('a full disk or a disconnected client leaves no file behind', async (t) => {
   const { files, objects } = open()
-  files.fail({ _tag: 'StoreFull' })
-  t.like(await objects.store(inParts(random.bytes(10), 10), [KEY], () => undefined), { left: { _tag: 'StoreFull' } })
+  const fillDisk = (): undefined => {
+    files.fail({ _tag: 'StoreFull' })
+  }
+  t.like(await objects.store(inParts(random.bytes(10), 10), [KEY], fillDisk), { left: { _tag: 'StoreFull' } })
   files.fail(undefined)
   async function* broken(): AsyncGenerator<Uint8Array> {
     yield random.bytes(10)

@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { type FileHandle, mkdir, open } from 'node:fs/promises'
+import { closeSync, createWriteStream, mkdirSync, openSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
@@ -44,12 +44,30 @@ export interface SupervisedProcess<Ready> {
 const STOP_MILLIS_MAX = 10_000
 const REVIVE_MILLIS = 1000
 
-const openLog = async (path: string): Promise<E.Either<string, FileHandle>> => {
+const openLog = (path: string): E.Either<string, number> => {
   try {
-    await mkdir(dirname(path), { recursive: true, mode: 0o700 })
-    return E.right(await open(path, 'a', 0o600))
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
+    return E.right(openSync(path, 'a', 0o600))
   } catch (cause) {
     return E.left(`The log file ${path} cannot be opened: ${systemReason(cause)}.`)
+  }
+}
+
+/** The child gets its own copy of the log's descriptor, and its stderr is appended to the same file. */
+const spawnWithLog = <Ready>(
+  spawn: (log: number) => NewProcess<Ready>,
+  path: string,
+): E.Either<string, NewProcess<Ready>> => {
+  const log = openLog(path)
+  if (E.isLeft(log)) return log
+  try {
+    const started = spawn(log.right)
+    const { stderr } = started.child
+    // On a full disk the output is lost, and the process keeps running.
+    stderr?.pipe(createWriteStream(path, { flags: 'a', mode: 0o600 }).on('error', () => stderr.resume()))
+    return E.right(started)
+  } finally {
+    closeSync(log.right)
   }
 }
 
@@ -104,19 +122,12 @@ export const supervisedProcess = <Ready>(options: SupervisionOptions<Ready>): Su
   const launch = async (order: number): Promise<E.Either<string, Ready>> => {
     const spawn = await options.prepare()
     if (E.isLeft(spawn)) return spawn
-    const opened = await openLog(options.logFile)
-    if (E.isLeft(opened)) return opened
-    const log = opened.right
-    if (order !== orders || isHeld) {
-      await log.close()
-      return E.left(`${options.title} is not wanted any more`)
-    }
-    const started = spawn.right(log.fd)
+    if (order !== orders || isHeld) return E.left(`${options.title} is not wanted any more`)
+    const spawned = spawnWithLog(spawn.right, options.logFile)
+    if (E.isLeft(spawned)) return spawned
+    const started = spawned.right
     current = started
     ended = false
-    // On a full disk the output is lost, and the process keeps running.
-    const output = log.createWriteStream().on('error', () => started.child.stderr?.resume())
-    started.child.stderr?.pipe(output)
     const exited = new Promise((resolve) => started.child.once('exit', resolve)).then(endPause)
     const ready = await started.ready
     if (E.isRight(ready)) void exited.then(() => died(started))

@@ -16,36 +16,29 @@ export const memoryFiles = (): MemoryFiles => {
   const kept = new Map<string, Uint8Array>()
   let count = 0
   let failure: StoreFailure | undefined
-  const done = (): E.Either<StoreFailure, void> => (failure === undefined ? E.right(undefined) : E.left(failure))
   return {
     kept,
     fail: (next) => {
       failure = next
     },
-    create: async () => {
+    write: async (fill) => {
+      if (failure !== undefined) return E.left(failure)
       const parts: Uint8Array[] = []
       count += 1
       const id = `file${count}`
-      return E.right({
+      const filled = await fill({
         id,
         append: async (more) => {
           parts.push(...more.map((part) => part.slice()))
-          return done()
+          return failure === undefined ? E.right(undefined) : E.left(failure)
         },
-        keep: async () => {
-          if (failure === undefined) kept.set(id, joinBytes(parts))
-          return done()
-        },
-        discard: async () => undefined,
       })
+      if (E.isRight(filled)) kept.set(id, joinBytes(parts))
+      return filled
     },
-    open: async (id) => {
+    read: async (id, at, length) => {
       const bytes = kept.get(id)
-      if (bytes === undefined) return E.left({ _tag: 'StoreMissing' })
-      return E.right({
-        read: async (at, length) => E.right(bytes.slice(at, at + length)),
-        close: async () => undefined,
-      })
+      return bytes === undefined ? E.left({ _tag: 'StoreMissing' }) : E.right(bytes.slice(at, at + length))
     },
     remove: async (ids) => {
       for (const id of ids) kept.delete(id)

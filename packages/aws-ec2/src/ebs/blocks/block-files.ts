@@ -10,14 +10,9 @@ export const BLOCKS_PER_GIB = 2048
 
 type FileResult<A> = Promise<E.Either<StoreFailure, A>>
 
-/** Reads at most `bytesMax` bytes from the start of a file. */
-export const readFile = async (files: ByteFiles, id: string, bytesMax: number): FileResult<Uint8Array> => {
-  const opened = await files.open(id)
-  if (E.isLeft(opened)) return opened
-  const bytes = await opened.right.read(0, bytesMax)
-  await opened.right.close()
-  return bytes
-}
+/** Stores `bytes` durably in a new file, and returns the file's id. */
+export const writeFile = (files: ByteFiles, bytes: Uint8Array): FileResult<string> =>
+  files.write(async ({ id, append }) => E.map(() => id)(await append([bytes])))
 
 export interface BlockFiles extends Pick<FilesInUse, 'drop'> {
   /** Encrypts a whole block with a 64-byte data key. The file is durable when this resolves, but is used only once the log refers to it. */
@@ -43,19 +38,13 @@ export const blockFiles = ({
     drop,
     store: async (dataKey, index, bytes) => {
       invariant(bytes.length === BLOCK_BYTES, 'blocks are stored whole')
-      const created = await files.create()
-      if (E.isLeft(created)) return created
-      const file = created.right
       const sealed = diskCipher.encrypt(dataKey, index, bytes)
-      const written = await file.append([sealed])
-      const kept = E.isLeft(written) ? written : await file.keep()
-      if (E.isRight(kept)) return E.right({ index, file: file.id, sum: sumOf(sealed) })
-      await file.discard()
-      return kept
+      const file = await writeFile(files, sealed)
+      return E.isLeft(file) ? file : E.right({ index, file: file.right, sum: sumOf(sealed) })
     },
     read: async (dataKey, { index, file, sum }) => {
       hold([file])
-      const sealed = await readFile(files, file, BLOCK_BYTES)
+      const sealed = await files.read(file, 0, BLOCK_BYTES)
       release([file])
       if (E.isLeft(sealed)) return sealed
       return sumOf(sealed.right) === sum

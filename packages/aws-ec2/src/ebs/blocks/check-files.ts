@@ -5,7 +5,7 @@ import { type FileState, type NamedFile, sealedSecrets, stateAfter } from '@hsml
 import type { HasByteFiles, HasRandom } from '@hsmlab/ports'
 import { nameOf, SECRETS } from '../keys/host-keys.ts'
 import type { Blocks, EbsState } from '../state/state.ts'
-import { BLOCK_BYTES, readFile } from './block-files.ts'
+import { BLOCK_BYTES } from './block-files.ts'
 
 type Env = HasByteFiles &
   HasRandom &
@@ -22,7 +22,7 @@ export const blockFilesIn = (env: Env, { volumes, snapshots }: EbsState): Readon
   const named = new Map<string, NamedFile<BlockHolder> & Readonly<{ holders: BlockHolder[] }>>()
   const add = (id: string, holder: BlockHolder, isIntact: (bytes: Uint8Array) => boolean): void => {
     const check = async (): Promise<FileState> => {
-      const bytes = await readFile(files, id, BLOCK_BYTES)
+      const bytes = await files.read(id, 0, BLOCK_BYTES)
       if (E.isLeft(bytes)) return stateAfter(bytes.left)
       return isIntact(bytes.right) ? 'sound' : 'damaged'
     }

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { SealedSecrets } from '@hsmlab/event-store'
 import type { HasByteFiles, StoreFailure } from '@hsmlab/ports'
-import { readFile } from '../blocks/block-files.ts'
+import { writeFile } from '../blocks/block-files.ts'
 
 type FileResult<A> = Promise<E.Either<StoreFailure, A>>
 
@@ -30,22 +30,14 @@ export const hostKeys = ({ files }: HasByteFiles, secrets: SealedSecrets): HostK
   const known = new Map<string, Uint8Array>()
   return {
     keep: async (volumeId, dataKey) => {
-      const created = await files.create()
-      if (E.isLeft(created)) return created
-      const file = created.right
-      const written = await file.append([secrets.seal(nameOf(volumeId), dataKey)])
-      const kept = E.isLeft(written) ? written : await file.keep()
-      if (E.isLeft(kept)) {
-        await file.discard()
-        return kept
-      }
-      known.set(file.id, dataKey)
-      return E.right(file.id)
+      const file = await writeFile(files, secrets.seal(nameOf(volumeId), dataKey))
+      if (E.isRight(file)) known.set(file.right, dataKey)
+      return file
     },
     find: async (volumeId, file) => {
       const before = known.get(file)
       if (before !== undefined) return E.right(before)
-      const sealed = await readFile(files, file, FILE_BYTES_MAX)
+      const sealed = await files.read(file, 0, FILE_BYTES_MAX)
       if (E.isLeft(sealed)) return sealed
       const dataKey = secrets.open(nameOf(volumeId), sealed.right)
       if (dataKey === undefined) return E.left({ _tag: 'StoreDamaged' })

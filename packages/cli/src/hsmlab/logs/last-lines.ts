@@ -1,4 +1,4 @@
-import { open } from 'node:fs/promises'
+import { withFile } from '@hsmlab/adapter-node/system'
 
 const BLOCK_BYTES = 65_536
 const LINE_END = 0x0a
@@ -7,9 +7,8 @@ const LINE_END = 0x0a
 export type Tail = Readonly<{ lines: ReadonlyArray<string>; end: number }>
 
 /** Reads the last `count` lines. Rejects when the file cannot be read. */
-export const lastLines = async (path: string, count: number): Promise<Tail> => {
-  const file = await open(path, 'r')
-  try {
+export const lastLines = (path: string, count: number): Promise<Tail> =>
+  withFile(path, 'r', async (file) => {
     let from = (await file.stat()).size
     const blocks: Buffer[] = []
     let ends = 0
@@ -25,7 +24,4 @@ export const lastLines = async (path: string, count: number): Promise<Tail> => {
     const whole = read.subarray(0, read.lastIndexOf(LINE_END) + 1)
     const lines = whole.toString('utf8').split('\n').slice(0, -1)
     return { lines: count === 0 ? [] : lines.slice(-count), end: from + whole.length }
-  } finally {
-    await file.close()
-  }
-}
+  })
