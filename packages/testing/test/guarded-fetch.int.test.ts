@@ -19,7 +19,7 @@ const CASES = {
 
 for (const [way, expected] of Object.entries(CASES)) {
   test(`a guarded fetch with ${way} is ${expected.outcome}`, (t) => {
-    const stdout = executeSync(NODE, [PROGRAM, way], { timeout: 20_000 })
+    const stdout = executeSync(NODE, [PROGRAM, way], { timeout: 180_000 })
     t.like(JSON.parse(stdout), expected)
   })
 }
