@@ -11,7 +11,8 @@ clockContract(test, () => ({
 
 test('wall time stays within a few milliseconds of the operating system', async (t) => {
   for (let i = 0; i < 5; i++) {
-    t.true(Math.abs(systemClock.wallMicros() / 1000 - Date.now()) < 5)
+    const [before, millis, after] = [Date.now(), systemClock.wallMicros() / 1000, Date.now()]
+    t.true(millis > before - 5 && millis < after + 5)
     await sleep(systemClock, 2)
   }
 })

@@ -1,3 +1,4 @@
+import { mock } from 'node:test'
 import test from 'ava'
 import { type Client, connect, type ConnectOptions, HsmError } from '../src/client/index.ts'
 import { startCluster } from '../src/index.ts'
@@ -103,15 +104,23 @@ test.serial('an error has its code, its cause and the stack of its caller, and n
 })
 
 test.serial('calls that hang time out, and those still in the queue are never sent', async (t) => {
-  const hsm = await open({ timeout: 3000 })
+  const [hsm, other] = [await open({ timeout: 300_000 }), await open()]
   await cluster.inject({ fault: 'call', function: 'C_GenerateKey', hang: true, after: true })
+  // Only the timer of a pending call keeps the process alive, and a mocked one does not.
+  const keepAlive = setInterval(() => undefined, 1000)
+  t.teardown(() => clearInterval(keepAlive))
+  mock.timers.enable({ apis: ['setTimeout'] })
+  t.teardown(() => mock.timers.reset())
   const calls = Array.from({ length: 70 }, () => hsm.generateKey('HMAC', { label: 'queued' }))
+  while ((await other.findKeys('queued')).length < 64);
+  mock.timers.tick(300_000)
+  mock.timers.reset()
   await Promise.all(
-    calls.map((call) => t.throwsAsync(call, { code: 'CKR_DEVICE_ERROR', message: /not answered within 3000 ms/ })),
+    calls.map((call) => t.throwsAsync(call, { code: 'CKR_DEVICE_ERROR', message: /not answered within 300000 ms/ })),
   )
   await cluster.heal()
   await hsm.generateKey('HMAC')
-  t.true((await (await open()).findKeys('queued')).length <= 64)
+  t.is((await other.findKeys('queued')).length, 64)
 })
 
 test.serial("a closed client says so, and another client's key is refused", async (t) => {
@@ -135,24 +144,27 @@ test.serial('a reset ends the client, and the error says how to go on', async (t
 test.serial(
   'after a reset, login() uses a key of the checkpoint, and never takes a later key for its successor',
   async (t) => {
-    const before = await cluster.login(cluster.cryptoUser)
-    const lasting = await before.generateKey('HMAC')
-    await cluster.checkpoint()
-    const generate = (hsm: Client) => Promise.all(Array.from({ length: 9 }, () => hsm.generateKey('HMAC')))
-    const ended = await generate(before)
-    await cluster.reset()
-    const hsm = await cluster.login()
-    const successors = await generate(hsm)
-    const reused = ended.find(({ handle }) => successors.some((key) => key.handle === handle))
-    await t.throwsAsync(hsm.deleteKey(reused!), { code: 'CKR_KEY_HANDLE_INVALID', message: /ended with a reset/ })
-    await cluster.checkpoint()
-    const pair = await hsm.generateKeyPair('P-256')
-    await cluster.reset()
-    const [other, last] = [await open(), await cluster.login()]
-    for (let count = 0; count < 9; count++) await other.generateKeyPair('P-256')
-    await t.throwsAsync(last.sign(pair.privateKey, 'ECDSA-SHA256', 'a'), { message: /_HANDLE_INVALID/ })
-    for (const key of [lasting, ...successors]) t.is((await last.sign(key, 'HMAC-SHA256', 'a')).length, 32)
-    t.not((await (await cluster.login(cluster.admin)).listUsers()).length, 0)
+    // One HSM gives out the same handles after each return to a checkpoint.
+    const single = await startCluster({ hsms: 1, keyAvailabilityCheck: false })
+    t.teardown(single.stop)
+    const lasting = await (await single.login()).generateKey('HMAC')
+    await single.checkpoint()
+    await single.reset()
+    const ended = await (await single.login()).generateKey('HMAC')
+    await single.reset()
+    const hsm = await single.login()
+    const successor = await hsm.generateKey('HMAC')
+    t.is(successor.handle, ended.handle)
+    await t.throwsAsync(hsm.deleteKey(ended), { code: 'CKR_KEY_HANDLE_INVALID', message: /ended with a reset/ })
+    await single.checkpoint()
+    await single.reset()
+    const pair = await (await single.login()).generateKeyPair('P-256')
+    await single.reset()
+    const [other, last] = [await open({ socket: single.pkcs11Socket }), await single.login()]
+    await other.generateKeyPair('P-256')
+    await t.throwsAsync(last.sign(pair.privateKey, 'ECDSA-SHA256', 'a'), { message: /ended with a reset/ })
+    for (const key of [lasting, successor]) t.is((await last.sign(key, 'HMAC-SHA256', 'a')).length, 32)
+    t.not((await (await single.login(single.admin)).listUsers()).length, 0)
   },
 )
 

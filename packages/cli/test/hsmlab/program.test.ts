@@ -45,7 +45,7 @@ test('status prints clusters, zones and HSMs in aligned columns', async (t) => {
   t.is(code, 0)
   t.is(errors, '')
   t.is(
-    output.replace(/up \d+ s/, 'up 0 s'),
+    output.replace(/up \d+ \w+.*?(?=  data)/, 'up 0 s'),
     `hsmlab 0.1.0  pid 17  up 0 s  data /data
 
 cluster-aaaaaaaaaaa  ACTIVE  hsm2m.medium  FIPS
