@@ -71,7 +71,8 @@ const makeRepository = async (t: ExecutionContext, files: Readonly<Record<string
     runs: () => read(join(cwd, 'runs')).trim().split('\n'),
     start: (...args: ReadonlyArray<string>) => launch(NODE, [...runner, ...args], options),
     pending: async (...args: ReadonlyArray<string>) => (await tests('--resume', '--list', ...args)).text.match(/\S+/g),
-    ci: () => run(ownProgram(join(cwd, '.ci/run')), [], options),
+    ci: () =>
+      run(ownProgram(join(cwd, '.ci/run')), [], { cwd, env: { ...options.env, HSMLAB_TOOLS: join(cwd, 'tools') } }),
     daemon: async () => {
       const pid = read(join(cwd, 'daemon'))
       return pid === '' ? 'not started' : /^State:\s+[^Z\s]/m.test(read(`/proc/${pid}/status`)) ? 'running' : 'gone'
@@ -109,6 +110,21 @@ for (const [failure, text, expected] of [
   test(`after ${failure}, no file that may have caused it is stored as passed`, async (t) => {
     const { tests, pending } = await makeRepository(t, { [A]: text, [B]: testFile('b') })
     t.deepEqual([(await tests()).status, await pending()], [1, expected])
+  })
+}
+
+const DROP = "await fs.promises.open('runs')"
+for (const [where, body] of [
+  ['the test', DROP],
+  ['a program of the test', `programs.executeSync(programs.NODE, ['-e', "(async () => { ${DROP} })()"])`],
+] as const) {
+  test(`a file that ${where} drops while it is open fails the test on every Node`, async (t) => {
+    const { tests } = await makeRepository(t, {
+      [A]: testFile('a', body, `import * as programs from '@hsmlab/ports/programs';`),
+    })
+    const { status, text } = await tests()
+    t.regex(text, /runs was dropped while it was open/)
+    t.is(status, 1)
   })
 }
 
@@ -208,7 +224,8 @@ test('.ci/run runs no test after a failed check, and all tests after a failed te
   const { status, text } = await ci()
   t.deepEqual([status, text.split('\n').at(-2), runs()], [1, '0 passed, 1 failed', ['ci', 'run check']])
   await write('bin/npm', npm('test'))
-  t.deepEqual([(await ci()).status, runs().slice(4)], [1, ['test', 'run test:ci -- --tier rest,long']])
+  await write('tools/nodes/node_modules/node26/bin/node', '#!/bin/sh\necho v26.0.0')
+  t.deepEqual([(await ci()).status, runs().slice(4)], [1, ['test', 'test', 'run test:ci -- --tier rest,long']])
 })
 
 test('--resume repeats a failed long part with its seed', async (t) => {
