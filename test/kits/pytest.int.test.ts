@@ -91,7 +91,8 @@ test.serial('each test gets a fresh cluster with the shared keys, and a failure 
   t.regex(results['test_fails_in_a_fixture'] ?? '', /refused 1 call:.*Cause: [^\n]*alias\/of-a-fixture/s)
   t.regex(results['test_fails_in_a_session_fixture'] ?? '', /refused 1 call:.*alias\/of-a-session-fixture/s)
   t.notRegex(results['test_fails_without_a_refusal'] ?? '', /- hsmlab -/)
-  t.regex(results['test_fails_without_an_instance'] ?? '', /hsmlab (has stopped with the exit code 1|does not answer)/)
+  for (const name of ['test_fails_if_the_instance_dies', 'test_fails_without_an_instance'])
+    t.regex(results[name] ?? '', /has stopped with the exit code 1.*killed by SIGKILL/s)
   t.deepEqual([project.strayRequests(), await project.instanceFolders()], [0, []])
 })
 

@@ -44,7 +44,7 @@ test('hsmlab temporary reports an instance that stops early, or does not start',
   const [errors, exit] = [textOf(child.stderr), once(child, 'exit')]
   process.kill(Number.parseInt(await readFile(join(variables['HSMLAB_DATA'] ?? '', 'pid'), 'utf8')), 'SIGKILL')
   t.deepEqual(await exit, [1, null])
-  t.regex(await errors, /stopped before standard input closed/)
+  t.regex(await errors, /killed by SIGKILL/)
   const refused = await home.hsmlab('temporary', '--fixtures', 'missing.yaml')
   t.deepEqual([refused.status, refused.stdout.toString()], [125, ''])
   t.regex(refused.stderr, /missing\.yaml/)

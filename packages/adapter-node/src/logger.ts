@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs'
 import { type DestinationStream, pino, type Logger as Pino, stdTimeFunctions } from 'pino'
 import { limitedFile, lineStream } from './limited-file.ts'
-import { BUG, type LogFields, type Logger, type LogLevel } from '@hsmlab/ports'
+import { BUG, CRASH, type LogFields, type Logger, type LogLevel } from '@hsmlab/ports'
 
 export type PinoLoggerOptions = Readonly<{
   /** The lowest level that is written. */
@@ -25,7 +25,7 @@ const noteBug = (fields: LogFields): void => {
 const logger = (lines: Pino, own: LogFields): Logger => ({
   log: (level, message, fields) => {
     if (lines.isLevelEnabled(level)) lines[level]({ ...own, ...fields }, message)
-    if (message === BUG) noteBug({ ...own, ...fields })
+    if (message === BUG || (message === CRASH && fields?.['stack'] !== undefined)) noteBug({ ...own, ...fields })
   },
   with: (fields) => logger(lines, { ...own, ...fields }),
 })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Acceptance } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
-import { type Host, openHost, type PrivateOptions } from '@hsmlab/instance'
+import { type Host, withHosts, type PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { Recipe } from '@hsmlab/scenario'
 import { commandsOn, commandText, PORT, reachesHsm, type Subject } from '@hsmlab/scenario/engine'
@@ -202,10 +202,6 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
 export const explore = async (options: ExploreOptions): AsyncResult<Report> => {
   setMaxListeners(0, options.signal)
   const hosts: Host[] = []
-  try {
-    const found = await exploreOn((job) => (hosts[job] ??= openHost()), options)
-    return E.isLeft(found) && options.signal.aborted ? E.left(INTERRUPTION) : found
-  } finally {
-    await Promise.all(Object.values(hosts).map((host) => host.close()))
-  }
+  const found = await withHosts((open) => exploreOn((job) => (hosts[job] ??= open()), options))
+  return E.isLeft(found) && options.signal.aborted ? E.left(INTERRUPTION) : found
 }

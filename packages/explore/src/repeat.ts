@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { isatty } from 'node:tty'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Host, openHost, type PrivateOptions } from '@hsmlab/instance'
+import { type Host, withHosts, type PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Command, RunningInstance, Recipe } from '@hsmlab/scenario'
 import { commandText, type ExploreStep, isAtTerminal } from '@hsmlab/scenario/engine'
@@ -89,14 +89,7 @@ const repeatOn = async (
   })
 }
 
-const withHost = async <A>(use: (host: Host) => Promise<A>): Promise<A> => {
-  const host = openHost()
-  try {
-    return await use(host)
-  } finally {
-    await host.close()
-  }
-}
+const withHost = <A>(use: (host: Host) => AsyncResult<A>): AsyncResult<A> => withHosts((open) => use(open()))
 
 /** Implements the step `do: explore` for the instance in `dataDirectory`, which was started with `instance`. */
 export const exploreStepOn =

@@ -79,7 +79,7 @@ test('a loan ends when its borrower returns it, or when the run ends', async (t)
     dataDirectory: '',
     variables: [],
     call: async () => E.left({ code: 'Answered', message: '' }),
-    ended: new Promise<void>(() => undefined),
+    ended: new Promise<undefined>(() => undefined),
     end: async () => void (endedLoans += 1),
   }
   const server = right(await serveLoans(folderWith(t), async () => E.right(loan)))

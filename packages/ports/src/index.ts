@@ -106,7 +106,7 @@ export type {
 export { CLIENT_TOOLS } from './client-files.ts'
 export type { ClientCredentials, ClientFiles, ClientTool, HasClientFiles, LogInterval } from './client-files.ts'
 export type { DeviceHome, DeviceStorage } from './device-storage.ts'
-export { BUG, logBug } from './log-bug.ts'
+export { BUG, CRASH, logBug, stackOf, withoutValues } from './log-bug.ts'
 export type { HasLogger, Logger, LogFields, LogLevel } from './logger.ts'
 export type { Metric, MetricSample, MetricSource } from './metric.ts'
 export { type MayTrace, requestIdOf, type Step, type TraceContext, type Tracer } from './tracer.ts'

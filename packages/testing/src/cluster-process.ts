@@ -11,6 +11,7 @@ import {
   INSTANCE_ENDED,
   kitVariables,
   type Loan,
+  passOnCrash,
   serveHost,
   startHere,
   surroundingRun,
@@ -42,9 +43,10 @@ const start = async (
     const own = await ownOptionsOf({ ...options, keptFolder: isTemporary ? undefined : dataDirectory })
     const loan = await borrow(own, warn)
     if (E.isLeft(loan)) return loan
-    const { ended, end, call } = loan.right
+    const { end, call } = loan.right
+    const ended = loan.right.ended.then((crash) => crash && passOnCrash(crash))
     return E.right({
-      instance: { stop: end, stopRequested: ended },
+      instance: { stop: () => end().then(() => ended), stopRequested: ended },
       ready: loan.right.dataDirectory,
       serve: call,
       loan: loan.right,

@@ -102,9 +102,10 @@ const callsTo = ({ child, call }: ClusterHost) => {
   child.channel?.unref()
   return async (target: Call['target'], name: string, args: Call['args']): Promise<unknown> => {
     pending += 1
-    child.channel?.ref()
+    // If the process has died, only its exit ends the call.
+    for (const handle of [child, child.channel]) handle?.ref()
     const result = await call({ target, method: name, args }).finally(() => {
-      if ((pending -= 1) === 0) child.channel?.unref()
+      if ((pending -= 1) === 0) for (const handle of [child, child.channel]) handle?.unref()
     })
     if (E.isRight(result)) return result.right
     const { code, message } = result.left
@@ -212,9 +213,12 @@ const launchCluster = async ({
       const timer = setTimeout(() => host.child.kill('SIGKILL'), ANSWER_MILLIS_MAX)
       const missed = await Promise.all([undefined, ...setUps].map(takeMissed))
       clearTimeout(timer)
-      if (!isStopped) noteCluster(endpoint, 'stopped')
+      const isFirst = !isStopped
+      if (isFirst) noteCluster(endpoint, 'stopped')
       isStopped = true
       await host.close()
+      const crash = await host.exited
+      if (crash !== undefined && isFirst) throw new Error(crash.message)
       reportMissed(...missed)
     },
   }

@@ -88,6 +88,9 @@ export interface TestCluster extends Omit<ClusterFacts, 'variables' | 'changes' 
   /** The faults since the last reset that have hit no call, as arguments of `hsmlab chaos`. They are then not reported again. */
   readonly missedFaults: () => Promise<ReadonlyArray<string>>
   readonly status: () => Promise<InstanceStatus>
-  /** Stops the cluster, and removes its folder. Like `reset`, it then reports the faults that hit no call, and rejects with `requireHit`. */
+  /**
+   * Stops the cluster, and removes its folder. Like `reset`, it then reports the faults that hit no call, and rejects with `requireHit`. It
+   * rejects with the reason if the cluster has crashed.
+   */
   readonly stop: () => Promise<void>
 }

@@ -107,8 +107,9 @@ def test_the_options_apply(hsmlab):
     assert hsmlab("GET", "status")["clusters"][0]["mode"] == "NON_FIPS"
 
 
-def test_kills_the_instance():
+def test_fails_if_the_instance_dies(hsmlab):
     os.kill(json.loads(Path(os.environ["HSMLAB_DATA"], "instance.json").read_text())["pid"], signal.SIGKILL)
+    hsmlab._process.wait()
 
 
 def test_fails_without_an_instance():

@@ -3,17 +3,23 @@ import type { Socket } from 'node:net'
 import { basename, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceFile, LocalError } from '@hsmlab/protocol/local'
-import { shellWord } from '@hsmlab/user-files'
+import { shellWord, visible } from '@hsmlab/user-files'
 import { NOT_RUNNING } from '../remote/connect-failure.ts'
-import { findInstance } from './instance.ts'
-import { upCommand } from './of-containers.ts'
+import { type Crash, readCrash } from './crash.ts'
+import { findInstance, readInstanceFile } from './instance.ts'
+import { isOfContainers, upCommand } from './of-containers.ts'
 import { systemReason } from './system-reason.ts'
 import { dialUnixSocket } from './unix-socket.ts'
 
-const notRunning = (dataDirectory: string): E.Either<LocalError, never> =>
+const crashText = (dataDirectory: string, { pid, stack }: Crash): string =>
+  stack === undefined
+    ? `Its process ${pid} ended without a clean stop, and left no error. It was probably killed, for example by kill -9, for lack of memory, or by a restart of the machine. `
+    : `Its process ${pid} crashed with this error:\n  ${visible(stack.split('\n', 1).join())}\nSee the details: hsmlab logs --data ${shellWord(dataDirectory)}\n`
+
+const notRunning = (dataDirectory: string, crash?: Crash): E.Either<LocalError, never> =>
   E.left({
     code: NOT_RUNNING,
-    message: `hsmlab is not running on ${dataDirectory}. Start it with: ${upCommand(dataDirectory, '--data', shellWord(dataDirectory))}`,
+    message: `hsmlab is not running on ${dataDirectory}. ${crash ? crashText(dataDirectory, crash) : ''}Start it with: ${upCommand(dataDirectory, '--data', shellWord(dataDirectory))}`,
   })
 
 /** An instance may be running, but its files are damaged or belong to another user. */
@@ -37,6 +43,20 @@ const dialIn = async (dataDirectory: string, socket: string): ReturnType<typeof 
     : connected
 }
 
+/**
+ * Returns why the last instance on `dataDirectory` has died, or `undefined` if it runs or was stopped. A stop removes the instance file
+ * before it closes the sockets. The services of a composition log to their containers, so their folder does not tell.
+ */
+export const findCrash = async (dataDirectory: string): Promise<Crash | undefined> => {
+  const instance = await readInstanceFile(dataDirectory)
+  if (instance === undefined || isOfContainers(dataDirectory)) return undefined
+  const operator = await dialIn(dataDirectory, instance.controlSocket)
+  if (E.isRight(operator)) return void operator.right.destroy()
+  // The instance may have stopped since its file was read.
+  const hasDied = operator.left._tag === 'NobodyListens' && (await readInstanceFile(dataDirectory)) !== undefined
+  return hasDied ? readCrash(dataDirectory, instance.pid) : undefined
+}
+
 /** The code stays that of a stopped instance, because clients connect again after it. */
 const proxyDown = (dataDirectory: string): E.Either<LocalError, never> =>
   E.left({
@@ -58,7 +78,7 @@ export const dialInstance = async (
   if (connected.left._tag === 'NobodyListens') {
     const { controlSocket } = instance.right
     const operator = socket === controlSocket ? connected : await dialIn(dataDirectory, controlSocket)
-    if (E.isLeft(operator)) return notRunning(dataDirectory)
+    if (E.isLeft(operator)) return notRunning(dataDirectory, await findCrash(dataDirectory))
     operator.right.destroy()
     return proxyDown(dataDirectory)
   }

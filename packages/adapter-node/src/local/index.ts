@@ -1,4 +1,8 @@
 export { endOnBrokenPipe } from './broken-pipe.ts'
+export { crashFields, lastErrorIn, logUncaughtError } from './crash.ts'
+export { findCrash } from './dial-instance.ts'
+export { lastLines, type Tail } from './last-lines.ts'
+export { detachedErrorsPath, logPath } from './log-path.ts'
 export { dataDirectory, type Environment, isDataFolder } from './data-directory.ts'
 export {
   findInstance,

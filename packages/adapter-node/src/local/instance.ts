@@ -7,7 +7,7 @@ import { writeSecretFile } from './secret-file.ts'
 import { isSystemError, systemReason } from './system-reason.ts'
 
 const DATA_DIRECTORY_NAME = '.hsmlab'
-const INSTANCE_FILE_NAME = 'instance.json'
+export const INSTANCE_FILE_NAME = 'instance.json'
 
 /** Finds `.hsmlab` in `from` or its nearest ancestor. If there is none, returns the path that it would have in `from`. */
 export const nearestDataDirectory = (from: string): string => {

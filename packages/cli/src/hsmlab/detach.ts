@@ -4,9 +4,17 @@ import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { findAbove, MEMORY_ENVIRONMENT, readInstanceFile, systemReason } from '@hsmlab/adapter-node/local'
+import {
+  detachedErrorsPath,
+  findAbove,
+  lastErrorIn,
+  logPath,
+  MEMORY_ENVIRONMENT,
+  readInstanceFile,
+  systemReason,
+} from '@hsmlab/adapter-node/local'
 import { decodeJson, unlessThrown } from '@hsmlab/event-sourcing'
-import { dataFolderProblem, logPath } from '@hsmlab/instance'
+import { dataFolderProblem } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { StartSummary } from './start-text.ts'
 import { startedOn } from './started-on.ts'
@@ -25,8 +33,6 @@ const READY_MILLIS_MAX = 600_000
  */
 const resultPath = (dataDirectory: string): string => join(dataDirectory, `up-${process.pid}.json`)
 const errorsPath = (dataDirectory: string): string => join(dataDirectory, `up-${process.pid}.err`)
-/** The file that receives crash output after the instance has become ready. */
-const readyErrorsPath = (dataDirectory: string): string => join(dataDirectory, 'up.err')
 
 /** Reserves disk space, so that the reason for a failure can be written even if the disk is full. The child overwrites the blanks. */
 const BLANKS = ' '.repeat(4096)
@@ -34,14 +40,19 @@ const BLANKS = ' '.repeat(4096)
 const openReserved = (path: string): number => {
   const file = openSync(path, 'w', 0o600)
   // An explicit position leaves the file offset at 0, so that the child also writes from the beginning.
-  writeSync(file, BLANKS, 0)
+  try {
+    writeSync(file, BLANKS, 0)
+  } catch (cause) {
+    closeSync(file)
+    throw cause
+  }
   return file
 }
 
 const keepErrors = (dataDirectory: string): void => {
   const path = errorsPath(dataDirectory)
   if (readFileSync(path, 'utf8').trim() === '') truncateSync(path)
-  renameSync(path, readyErrorsPath(dataDirectory))
+  renameSync(path, detachedErrorsPath(dataDirectory))
 }
 
 const Failed = t.type({ error: t.type({ message: t.string }) })
@@ -54,10 +65,8 @@ const reasonIn = (path: string): string | undefined =>
 const whyEnded = (dataDirectory: string, how: string, isInterrupted: boolean): string => {
   const path = errorsPath(dataDirectory)
   const crash = readFileSync(path, 'utf8').trim()
-  if (/^\s+at /m.test(crash)) {
-    const error = /^\w*Error.*$/m.exec(crash)?.[0] ?? 'it hit a defect'
-    return `The instance ended: ${error}. The whole error is in ${path}.`
-  }
+  const [error] = lastErrorIn(crash)?.split('\n') ?? []
+  if (error !== undefined) return `The instance ended: ${error}. The whole error is in ${path}.`
   rmSync(path)
   const reason = reasonIn(resultPath(dataDirectory)) ?? crash
   if (reason === '' && isInterrupted) return 'The start was interrupted.'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { lostLogsProblem } from '@hsmlab/adapter-node/local'
-import { logPath, stopInstance } from '@hsmlab/instance'
+import { logPath, lostLogsProblem } from '@hsmlab/adapter-node/local'
+import { stopInstance } from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
 
 /** Implements `hsmlab down`. */

@@ -30,5 +30,6 @@ export const holdInstance = async (
   input.destroy()
   await loan.end()
   if (E.isLeft(kit)) return kit
-  return isReleased === true ? E.right(EXIT.done) : E.left(STOPPED_EARLY)
+  const crash = await loan.ended
+  return isReleased === true && crash === undefined ? E.right(EXIT.done) : E.left(crash ?? STOPPED_EARLY)
 }

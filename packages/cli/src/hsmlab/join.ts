@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { pinoLogger } from '@hsmlab/adapter-node'
-import { type Environment, packageVersion } from '@hsmlab/adapter-node/local'
+import { type Environment, logPath, packageVersion } from '@hsmlab/adapter-node/local'
 import {
   dataFolderProblem,
-  logPath,
   type NatsCredentialOptions,
   prepareSharedFolder,
   readNatsCredentials,
+  watchCrashes,
 } from '@hsmlab/instance'
 import { readListenAddress } from '@hsmlab/instance/facts'
 import { type JoinedService, type JoinOptions, startJoined } from '@hsmlab/instance/join'
@@ -30,6 +30,8 @@ export const startJoinedHere = async (request: JoinRequest): Promise<E.Either<Pr
   if (problem !== undefined) return E.left(problem)
   const sharedFolder = await prepareSharedFolder(request.share ?? environment['HSMLAB_SHARE'])
   if (E.isLeft(sharedFolder)) return sharedFolder
+  const logger = pinoLogger({ level: 'info', destination: logPath(dataDirectory) })
+  await watchCrashes(dataDirectory, logger)
   let reportedBytes = 0
   return startJoined({
     ...request,
@@ -38,7 +40,7 @@ export const startJoinedHere = async (request: JoinRequest): Promise<E.Either<Pr
     sharedFolder: sharedFolder.right,
     runtimeDirectory: environment['XDG_RUNTIME_DIR'],
     version: packageVersion(),
-    logger: pinoLogger({ level: 'info', destination: logPath(dataDirectory) }),
+    logger,
     progress: (bytes) => {
       if (bytes - reportedBytes < PROGRESS_STEP_BYTES) return
       reportedBytes = bytes

@@ -19,11 +19,12 @@ export const RUN_EXIT = {
   limitNotChecked: 122,
   limitExceeded: 123,
   notStarted: 125,
+  crashed: 125,
   notExecutable: 126,
   notFound: 127,
 } as const
 
-/** The exit code of `hsmlab run`. `problem` explains why the command did not run. */
+/** The exit code of `hsmlab run`. `problem` explains why the command did not run, or why an instance has crashed. */
 export type RunEnd = Readonly<{ exit: number; problem?: Problem }>
 
 /** Observes the instances of a run. A test suite with parallel workers has several. */
@@ -103,9 +104,20 @@ export const runCommand = async (
   for (const name of PASSED_ON) process.on(name, () => onSignal(name))
   const notice = routingNotice(options.environment, { services })
   if (notice !== undefined) warn(notice)
-  const host = openHost({}, services, launched)
-  const openFurtherHost = (): Host => openHost({}, services)
-  try {
+  const crashes: Problem[] = []
+  let isRunning = false
+  const onCrash = (crash: Problem): void => {
+    crashes.push(crash)
+    // A server may run for long, and its clients fail meanwhile.
+    if (isRunning) warn(crash.message.split('\n', 1).join())
+  }
+  const watched = (host: Host): Host => {
+    void host.exited.then((crash) => crash && onCrash(crash))
+    return host
+  }
+  const host = watched(openHost({}, services, launched))
+  const openFurtherHost = (): Host => watched(openHost({}, services))
+  const run = async (): Promise<RunEnd> => {
     const started = await Promise.race([host.start(options), interrupted])
     if (typeof started === 'string') return { exit: exitBy(started) }
     if (E.isLeft(started)) return { exit: RUN_EXIT.notStarted, problem: started.left }
@@ -116,14 +128,24 @@ export const runCommand = async (
     if (E.isLeft(lending)) return { exit: RUN_EXIT.notStarted, problem: lending.left }
     const command = startCommand(host, args, { ...started.right, ...lending.right })
     onSignal = command.pass
+    isRunning = true
     const ended = await command.ended
+    isRunning = false
     onSignal = () => undefined
     if (ended.problem !== undefined) return ended
     await host.endLoans()
     await observed.right(ended.exit)
     return { exit: await observe.end(ended.exit) }
+  }
+  let ended: RunEnd
+  try {
+    ended = await run()
   } finally {
     onSignal = () => undefined
     await host.close()
   }
+  const [crash] = crashes
+  return crash === undefined || ended.problem !== undefined
+    ? ended
+    : { exit: ended.exit || RUN_EXIT.crashed, problem: crash }
 }

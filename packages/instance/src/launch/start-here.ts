@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { limitedFile, pinoLogger, systemClock } from '@hsmlab/adapter-node'
-import { type Environment, packageVersion, readNamedFile } from '@hsmlab/adapter-node/local'
+import { type Environment, logPath, packageVersion, readNamedFile } from '@hsmlab/adapter-node/local'
 import { openTracer, tracedLogger } from '@hsmlab/adapter-node/tracing'
 import type { Iam } from '@hsmlab/aws-front'
 import {
@@ -20,7 +20,6 @@ import { CLOSE_MILLIS_MAX } from '../closers.ts'
 import { chooseZones } from '../data-folder/choose-zones.ts'
 import { dataFolderProblem } from '../data-folder/data-folder-problem.ts'
 import { homeRegionOf } from '../data-folder/instance-folder.ts'
-import { logPath } from '../data-folder/log-path.ts'
 import type { Fixtures } from '../fixtures/fixtures-file.ts'
 import { givenNatsFlags, type NatsOptions } from '../nats/nats-options.ts'
 import type { ConsolePort } from '../operator/serve-console.ts'
@@ -41,6 +40,7 @@ import { draftOf } from '../saved-state/restore-draft.ts'
 import type { EmbeddedInstance, startEmbedded } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { prepareSharedFolder } from './shared-folder.ts'
+import { watchCrashes } from './watch-crashes.ts'
 
 /** The settings file that a command has read. A project file also applies in subfolders. */
 export type SettingsOrigin = Readonly<{ file: string; isProject: boolean }>
@@ -287,6 +287,11 @@ const startServices = async (
     listen,
     runtimeDirectory: environment['XDG_RUNTIME_DIR'],
   }
+  const endWatch = await watchCrashes(dataDirectory, common.logger)
+  const closeLog = (): Promise<void> => {
+    endWatch()
+    return logFile.close()
+  }
   const started =
     nats !== undefined
       ? await startOverNats({
@@ -316,7 +321,7 @@ const startServices = async (
           options,
         )
   if (E.isLeft(started)) {
-    await logFile.close()
+    await closeLog()
     return E.left({ code: started.left._tag, message: failureText(started.left, options) })
   }
   const stop = async (): Promise<void> => {
@@ -326,7 +331,7 @@ const startServices = async (
       started.right.stop().then(() => true),
     )
     if (stopped === undefined) common.logger.log('error', 'the services did not close in time, and are abandoned')
-    await logFile.close()
+    await closeLog()
   }
   return E.right({ ...started.right, stop })
 }

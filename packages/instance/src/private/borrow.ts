@@ -11,10 +11,10 @@ import { pendingCalls } from './pending-calls.ts'
 export interface Loan extends LentInstance {
   /** Calls a typed client of the instance. */
   readonly call: (call: Call) => Promise<CallResult>
-  /** Resolves when the instance is gone, or has been returned. */
-  readonly ended: Promise<void>
+  /** Resolves when the instance is gone, or has been returned. The result is the reason if it has crashed. */
+  readonly ended: Promise<Problem | undefined>
   /** Returns the instance, and resolves when it has been reset or removed. */
-  readonly end: () => Promise<void>
+  readonly end: () => Promise<unknown>
 }
 
 /** Asks the run for an instance. Left: the instance did not start, or the run cannot provide one with these options. */
@@ -30,8 +30,10 @@ export const surroundingRun = async (environment: Environment): Promise<Borrow |
   const lender = path ? await connectForValues<ToBorrower, ToLender>(path) : undefined
   if (lender === undefined) return undefined
   const calls = pendingCalls(lender.send)
-  const ended = lender.closed.then(calls.end)
-  const end = (): Promise<void> => {
+  let crash: Problem | undefined
+  const ended = lender.closed.then(() => crash)
+  void ended.then(calls.end)
+  const end = (): Promise<unknown> => {
     lender.send({ type: 'return' })
     return ended
   }
@@ -39,6 +41,7 @@ export const surroundingRun = async (environment: Environment): Promise<Borrow |
     new Promise((resolve) => {
       lender.onValue((message) => {
         if (message.type === 'result') calls.receive(message)
+        else if (message.type === 'crashed') crash = message.crash
         else if (message.type === 'waiting') warn(WAITING)
         else if (message.type === 'failed') resolve(E.left(message.problem))
         else resolve(E.right({ ...message.instance, call: calls.call, ended, end }))

@@ -3,17 +3,18 @@ import { randomBytes } from 'node:crypto'
 import { tmpdir } from 'node:os'
 import { resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Environment, MEMORY_ENVIRONMENT, systemReason } from '@hsmlab/adapter-node/local'
+import { type Environment, MEMORY_ENVIRONMENT } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { removeHostFolder, HOST_FOLDER_PREFIX } from './folder.ts'
+import { crashOf } from './host-crash.ts'
 import type { Call, CallResult, HostReply, HostRequest, StartReply } from './messages.ts'
 import { pendingCalls } from './pending-calls.ts'
 
 /** A child process that runs throw-away instances, one at a time. It cleans up when this process exits, even by SIGKILL. */
 export interface HostProcess<Options, Ready> {
   readonly child: ChildProcess
-  /** Resolves when the process has exited. */
-  readonly exited: Promise<void>
+  /** Resolves when the process has exited, to the reason if its instance has crashed. */
+  readonly exited: Promise<Problem | undefined>
   /** A temporary folder that exists from the first start on. Callers may keep files in it. */
   readonly folder: string
   /** Replaces the running instance with a new one. Left: it did not start, or the host has exited. */
@@ -28,7 +29,6 @@ export interface HostProcess<Options, Ready> {
   readonly close: (beforeRemoval?: () => Promise<unknown>) => Promise<void>
 }
 
-const STDERR_LENGTH_MAX = 4096
 /** Longer than the host's own limit for stopping an instance. */
 const CLOSE_MILLIS_MAX = 20_000
 
@@ -45,14 +45,9 @@ export const launchHost = <Options, Ready>(
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   })
-  let stderr = ''
-  child.stderr?.on('data', (chunk: Buffer) => (stderr = (stderr + chunk.toString()).slice(-STDERR_LENGTH_MAX)))
-  const exited = new Promise<string>((done) => {
-    child.once('exit', (code, signal) => done(signal ?? `exit code ${code}`))
-    child.once('error', (error) => done(systemReason(error)))
-  })
+  const exited = crashOf(child)
   const died = async (): Promise<StartReply<Ready>> => {
-    const message = `The hsmlab process ended with ${await exited}. ${stderr}`.trim()
+    const message = (await exited)?.message ?? 'The hsmlab process has ended.'
     return { type: 'failed', problem: { code: 'StartFailed', message } }
   }
   // A failed send means that the host has exited, which `died` reports.
@@ -64,7 +59,7 @@ export const launchHost = <Options, Ready>(
 
   return {
     child,
-    exited: exited.then(() => undefined),
+    exited,
     call: calls.call,
     folder,
     start: async (options) => {

@@ -22,4 +22,6 @@ export type ToBorrower =
   | Readonly<{ type: 'failed'; problem: Problem }>
   /** Another process has the only instance. */
   | Readonly<{ type: 'waiting' }>
+  /** The lent instance has crashed. The lender disconnects afterwards. */
+  | Readonly<{ type: 'crashed'; crash: Problem }>
   | CallReply

@@ -9,18 +9,18 @@ export const INSTANCE_ENDED = E.left({ code: 'InstanceEnded', message: 'the clus
 export interface PendingCalls {
   readonly call: (call: Call) => Promise<CallResult>
   readonly receive: (reply: CallReply) => void
-  /** Fails the pending calls and all later ones. */
-  readonly end: () => void
+  /** Fails the pending calls and all later ones, with the crash that has ended the instance, if any. */
+  readonly end: (crash?: Problem) => void
 }
 
 export const pendingCalls = (send: (request: CallRequest) => void): PendingCalls => {
   const pending = new Map<number, (result: CallResult) => void>()
   let lastId = 0
-  let hasEnded = false
+  let failure: CallResult | undefined
   return {
     call: (call) =>
       new Promise((resolve) => {
-        if (hasEnded) return resolve(INSTANCE_ENDED)
+        if (failure !== undefined) return resolve(failure)
         send({ type: 'call', id: (lastId += 1), call })
         pending.set(lastId, resolve)
       }),
@@ -28,9 +28,9 @@ export const pendingCalls = (send: (request: CallRequest) => void): PendingCalls
       pending.get(id)?.(result)
       pending.delete(id)
     },
-    end: () => {
-      hasEnded = true
-      for (const resolve of pending.values()) resolve(INSTANCE_ENDED)
+    end: (crash) => {
+      failure = crash === undefined ? INSTANCE_ENDED : E.left(crash)
+      for (const resolve of pending.values()) resolve(failure)
       pending.clear()
     },
   }

@@ -38,6 +38,7 @@ const serveBorrower = async (borrower: ValueConnection<ToLender, ToBorrower>, le
   const { dataDirectory, variables, settingsFile, ended, end } = loan.right
   call = loan.right.call
   send({ type: 'lent', instance: { dataDirectory, variables, settingsFile } })
+  void ended.then((crash) => crash && send({ type: 'crashed', crash }))
   await Promise.race([returned, closed, ended])
   await end()
 }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
 import { homeRegionAt } from '@hsmlab/adapter-node/local'
 import { DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
-import { openHost, type PrivateOptions } from '@hsmlab/instance'
+import { withHosts, type PrivateOptions } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { exploreStepOf } from '../file/recipe.ts'
 import type { Scenario } from '../file/scenario.ts'
@@ -53,23 +53,24 @@ export const withFreshInstance = async <A>(
   const servers = scenario.requires === 'nats' ? await startNatsServers() : E.right(undefined)
   if (E.isLeft(servers)) return servers
   const nats = servers.right
-  const host = openHost(nats && withoutNatsCredentials())
   try {
-    const options = await parseUpArguments(upArguments(scenario, nats), exploreStepOf(scenario) !== undefined)
-    if (E.isLeft(options)) return options
-    const started = await host.start({
-      ...options.right,
-      ...(setup?.stateFile !== undefined && { stateFile: setup.stateFile, fixturesFile: undefined }),
+    return await withHosts(async (open) => {
+      const host = open(nats && withoutNatsCredentials())
+      const options = await parseUpArguments(upArguments(scenario, nats), exploreStepOf(scenario) !== undefined)
+      if (E.isLeft(options)) return options
+      const started = await host.start({
+        ...options.right,
+        ...(setup?.stateFile !== undefined && { stateFile: setup.stateFile, fixturesFile: undefined }),
+      })
+      if (E.isLeft(started)) return started
+      const restored = await setup?.restoreFiles(host.dataDirectory)
+      if (restored !== undefined && E.isLeft(restored)) return restored
+      const explore = search.exploreStepOn(host.dataDirectory, options.right, (text) => log(`warning: ${text}`))
+      const region = await homeRegionAt(host.dataDirectory)
+      if (E.isLeft(region)) return region
+      return use(host.dataDirectory, (instance) => nats?.around(instance, region.right) ?? { ...instance, explore })
     })
-    if (E.isLeft(started)) return started
-    const restored = await setup?.restoreFiles(host.dataDirectory)
-    if (restored !== undefined && E.isLeft(restored)) return restored
-    const explore = search.exploreStepOn(host.dataDirectory, options.right, (text) => log(`warning: ${text}`))
-    const region = await homeRegionAt(host.dataDirectory)
-    if (E.isLeft(region)) return region
-    return await use(host.dataDirectory, (instance) => nats?.around(instance, region.right) ?? { ...instance, explore })
   } finally {
-    await host.close()
     await nats?.stop()
   }
 }

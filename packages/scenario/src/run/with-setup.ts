@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { openHost } from '@hsmlab/instance'
+import { withHosts } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { quotaArguments } from './fresh-instance.ts'
 import type { RunIo, ScenarioOptions } from './run-opened.ts'
@@ -22,13 +22,11 @@ export const withSetup = async <A>(
   if (recipe === undefined || recipe.steps.length + Object.keys(state).length === 0) return use(options)
   const instance = await io.parseUpArguments([...quotaArguments(recipe), ...upArguments], true)
   if (E.isLeft(instance)) return instance
-  const host = openHost()
-  try {
+  return withHosts(async (open) => {
+    const host = open()
     const prepared = await io.search.prepare(host, instance.right, recipe, signal)
     if (E.isLeft(prepared)) return prepared
     await host.stop()
-    return await use({ ...options, startingState: prepared.right })
-  } finally {
-    await host.close()
-  }
+    return use({ ...options, startingState: prepared.right })
+  })
 }

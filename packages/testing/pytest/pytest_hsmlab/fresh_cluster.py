@@ -206,7 +206,7 @@ class FreshCluster:
             missed = self.missed_after(item, report)
             refusals = self.instance("GET", "refusals")["summary"].rstrip() if report.failed else ""
         except HsmlabError as error:
-            missed, refusals = {"summary": str(error), "isFailure": False}, ""
+            missed, refusals = {"summary": str(error), "isFailure": self.instance._has_exited()}, ""
         except (Exception, pytest.fail.Exception) as error:
             # An exception in this hook would end the whole session.
             missed, refusals = {"summary": f"hsmlab could not check this test, perhaps because of a mock: {error!r}", "isFailure": True}, ""

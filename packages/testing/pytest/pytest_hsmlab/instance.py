@@ -150,6 +150,9 @@ class Hsmlab:
         self._printed_bytes = self._stderr.tell()
         return messages
 
+    def _has_exited(self) -> bool:
+        return self._process.poll() is not None
+
     def _exits_within(self, seconds: int) -> bool:
         """`Popen.wait` reads a clock that a test may have frozen."""
         for _ in range(seconds * POLLS_PER_SECOND):

@@ -110,6 +110,14 @@ def pytest_sessionstart(session):
         print(messages, file=sys.stderr)
 
 
+@pytest.hookimpl(trylast=True)
+def pytest_sessionfinish(session):
+    """The instance may have crashed during the last teardown. Its stop prints the reason."""
+    instance = session.config.stash.get(INSTANCE, None)
+    if session.exitstatus == pytest.ExitCode.OK and instance is not None and instance._has_exited():
+        session.exitstatus = pytest.ExitCode.TESTS_FAILED
+
+
 def pytest_ignore_collect(collection_path):
     """TMPDIR may be inside the project, and the collection fails on a file that an instance has just removed."""
     return True if INSTANCE_FOLDER.fullmatch(collection_path.name) else None

@@ -2,13 +2,13 @@ import { existsSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { crashFields, findCrash, lastLines, logPath, systemErrorMessage, type Tail } from '@hsmlab/adapter-node/local'
 import { isOfContainers } from '@hsmlab/instance'
+import { CRASH } from '@hsmlab/ports'
 import { printedName, type Problem, storedName } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { type FileFollower, followLines } from './follow.ts'
-import { lastLines, type Tail } from './last-lines.ts'
 import { readableLine, timeOf } from './readable-line.ts'
 
 export type LogsOptions = Readonly<{
@@ -32,7 +32,7 @@ const NEW_FILE_MILLIS = 500
 const logFiles = (dataDirectory: string): ReadonlyArray<string> => {
   const folder = join(dataDirectory, 'log')
   const services = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.log')) : []
-  return [join(dataDirectory, 'hsmlab.log'), ...services.sort().map((name) => join(folder, name))].filter(existsSync)
+  return [logPath(dataDirectory), ...services.sort().map((name) => join(folder, name))].filter(existsSync)
 }
 
 const serviceOf = (path: string): string => basename(path, '.log').replace(/^hsmlab$/, 'operator')
@@ -56,6 +56,12 @@ const inOrder = (tails: ReadonlyArray<Tail>): ReadonlyArray<string> =>
     .flatMap(({ lines }) => dated(lines))
     .toSorted((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0))
     .map(({ line }) => line)
+
+/** The line for a crash that the process could not log. Its time is unknown. The next start writes the line to the log. */
+const unloggedCrash = async (dataDirectory: string): Promise<ReadonlyArray<string>> => {
+  const crash = await findCrash(dataDirectory)
+  return crash?.isLogged === false ? [JSON.stringify({ level: 'error', ...crashFields(crash), message: CRASH })] : []
+}
 
 const noLogs = (dataDirectory: string): Problem => ({
   code: 'NoLogs',
@@ -99,7 +105,8 @@ export const logs = async (options: LogsOptions): Promise<E.Either<Problem, Exit
   if (service !== undefined && all.length > 0 && files.length === 0) return E.left(noLogOf(service, all))
   try {
     const tails = await Promise.all(files.map((path) => lastLines(path, lines)))
-    if (lines > 0) inOrder(tails).slice(-lines).forEach(printLine)
+    const crash = files.includes(logPath(dataDirectory)) ? await unloggedCrash(dataDirectory) : []
+    if (lines > 0) [...inOrder(tails), ...crash].slice(-lines).forEach(printLine)
     if (follow) await followAll(options, new Map(files.map((path, i) => [path, tails[i]?.end ?? 0])), printLine)
     return E.right(EXIT.done)
   } catch (cause) {

@@ -47,7 +47,7 @@ overrides the limit of the same name.
 The exit code is that of the command, or 128 plus the signal that stopped it, or:
   122  the command succeeded, but a limit of --max could not be checked
   123  the command succeeded, but a limit of --max was exceeded
-  125  the instance did not start, or the profile could not be written
+  125  the instance did not start or crashed, or the profile could not be written
   126  the command could not be run
   127  the command was not found
 

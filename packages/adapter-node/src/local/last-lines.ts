@@ -1,4 +1,4 @@
-import { withFile } from '@hsmlab/adapter-node/system'
+import { withFile } from '../system/index.ts'
 
 const BLOCK_BYTES = 65_536
 const LINE_END = 0x0a
