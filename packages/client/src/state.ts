@@ -197,6 +197,9 @@ export type HsmSession = {
 /** The HSMs that are known to have a token key. The other HSMs are not queried again before `refreshAt`. */
 export type Placement = { holders: ReadonlyArray<Link>; refreshAt: number }
 
+/** A key's deletion: its time, the cluster's HSMs at that time, and the HSMs that have confirmed it. */
+export type Deletion = Readonly<{ at: number; members: ReadonlyArray<Link>; confirmedBy: Set<Link> }>
+
 export type SessionKey = Readonly<{ hsmSession: HsmSession; incarnation: number; tag: number }>
 
 /** `isSigned` means that the login also needed a signature, so the client cannot repeat it when an HSM reconnects. */
@@ -233,8 +236,8 @@ export type ApplicationState = {
   readonly placements: Map<number, Placement>
   /** The token keys that have passed the availability check in this application. */
   readonly checkedKeys: Set<number>
-  /** The keys that this application deleted most recently, with the time. An HSM that was offline may still report them. */
-  readonly deletedKeys: Map<number, number>
+  /** The keys that this application deleted most recently. An HSM that was offline may still report them. */
+  readonly deletedKeys: Map<number, Deletion>
   readonly sessionKeys: Map<number, SessionKey>
   /** The HSM that hosts all of the application's session keys, and the session that owns them. */
   sessionKeyHost: Readonly<{ hsmSession: HsmSession; incarnation: number }> | undefined

@@ -63,11 +63,13 @@ export const spreadTombstone = (
   tombstone: Tombstone,
 ): Promise<ReadonlyArray<Link>> => {
   const { handle, stamp } = tombstone
-  noteDeletion(application, handle)
+  noteDeletion(application, handle, first.link)
   noteStamp(application.cluster, stamp)
-  return spreadTo(application, othersThan(application, first), [first.link], async (other) =>
-    E.isRight(await destroyOn(application, other, handle, ABSENT_MILLIS, tombstone)),
-  )
+  return spreadTo(application, othersThan(application, first), [first.link], async (other) => {
+    const isStored = E.isRight(await destroyOn(application, other, handle, ABSENT_MILLIS, tombstone))
+    if (isStored) application.deletedKeys.get(handle)?.confirmedBy.add(other.link)
+    return isStored
+  })
 }
 
 /**
@@ -89,7 +91,7 @@ export const destroyKey = async (application: ApplicationState, handle: KeyHandl
   if (E.isLeft(first)) return first
   const { hsmSession, answer } = first.right
   const { tombstone } = answer
-  noteDeletion(application, handle)
+  noteDeletion(application, handle, hsmSession.link)
   if (tombstone === undefined) return E.right(undefined)
   const holdersOfIt = await spreadTombstone(application, hsmSession, tombstone)
   if (holdersOfIt.length >= holdersNeeded(application)) return E.right(undefined)

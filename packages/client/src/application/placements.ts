@@ -1,6 +1,6 @@
 import { isReachable } from '../cluster/reach.ts'
 import { AVAILABILITY_HOLDERS, PLACEMENTS_MAX, REFRESH_MILLIS } from '../limits.ts'
-import type { ApplicationState, Link, Placement } from '../state.ts'
+import type { ApplicationState, Deletion, Link, Placement } from '../state.ts'
 
 /** True if at least two reachable HSMs have the key ("Key availability"). */
 export const isAvailable = ({ holders }: Placement): boolean => {
@@ -55,16 +55,24 @@ export const forgetKey = ({ placements, checkedKeys }: ApplicationState, handle:
   checkedKeys.delete(handle)
 }
 
-/** Records that the application has deleted a key. An HSM that was offline may still have the key. */
-export const noteDeletion = (application: ApplicationState, handle: number): void => {
+/** Records that the application has deleted a key on `first`. An HSM that was offline may still have the key. */
+export const noteDeletion = (application: ApplicationState, handle: number, first: Link): void => {
+  const { now, links } = application.cluster
+  const deletion = { at: now, members: links, confirmedBy: new Set([first]) }
   application.needs?.deletedKey(application.cluster.clusterId, handle)
   forgetKey(application, handle)
-  evictOldest(application.deletedKeys.set(handle, application.cluster.now))
+  evictOldest(application.deletedKeys.set(handle, deletion))
+}
+
+/** True if the HSMs that confirmed the deletion have left the cluster, and an HSM that missed it remains. */
+const isStranded = ({ members, confirmedBy }: Deletion): boolean => {
+  const remaining = members.filter(({ closed }) => !closed)
+  return remaining.length > 0 && !remaining.some((link) => confirmedBy.has(link))
 }
 
 /**
  * True if the application has deleted this key, which `holders` HSMs reported to a query that began at `askedAt`. If a query after the
- * deletion finds the key on every HSM, `key replicate` has restored it.
+ * deletion finds the key on every HSM, `key replicate` has restored it, unless the tombstone may not have reached these HSMs yet.
  */
 export const staysDeleted = (
   application: ApplicationState,
@@ -73,9 +81,9 @@ export const staysDeleted = (
   askedAt: number,
 ): boolean => {
   const { deletedKeys, hsmSessions } = application
-  const deletedAt = deletedKeys.get(handle)
-  if (deletedAt === undefined) return false
-  if (askedAt <= deletedAt || holders < hsmSessions.length) return true
+  const deletion = deletedKeys.get(handle)
+  if (deletion === undefined) return false
+  if (askedAt <= deletion.at || holders < hsmSessions.length || isStranded(deletion)) return true
   deletedKeys.delete(handle)
   return false
 }

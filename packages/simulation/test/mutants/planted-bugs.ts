@@ -76,8 +76,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     mutant: {
       name: 'use-after-delete',
       module: 'client/src/application/placements.ts',
-      search:
-        'forgetKey(application, handle)\n  evictOldest(application.deletedKeys.set(handle, application.cluster.now))',
+      search: 'forgetKey(application, handle)\n  evictOldest(application.deletedKeys.set(handle, deletion))',
       replacement: ';',
     },
   },

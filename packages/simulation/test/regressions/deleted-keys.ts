@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { CLIENT_ZONE, ZONES } from '../../src/cluster/places.ts'
+import { CLIENT_ZONE, CONTROL_ZONE, ZONES } from '../../src/cluster/places.ts'
 import { STEADY_AES } from '../../src/history/steps.ts'
 import type { Regression } from './regression.ts'
 
@@ -32,10 +32,39 @@ export const DELETED_KEYS: ReadonlyArray<Regression> = [
     bug: {
       name: 'cache-a-deleted-key',
       module: 'client/src/application/placements.ts',
-      search: 'evictOldest(application.deletedKeys.set(handle, application.cluster.now))',
+      search: 'evictOldest(application.deletedKeys.set(handle, deletion))',
       replacement: '',
     },
     symptom: /^P3: step \d+ used \(get\) key #0 .* after its deletion/,
+  },
+  {
+    title: 'a program cannot use a key that it deleted only on an HSM that has been replaced',
+    settings: { replaceAfterMillis: 500, waived: true },
+    script: async (cluster) => {
+      const replaced = cluster.memberIn(A)
+      const key = await cluster.run('app-2', { type: 'make-aes' })
+      cluster.cut(A, [B, C, CONTROL_ZONE])
+      const restoreClients = cluster.cut(CLIENT_ZONE, [B, C])
+      await cluster.until('A is replaced', () => cluster.memberIn(A) !== replaced)
+      await cluster.run('app-2', { type: 'delete', key })
+
+      // Every member has the key, as after `key replicate`. The controller cannot fetch the tombstone yet.
+      await cluster.wait(TOMBSTONE_RESENT_MILLIS)
+      restoreClients()
+      await cluster.until('the proxy has dropped A', () => !cluster.hsmsOfProxy().includes(replaced))
+      await cluster.until('the proxy uses B and C', () => [B, C].every((zone) => cluster.connectionTo(zone)?.serving))
+      await cluster.finds('app-2', key)
+      assert.ok(cluster.hasKey(B, key) && cluster.hasKey(C, key))
+      await cluster.attempt('app-2', { type: 'crypt', key })
+      await cluster.finish()
+    },
+    bug: {
+      name: 'take-a-stale-key-for-restored',
+      module: 'client/src/application/placements.ts',
+      search: ' || isStranded(deletion)',
+      replacement: '',
+    },
+    symptom: /^P3: step \d+ used \(encrypt\) key #0 .* after its deletion/,
   },
   {
     title: 'a search omits a key that its program deleted while an HSM was offline',

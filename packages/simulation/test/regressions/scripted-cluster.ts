@@ -22,7 +22,7 @@ import type { Fault, Operation, Plan, Step } from '../../src/history/steps.ts'
  * waits for each state that it needs, and throws if that state does not come. Virtual time passes only while the script awaits a method.
  */
 
-export type Settings = Partial<Pick<Plan, 'syncPeriodMillis' | 'replaceAfterMillis'>>
+export type Settings = Partial<Pick<Plan, 'syncPeriodMillis' | 'replaceAfterMillis' | 'waived'>>
 export type Script = (cluster: ScriptedCluster) => Promise<void>
 
 /** The script ends a fault itself, so the fault has no duration. */
@@ -140,6 +140,8 @@ class ScriptedCluster {
     const count = (): number => Object.keys(machine.cluster()?.hsms ?? {}).length
     const before = count()
     const reconnect = this.cut(CONTROL_ZONE, availabilityZone)
+    const fault = { type: 'delete-hsm', zone: availabilityZone } as const
+    this.#steps.push({ kind: 'fault', id: this.#steps.length, at: this.now(), fault })
     void controller.deleteHsm(CUSTOMER, { clusterId, which: { by: 'HsmId', value: hsmId } })()
     await this.until('the HSM is deleted', () => count() < before)
     reconnect()
