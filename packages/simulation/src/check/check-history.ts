@@ -4,39 +4,25 @@ import { connectionLostFailure } from '@hsmlab/client'
 import type { Hsm } from '@hsmlab/hsm-node'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Cluster, placementsOf } from '../cluster/cluster.ts'
-import { usernameOf } from '../history/perform.ts'
 import type { Journal } from '../history/record.ts'
-import { deletesHsm, losesStorage, type Plan, replacesSilent, STEADY_AES, STEADY_PAIR } from '../history/steps.ts'
+import { deletesHsm, losesStorage, type Plan, STEADY_AES, STEADY_PAIR } from '../history/steps.ts'
+import { checkAccess } from './access.ts'
 import { checkAudit } from './audit.ts'
 import { checkChanges } from './changes.ts'
 import { checkController } from './controller.ts'
 import { checkDamage } from './damage.ts'
-import { checkDurability, type HsmLogFacts } from './durability.ts'
+import { checkDurability, checkOrigins, checkStored, type HsmLogFacts } from './durability.ts'
 import { type Holdings, holdingsOf } from './holdings.ts'
 import { checkConvergence, checkHandles, checkKeptKeys, checkKeys } from './keys.ts'
 import { readFacts } from './log-facts.ts'
+import { checkLogins } from './logins.ts'
 import { checkOnce } from './once.ts'
-import { addressesOf, checkAddresses, checkRemains, remainsOf } from './replaced.ts'
+import { addressesOf, checkAddresses, checkLosses, checkRemains, remainsOf } from './replaced.ts'
 import { checkReadYourWrites } from './read-your-writes.ts'
 import { checkReplay, type Sample } from './replay.ts'
 import { showsSecret } from './secrets.ts'
+import { checkUsers } from './users.ts'
 import type { Violation } from './violation.ts'
-
-/**
- * P1 for users: the HSMs that acknowledged a user keep it. Users are not repaired, so a user may exist on a single HSM. If that HSM lost
- * its storage or was replaced, the user may be missing.
- */
-const checkUsers = (plan: Plan, { records }: Journal, holdings: ReadonlyArray<Holdings>): ReadonlyArray<Violation> => {
-  if (losesStorage(plan) || deletesHsm(plan) || replacesSilent(plan)) return []
-  return records.flatMap(({ step, outcome }): ReadonlyArray<Violation> => {
-    if (step.operation.type !== 'create-user' || outcome._tag !== 'ok') return []
-    const isDeletionTried = records.some(
-      ({ step: { operation } }) => operation.type === 'delete-user' && operation.user === step.id,
-    )
-    if (isDeletionTried || holdings.some(({ state }) => state.users.has(usernameOf(step.id)))) return []
-    return [{ promise: 'P1', what: `${usernameOf(step.id)} was created, and no HSM knows of it` }]
-  })
-}
 
 /**
  * P2: while only one AZ has faults, single-part operations on fully replicated keys do not fail. In strict mode, operations on the lost HSM
@@ -146,6 +132,9 @@ export const checkHistory = async (
     ...checkKeys(plan, journal, holdings),
     ...checkChanges(plan, journal, holdings),
     ...checkDurability(plan, journal, [...logs, ...remains]),
+    ...checkStored(cluster),
+    ...logs.flatMap(checkOrigins),
+    ...checkLosses(plan, cluster),
     ...checkRemains(plan, remains, holdings),
     ...checkAddresses(plan, addresses, addressesOf(cluster)),
     ...(sink === undefined ? [] : await checkAudit(sink, logs, audited, cluster.world.verifier)),
@@ -153,7 +142,9 @@ export const checkHistory = async (
     ...(plan.seed % DAMAGED_EVERY === 0 ? await checkDamage(cluster) : []),
     ...checkHandles(journal),
     ...checkOnce(logs),
-    ...checkUsers(plan, journal, holdings),
+    ...(await checkUsers(cluster, journal)),
+    ...checkLogins(cluster, journal),
+    ...checkAccess(plan, journal),
     ...checkKeptKeys(journal),
     ...checkSteadyUse(plan, journal),
     ...checkReadYourWrites(plan, journal),

@@ -5,7 +5,7 @@ import type { HsmId, KeyHandle } from '@hsmlab/domain'
 import { hsmsOf } from '@hsmlab/domain/cluster'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { SeededDisk } from '../disk/seeded-disk.ts'
-import { createsHsm, deletesHsm, losesStorage, type Plan } from '../history/steps.ts'
+import { createsHsm, deletesHsm, losesStorage, type Plan, replacesSilent } from '../history/steps.ts'
 import type { HsmLogFacts } from './durability.ts'
 import type { Holdings } from './holdings.ts'
 import type { Violation } from './violation.ts'
@@ -25,6 +25,15 @@ export const checkAddresses = (
 ): ReadonlyArray<Violation> => {
   if (createsHsm(plan) || deletesHsm(plan) || losesStorage(plan) || before.join() === after.join()) return []
   return [{ promise: 'P2', what: `HSMs were at ${before.join(', ')}, and are at ${after.join(', ')}` }]
+}
+
+/** P1: an active HSM survives every crash and failed write. Only a deletion, lost storage or a long silence removes it. */
+export const checkLosses = (plan: Plan, { controller, firstHsms }: Cluster): ReadonlyArray<Violation> => {
+  if (deletesHsm(plan) || losesStorage(plan) || replacesSilent(plan)) return []
+  const { gone = {} } = controller.cluster() ?? {}
+  return firstHsms
+    .filter(({ hsmId }) => hsmId in gone)
+    .map(({ hsmId }) => ({ promise: 'P1', what: `${hsmId} was replaced, although its storage was not damaged` }))
 }
 
 /** The records on a disk that no HSM has open, up to the first unreadable record. */

@@ -3,8 +3,7 @@ import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 /** Secret strings that programs use. They must not appear outside an HSM. */
 export const SECRETS = {
   program: 'password1',
-  first: 'password-1',
-  second: 'password-2',
+  user: 'password of step',
   plaintext: 'plaintext of step',
   key: 'value of a key',
 }

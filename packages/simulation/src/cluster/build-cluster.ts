@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { HsmSettings } from '@hsmlab/hsm-node'
 import { connectCluster } from '@hsmlab/client'
 import type { X25519KeyPair } from '@hsmlab/crypto'
-import type { Cluster as DescribedCluster } from '@hsmlab/domain/cluster'
+import { type Cluster as DescribedCluster, hsmsOf } from '@hsmlab/domain/cluster'
 import type { Username } from '@hsmlab/domain'
 import { invariant, utf8Bytes } from '@hsmlab/event-sourcing'
 import { LENIENT, sleep, STRICT } from '@hsmlab/ports'
@@ -35,6 +35,8 @@ export type ClusterOptions = Readonly<{
   strict?: boolean | undefined
   /** Adds a second proxy with its own program. */
   hasSecondProxy: boolean
+  /** Adds a program of the user with whom keys are shared. */
+  hasFriend?: boolean
   /** HSMs start from snapshots if there are any. Records before the snapshot are not verified then. */
   snapshots: boolean
   /** The controller replaces an HSM that has been unresponsive for this many milliseconds. Default: never. */
@@ -165,12 +167,14 @@ const activate = async (
 const open = async (
   world: World,
   { trustAnchor, controllerKeys }: Trust,
-  { waivedFor, strict, hasSecondProxy, between }: ClusterOptions,
+  { waivedFor, strict, hasSecondProxy, hasFriend = false, between }: ClusterOptions,
   components: Pick<Cluster, 'machines' | 'controller' | 'findings'>,
 ): Promise<Cluster> => {
   await until(world, 'HSMs serve', () => placementsOf(components).length === ZONES.length && isSettled(components))
-  const clusterId = components.controller.cluster()?.clusterId
-  invariant(clusterId !== undefined, 'the cluster is there')
+  const described = components.controller.cluster()
+  invariant(described !== undefined, 'the cluster is there')
+  const { clusterId } = described
+  const programs = PROGRAMS.filter(({ name }) => hasFriend || name !== 'friend')
   const proxyAt = (name: ProxyName, zone: string): Proxy =>
     newProxy(world, {
       name,
@@ -179,11 +183,13 @@ const open = async (
       trustAnchor,
       between,
       controllerKey: controllerKeys.signing.publicKey,
-      programs: PROGRAMS.filter(({ proxy }) => proxy === name).map((program) => ({
-        ...program,
-        strictness: strict === true ? STRICT : LENIENT,
-        keyAvailabilityCheck: !waivedFor.includes(program.name),
-      })),
+      programs: programs
+        .filter(({ proxy }) => proxy === name)
+        .map((program) => ({
+          ...program,
+          strictness: strict === true ? STRICT : LENIENT,
+          keyAvailabilityCheck: !waivedFor.includes(program.name),
+        })),
     })
   const second = hasSecondProxy ? [proxyAt('proxy-2', SECOND_CLIENT_ZONE)] : []
   const proxies = [proxyAt('proxy', CLIENT_ZONE), ...second]
@@ -197,7 +203,8 @@ const open = async (
   )
   const audit = newAuditMachine(world, controllerKeys.signing.publicKey)
   audit.start()
-  return { world, ...components, operator: newOperator(world, components.controller), proxies, audit }
+  const operator = newOperator(world, components.controller)
+  return { world, ...components, operator, proxies, audit, firstHsms: hsmsOf(described) }
 }
 
 const startMachines = async (world: World, machines: ReadonlyArray<Machine>): Promise<void> => {

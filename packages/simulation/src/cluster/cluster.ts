@@ -1,5 +1,5 @@
 import type { Hsm } from '@hsmlab/hsm-node'
-import { hsmsOf } from '@hsmlab/domain/cluster'
+import { type Hsm as DescribedHsm, hsmsOf } from '@hsmlab/domain/cluster'
 import type { Violation } from '../check/violation.ts'
 import type { AuditMachine } from './audit-machine.ts'
 import type { ControllerMachine } from './controller-machine.ts'
@@ -19,6 +19,8 @@ export type Cluster = Readonly<{
   controller: ControllerMachine
   operator: Operator
   audit: AuditMachine
+  /** The HSMs at the start. */
+  firstHsms: ReadonlyArray<DescribedHsm>
   /** Violations found while the history runs. */
   findings: Violation[]
 }>
@@ -54,6 +56,16 @@ export const isSettled = (cluster: Pick<Cluster, 'machines' | 'controller'>): bo
       const { condition, membershipVersion } = hsm()?.describe() ?? {}
       return condition === 'serving' && membershipVersion === version
     })
+  )
+}
+
+/** Whether all HSMs that could answer a client have the same keys, on their disks. */
+export const hasConverged = (cluster: Pick<Cluster, 'machines' | 'controller'>): boolean => {
+  if (!isSettled(cluster)) return false
+  const hsms = placementsOf(cluster).flatMap(({ hsm }) => hsm() ?? [])
+  return (
+    hsms.every(({ store }) => store.durableHead().revision === store.speculativeHead().revision) &&
+    new Set(hsms.map((hsm) => hsm.describe().digest)).size === 1
   )
 }
 

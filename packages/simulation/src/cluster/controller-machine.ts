@@ -4,7 +4,7 @@ import type { Ed25519KeyPair, X25519KeyPair } from '@hsmlab/crypto'
 import { allClusters, type Cluster, type AccountRegion } from '@hsmlab/domain/cluster'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { sleep } from '@hsmlab/ports'
-import { type DiskFaults, type DiskImage, type SeededDisk, seededDisk } from '../disk/seeded-disk.ts'
+import { type DiskFaults, type DiskImage, type SeededDisk, seededDisk, WRITE_FAILURES } from '../disk/seeded-disk.ts'
 import { rngFrom, numbersFrom } from '../random/rng.ts'
 import { CONTROL_ZONE } from './places.ts'
 import { mortalDisk, type Process, startProcess } from './process.ts'
@@ -61,7 +61,9 @@ export interface ControllerMachine {
   /** How often a second controller was refused. */
   readonly refusedSeconds: () => number
   readonly setFaults: (faults: Partial<DiskFaults>) => void
-  readonly disks: () => ReadonlyArray<SeededDisk>
+  readonly failNext: SeededDisk['failNext']
+  /** The disks of the log and of the backups. */
+  readonly disks: () => readonly [log: SeededDisk, vault: SeededDisk]
   readonly image: () => ControllerImage
 }
 
@@ -143,7 +145,7 @@ export const newControllerMachine = (
   }
 
   /** After a failed write, the controller closes and reopens its log. A second controller may open it in between. */
-  const wasReopened = (): boolean => ['full', 'error'].some((fault) => fault in log.faultCounts())
+  const wasReopened = (): boolean => WRITE_FAILURES.some((fault) => fault in log.faultCounts())
 
   /** While the first controller has its log open, the second one must be refused. */
   const trySecond = async (second: Process, isOver: () => boolean): Promise<void> => {
@@ -185,6 +187,7 @@ export const newControllerMachine = (
     },
     refusedSeconds: () => refused,
     setFaults: log.setFaults,
+    failNext: log.failNext,
     disks: () => [log, vault],
     image: () => ({ log: log.image(), vault: vault.image() }),
   }

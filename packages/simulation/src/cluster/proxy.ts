@@ -1,5 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Application, type ClusterClient, connectCluster, followClusters } from '@hsmlab/client'
+import {
+  type Application,
+  type ClusterClient,
+  type ClusterFollower,
+  connectCluster,
+  followClusters,
+} from '@hsmlab/client'
+import type { HsmId } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Strictness } from '@hsmlab/ports'
 import type { Role } from '@hsmlab/protocol'
@@ -49,12 +56,26 @@ export interface Proxy {
   readonly stopProgram: (program: string) => () => void
   /** Starts `count` more programs at once. Each logs in, lists all keys and exits. */
   readonly herd: (count: number) => () => void
+  /** The settings of a program of this proxy. */
+  readonly settingsOf: (program: string) => Program | undefined
+  /** Connects one more client, as the proxy does for a program with its own addresses. The caller closes it. */
+  readonly connectThrough: (address: string) => ClusterClient | undefined
+  /** The newest members that the proxy has learned of. Its client may not have applied them yet. */
+  readonly knownMembers: () => ReadonlyArray<HsmId> | undefined
+  /** Counts the warnings to its programs about successful changes that missed an HSM. */
+  readonly warnings: () => number
   /** Whether all programs of the proxy are logged in. */
   readonly isLoggedIn: () => boolean
 }
 
 type RunningProgram = Readonly<{ application: Application; process: string }>
-type RunningProxy = Readonly<{ process: Process; client: ClusterClient; programs: Map<string, RunningProgram> }>
+type RunningProxy = Readonly<{
+  process: Process
+  client: ClusterClient
+  clusters: ClusterFollower
+  connect: (servers: ReadonlyArray<string>) => ClusterClient
+  programs: Map<string, RunningProgram>
+}>
 
 /** Retries the login until it succeeds. Each attempt times out after 10 s. */
 const logIn = async (application: Application, program: Program, isWanted: () => boolean): Promise<void> => {
@@ -68,14 +89,19 @@ export const newProxy = (world: World, options: ProxyOptions): Proxy => {
   let running: RunningProxy | undefined
   let incarnation = 0
   let programStarts = 0
+  let warnings = 0
   const lastKnown = new Map<string, string>()
 
   const startProgram = (program: Program): void => {
     if (running === undefined || running.programs.has(program.name)) return
     const { client, process, programs } = running
     programStarts += 1
+    const warn = (text: string): void => {
+      warnings += 1
+      process.logger.log('warn', text)
+    }
     const started = {
-      application: client.openApplication(program.name, program),
+      application: client.openApplication(program.name, { ...program, warn }),
       process: `${program.name}/${programStarts}`,
     }
     programs.set(program.name, started)
@@ -93,17 +119,19 @@ export const newProxy = (world: World, options: ProxyOptions): Proxy => {
     incarnation += 1
     const process = startProcess(world, options.name, options.zone, { incarnation, wallShiftMicros: () => 0 })
     const env = { ...process, ...(options.between ?? nothingBetween).proxy(process), lastKnown }
-    const client = connectCluster(
-      { ...env, certificates: world.certificates, clusters: followClusters(env, options.controllerKey) },
-      {
-        servers: [],
-        hsmCaCertificate: options.trustAnchor,
-        retryMode: 'standard',
-        controllerKey: options.controllerKey,
-        clusterId: options.clusterId,
-      },
-    )
-    running = { process, client, programs: new Map() }
+    const clusters = followClusters(env, options.controllerKey)
+    const connect: RunningProxy['connect'] = (servers) =>
+      connectCluster(
+        { ...env, certificates: world.certificates, clusters },
+        {
+          servers,
+          hsmCaCertificate: options.trustAnchor,
+          retryMode: 'standard',
+          controllerKey: options.controllerKey,
+          clusterId: options.clusterId,
+        },
+      )
+    running = { process, client: connect([]), clusters, connect, programs: new Map() }
     options.programs.forEach(startProgram)
   }
 
@@ -138,6 +166,14 @@ export const newProxy = (world: World, options: ProxyOptions): Proxy => {
     client: () => running?.client,
     application: (program) => running?.programs.get(program)?.application,
     processOf: (program) => running?.programs.get(program)?.process,
+    settingsOf: (program) => options.programs.find(({ name }) => name === program),
+    connectThrough: (address) => running?.connect([address]),
+    knownMembers: () =>
+      running?.clusters
+        .list()
+        ?.clusters.get(options.clusterId)
+        ?.membership.members.map(({ hsmId }) => hsmId),
+    warnings: () => warnings,
     isLoggedIn: () =>
       options.programs.every(({ name }) => running?.programs.get(name)?.application.loggedIn() !== undefined),
   }

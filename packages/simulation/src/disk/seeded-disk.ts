@@ -24,6 +24,10 @@ export type DiskFaults = Readonly<{
   rot: number
 }>
 
+/** The faults that make a write fail. */
+export const WRITE_FAILURES = ['full', 'error', 'cellError'] as const
+export type WriteFailure = (typeof WRITE_FAILURES)[number]
+
 export type DiskStep = 'open' | 'read' | 'write' | 'sync' | 'cell'
 
 export type SeededDiskOptions = Readonly<{
@@ -44,8 +48,8 @@ export type FaultCounts = Readonly<Record<string, number>>
 export interface SeededDisk extends Disk {
   /** Changes the given fault probabilities. */
   readonly setFaults: (faults: Partial<DiskFaults>) => void
-  /** Injects this fault into the next write of a batch or of the cell. */
-  readonly failNext: (fault: 'full' | 'error' | 'syncLie' | 'cellSyncLie' | 'cellError') => void
+  /** Injects this fault into the next write of a batch or of the cell. Returns a function that withdraws it. */
+  readonly failNext: (fault: WriteFailure | 'syncLie' | 'cellSyncLie') => () => void
   /** Kills the process. The cache is written to the disk, and in-flight operations never complete. */
   readonly killProcess: () => void
   /** Cuts the power. A random part of the cache is written to the disk, and in-flight operations never complete. */
@@ -237,7 +241,10 @@ export const seededDisk = ({ random, faults: initial = {}, wait = atOnce }: Seed
     setFaults: (changed) => {
       faults = { ...faults, ...changed }
     },
-    failNext: (fault) => void ordered.add(fault),
+    failNext: (fault) => {
+      ordered.add(fault)
+      return () => void ordered.delete(fault)
+    },
     killProcess: () => {
       endProcess()
       machine.storeImage?.sync()

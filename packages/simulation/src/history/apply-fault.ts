@@ -27,9 +27,10 @@ const cutAll = (network: Network, links: ReadonlyArray<readonly [Zone, Zone]>): 
   return () => heals.forEach((heal) => heal())
 }
 
-/** Restarts the HSM of a running hsm-node. */
+/** Restarts the HSM of a running hsm-node. An HSM that is not provisioned yet would fail to open, and be replaced. */
 export const restartHsm = ({ machine, place, hsm }: Placement): void => {
-  if (hsm() === undefined) void machine.hsmNode()?.restartHsm(place.hsmId)
+  const hsmNode = machine.hsmNode()
+  if (hsm() === undefined && hsmNode?.hsmIds().includes(place.hsmId) === true) void hsmNode.restartHsm(place.hsmId)
 }
 
 /**
@@ -126,6 +127,12 @@ export const applyFault = (cluster: Cluster, fault: Fault): Undo => {
       const name = fault.type === 'disk-full' ? 'full' : 'error'
       setDisks(machines, { [name]: 1 })
       return () => setDisks(machines, { [name]: 0 })
+    }
+    case 'write-fails': {
+      if (fault.where === 'controller') return controller.failNext(fault.how)
+      const disks = machinesOf(cluster, [fault.where]).flatMap((machine) => [...machine.disks().values()])
+      const withdrawals = disks.map((disk) => disk.failNext(fault.how))
+      return () => withdrawals.forEach((withdraw) => withdraw())
     }
     case 'disk-slow': {
       const machines = machinesOf(cluster, fault.zones)

@@ -7,10 +7,10 @@ const keyName = (key: number): string => {
   return key === STEADY_PAIR ? 'the steady pair' : `key #${key}`
 }
 
-const operationText = (operation: Operation, id: number): string => {
+export const operationText = (operation: Operation, id: number): string => {
   switch (operation.type) {
     case 'make-aes':
-      return `makes AES ${keyName(id)}`
+      return `makes AES ${keyName(id)}${operation.isShared === true ? ', shared' : ''}`
     case 'make-pair':
       return `makes EC ${keyName(id)}`
     case 'make-certificate':
@@ -29,12 +29,24 @@ const operationText = (operation: Operation, id: number): string => {
       return `labels ${keyName(operation.key)} ${id}`
     case 'share':
       return `${operation.shared ? 'shares' : 'shares no longer'} ${keyName(operation.key)}`
+    case 'set-extractable':
+      return `makes ${keyName(operation.key)} ${operation.extractable ? 'extractable' : 'unextractable'}`
+    case 'wrap':
+      return `wraps ${keyName(operation.key)} with ${keyName(operation.under)}, and unwraps it as ${keyName(id)}`
+    case 'probe-share':
+      return `tries to reach ${keyName(operation.target)} (${operation.call})`
+    case 'forbidden':
+      return `${operationText(operation.attempt, id)} without permission`
+    case 'log-in':
+      return `starts a program that logs in as user #${operation.user} with password #${operation.password}`
+    case 'start-program':
+      return `starts a program through the first HSM of ${operation.zone}, which makes AES ${keyName(id)}`
     case 'find':
       return 'finds all keys'
     case 'create-user':
       return `creates user #${id}`
     case 'change-password':
-      return `changes the password of user #${operation.user}`
+      return `gives user #${operation.user} password #${id}`
     case 'delete-user':
       return `deletes user #${operation.user}`
   }
@@ -72,6 +84,8 @@ const faultText = (fault: Fault): string => {
       return `the disk in ${fault.zone} is full for ${fault.millis} ms`
     case 'disk-error':
       return `the disk in ${fault.zone} fails for ${fault.millis} ms`
+    case 'write-fails':
+      return `the next write of ${fault.where} within ${fault.millis} ms fails (${fault.how})`
     case 'disk-slow':
       return `disks in ${list(fault.zones)} take ${fault.factor} times as long for ${fault.millis} ms`
     case 'lose-storage':

@@ -4,14 +4,18 @@ import { type CryptoEngine, ecParams, ecPointOf, equalBytes } from '@hsmlab/cryp
 import type { KeyChange, KeyTemplate } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Username } from '@hsmlab/domain'
 import { fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { CKM, type Mechanism, NO_PARAMETER, type Rejection } from '@hsmlab/pkcs11'
+import { CKM, type Mechanism, NO_PARAMETER, rejection } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { SECRETS } from '../check/secrets.ts'
 import { FRIEND } from '../cluster/programs.ts'
-import type { Journal, CreatedKey, KeyUse } from './record.ts'
-import type { WorkStep } from './steps.ts'
+import { changeUser, logInOnce } from './perform-users.ts'
+import { DONE, NOTHING_TO_DO, nothingOf, type Performance, type Performer, type Result } from './performance.ts'
+import type { CreatedKey, KeyUse } from './record.ts'
+import { startProgram } from './start-program.ts'
+import type { ProbeCall } from './steps.ts'
 
 const USAGE: KeyTemplate = { CKA_ENCRYPT: true, CKA_DECRYPT: true }
+const WRAPPING: KeyTemplate = { CKA_WRAP: true, CKA_UNWRAP: true }
 const LENGTH: KeyTemplate = { CKA_VALUE_LEN: 32 }
 const KIND: KeyTemplate = { CKA_CLASS: 'CKO_SECRET_KEY', CKA_KEY_TYPE: 'CKK_AES' }
 const PUBLIC: KeyTemplate = { CKA_TOKEN: true, CKA_VERIFY: true, CKA_EC_PARAMS: toBase64(ecParams('secp256r1')) }
@@ -20,27 +24,8 @@ const ECDSA: Mechanism = { type: CKM.CKM_ECDSA_SHA256, parameter: NO_PARAMETER }
 const KWP: Mechanism = { type: CKM.CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD, parameter: NO_PARAMETER }
 const CBC: Mechanism = { type: CKM.CKM_AES_CBC_PAD, parameter: { _tag: 'iv', iv: new Uint8Array(16).fill(7) } }
 
-const DONE = E.right(undefined)
-type Result = E.Either<Rejection | 'nothing to do', undefined>
-const NOTHING_TO_DO: Result = E.left('nothing to do')
-
-export const usernameOf = (step: number): Username => `user_${step}` as Username
-
 /** The label that a step gives to a key. */
 export const labelOf = (step: number) => ({ CKA_LABEL: toBase64(utf8Bytes(`key ${step}`)) })
-
-export type Performance = Readonly<{
-  /** The program that executes the step. */
-  application: Application
-  /** Verifies signatures. */
-  engine: CryptoEngine
-  step: WorkStep
-  /** Records the results. */
-  journal: Journal
-  /** Milliseconds since the cluster was ready. */
-  now: () => number
-}>
-type Performer = (performance: Performance) => Promise<Result>
 
 /** Every third key is imported instead of generated. */
 const IMPORTED_EVERY = 3
@@ -50,11 +35,13 @@ const valueOf = (id: number): Uint8Array => {
   return value
 }
 
-const makeAes: Performer = async ({ application, step: { id }, journal: { keys } }) => {
-  const template = { ...USAGE, ...labelOf(id), CKA_TOKEN: true }
+const makeAes: Performer = async ({ application, step: { id, operation }, journal: { keys } }) => {
+  const template = { ...USAGE, ...WRAPPING, ...labelOf(id), CKA_TOKEN: true }
+  const isShared = operation.type === 'make-aes' && operation.isShared === true
+  const options = { tag: 0, ...(isShared && { sharedWith: [FRIEND as Username] }) }
   const created = await (id % IMPORTED_EVERY === 0
-    ? application.createKey({ ...KIND, ...template }, valueOf(id), { tag: 0 })
-    : application.generateKey({ ...template, ...LENGTH }, { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 }))
+    ? application.createKey({ ...KIND, ...template }, valueOf(id), options)
+    : application.generateKey({ ...template, ...LENGTH }, { ...options, mechanism: CKM.CKM_AES_KEY_GEN }))
   if (E.isLeft(created)) return created
   keys.set(id, { views: [created.right] })
   return DONE
@@ -86,7 +73,7 @@ const makeCertificate: Performer = async ({ application, step: { id }, journal: 
 
 /** Wraps a session key with itself and unwraps it. */
 const passOn = async (application: Application, tag: number): ClientResult<KeyView> => {
-  const template = { ...LENGTH, CKA_WRAP: true, CKA_UNWRAP: true, CKA_TOKEN: false }
+  const template = { ...LENGTH, ...WRAPPING, CKA_TOKEN: false }
   const created = await application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag })
   if (E.isLeft(created)) return created
   const { handle } = created.right
@@ -147,13 +134,13 @@ const isSignedBy = async (
 }
 
 const signWith = async (performance: Performance, key: number, { views }: CreatedKey): Promise<Result> => {
-  const { application, engine, step, journal } = performance
+  const { application, cluster, step, journal } = performance
   const [publicKey, privateKey] = views
   if (publicKey === undefined || privateKey === undefined) return NOTHING_TO_DO
   const message = utf8Bytes(`message of step ${step.id}`)
   const signed = await used(performance, key, 'sign', () => application.sign(privateKey.handle, ECDSA, message))
   if (E.isLeft(signed)) return signed
-  if (!(await isSignedBy(engine, publicKey, message, signed.right))) {
+  if (!(await isSignedBy(cluster.world.verifier, publicKey, message, signed.right))) {
     journal.wrong.push({ step: step.id, what: `the signature by key ${privateKey.handle} does not verify` })
   }
   return DONE
@@ -168,6 +155,41 @@ const getKey = async (performance: Performance, key: number, { views: [view] }: 
     journal.wrong.push({ step: step.id, what: `another key has the handle ${view.handle}` })
   }
   return DONE
+}
+
+/** Wraps a key, and unwraps it as a new token key, which must have the same value. */
+const wrapAndUnwrap = async (performance: Performance, key: number, under: number): Promise<Result> => {
+  const { application, step, journal } = performance
+  const [payload, wrapping] = [key, under].map((id) => journal.keys.get(id)?.views[0])
+  if (payload === undefined || wrapping === undefined) return NOTHING_TO_DO
+  const wrapped = await used(performance, key, 'wrap', () => application.wrapKey(wrapping.handle, KWP, payload.handle))
+  if (E.isLeft(wrapped)) return wrapped
+  const template = { ...KIND, ...USAGE, ...labelOf(step.id), CKA_TOKEN: true }
+  const copy = await application.unwrapKey(wrapping.handle, KWP, wrapped.right, template, { tag: 0 })
+  if (E.isLeft(copy)) return copy
+  journal.keys.set(step.id, { views: [copy.right] })
+  if (copy.right.attributes.CKA_CHECK_VALUE !== payload.attributes.CKA_CHECK_VALUE) {
+    journal.wrong.push({ step: step.id, what: `key ${payload.handle} unwraps to another key` })
+  }
+  return DONE
+}
+
+/** Succeeds if the program's user can reach the key. */
+const probe = async (application: Application, { views: [view] }: CreatedKey, call: ProbeCall): Promise<Result> => {
+  if (view === undefined) return NOTHING_TO_DO
+  const { handle } = view
+  switch (call) {
+    case 'encrypt':
+      return nothingOf(await application.encrypt(handle, CBC, utf8Bytes(SECRETS.plaintext)))
+    case 'get':
+      return nothingOf(await application.getKey(handle))
+    case 'find': {
+      const found = await application.findKeys({})
+      if (E.isLeft(found)) return found
+      const isListed = found.right.some(({ key }) => key.handle === handle)
+      return isListed ? DONE : E.left(rejection('CKR_OBJECT_HANDLE_INVALID', 'The search does not list the key.'))
+    }
+  }
 }
 
 /** Deletes a key. For a pair, deletes the second key only after the first is deleted. */
@@ -236,17 +258,25 @@ export const perform: Performer = async (performance) => {
       const share = { username: FRIEND as Username, shared: operation.shared }
       return withKey(operation.key, (key) => changeKey(application, key, { share }))
     }
+    case 'set-extractable': {
+      const attributes = { CKA_EXTRACTABLE: operation.extractable }
+      return withKey(operation.key, (key) => changeKey(application, key, { attributes }))
+    }
+    case 'wrap':
+      return wrapAndUnwrap(performance, operation.key, operation.under)
+    case 'probe-share':
+      return withKey(operation.target, (key) => probe(application, key, operation.call))
+    case 'forbidden':
+      return perform({ ...performance, step: { ...step, operation: operation.attempt } })
     case 'find':
       return findAll(performance)
     case 'create-user':
-      return nothingOf(await application.createUser(usernameOf(id), 'crypto-user', utf8Bytes(SECRETS.first)))
-    case 'change-password': {
-      const password = utf8Bytes(SECRETS.second)
-      return nothingOf(await application.changePassword(usernameOf(operation.user), 'crypto-user', password))
-    }
+    case 'change-password':
     case 'delete-user':
-      return nothingOf(await application.deleteUser(usernameOf(operation.user), 'crypto-user'))
+      return changeUser(performance, operation)
+    case 'log-in':
+      return logInOnce(performance, operation)
+    case 'start-program':
+      return startProgram(performance, operation.zone, makeAes)
   }
 }
-
-const nothingOf = E.map((): undefined => undefined)

@@ -1,6 +1,7 @@
 import type { ProgramName } from '../cluster/programs.ts'
 import type { Rng } from '../random/rng.ts'
-import type { WorkStep } from './steps.ts'
+import { stepList } from './step-list.ts'
+import type { Operation, Step } from './steps.ts'
 
 /** Share of histories with certificates, and the number of certificates in them. */
 const STORED = 0.35
@@ -21,15 +22,10 @@ export type CertificatePlanOptions = Readonly<{
 export const planCertificates = (
   rng: Rng,
   { durationMillis, programs, firstId }: CertificatePlanOptions,
-): ReadonlyArray<WorkStep> => {
+): ReadonlyArray<Step> => {
   if (!rng.happens(STORED)) return []
-  const steps: WorkStep[] = []
-  const add = (at: number, operation: WorkStep['operation']): number => {
-    const id = firstId + steps.length
-    const program = rng.pick(programs)
-    steps.push({ kind: 'work', id, at: Math.round(Math.min(at, durationMillis)), program, operation })
-    return id
-  }
+  const list = stepList(firstId, durationMillis)
+  const add = (at: number, operation: Operation): number => list.work(at, rng.pick(programs), operation)
   const count = Math.round(rng.between(CERTIFICATES[0], CERTIFICATES[1]))
   for (let i = 0; i < count; i += 1) {
     const storedAt = rng.between(0, durationMillis * 0.9)
@@ -43,5 +39,5 @@ export const planCertificates = (
       add(deletedAt + rng.between(5, SOON_MILLIS), { type: 'get', key })
     }
   }
-  return steps
+  return list.steps
 }

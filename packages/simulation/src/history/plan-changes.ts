@@ -9,7 +9,7 @@ const KEYS_MAX = 2
 /** Share of changes that closely follow another change, and the longest delay between the two. */
 const HASTY = 0.5
 const HASTE_MILLIS = 40
-const LABELS = 0.7
+const LABELS = 0.5
 
 /** Draws changes of the keys that `work` creates. */
 export const planChanges = (

@@ -12,14 +12,15 @@ export type FaultPlanOptions = Readonly<{
   /** The only AZ that may have faults. */
   faultyZone: AvailabilityZone | undefined
   firstId: number
+  mayLoseStorage: boolean
 }>
 
 const COUNT = [1, 6] as const
 /** Share of faults that start soon after an operation begins, and the longest delay between the two. */
 const AIMED = 0.6
 const AIM_MILLIS = 60
-/** Share of histories that permanently lose the storage of one AZ. */
-const STORAGE_LOST = 0.15
+/** The probability that one AZ permanently loses its storage, in a history that allows it. */
+const STORAGE_LOST = 0.22
 /** Clock jumps in microseconds: a few seconds, or more days than the skew that HSMs tolerate. */
 const CLOCK_JUMPS: readonly [number, ...number[]] = [5_000_000, 5_000_000, 3 * 86_400_000_000]
 const DAMAGES: readonly [Damage | 'zeroised', ...Damage[]] = [
@@ -153,7 +154,7 @@ const momentOf = (rng: Rng, durationMillis: number, workAt: ReadonlyArray<number
 /** Draws the kinds of faults, then the time and place of each. At most one AZ loses its storage. */
 export const planFaults = (
   rng: Rng,
-  { durationMillis, faultyZone, workAt, firstId }: FaultPlanOptions,
+  { durationMillis, faultyZone, workAt, firstId, mayLoseStorage }: FaultPlanOptions,
 ): ReadonlyArray<FaultStep> => {
   const kinds = faultyZone === undefined ? [...LOCAL, ...GLOBAL] : LOCAL
   const enabled = kinds.filter(() => rng.happens(ENABLED))
@@ -162,7 +163,7 @@ export const planFaults = (
   const faults = Array.from({ length: Math.round(rng.between(COUNT[0], COUNT[1])) }, () =>
     rng.pick([one, ...others])(rng, zoneOf()),
   )
-  if (rng.happens(STORAGE_LOST)) {
+  if (mayLoseStorage && rng.happens(STORAGE_LOST)) {
     faults.push({ type: 'lose-storage', zone: zoneOf(), how: rng.pick(DAMAGES), millis: outage(rng) })
   }
   const first = faults.map((fault) => ({ at: momentOf(rng, durationMillis, workAt), fault }))

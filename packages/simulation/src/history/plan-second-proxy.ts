@@ -11,11 +11,7 @@ const SUFFERS = 0.5
 /** In some histories, assigns some of the steps to the program that has its own proxy. */
 export const withSecondProxy = (rng: Rng, steps: ReadonlyArray<Step>): ReadonlyArray<Step> => {
   if (!rng.happens(SECOND_PROXY)) return steps
-  return steps.map((step) =>
-    step.kind === 'work' && step.program !== 'admin' && rng.happens(SECOND_SHARE)
-      ? { ...step, program: 'app-3' }
-      : step,
-  )
+  return steps.map((step) => (step.kind === 'work' && rng.happens(SECOND_SHARE) ? { ...step, program: 'app-3' } : step))
 }
 
 /** Draws faults that affect only the second proxy. The first proxy still reaches all HSMs. */

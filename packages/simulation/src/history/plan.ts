@@ -1,15 +1,20 @@
 import type { ProgramName } from '../cluster/programs.ts'
 import { type Rng, rngFrom } from '../random/rng.ts'
 import { planOutage } from './control-plane-outage.ts'
+import { planAccess } from './plan-access.ts'
 import { planCertificates } from './plan-certificates.ts'
 import { planChanges } from './plan-changes.ts'
 import { planController } from './plan-controller.ts'
 import { planCrowd } from './plan-crowd.ts'
+import { planFailedWrites } from './plan-failed-writes.ts'
 import { planFaults } from './plan-faults.ts'
 import { planLostAnswers } from './plan-lost-answers.ts'
 import { planRestarts } from './plan-restarts.ts'
 import { planSecondProxyFaults, withSecondProxy } from './plan-second-proxy.ts'
 import { planSilence } from './plan-silence.ts'
+import { planSplit } from './plan-split.ts'
+import { planStarts } from './plan-starts.ts'
+import { planUsers } from './plan-users.ts'
 import { ZONES } from '../cluster/places.ts'
 import {
   type FaultStep,
@@ -31,7 +36,9 @@ const ONE_FAULTY_ZONE = 0.25
 /** Share of histories that build their own cluster, before any fault. */
 const FROM_NOTHING = 0.03
 /** Share of histories in which `app-2` waives the availability check. */
-const WAIVED = 0.25
+const WAIVED = 0.2
+/** Only a program without the check gets its changes acknowledged by a single HSM. */
+const WAIVED_IF_SPLIT = 0.7
 /** Share of histories in strict mode. */
 const STRICT = 0.15
 
@@ -41,13 +48,13 @@ const ECHO_AFTER_END_MILLIS = 500
 
 const APPLICATIONS: readonly [ProgramName, ...ProgramName[]] = ['app-1', 'app-2']
 
-type CreatedIds = { aes: number[]; pairs: number[]; users: number[] }
+type CreatedIds = { aes: number[]; pairs: number[] }
 
 const oneOf = (rng: Rng, ids: ReadonlyArray<number>, otherwise: number): number =>
   ids[rng.below(ids.length)] ?? otherwise
 
-/** Changes of keys are drawn separately. */
-type RandomOperation = Exclude<Operation['type'], 'label' | 'share'>
+/** Changes of keys, users and access control are drawn separately. */
+type RandomOperation = 'make-aes' | 'make-pair' | 'make-session-key' | 'sign' | 'crypt' | 'get' | 'delete' | 'find'
 
 /** Weights of the operations. Cheap operations are more frequent. */
 const TABLE: ReadonlyArray<readonly [weight: number, type: RandomOperation]> = [
@@ -59,9 +66,6 @@ const TABLE: ReadonlyArray<readonly [weight: number, type: RandomOperation]> = [
   [26, 'get'],
   [9, 'delete'],
   [4, 'find'],
-  [3, 'create-user'],
-  [1, 'change-password'],
-  [1, 'delete-user'],
 ]
 const WEIGHTS = TABLE.reduce((sum, [weight]) => sum + weight, 0)
 
@@ -74,7 +78,7 @@ const draw = (rng: Rng): RandomOperation => {
   return 'crypt'
 }
 
-const operationOf = (rng: Rng, type: RandomOperation, { aes, pairs, users }: CreatedIds): Operation => {
+const operationOf = (rng: Rng, type: RandomOperation, { aes, pairs }: CreatedIds): Operation => {
   switch (type) {
     case 'sign':
       return { type, key: rng.happens(0.4) ? STEADY_PAIR : oneOf(rng, pairs, STEADY_PAIR) }
@@ -86,18 +90,10 @@ const operationOf = (rng: Rng, type: RandomOperation, { aes, pairs, users }: Cre
       const key = oneOf(rng, [...aes, ...pairs], STEADY_AES)
       return key === STEADY_AES ? { type: 'make-aes' } : { type, key }
     }
-    case 'change-password':
-    case 'delete-user': {
-      const user = oneOf(rng, users, STEADY_AES)
-      return user === STEADY_AES ? { type: 'create-user' } : { type, user }
-    }
     default:
       return { type }
   }
 }
-
-const isForAdmin = ({ type }: Operation): boolean =>
-  type === 'create-user' || type === 'change-password' || type === 'delete-user'
 
 type Draft = Omit<WorkStep, 'id'> & Readonly<{ id: number }>
 
@@ -124,16 +120,14 @@ const followUpUses = (
 }
 
 const planWork = (rng: Rng, durationMillis: number): ReadonlyArray<WorkStep> => {
-  const made: CreatedIds = { aes: [], pairs: [], users: [] }
+  const made: CreatedIds = { aes: [], pairs: [] }
   const count = Math.round(rng.between(OPERATIONS[0], OPERATIONS[1]))
   const times = Array.from({ length: count }, () => rng.between(0, durationMillis)).sort((a, b) => a - b)
   const drawn = times.map((at, id): Draft => {
     const operation = operationOf(rng, draw(rng), made)
     if (operation.type === 'make-aes') made.aes.push(id)
     if (operation.type === 'make-pair') made.pairs.push(id)
-    if (operation.type === 'create-user') made.users.push(id)
-    const program = isForAdmin(operation) ? 'admin' : rng.pick(APPLICATIONS)
-    return { kind: 'work', id, at: Math.round(at), program, operation }
+    return { kind: 'work', id, at: Math.round(at), program: rng.pick(APPLICATIONS), operation }
   })
   const isPair = ({ operation }: Draft): boolean => 'key' in operation && made.pairs.includes(operation.key)
   const followUps = drawn.flatMap((draft) => followUpUses(rng, draft, isPair(draft)))
@@ -164,18 +158,26 @@ const planReturns = (rng: Rng, work: ReadonlyArray<WorkStep>, faults: ReadonlyAr
 /** Higher than all other step ids, so that those ids do not change. */
 const LOST_ANSWERS_FROM = 10_000
 const CERTIFICATES_FROM = 20_000
+const SPLIT_FROM = 21_000
+const ACCESS_FROM = 22_000
+const USERS_FROM = 23_000
+const FAILED_WRITES_FROM = 24_000
+const STARTS_FROM = 25_000
 
 /** Draws a history from its seed. Operations and faults have separate streams of random numbers. */
 export const planHistory = (seed: number): Plan => {
   const shape = rngFrom(`${seed}/shape`)
-  const durationMillis = Math.round(shape.between(DURATION_MILLIS[0], DURATION_MILLIS[1]))
+  const shortestMillis = Math.round(shape.between(DURATION_MILLIS[0], DURATION_MILLIS[1]))
   const faultyZone = shape.happens(ONE_FAULTY_ZONE) ? shape.pick(ZONES) : undefined
+  const split = faultyZone === undefined ? planSplit(rngFrom(`${seed}/split`), SPLIT_FROM) : undefined
+  const durationMillis = Math.max(shortestMillis, split?.endsAt ?? 0)
   const work = planWork(rngFrom(`${seed}/workload`), durationMillis)
   const faults = planFaults(rngFrom(`${seed}/nemesis`), {
     durationMillis,
     faultyZone,
     workAt: work.map(({ at }) => at),
     firstId: work.length,
+    mayLoseStorage: split === undefined,
   })
   const returns = planReturns(rngFrom(`${seed}/returns`), work, faults)
     .filter(({ at }) => at < durationMillis + ECHO_AFTER_END_MILLIS)
@@ -189,9 +191,12 @@ export const planHistory = (seed: number): Plan => {
     .map((step, i) => ({ ...step, id: LOST_ANSWERS_FROM + i }))
   const changes = planChanges(rngFrom(`${seed}/changes`), work, durationMillis)
   const drawn = withSecondProxy(rngFrom(`${seed}/second-proxy`), [...work, ...faults, ...returns, ...numbered(changes)])
+  const owners: readonly [ProgramName, ...ProgramName[]] = hasSecondProxy({ steps: drawn })
+    ? [...APPLICATIONS, 'app-3']
+    : APPLICATIONS
   const certificates = planCertificates(rngFrom(`${seed}/certificates`), {
     durationMillis,
-    programs: hasSecondProxy({ steps: drawn }) ? [...APPLICATIONS, 'app-3'] : APPLICATIONS,
+    programs: owners,
     firstId: CERTIFICATES_FROM,
   })
   // With lost storage, the expected content of a returning HSM is unknown.
@@ -205,6 +210,24 @@ export const planHistory = (seed: number): Plan => {
     ...silence.happenings,
     ...(faultyZone === undefined ? planRestarts(rngFrom(`${seed}/restarts`), durationMillis) : []),
   ]
+  const replaceAfterMillis = silence.replaceAfterMillis ?? split?.replaceAfterMillis
+  const others = [
+    ...drawn,
+    ...lostAnswers,
+    ...certificates,
+    ...numbered(happenings.map((each) => ({ kind: 'fault' as const, ...each }))),
+    ...planAccess(rngFrom(`${seed}/access`), { durationMillis, owners, firstId: ACCESS_FROM }),
+    ...planUsers(rngFrom(`${seed}/users`), { durationMillis, firstId: USERS_FROM }),
+    ...planFailedWrites(rngFrom(`${seed}/failed-writes`), { durationMillis, faultyZone, firstId: FAILED_WRITES_FROM }),
+  ]
+  const { steps: splitSteps = [], undisturbedUntil = 0 } = split ?? {}
+  const steps = [...splitSteps, ...others.filter(({ kind, at }) => kind === 'work' || at >= undisturbedUntil)]
+  const starts = planStarts(rngFrom(`${seed}/starts`), {
+    steps,
+    durationMillis,
+    replaceAfterMillis,
+    firstId: STARTS_FROM,
+  })
   return {
     seed,
     cryptography: seed % REAL_EVERY === 0 ? 'real' : 'stand-in',
@@ -212,15 +235,10 @@ export const planHistory = (seed: number): Plan => {
     faultsEndAt: durationMillis,
     faultyZone,
     fromNothing: shape.happens(FROM_NOTHING),
-    waived: shape.happens(WAIVED),
+    waived: shape.happens(split === undefined ? WAIVED : WAIVED_IF_SPLIT),
     strict: shape.happens(STRICT),
-    replaceAfterMillis: silence.replaceAfterMillis,
+    replaceAfterMillis,
     outage: planOutage(rngFrom(`${seed}/outage`)),
-    steps: [
-      ...drawn,
-      ...lostAnswers,
-      ...certificates,
-      ...numbered(happenings.map((each) => ({ kind: 'fault' as const, ...each }))),
-    ].sort((a, b) => a.at - b.at || a.id - b.id),
+    steps: [...steps, ...starts].sort((a, b) => a.at - b.at || a.id - b.id),
   }
 }

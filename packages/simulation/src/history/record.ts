@@ -1,3 +1,4 @@
+import type { HsmId } from '@hsmlab/domain'
 import type { KeyView } from '@hsmlab/protocol'
 import type { WorkStep } from './steps.ts'
 
@@ -18,6 +19,8 @@ export type WorkRecord = {
   /** The process of the program, which differs after each start. `undefined` if the program did not run. */
   readonly process: string | undefined
   readonly invokedAt: number
+  /** All HSMs had the same keys when the operation began. Determined only for operations that test access to a key. */
+  readonly isConverged: boolean
   returnedAt: number | undefined
   outcome: Outcome
   /** Durable length of each HSM's log at the time of the acknowledgement. */
@@ -35,7 +38,14 @@ export type KeyUse = Readonly<{
   step: WorkStep
   key: number
   invokedAt: number
-  call: 'sign' | 'encrypt' | 'decrypt' | 'get'
+  call: 'sign' | 'encrypt' | 'decrypt' | 'get' | 'wrap'
+}>
+
+/** The HSMs that an acknowledged change of a user has reached, according to its client. HSMs never replicate users. */
+export type Reach = Readonly<{
+  hsmIds: ReadonlyArray<HsmId>
+  /** No other HSM existed, not even one that was still being created. Every later HSM must therefore have the change too. */
+  isComplete: boolean
 }>
 
 /** All actions and results of the programs in one history. */
@@ -45,8 +55,17 @@ export type Journal = Readonly<{
   keys: Map<number, CreatedKey>
   /** The handles that each search found, indexed by its step id. */
   found: Map<number, ReadonlyArray<number>>
+  /** Indexed by the id of the step that changed a user. A change with a warning has no entry. */
+  reaches: Map<number, Reach>
   uses: KeyUse[]
   wrong: Wrong[]
 }>
 
-export const newJournal = (): Journal => ({ records: [], keys: new Map(), found: new Map(), uses: [], wrong: [] })
+export const newJournal = (): Journal => ({
+  records: [],
+  keys: new Map(),
+  found: new Map(),
+  reaches: new Map(),
+  uses: [],
+  wrong: [],
+})

@@ -7,6 +7,7 @@ import {
   auditIsComplete,
   type Cluster,
   durableHeads,
+  hasConverged,
   isSettled,
   proxyNamed,
   placementsOf,
@@ -24,11 +25,12 @@ import type { Sample } from '../check/replay.ts'
 import type { Violation } from '../check/violation.ts'
 import { rngFrom } from '../random/rng.ts'
 import { applyFault, healEverything, restartHsm } from './apply-fault.ts'
+import { closingSteps } from './closing-steps.ts'
 import { runOutage } from './control-plane-outage.ts'
 import { openNew, openPrototype } from './opening.ts'
 import { perform } from './perform.ts'
 import { type Journal, newJournal, type WorkRecord } from './record.ts'
-import { type Fault, hasSecondProxy, losesStorage, type Plan, type WorkStep } from './steps.ts'
+import { type Fault, hasFriend, hasSecondProxy, losesStorage, type Plan, type WorkStep } from './steps.ts'
 
 export type HistoryResult = Readonly<{
   violations: ReadonlyArray<Violation>
@@ -66,20 +68,21 @@ const SAMPLE_MILLIS = [300, 1500] as const
 
 const startWork = (cluster: Cluster, journal: Journal, now: () => number, step: WorkStep): WorkRecord => {
   const proxy = proxyNamed(cluster, proxyOf(step.program))
+  const { type } = step.operation
   const record: WorkRecord = {
     step,
     incarnation: proxy?.incarnation() ?? 0,
     process: proxy?.processOf(step.program),
     invokedAt: now(),
+    isConverged: (type === 'probe-share' || type === 'wrap') && hasConverged(cluster),
     returnedAt: undefined,
     outcome: { _tag: 'pending' },
     durableHeads: undefined,
   }
   journal.records.push(record)
   const application = proxy?.application(step.program)
-  const engine = cluster.world.verifier
   const run = async (): Promise<void> => {
-    const result = application && (await perform({ application, engine, step, journal, now }))
+    const result = application && (await perform({ application, cluster, step, journal, now }))
     record.returnedAt = now()
     if (result === undefined || (E.isLeft(result) && result.left === 'nothing to do')) {
       record.outcome = { _tag: 'skipped' }
@@ -225,6 +228,7 @@ export const beginHistory = async (
     waivedFor,
     strict: plan.strict,
     hasSecondProxy: hasSecondProxy(plan),
+    hasFriend: hasFriend(plan),
     replaceAfterMillis: plan.replaceAfterMillis,
   }
   const { cluster, steady } = plan.fromNothing
@@ -259,6 +263,11 @@ export const beginHistory = async (
       if (!quiet) return [livenessViolation(cluster, journal), ...checkFailures(cluster, journal)]
       await letKeysConverge(cluster, syncPeriodMillis)
       cluster.findings.push(...(await readUntilRight(cluster, executed, journal)))
+      const closing = closingSteps(journal, now()).map((step) => startWork(cluster, journal, now, step))
+      const isClosed = await pass(world, LIVENESS_MILLIS, () =>
+        closing.every(({ outcome }) => outcome._tag !== 'pending'),
+      )
+      if (!isClosed) return [livenessViolation(cluster, journal)]
       const audited = await letAuditComplete(cluster)
       stopSampling()
       return await drive(world, checkHistory(cluster, executed, journal, { samples, audited, addresses }))

@@ -12,13 +12,11 @@ const STEPS = [
 
 /** Creates keys on all HSMs before the faults begin. */
 export const makeSteadyKeys = async (cluster: Cluster): Promise<ReadonlyMap<number, CreatedKey>> => {
-  const { world } = cluster
   const application = proxyNamed(cluster, 'proxy')?.application('app-1')
   invariant(application !== undefined, 'the proxy runs')
   const journal = newJournal()
-  const engine = world.verifier
   for (const step of STEPS) {
-    const created = await perform({ application, engine, step, journal, now: () => 0 })
+    const created = await perform({ application, cluster, step, journal, now: () => 0 })
     invariant(E.isRight(created), 'keys are made before the faults begin')
   }
   return journal.keys

@@ -3,14 +3,19 @@ import type { LinkFaults, Zone } from '../bus/network.ts'
 import type { Damage } from '../cluster/machine.ts'
 import { type ProgramName, proxyOf, type ProxyName } from '../cluster/programs.ts'
 import type { Cryptography } from '../cluster/world.ts'
+import type { WriteFailure } from '../disk/seeded-disk.ts'
 
 /** Ids of the keys that all HSMs have from the start. Other keys are identified by the step that created them. */
 export const STEADY_AES = -1
 export const STEADY_PAIR = -2
 
+export const PROBE_CALLS = ['encrypt', 'get', 'find'] as const
+export type ProbeCall = (typeof PROBE_CALLS)[number]
+
 /** An operation of a program. Keys and users are identified by the step that created them. */
 export type Operation =
-  | Readonly<{ type: 'make-aes' }>
+  /** With `isShared`, the key is shared with the friend from the start. */
+  | Readonly<{ type: 'make-aes'; isShared?: boolean }>
   | Readonly<{ type: 'make-pair' }>
   | Readonly<{ type: 'make-session-key' }>
   /** Creates a certificate object, which is read, labelled, found and deleted like a key. */
@@ -22,10 +27,21 @@ export type Operation =
   /** Labels the key with the number of the step. */
   | Readonly<{ type: 'label'; key: number }>
   | Readonly<{ type: 'share'; key: number; shared: boolean }>
+  | Readonly<{ type: 'set-extractable'; key: number; extractable: boolean }>
+  /** Wraps `key` with the key `under`, and unwraps it as a new token key. */
+  | Readonly<{ type: 'wrap'; key: number; under: number }>
+  /** The friend tries to reach a key of another user. That must succeed only while the key is shared. */
+  | Readonly<{ type: 'probe-share'; target: number; call: ProbeCall }>
+  /** An operation that the program's user is never allowed to execute. */
+  | Readonly<{ type: 'forbidden'; attempt: Operation }>
   | Readonly<{ type: 'find' }>
   | Readonly<{ type: 'create-user' }>
   | Readonly<{ type: 'change-password'; user: number }>
   | Readonly<{ type: 'delete-user'; user: number }>
+  /** A new program logs in with the password that the step `password` has set, and exits. */
+  | Readonly<{ type: 'log-in'; user: number; password: number }>
+  /** A new program knows only the address of the zone's first HSM, which may be replaced by now. It creates a key, and exits. */
+  | Readonly<{ type: 'start-program'; zone: AvailabilityZone }>
 
 /** A fault. `millis` is its duration. */
 export type Fault =
@@ -50,6 +66,8 @@ export type Fault =
   /** Every write fails because the disk is full. */
   | Readonly<{ type: 'disk-full'; zone: AvailabilityZone; millis: number }>
   | Readonly<{ type: 'disk-error'; zone: AvailabilityZone; millis: number }>
+  /** One write fails: the next one, if it comes within `millis`. `cellError` hits the head file. */
+  | Readonly<{ type: 'write-fails'; where: AvailabilityZone | 'controller'; how: WriteFailure; millis: number }>
   | Readonly<{ type: 'disk-slow'; zones: ReadonlyArray<AvailabilityZone>; factor: number; millis: number }>
   /**
    * Permanently damages the storage of one AZ, or zeroizes its HSM. The controller replaces a broken HSM. After `millis`, the operator
@@ -110,6 +128,10 @@ export type Plan = Readonly<{
 /** Whether a program with its own proxy takes part. */
 export const hasSecondProxy = ({ steps }: Pick<Plan, 'steps'>): boolean =>
   steps.some((step) => step.kind === 'work' && proxyOf(step.program) === 'proxy-2')
+
+/** Whether a program of the second crypto user takes part. */
+export const hasFriend = ({ steps }: Pick<Plan, 'steps'>): boolean =>
+  steps.some((step) => step.kind === 'work' && step.program === 'friend')
 
 /** Whether there may be more than three HSMs. Two HSMs that know of a deletion are then not a majority. */
 export const createsHsm = ({ steps }: Plan): boolean =>

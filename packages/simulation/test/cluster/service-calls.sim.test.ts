@@ -69,7 +69,7 @@ const serviceAndCaller = (seed: string, cryptography: Cryptography = 'stand-in')
   return { world, runs, start, caller, service: () => service }
 }
 
-const change = (id: number, millis = 0) => ({ id, secret: SECRETS.first, millis })
+const change = (id: number, millis = 0) => ({ id, secret: SECRETS.user, millis })
 
 const history = async (seed: string, cryptography: Cryptography) => {
   const { world, runs, start, caller, service } = serviceAndCaller(seed, cryptography)

@@ -4,6 +4,15 @@ import { build, type Plugin } from 'esbuild'
 /** A planted bug: replaces `search` in a copy of `module`, which is a source file below packages/. */
 export type Mutant = Readonly<{ name: string; module: string; search: string; replacement: string }>
 
+/** A named bug, the promise that it breaks, and the seeds within which the simulation must detect it. */
+export type PlantedBug = Readonly<{
+  title: string
+  promise: string
+  /** A seed from which the bug is detected soon. CI plants the bugs that have one. */
+  first?: number
+  mutant: Mutant
+}>
+
 const planting = ({ name, module, search, replacement }: Mutant): Plugin => ({
   name,
   setup: (bundler) => {

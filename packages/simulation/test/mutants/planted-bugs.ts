@@ -1,13 +1,6 @@
-import type { Mutant } from './mutant.ts'
-
-/** A named bug, the promise that it breaks, and the seeds within which the simulation must detect it. */
-export type PlantedBug = Readonly<{
-  title: string
-  promise: string
-  /** A seed from which the bug is detected soon. CI plants the bugs that have one: one for each promise. */
-  first?: number
-  mutant: Mutant
-}>
+import { ACCESS_BUGS } from './access-bugs.ts'
+import type { PlantedBug } from './mutant.ts'
+import { RECOVERY_BUGS } from './recovery-bugs.ts'
 
 /** The number of seeds to try, starting at `first`. */
 export const SEEDS_MAX = 20
@@ -21,7 +14,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'an HSM that replies before its log is durable',
     promise: 'P1',
-    first: 2,
+    first: 1,
     mutant: {
       name: 'ack-before-sync',
       module: `${HSM}/log/hsm-log.ts`,
@@ -42,7 +35,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'a replica that wins over a tombstone',
     promise: 'P3',
-    first: 40,
+    first: 1,
     mutant: {
       name: 'insert-over-tombstone',
       module: 'domain/src/sync/merge.ts',
@@ -83,7 +76,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'a client that checks the availability of a key at every use',
     promise: 'P2',
-    first: 33,
+    first: 20,
     mutant: {
       name: 'check-at-every-use',
       module: 'client/src/application/placements.ts',
@@ -94,7 +87,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'an audit sink that does not fetch missed records',
     promise: 'P6',
-    first: 11,
+    first: 7,
     mutant: {
       name: 'drop-the-audit-gap',
       module: `${AUDIT_SINK}/hsm-follower.ts`,
@@ -270,4 +263,6 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
       replacement: 'let list',
     },
   },
+  ...ACCESS_BUGS,
+  ...RECOVERY_BUGS,
 ]
