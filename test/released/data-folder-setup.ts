@@ -38,6 +38,7 @@ const LABELS = {
   '0.6.0': ['released-6-ec', 'released-6-ec', 'released-6-read', 'released-6-shared'],
   '0.7.0': ['released-7-ec', 'released-7-ec'],
   '0.8.0': ['released-8-aes', 'released-8-ec', 'released-8-ec'],
+  '0.9.0': ['released-9-aes', 'released-9-ec', 'released-9-ec', 'released-9-kek'],
 }
 export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.1.0': ['admin', 'app_user', 'auditor2', 'user1'],
@@ -48,6 +49,7 @@ export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.6.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'user1'],
   '0.7.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'released7', 'user1'],
   '0.8.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'released7', 'user1'],
+  '0.9.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'released7', 'user1'],
 }
 
 type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
@@ -200,8 +202,8 @@ export const opensWhole = async (t: ExecutionContext, release: string, args: Arg
   // Services over NATS need processes of their own.
   await (args.length === 0 ? upOnWarmHost : up)(t, home, ...args)
   t.deepEqual((await labelsOf(home)).toSorted(), [...labelsIn(release), 'later'].toSorted())
-  // 0.5.0 replaced three HSMs, whose logs remain.
-  await replayGivesTheLiveState(t, home, release < '0.5.0' ? 3 : 6)
+  // 0.5.0 replaced three HSMs, and 0.9.0 restored a key through a temporary one. Their logs remain.
+  await replayGivesTheLiveState(t, home, 3 + (release < '0.5.0' ? 0 : 3) + (release < '0.9.0' ? 0 : 1))
   await auditIsComplete(t, home)
 }
 
