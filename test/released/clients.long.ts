@@ -13,6 +13,8 @@ import { hasTools, toolOf } from '../support/tools.ts'
 /** Old clients must keep working, because copies in images and on other hosts are not upgraded with hsmlab. */
 
 const COMMITS = { '0.2.0': '8b5326d', '0.3.0': '2b75d2f', '0.4.0': '12da266', '0.5.0': '2c138a7' }
+/** These releases have `install-client`. CI tests the newest one. */
+const INSTALLED_COMMITS = { '0.6.0': '807b934', '0.7.0': '4c16f10', '0.8.0': '53ccf22', '0.9.0': 'f8006fa' }
 const PACKAGES = ['packages/pkcs11-module', 'packages/jce-provider']
 /** A compiler that skips the libraries for OpenSSL, which are most of a release's build. A failed library does not fail that build. */
 const MODULE_COMPILER = `#!/bin/sh
@@ -119,7 +121,7 @@ const useInstalledClientOf = async (t: ExecutionContext, commit: string): Promis
   await works(remote, 1)
 }
 
-for (const [release, commit] of Object.entries({ '0.6.0': '807b934', '0.7.0': '4c16f10', '0.8.0': '53ccf22' })) {
+for (const [release, commit] of Object.entries(INSTALLED_COMMITS)) {
   test(`the installed client of release ${release} signs and lists keys over the socket and over the network`, (t) =>
     useInstalledClientOf(t, commit))
 }
