@@ -1,8 +1,6 @@
-import { PassThrough } from 'node:stream'
 import type { Command } from 'commander'
-import { contextOf } from '../../src/hsmlab/program/context.ts'
 import { manualText } from '../../src/hsmlab/program/manual.ts'
-import { programOf } from '../../src/hsmlab/program/run.ts'
+import { hsmlabProgram } from './index.ts'
 
 export const PAGE = new URL('../../../../../docs/reference/options.md', import.meta.url)
 export const REGENERATE = 'npm run docs:options'
@@ -62,10 +60,7 @@ const notesOf = (command: Command): ReadonlyArray<string> => {
 
 /** The text of docs/reference/options.md for the current commands. */
 export const optionsPage = (): string => {
-  const unused = new PassThrough()
-  const program = programOf(
-    contextOf({ environment: {}, output: unused, errors: unused, input: () => unused, onStopSignal: () => {} }),
-  )
+  const program = hsmlabProgram()
   const ofUp = program.commands.filter((each) => each.name() === 'up').flatMap(optionTables)
   return `${[INTRODUCTION, '## hsmlab', commandTable(program), ...notesOf(program), '## hsmlab up', ...ofUp].join('\n\n')}\n`
 }

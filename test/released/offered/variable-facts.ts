@@ -1,0 +1,36 @@
+import { filesUnder, packages, read } from '../../support/repository.ts'
+import { fact, type Facts } from './facts.ts'
+
+const NAME = String.raw`(?:HSMLAB|CLOUDHSM|DESTINATION_CLOUDHSM)_[A-Z0-9_]*[A-Z0-9]|HSM_(?:USER|PASSWORD)|XDG_CACHE_HOME|NPM_CA_FILE|(?:NODE|NATS)_IMAGE|OTEL_[A-Z_]+`
+
+/** A name as code: a whole string, a member, or a name in a destructuring. A mention in a message or a comment does not match. */
+const IN_CODE = new RegExp(
+  String.raw`(?<=['"])(?:${NAME})(?=['"])|(?<=\w\.|[{,] |^ +)(?:${NAME})(?=[:,)]| [}=?]|$)`,
+  'gm',
+)
+const IN_COMPOSE = new RegExp(String.raw`(?<=\$\{)(?:${NAME})\b`, 'g')
+
+const isProductSource = (path: string): boolean => /\.(ts|mjs|c|java|py)$/.test(path) && !path.includes('/test/')
+
+const namesIn = (paths: ReadonlyArray<string>, pattern: RegExp): ReadonlySet<string> =>
+  new Set(paths.flatMap((path) => read(path).match(pattern) ?? []))
+
+/**
+ * The environment variables that the code uses. Many of them need Docker, NATS or another host to have an effect, so this searches the
+ * sources. The frozen program and the observed commands use the most important ones.
+ */
+export const variableFacts = (): Facts => [
+  ...[...namesIn(packages.flatMap(filesUnder).filter(isProductSource), IN_CODE)].map((name) =>
+    fact('variable', name, 'used'),
+  ),
+  ...[...namesIn(['docker-compose.yml'], IN_COMPOSE)].map((name) => fact('variable', name, 'used by Compose')),
+]
+
+/** Leaves out the variables that the manual does not name, because they only connect hsmlab's own processes. */
+export const withoutInternalVariables = (facts: Facts): Facts => {
+  const pages = ['README.md', ...['docs', 'chaos'].flatMap(filesUnder)].filter(
+    (path) => path.endsWith('.md') && !/^docs\/(decisions|internals)\//.test(path),
+  )
+  const documented = namesIn(pages, new RegExp(NAME, 'g'))
+  return facts.filter((line) => !line.startsWith('variable\t') || documented.has(line.split('\t')[1] ?? ''))
+}
