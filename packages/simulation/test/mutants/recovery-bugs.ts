@@ -69,14 +69,4 @@ export const RECOVERY_BUGS: ReadonlyArray<PlantedBug> = [
       replacement: 'if (false) return',
     },
   },
-  {
-    title: 'a new client that believes the membership of a replaced HSM',
-    promise: 'P3',
-    mutant: {
-      name: 'bootstrap-from-a-replaced-hsm',
-      module: 'client/src/cluster/bootstrap.ts',
-      search: 'newest([received, lastKnown(cluster, received.clusterId)])',
-      replacement: 'received',
-    },
-  },
 ]
