@@ -1,7 +1,7 @@
 import { isClosing } from '../history/closing-steps.ts'
 import { operationText } from '../history/describe.ts'
 import type { Journal, WorkRecord } from '../history/record.ts'
-import { losesStorage, type Plan } from '../history/steps.ts'
+import { deletesHsm, losesStorage, type Plan } from '../history/steps.ts'
 import { EXTRACTABLE, possibleValues, SHARE, type Slot } from './changes.ts'
 import type { Violation } from './violation.ts'
 
@@ -37,6 +37,8 @@ const checkAttempt = (plan: Plan, journal: Journal, record: WorkRecord): Readonl
     ({ step: { operation } }) => operation.type === 'delete' && operation.key === attempt.key,
   )
   if (!isClosing(step) || outcome._tag !== 'failed' || possible.has('false') || isDeletionTried) return []
+  // After two deletions, a single HSM may be left.
+  if (deletesHsm(plan) && outcome.message.includes('availability requirements')) return []
   return [
     { promise: 'P1', what: `${textOf(record)}, and gets ${outcome.ckr} although its ${attempt.slot.name} is true` },
   ]
