@@ -8,6 +8,7 @@ import { sleep } from '@hsmlab/ports'
 import { virtualClock } from '@hsmlab/ports/memory'
 import type { Application } from '@hsmlab/client'
 import { CAPACITIES, processor } from '../src/device/capacity.ts'
+import { rawChannel } from './raw-channel.ts'
 import { realCluster } from './real-cluster.ts'
 
 const CAPACITY = CAPACITIES['hsm2m.medium']!
@@ -191,4 +192,32 @@ test('a slow login does not count as a pause of a throttled program', async (t) 
   t.true(E.isRight(await settled(application.login('crypto-user', 'user1', utf8Bytes('password1')))))
   t.deepEqual(await settled(application.random(8)), E.left(BUSY))
   await close()
+})
+
+test('an operation takes the time of its key type, which grows with the third power of the key size', async (t) => {
+  const capacity = { ...CAPACITY, rsa2048Pairs: 2, p256Pairs: 5, rsa2048Sign: 10, p256Sign: 20, rsa2048Verify: 25 }
+  const cluster = await realCluster(1, undefined, { capacity })
+  const raw = await rawChannel(cluster, 0)
+  const session = await raw.loggedIn()
+  const p384 = raw.pairRequest()
+  const onP384 = { ...p384, publicTemplate: { ...p384.publicTemplate, CKA_EC_PARAMS: toBase64(ecParams('secp384r1')) } }
+  const millis: number[] = []
+  const timed = async <A>(request: Promise<A>): Promise<A> => {
+    const { value, millis: elapsed } = await cluster.soon(request)
+    millis.push(elapsed)
+    return value
+  }
+  const rsa = (await timed(raw.json('generateKeyPair', session, raw.rsaRequest()))).reply!
+  const ec = (await timed(raw.json('generateKeyPair', session, onP384))).reply!
+  const request = {
+    mechanism: { type: CKM.CKM_SHA256_RSA_PKCS, parameter: NO_PARAMETER },
+    input: Uint8Array.of(1),
+    signature: new Uint8Array(256),
+  }
+  await timed(raw.json('sign', session, { ...request, handle: rsa.privateKey.handle }))
+  await timed(raw.json('verify', session, { ...request, handle: rsa.publicKey.handle }))
+  await timed(raw.sign(session, ec.privateKey.handle))
+  // The test's clock moves in steps of 5 ms.
+  t.deepEqual(millis, [500, 675, 100, 40, 170])
+  await cluster.close()
 })

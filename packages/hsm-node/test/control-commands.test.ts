@@ -6,12 +6,15 @@ import { memoryDisk } from '@hsmlab/ports/memory'
 import type { ControlRefusal } from '@hsmlab/protocol'
 import { createHsm, openHsm } from '../src/device/open-hsm.ts'
 import { right } from './client/key-steps.ts'
+import { loggedInUser } from './logged-in-user.ts'
 import { fullDisk, homeOn, hsmId, lab } from './node-lab.ts'
-import { rawChannel } from './raw-channel.ts'
+import { freshId, rawChannel } from './raw-channel.ts'
 import { backupOfCluster, CA, CERTIFICATE, realCluster } from './real-cluster.ts'
 
 const backupId = 'backup-ccccccccccc' as BackupId
 const commandId = 'command' as CommandId
+
+const WATCH = { failed: () => undefined, notify: () => undefined }
 
 const codeOf = (result: E.Either<ControlRefusal, unknown>): string => (E.isLeft(result) ? result.left.code : 'done')
 
@@ -88,9 +91,7 @@ test('the first HSM takes only a certificate of its own key, and only one of two
   const home = homeOn(memoryDisk())
   right(await createHsm(env, home, { ...request, first: true }))
   const certificates = { ...env.certificates, certifiesKey: (certificate: string) => certificate !== 'foreign' }
-  const hsm = right(
-    await openHsm({ ...env, certificates }, home, hsmId, { failed: () => undefined, notify: () => undefined }),
-  )
+  const hsm = right(await openHsm({ ...env, certificates }, home, hsmId, WATCH))
   t.is(codeOf(await hsm.installClusterCertificate('foreign', CA)), 'wrongCondition')
   const both = await Promise.all(['one', 'two'].map((each) => hsm.installClusterCertificate(each, CA)))
   t.deepEqual([...both.map(codeOf), hsm.describe().condition], ['done', 'unready', 'initialized'])
@@ -122,6 +123,33 @@ test('a backup is restored only if it has arrived whole, and only once', async (
   right(await hsmNode.ask('restoreBackup', whole, 1000))
   t.like(hsm.describe(), { condition: 'restored', position })
   await hsmNode.stop()
+})
+
+test("a backup has the cluster's quorum settings and trust anchors", async (t) => {
+  const { cluster, raw, ask } = await loggedInUser(t)
+  const admin = await raw.loggedIn('admin', 'admin')
+  await ask('setTokenTimeouts', admin, { commandId: freshId(), generated: 60 })
+  await ask('registerTrustAnchor', admin, { commandId: freshId(), certificate: CA })
+  const { backup } = right(await cluster.settled(cluster.hsms[0]!.takeBackup(backupId)))
+  const { env, provision } = lab()
+  const home = homeOn(memoryDisk())
+  right(await provision(home))
+  const hsm = right(await openHsm(env, home, hsmId, WATCH))
+  right(await hsm.restoreBackup(backup))
+  t.like(JSON.parse(right(await hsm.canonicalState()).state), {
+    quorum: { timeouts: { generated: 60 } },
+    mtls: { anchors: [{ certificate: CA }] },
+  })
+  await hsm.crash()
+})
+
+test('an HSM with an RSA cluster key accepts its certificate, and its backup restores further HSMs', async (t) => {
+  const cluster = await realCluster(1, undefined, { clusterKey: 'rsa' })
+  t.deepEqual(
+    cluster.hsms.map((hsm) => hsm.describe().condition),
+    ['serving', 'serving', 'serving'],
+  )
+  await cluster.close()
 })
 
 test('an HSM tells whether a well-known login would succeed, without counting an attempt', async (t) => {

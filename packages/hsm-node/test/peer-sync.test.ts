@@ -218,3 +218,19 @@ test('an altered key record is refused', async (t) => {
   t.is(cluster.hsms[1]?.describe().keys ?? 1, 0)
   await cluster.close()
 })
+
+test('a joining HSM does not take an unreadable reply of a peer for a finished comparison', async (t) => {
+  const cluster = await realCluster()
+  const { hsms, clock, settled, members } = cluster
+  await settled(hsms[1]!.stop())
+  let isGarbled = true
+  const garbage = Promise.resolve(E.right(Uint8Array.of(1))) as Promise<never>
+  tapRequests(cluster, (to) => (isGarbled && to === subjects.peer(members[0]!) ? garbage : undefined))
+  await settled(cluster.open(1))
+  await clock.advance(1000)
+  t.is(hsms[1]!.describe().condition, 'joining')
+  isGarbled = false
+  await clock.advance(1000)
+  t.is(hsms[1]!.describe().condition, 'serving')
+  await cluster.close()
+})

@@ -55,6 +55,18 @@ test('an HSM whose device key is missing or cut off has failed, and can be remov
   }
 })
 
+test('an HSM does not start on a log without its identity, or with a faulty crypto processor', async (t) => {
+  const { env, home, provision } = await provisioned()
+  const engine = { ...env.engine, digest: () => E.right(new Uint8Array(32)) }
+  t.deepEqual(await openHsm({ ...env, engine }, home, hsmId, WATCH), E.left({ _tag: 'SelfTestFailed' }))
+  const empty = homeOn(memoryDisk())
+  t.true(E.isLeft(await provision({ ...empty, disk: fullDisk(empty.disk, (batch) => batch === 2) })))
+  t.deepEqual(await openHsm(env, empty, hsmId, WATCH), E.left({ _tag: 'HsmUnprovisioned' }))
+  const hsmNode = await lab().start(empty)
+  t.deepEqual(hsmNode.describe(), [])
+  await hsmNode.stop()
+})
+
 test('a zeroized HSM does not start while its key cannot be destroyed', async (t) => {
   const { home, env } = await provisioned()
   const stuck = { ...home, deviceKey: stuckCell(home.deviceKey, () => true) }

@@ -6,7 +6,7 @@ import type { KeyHandle, Username } from '@hsmlab/domain'
 import { type Base64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { Role } from '@hsmlab/protocol'
-import { loggedEvents } from '../raw-channel.ts'
+import { loggedEvents, rawChannel } from '../raw-channel.ts'
 import { right, wrappingKey } from './key-steps.ts'
 import { type RealCluster, realCluster } from '../real-cluster.ts'
 import { type Signer, signatures, signerNamed, sha256 } from './signing-people.ts'
@@ -237,5 +237,38 @@ test('an MFA login needs a fresh signature for each HSM', async (t) => {
   await clock.advance(10_000)
   const refusals = (await loggedEvents(cluster, 2)).filter(({ type }) => type === 'LoginRefused')
   t.is(refusals.length, 3)
+  await cluster.close()
+})
+
+test('a session withdraws only its own token, and only an admin deletes the tokens of a user or of all', async (t) => {
+  const cluster = await guardedCluster()
+  const raw = await rawChannel(cluster, 0)
+  const ask: typeof raw.json = (name, session, request) => cluster.settled(raw.json(name, session, request))
+  const [admin, other, user] = [
+    await raw.loggedIn('admin', 'admin'),
+    await raw.loggedIn('admin', 'eve'),
+    await raw.loggedIn(),
+  ]
+  const issue = async (session: number) => (await ask('issueToken', session, { service: 'user', key: 0 })).reply!.record
+  const holders = () => cluster.hsms[0]!.quorumTokens().map(({ username }) => username)
+  const approvalData = await issue(admin)
+  await issue(other)
+  await ask('deleteTokens', other, { approvalData })
+  t.is((await ask('deleteTokens', user, { scope: 'all' })).ckr, 'CKR_USER_NOT_LOGGED_IN')
+  t.deepEqual(holders(), ['admin', 'eve'])
+  await ask('deleteTokens', admin, { approvalData })
+  t.deepEqual(holders(), ['eve'])
+  await issue(admin)
+  await ask('deleteTokens', admin, { scope: 'user' })
+  t.deepEqual(holders(), ['eve'])
+  await ask('deleteTokens', admin, { scope: 'all' })
+  t.deepEqual(holders(), [])
+  await cluster.close()
+})
+
+test('a quorum key is not registered with the signature of another key', async (t) => {
+  const cluster = await realCluster()
+  const registering = cluster.admin.quorum.register(eve.publicKey, registration, adam.sign(sha256(registration)))
+  t.like(await cluster.settled(registering), { left: { _tag: 'CKR_SIGNATURE_INVALID' } })
   await cluster.close()
 })
