@@ -5,7 +5,7 @@ import type { HostLoss, Problem } from '@hsmlab/protocol/local'
 import { SINK_LOG } from '../../src/logs/log-identity.ts'
 import type { Logs, LogSource } from '../../src/logs/log-source.ts'
 import { absentLog, serviceAway } from '../../src/logs/out-of-reach.ts'
-import { evidenceItems, type EvidenceState, worstState } from '../../src/records/evidence-items.ts'
+import { auditReportText, evidenceItems, type EvidenceState, worstState } from '../../src/records/evidence-items.ts'
 import { type CheckedAudit, withVerdicts } from '../../src/records/kept-audit.ts'
 import { verifyEvidence } from '../../src/records/verify.ts'
 import { auditChainOf, signed } from '../support/data-folder.ts'
@@ -172,6 +172,16 @@ test('the report of whole evidence lists no loss, gap or unreachable log', async
     repairs: [],
     auditLost: [],
   })
+})
+
+test('the output names each object and block whose file is missing', async (t) => {
+  const objects = filesWith(
+    { bucket: 'pay', key: 'card', versionId: 'v-7' },
+    { bucket: 'pay', key: 'pin', uploadId: 'u-8' },
+  )
+  const blocks = filesWith({ snapshotId: 'snap-1', block: 3 }, { volumeId: 'vol-2' })
+  const output = auditReportText(right(await verify({ files: { objects, blocks } })))
+  for (const name of ['card', 'v-7', 'pin', 'u-8', 'snap-1', 'vol-2']) t.true(output.includes(name), name)
 })
 
 test('an unclean stop is reported as a gap of its log', async (t) => {
