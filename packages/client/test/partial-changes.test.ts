@@ -1,12 +1,24 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { KeyHandle } from '@hsmlab/domain'
+import type { KeyHandle, Username } from '@hsmlab/domain'
+import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { Application } from '../src/api.ts'
 import { CALLS_IN_FRAME_MAX } from '../src/limits.ts'
 import { refuse } from './scripted/scripted-api.ts'
 import { scriptedCluster, type ScriptedCluster } from './scripted/scripted-cluster.ts'
-import { BYTES, countsOf, keyRecord, outcome, placeKey, requestsOf, right, script } from './scripted/scripts.ts'
+import {
+  BYTES,
+  countsOf,
+  keyRecord,
+  keyView,
+  MECHANISM,
+  outcome,
+  placeKey,
+  requestsOf,
+  right,
+  script,
+} from './scripted/scripts.ts'
 import { clusterWithKey, makeKey, signWith } from './scripted/with-key.ts'
 
 const FAILED = refuse('CKR_FUNCTION_FAILED')
@@ -116,4 +128,64 @@ test('a change carries a stamp or the record of another HSM, and never both', as
 test('a deletion is acknowledged when exactly two HSMs have its tombstone', async (t) => {
   const { application, settled, handle } = await clusterWithKey({ hsms: 2 })
   t.is(outcome(await settled(application.destroyKey(handle))), 'OK')
+})
+
+test('a new key is acknowledged only after a responsive HSM that lost the first request has it too', async (t) => {
+  const { hsms, loggedIn, settled } = scriptedCluster()
+  const application = await loggedIn()
+  let inserts = 0
+  script(hsms, 'insertKey', () => (inserts++ === 0 ? undefined : 'usual'))
+  const { handle } = right(await settled(makeKey(application)))
+  t.deepEqual(
+    hsms.map(({ keys }) => keys.has(handle)),
+    [true, true, true],
+  )
+})
+
+test('a new user reaches an HSM that was briefly silent, because HSMs never replicate users', async (t) => {
+  const { hsms, loggedIn, settled, clock } = scriptedCluster()
+  const application = await loggedIn()
+  hsms[2]!.muted = true
+  await clock.advance(200)
+  clock.after(100, () => void (hsms[2]!.muted = false))
+  right(await settled(application.createUser('bob' as Username, 'crypto-user', utf8Bytes('password1'))))
+  t.deepEqual(
+    hsms.map(({ users }) => users.has('bob')),
+    [true, true, true],
+  )
+})
+
+test('a replication from a clone that every HSM refuses fails with their error', async (t) => {
+  const { loggedIn, settled } = scriptedCluster()
+  const application = await loggedIn()
+  for (const result of await settled(Promise.all([application.adoptKey(keyRecord(7)), application.adoptUser(BYTES)])))
+    t.like(result, { left: { _tag: 'CKR_FUNCTION_NOT_SUPPORTED' } })
+})
+
+test('a session key whose creation the client never saw is found on its HSM, and is used and deleted only there', async (t) => {
+  const { hsms, loggedIn, settled } = scriptedCluster()
+  const application = await loggedIn()
+  const [session] = hsms[1]!.sessions.values()
+  const [wrapped, deleted] = [keyView(7, { CKA_TOKEN: false }), keyView(8, { CKA_TOKEN: false })]
+  for (const view of [wrapped, deleted]) session!.keys.set(view.handle, { view, tag: 1 })
+  script(hsms, 'wrapKey', () => ({ reply: Uint8Array.of(1) }))
+  right(await settled(application.wrapKey(wrapped.handle, MECHANISM, wrapped.handle)))
+  right(await settled(application.destroyKey(deleted.handle)))
+  t.deepEqual([...session!.keys.keys()], [wrapped.handle])
+  for (const name of ['wrapKey', 'destroyKey'] as const) t.deepEqual(countsOf(hsms, name), [0, 1, 0], name)
+})
+
+test('a session key is wrapped as soon as the wrapping key has reached its HSM, and not before', async (t) => {
+  const { hsms, loggedIn, settled, clock } = scriptedCluster()
+  const application = await loggedIn()
+  const { handle } = right(await settled(makeKey(application, false, 1)))
+  const [host, others] = [true, false].map((isHost) =>
+    hsms.filter(({ counts }) => counts('generateKey') > 0 === isHost),
+  )
+  const wrapping = placeKey(others!, 7)
+  script(hsms, 'wrapKey', () => ({ reply: Uint8Array.of(1) }))
+  t.like(await settled(application.wrapKey(wrapping, MECHANISM, handle)), { left: { _tag: 'CKR_KEY_HANDLE_INVALID' } })
+  clock.after(300, () => void placeKey(host!, 7))
+  right(await settled(application.wrapKey(wrapping, MECHANISM, handle)))
+  t.deepEqual([countsOf(host!, 'wrapKey'), countsOf(others!, 'wrapKey')], [[1], [0, 0]])
 })
