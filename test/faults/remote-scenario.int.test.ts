@@ -44,7 +44,8 @@ test("the console's port forwards only to the instance's own sockets, and only w
   const { HSMLAB_API_URL = '', HSMLAB_API_TOKEN = '' } = (await startInstance(t)).env
   const statusOf = (path: string, token: string): Promise<number | undefined> =>
     new Promise((resolve, reject) => {
-      request(HSMLAB_API_URL, { method: 'CONNECT', path, headers: { authorization: `Bearer ${token}` } })
+      const headers = { host: new URL(HSMLAB_API_URL).host, authorization: `Bearer ${token}` }
+      request(HSMLAB_API_URL, { method: 'CONNECT', path, headers })
         .on('connect', ({ statusCode }, socket) => {
           socket.destroy()
           resolve(statusCode)

@@ -16,7 +16,9 @@ import { type Trust, trustOf } from './trust.ts'
 
 /** If the remote instance refuses the tunnel, the connection is closed as if the instance had stopped. */
 const passOn = ({ url, token }: RemoteAccess, trust: Trust, name: TunnelName, socket: Socket): void => {
-  const options = { method: 'CONNECT', path: name, headers: { authorization: `Bearer ${token}` }, agent: false }
+  // Node 26 would take the tunnel's name for the host, and check the certificate against it.
+  const headers = { host: url.host, authorization: `Bearer ${token}` }
+  const options = { method: 'CONNECT', path: name, headers, agent: false }
   const request =
     url.protocol === 'https:'
       ? https.request(url, { ...options, rejectUnauthorized: true, ...trust })
