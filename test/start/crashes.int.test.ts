@@ -6,6 +6,7 @@ import { NODE } from '@hsmlab/ports/programs'
 import { bin, makeHome } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
+import { smallDisk } from '../support/small-disk.ts'
 import { until } from '../support/until.ts'
 
 /** Each Node process of a test gets these defects, and a signal triggers one. */
@@ -40,7 +41,7 @@ const killer = (signal: string): string => `const kill = async (data) => {
   try { while (process.kill(pid, 0)) await new Promise((done) => setTimeout(done, 20)) } catch { return }
 }`
 
-/** A suite that ignores a failed call, and a failed stop if its argument says so. */
+/** A suite that ignores a failed call and a failed stop. With the argument `own`, its cluster has options of its own. */
 const suite = (signal: string): string => `import { startCluster } from 'hsmlab/testing'
 ${killer(signal)}
 const cluster = await startCluster(process.argv[2] === 'own' ? { empty: true, hsmQuota: 9 } : {})
@@ -113,4 +114,27 @@ test('a run keeps the exit code of a failed command after a crash, and a stop by
   const program = `${killer('SIGURG')}; kill(process.env.HSMLAB_DATA).then(() => process.exit(7))`
   t.is((await hsmlab('run', '--empty', '--', NODE, '-e', program)).status, 7)
   t.is((await hsmlab('run', '--empty', '--', NODE, bin('hsmlab'), 'down')).status, 0)
+})
+
+test('a suite that never stops its crashed cluster fails at its exit', async (t) => {
+  const { node, file } = await projectWithDefects(t)
+  await writeFile(file('suite.mjs'), suite('SIGKILL').replace(/.*cluster\.stop.*/, ''))
+  const { status, stderr } = await node('suite.mjs', 'own')
+  t.regex(stderr, /killed by SIGKILL/)
+  t.is(status, 1)
+})
+
+test('SIGHUP stops an instance cleanly, although its disk is too full for its last messages', async (t) => {
+  const { hsmlab, data } = await projectWithDefects(t)
+  const disk = await smallDisk(t, data, 64)
+  if (disk === undefined) return
+  const started = await hsmlab('up', '--detach', '--empty', '--port', '0', '--no-console', '--json')
+  const { pid } = JSON.parse(started.stdout.toString()) as { pid: number }
+  await disk.fill()
+  process.kill(pid, 'SIGHUP')
+  await until(
+    async () => isRunning(pid),
+    (isAlive) => !isAlive,
+  )
+  t.regex((await hsmlab('status')).text, /is not running on \S+ Start it with/)
 })

@@ -8,8 +8,12 @@ const ask = async (question: string): Promise<string | undefined> => {
   return answer._tag === 'line' ? answer.text : undefined
 }
 
+const isInstance = ['up', 'join'].includes(process.argv[2] ?? '')
+
 const onStopSignal = (run: () => void): void => {
   for (const name of ['SIGINT', 'SIGTERM', 'SIGBREAK']) process.on(name, run)
+  // A terminal that closes may send its signal twice, and a second stop signal would cut the stop short.
+  if (isInstance) process.once('SIGHUP', run).on('SIGHUP', () => undefined)
   // Windows has no signal by which a parent asks its child to stop.
   process.on('message', (message) => message === 'stop' && run())
   process.channel?.unref()
@@ -31,6 +35,8 @@ const main = async (args: ReadonlyArray<string>): Promise<number> => {
   try {
     const { runHsmlab } = await import('./hsmlab/program/run.ts')
     endOnBrokenPipe(process.stdout)
+    // An instance must outlive a message that its full disk or its closed terminal does not take.
+    if (isInstance) process.stderr.on('error', () => undefined)
     return await runHsmlab(args, {
       environment: process.env,
       output: process.stdout,
@@ -43,7 +49,7 @@ const main = async (args: ReadonlyArray<string>): Promise<number> => {
   } finally {
     // The host is still running only if the arguments were refused. It has no files before its first instance.
     hostForRun?.child.kill('SIGKILL')
-    if (args[0] === 'up' || args[0] === 'join') exitSoon()
+    if (isInstance) exitSoon()
   }
 }
 

@@ -8,6 +8,7 @@ import {
   type InstanceStatus,
   MAIN_CHECKPOINT,
   type MissedFaults,
+  type Problem,
   readFault,
   refusalSummary,
   type WorkDone,
@@ -140,6 +141,14 @@ const launchCluster = async ({
   noteCluster(endpoint, 'running')
   const setUps = new Set([MAIN_CHECKPOINT])
   let [hasInjected, isStopped] = [false, false]
+  // A suite need not call `stop`, which would report the crash.
+  const failAtExit = ({ message }: Problem): unknown =>
+    process.once('exit', () => {
+      if (isStopped) return
+      warn(`hsmlab: ${message}`)
+      process.exitCode ||= 1
+    })
+  void host.exited.then((crash) => crash && failAtExit(crash))
   const takeMissed = async (name?: string): Promise<Omit<MissedFaults, 'faults'>> =>
     hasInjected && !isStopped
       ? operator<MissedFaults>('takeMissedFaults', name === undefined ? {} : { name }).catch(({ message }: Error) => ({

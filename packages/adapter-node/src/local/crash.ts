@@ -11,8 +11,15 @@ import { INSTANCE_FILE_NAME } from './instance.ts'
 import { lastLines } from './last-lines.ts'
 import { detachedErrorsPath, logPath } from './log-path.ts'
 
-/** `stack`: the last error with its stack frames, if the process has left one. `isLogged`: the instance's log has this crash. */
-export type Crash = Readonly<{ pid: number; stack: string | undefined; isLogged: boolean }>
+/** `time` is in ISO 8601, and `stack` is the error with its stack frames. */
+type LastError = Readonly<{ time: string; stack: string }>
+
+/** `error` is missing if the process has left none. `isLogged`: the instance's log has this crash. */
+export type Crash = Readonly<{ pid: number; error: LastError | undefined; isLogged: boolean }>
+
+/** What is known about a process that has left no error. */
+export const WITHOUT_ERROR =
+  'It was killed, the machine was restarted, or Node itself crashed, as it does for lack of memory. If it ran in a terminal, look there.'
 
 /** Starts that failed after the crash may have added lines to the log. */
 const LINES_SEARCHED = 200
@@ -25,16 +32,21 @@ export const lastErrorIn = (stderr: string): string | undefined => {
 }
 
 /** The members of the log line of a crash. */
-export const crashFields = ({ pid, stack }: Omit<Crash, 'isLogged'>): Readonly<Record<string, string | number>> => ({
+export const crashFields = ({ pid, error }: Omit<Crash, 'isLogged'>): Readonly<Record<string, string | number>> => ({
   crashedPid: pid,
-  ...(stack === undefined ? { reason: 'it left no error, and was probably killed' } : { stack }),
+  crashedAt: error?.time ?? 'unknown',
+  ...(error === undefined ? { reason: WITHOUT_ERROR } : { stack: error.stack }),
 })
 
 /** Logs an uncaught error that ends this process, and leaves it uncaught. Returns the function that ends the watch. */
 export const logUncaughtError = (logger: Logger): (() => void) => {
   const log = (cause: unknown): void => {
     if (process.listenerCount('uncaughtException') > 0) return
-    logger.log('error', CRASH, crashFields({ pid: process.pid, stack: stackOf(cause) }))
+    logger.log(
+      'error',
+      CRASH,
+      crashFields({ pid: process.pid, error: { time: new Date().toISOString(), stack: stackOf(cause) } }),
+    )
   }
   process.on('uncaughtExceptionMonitor', log)
   return () => void process.off('uncaughtExceptionMonitor', log)
@@ -48,19 +60,26 @@ const loggedCrash = async (dataDirectory: string, pid: number): Promise<Crash | 
     .filter(isObject)
     // In a container, each start has the same process id.
     .findLast(({ crashedPid, time }) => crashedPid === pid && Date.parse(String(time)) >= mtimeMs)
-  return line && { pid, stack: typeof line['stack'] === 'string' ? line['stack'] : undefined, isLogged: true }
+  if (line === undefined) return undefined
+  const { crashedAt: time, stack } = line
+  return {
+    pid,
+    error: typeof time === 'string' && typeof stack === 'string' ? { time, stack } : undefined,
+    isLogged: true,
+  }
 }
 
 /** A file that is older than the instance file belongs to an earlier instance. */
-const printedError = async (dataDirectory: string): Promise<string | undefined> => {
+const printedError = async (dataDirectory: string): Promise<LastError | undefined> => {
   const path = detachedErrorsPath(dataDirectory)
   const [errors, instance] = await Promise.all([stat(path), stat(join(dataDirectory, INSTANCE_FILE_NAME))])
-  return errors.mtimeMs >= instance.mtimeMs ? lastErrorIn(await readFile(path, 'utf8')) : undefined
+  const stack = errors.mtimeMs >= instance.mtimeMs ? lastErrorIn(await readFile(path, 'utf8')) : undefined
+  return stack === undefined ? undefined : { time: errors.mtime.toISOString(), stack }
 }
 
 /** Reads what the dead process `pid` has left in its data folder. A file that is missing or unreadable has no error. */
 export const readCrash = async (dataDirectory: string, pid: number): Promise<Crash> => {
   const [logged, printed] = await Promise.allSettled([loggedCrash(dataDirectory, pid), printedError(dataDirectory)])
   if (logged.status === 'fulfilled' && logged.value !== undefined) return logged.value
-  return { pid, stack: printed.status === 'fulfilled' ? printed.value : undefined, isLogged: false }
+  return { pid, error: printed.status === 'fulfilled' ? printed.value : undefined, isLogged: false }
 }

@@ -5,16 +5,16 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceFile, LocalError } from '@hsmlab/protocol/local'
 import { shellWord, visible } from '@hsmlab/user-files'
 import { NOT_RUNNING } from '../remote/connect-failure.ts'
-import { type Crash, readCrash } from './crash.ts'
+import { type Crash, readCrash, WITHOUT_ERROR } from './crash.ts'
 import { findInstance, readInstanceFile } from './instance.ts'
 import { isOfContainers, upCommand } from './of-containers.ts'
 import { systemReason } from './system-reason.ts'
 import { dialUnixSocket } from './unix-socket.ts'
 
-const crashText = (dataDirectory: string, { pid, stack }: Crash): string =>
-  stack === undefined
-    ? `Its process ${pid} ended without a clean stop, and left no error. It was probably killed, for example by kill -9, for lack of memory, or by a restart of the machine. `
-    : `Its process ${pid} crashed with this error:\n  ${visible(stack.split('\n', 1).join())}\nSee the details: hsmlab logs --data ${shellWord(dataDirectory)}\n`
+const crashText = (dataDirectory: string, { pid, error }: Crash): string =>
+  error === undefined
+    ? `Its process ${pid} ended without a clean stop, and left no error in that folder. ${WITHOUT_ERROR}\n`
+    : `Its process ${pid} crashed at ${visible(error.time)}:\n  ${visible(error.stack.split('\n', 1).join())}\nSee the details: hsmlab logs --data ${shellWord(dataDirectory)}\n`
 
 const notRunning = (dataDirectory: string, crash?: Crash): E.Either<LocalError, never> =>
   E.left({

@@ -24,7 +24,7 @@ const deadInstance = async (t: ExecutionContext) => {
   }
   const log = (crashedPid: number, seconds: number) => {
     const time = new Date((STARTED_SECONDS + seconds) * 1000)
-    return leave('hsmlab.log', JSON.stringify({ time, crashedPid, stack: 'Error: logged' }), seconds)
+    return leave('hsmlab.log', JSON.stringify({ time, crashedPid, crashedAt: time, stack: 'Error: logged' }), seconds)
   }
   return { folder, socket, leave, log }
 }
@@ -51,9 +51,10 @@ test('an instance that listens or was stopped has not crashed', async (t) => {
 test('a crash has the error from the log, or else the one from standard error', async (t) => {
   const { folder, leave, log } = await deadInstance(t)
   await leave('up.err', FULL_HEAP, 1)
-  t.deepEqual(await findCrash(folder), { pid: PID, stack: FULL_HEAP, isLogged: false })
+  const time = new Date((STARTED_SECONDS + 1) * 1000).toISOString()
+  t.deepEqual(await findCrash(folder), { pid: PID, error: { time, stack: FULL_HEAP }, isLogged: false })
   await log(PID, 1)
-  t.deepEqual(await findCrash(folder), { pid: PID, stack: 'Error: logged', isLogged: true })
+  t.deepEqual(await findCrash(folder), { pid: PID, error: { time, stack: 'Error: logged' }, isLogged: true })
 })
 
 test('a killed instance does not get the error of another one', async (t) => {
@@ -64,6 +65,6 @@ test('a killed instance does not get the error of another one', async (t) => {
     [PID + 1, 1],
   ] as const) {
     await log(pid, seconds)
-    t.deepEqual(await findCrash(folder), { pid: PID, stack: undefined, isLogged: false })
+    t.deepEqual(await findCrash(folder), { pid: PID, error: undefined, isLogged: false })
   }
 })

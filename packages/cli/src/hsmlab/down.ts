@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { logPath, lostLogsProblem } from '@hsmlab/adapter-node/local'
+import { findCrash, logPath, lostLogsProblem } from '@hsmlab/adapter-node/local'
 import { stopInstance } from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
 
@@ -7,6 +7,8 @@ import { type Outcome, commandResult } from './outcome.ts'
 export const down = async (dataDirectory: string): Promise<Outcome> => {
   const stopped = await stopInstance(dataDirectory)
   if (E.isLeft(stopped)) return stopped
+  if ((await findCrash(dataDirectory))?.pid === stopped.right)
+    return E.left({ code: 'Crashed', message: 'hsmlab has crashed instead of stopping. See: hsmlab status' })
   const pid = stopped.right
   if (lostLogsProblem(dataDirectory) === undefined)
     return E.right(commandResult({ pid, stopped: true }, `Stopped (pid ${pid}).`))

@@ -46,6 +46,9 @@ export type RunOptions = Readonly<{
   observe: Observer
 }>
 
+/** A command that ends within this time after a crash needs no notice, because the end of the run reports the crash. */
+const CRASH_NOTICE_MILLIS = 5000
+
 const PASSED_ON = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGBREAK'] as const
 /** A terminal sends these to the command too. A second one would cut its clean-up short. */
 const OF_THE_KEYBOARD: ReadonlySet<string> = new Set(['SIGINT', 'SIGQUIT', 'SIGBREAK'])
@@ -109,7 +112,7 @@ export const runCommand = async (
   const onCrash = (crash: Problem): void => {
     crashes.push(crash)
     // A server may run for long, and its clients fail meanwhile.
-    if (isRunning) warn(crash.message.split('\n', 1).join())
+    setTimeout(() => isRunning && warn(crash.message.split('\n', 1).join()), CRASH_NOTICE_MILLIS).unref()
   }
   const watched = (host: Host): Host => {
     void host.exited.then((crash) => crash && onCrash(crash))

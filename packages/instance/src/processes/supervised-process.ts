@@ -112,7 +112,9 @@ export const supervisedProcess = <Ready>(options: SupervisionOptions<Ready>): Su
     if (current !== dead) return
     current = undefined
     attempt = undefined
-    options.logger.log('warn', 'a service died and is started again', { service: options.title })
+    const { pid, signalCode, exitCode } = dead.child
+    const reason = signalCode ?? `exit code ${exitCode}`
+    options.logger.log('warn', 'a service died and is started again', { service: options.title, pid, reason })
     reviving = true
     // `retry` logs a failure.
     void (await keepRunning())

@@ -57,10 +57,12 @@ const inOrder = (tails: ReadonlyArray<Tail>): ReadonlyArray<string> =>
     .toSorted((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0))
     .map(({ line }) => line)
 
-/** The line for a crash that the process could not log. Its time is unknown. The next start writes the line to the log. */
+/** The line for a crash that the process could not log. The next start writes the line to the log. */
 const unloggedCrash = async (dataDirectory: string): Promise<ReadonlyArray<string>> => {
   const crash = await findCrash(dataDirectory)
-  return crash?.isLogged === false ? [JSON.stringify({ level: 'error', ...crashFields(crash), message: CRASH })] : []
+  return crash?.isLogged === false
+    ? [JSON.stringify({ level: 'error', time: crash.error?.time, ...crashFields(crash), message: CRASH })]
+    : []
 }
 
 const noLogs = (dataDirectory: string): Problem => ({
