@@ -13,7 +13,7 @@ import { dialUnixSocket } from './unix-socket.ts'
 
 const crashText = (dataDirectory: string, { pid, error }: Crash): string =>
   error === undefined
-    ? `Its process ${pid} ended without a clean stop, and left no error in that folder. ${WITHOUT_ERROR}\n`
+    ? `Its process ${pid} ended without a clean stop, and left no error in that folder. ${WITHOUT_ERROR} `
     : `Its process ${pid} crashed at ${visible(error.time)}:\n  ${visible(error.stack.split('\n', 1).join())}\nSee the details: hsmlab logs --data ${shellWord(dataDirectory)}\n`
 
 const notRunning = (dataDirectory: string, crash?: Crash): E.Either<LocalError, never> =>
