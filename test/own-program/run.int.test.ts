@@ -12,8 +12,9 @@ import { killGroup } from '../support/run.ts'
 import { hasTools } from '../support/tools.ts'
 import { privateHome } from './private-home.ts'
 
-/** Prints the process ids of itself, a child and the instance, then waits. Exits with code 7 on SIGTERM. */
-const WAITER = `trap 'exit 7' TERM; sleep 600 & echo $$ $! $(head -n 1 "$HSMLAB_DATA/pid"); wait`
+/** Prints the process ids of itself, a child and the instance, then waits. Answers SIGUSR2, and exits with code 7 on SIGTERM. */
+const WAITER = `trap '' USR2; sleep 600 & trap 'echo signalled' USR2; trap 'exit 7' TERM
+echo $$ $! $(head -n 1 "$HSMLAB_DATA/pid"); wait; wait`
 
 const startWaiter = async (t: ExecutionContext) => {
   const home = await privateHome(t)
@@ -22,6 +23,9 @@ const startWaiter = async (t: ExecutionContext) => {
   const [line] = (await once(child.stdout, 'data')) as [Buffer]
   const pids = line.toString().trim().split(' ').map(Number)
   t.deepEqual(pids.map(isRunning), [true, true, true])
+  // The command may print before the run has told its host whom to kill. The run passes a signal on only after that.
+  child.kill('SIGUSR2')
+  await once(child.stdout, 'data')
   const left = async () => [...pids.filter(isRunning), ...(await home.leftBehind())]
   return { child, untilNothingIsLeft: () => until(left, ({ length }) => length === 0) }
 }
