@@ -1,9 +1,12 @@
+import { PUBLISHED_LOGINS } from './published-logins.ts'
+
 export { type JoinAddress, readAddress } from '../addresses/join-address.ts'
 export { ORIGIN_EXPECTED, readOrigin, readOrigins } from '../addresses/allowed-origins.ts'
 export { allowedRulesOf, readRules } from '../allowed-rules.ts'
 export { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../addresses/listen-address.ts'
 export { CLIENT_SWITCHES, type ClientSwitches } from '../switches/client-switches.ts'
 export { CLUSTER_MODES, MODE_EXPECTED, readMode } from './cluster-mode.ts'
+export { publishedLoginProblem, type PublishedUser } from './published-logins.ts'
 
 /** The properties of the ready-made cluster, which `hsmlab up` prints. */
 export const READY_MADE = {
@@ -11,8 +14,7 @@ export const READY_MADE = {
   hsmType: 'hsm2m.medium',
   /** The default mode. */
   mode: 'FIPS',
-  admin: { username: 'admin', password: 'password1' },
-  cryptoUser: { username: 'user1', password: 'password1' },
+  ...PUBLISHED_LOGINS,
 } as const
 
 export const READY_MADE_LOGINS = [

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId, Username } from '@hsmlab/domain'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { READY_MADE } from '../ready-made/facts.ts'
+import { publishedLoginProblem, READY_MADE } from '../ready-made/facts.ts'
 import { type ClusterLogin, loginOf, pinsHint, type Side, withLogins } from './hsm-login.ts'
 import { callAws, orFail, RestoreFailure, type Session, waitFor } from './session.ts'
 
@@ -49,9 +49,8 @@ export const adminOf = async (
 ): Promise<ClusterLogin> => {
   const login = loginOf(environment, side)
   if (login?.role === 'admin') return { clusterId, side, login }
-  const { logins = [] } =
-    orFail(await control.call('readyMadeLogins', {})).clusters.find((each) => each.clusterId === clusterId) ?? {}
-  if (logins.some(({ username, state }) => username === READY_MADE_ADMIN.username && state === 'holds'))
+  const { clusters } = orFail(await control.call('readyMadeLogins', {}))
+  if (publishedLoginProblem(clusters, clusterId, 'admin', 'The restore') === undefined)
     return { clusterId, side, login: READY_MADE_ADMIN }
   throw new RestoreFailure('LoginMissing', `${WHY_ADMIN} ${pinsHint('admin', 'ADMIN')}`)
 }

@@ -1,0 +1,34 @@
+import type { ClusterLogins, LoginState } from '@hsmlab/protocol/local'
+
+/** The users of the ready-made cluster. The manual prints their passwords, and their owner may have changed them. */
+export const PUBLISHED_LOGINS = {
+  admin: { username: 'admin', password: 'password1' },
+  cryptoUser: { username: 'user1', password: 'password1' },
+} as const
+
+export type PublishedUser = keyof typeof PUBLISHED_LOGINS
+
+const CAUSES: Readonly<Record<Exclude<LoginState, 'holds'> | 'unchecked', string>> = {
+  changed: 'that password has been changed',
+  locked: 'that user is locked',
+  missing: 'that user is missing',
+  'second-factor': 'that user also needs a second factor',
+  unchecked: 'no HSM could check it',
+}
+
+/**
+ * Says why `who` must not log in with a published password: every failed attempt counts towards locking the user. Returns `undefined`
+ * only if the login is known to work. `clusters` is the result of the control call `readyMadeLogins`, which makes no attempt.
+ */
+export const publishedLoginProblem = (
+  clusters: ReadonlyArray<ClusterLogins>,
+  clusterId: string,
+  user: PublishedUser,
+  who: string,
+): string | undefined => {
+  const { username } = PUBLISHED_LOGINS[user]
+  const logins = clusters.find((each) => each.clusterId === clusterId)?.logins
+  const state = logins?.find((login) => login.username === username)?.state ?? 'unchecked'
+  if (state === 'holds') return undefined
+  return `${who} needs the published password of ${username} in ${clusterId}, but ${CAUSES[state]}.`
+}
