@@ -119,3 +119,5 @@ export { type BackupComparison, compareBackup } from './backups/compare-backup.t
 export { type BackupList, controlPlaneOf, listBackups, type ListedBackup } from './backups/list-backups.ts'
 export { namesIn, type RestoreEffects, type ReturningAccess } from './backups/restore-effects.ts'
 export type { Item } from './diff/item.ts'
+export { clockLosses } from './losses/clock-losses.ts'
+export { faultLosses } from './losses/fault-losses.ts'

@@ -4,6 +4,7 @@ export { type DecisionResult, decisions, type ServiceLog, serviceOn } from './fr
 export {
   type Dependant,
   derivedKey,
+  type Ending,
   foldOf,
   type HasCallService,
   logMacKey,

@@ -1,6 +1,7 @@
 import type { ServiceDefinition } from '@hsmlab/aws-kit'
 import type { KmsEnv, RunningKms } from './open-kms.ts'
 import { canonicalKms } from './state/canonical.ts'
+import { kmsEndingBy } from './state/endings.ts'
 import { type KmsEvent, kmsFacts } from './state/events.ts'
 import { evolveKms } from './state/evolve.ts'
 import { emptyState, type KmsState } from './state/state.ts'
@@ -17,6 +18,7 @@ export const KMS: KmsDefinition = {
   stateVersion: 4,
   canonical: canonicalKms,
   summary: kmsSummary,
+  endingBy: kmsEndingBy,
   internalError: { code: 'KMSInternalException', status: 500 },
   load: () => import('./open-kms.ts'),
   onDemandApis: ['KMS'],

@@ -11,6 +11,7 @@ export { CONTROLLER_LOG, controllerFold, VAULT_DAMAGED } from './controller-fold
 export type { ControllerOpenFailure } from './controller-log.ts'
 export type { Controller } from './controller.ts'
 export { openController } from './open-controller.ts'
+export { backupSource } from './plan.ts'
 export type { ControllerRefusal } from './refusal.ts'
 export { damagedBackups, vaultProblem } from './vault.ts'
 export { SILENT } from './watch.ts'

@@ -100,7 +100,11 @@ const othersHaveContent = (cluster: Cluster, hsm: Hsm, { sight }: PlanContext): 
   hsmsOf(cluster).some((other) => other.hsmId !== hsm.hsmId && hasContent(other) && !isBroken(sight(other.hsmId)))
 
 /** The active HSM with the fewest failed backups. */
-const backupSource = (cluster: Cluster, context: PlanContext, except?: HsmId): Hsm | undefined => {
+export const backupSource = (
+  cluster: Cluster,
+  context: Readonly<{ sight: (hsmId: HsmId) => Pick<Sighting, 'troubles'> }>,
+  except?: HsmId,
+): Hsm | undefined => {
   const live = hsmsOf(cluster).filter(({ hsmId, state }) => state === 'ACTIVE' && hsmId !== except)
   return [...live].sort((a, b) => context.sight(a.hsmId).troubles - context.sight(b.hsmId).troubles)[0]
 }

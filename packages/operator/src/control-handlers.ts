@@ -18,6 +18,7 @@ import { unlessHeldUp } from './faults/unless-held-up.ts'
 import { untilReconnected } from './faults/until-reconnected.ts'
 import { recordedFaults } from './journal/fault-records.ts'
 import { historyHandlers } from './journal/history-handlers.ts'
+import { lossHandlers } from './loss-handlers.ts'
 import { quorumTokens } from './quorum-tokens.ts'
 import { joinedProfile } from './profile.ts'
 import { followCalls } from './follow-calls.ts'
@@ -150,6 +151,8 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
       return E.isLeft(held) ? held : E.right({ isHeld: held.right.some(({ isHeld }) => isHeld) })
     },
     ...clockHandlers({ clock, dueWork, proxies, controller }),
+    // Only a temporary instance has its logs in memory.
+    ...lossHandlers(deps, deps.writeLogs !== undefined),
     ...everyLogHandlers(deps),
     clientSettings: async () => {
       const { results, failures } = await callEach(proxies, (proxy) => proxy.clientSettings())

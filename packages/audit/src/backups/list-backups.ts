@@ -46,7 +46,7 @@ export const countsOf = ({ keys, users }: HsmState): Pick<ListedBackup, 'keys' |
   users: users.size,
 })
 
-const foldController = async (logs: Logs): AsyncResult<Pick<Catalogue, 'plane' | 'digestOf'>> => {
+export const foldController = async (logs: Logs): AsyncResult<Pick<Catalogue, 'plane' | 'digestOf'>> => {
   const digestOf = new Map<string, string>()
   const evolve: typeof controllerFold.evolve = (plane, fact) => {
     const { event } = fact

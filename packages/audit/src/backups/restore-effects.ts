@@ -45,6 +45,22 @@ const accessOf = ({ kind, change, id, name: label = '', fields }: Change): Reado
   return returns.flatMap(([what, does]) => (does ? [{ kind: what, user: id }] : []))
 }
 
+/** The KMS keys whose material is one of these keys of a cluster. */
+export const kmsKeysBackedBy = (
+  kms: KmsState,
+  clusterId: string | undefined,
+  handles: ReadonlySet<string>,
+): ReadonlyArray<KmsKeyName> => {
+  const store = [...kms.stores.values()].find((each) => each.clusterId === clusterId)
+  const aliases = new Map(kmsItems(kms).map(({ id, name = '' }) => [id, name]))
+  return [...kms.keys.values()]
+    .filter(
+      ({ backing }) =>
+        backing !== undefined && backing.storeId === store?.storeId && handles.has(handleText(backing.handle)),
+    )
+    .map(({ arn }) => ({ arn, aliases: aliases.get(arn) ?? '' }))
+}
+
 /** The effects of replacing a cluster that has the items `now` by one that has those of a backup. */
 export const restoreEffects = (
   now: ReadonlyArray<Item>,
@@ -60,16 +76,12 @@ export const restoreEffects = (
   )
   // A share outlives its user.
   const cryptoUsers = new Set(backup.flatMap(({ id, fields }) => (fields['role'] === 'crypto-user' ? id : [])))
-  const aliases = new Map(kmsItems(kms).map(({ id, name = '' }) => [id, name]))
-  const kmsKeys = (change: Change['change']): ReadonlyArray<KmsKeyName> => {
-    const handles = new Set(changes.flatMap((each) => (each.kind === 'key' && each.change === change ? each.id : [])))
-    return [...kms.keys.values()]
-      .filter(
-        ({ backing }) =>
-          backing !== undefined && backing.storeId === store?.storeId && handles.has(handleText(backing.handle)),
-      )
-      .map(({ arn }) => ({ arn, aliases: aliases.get(arn) ?? '' }))
-  }
+  const kmsKeys = (change: Change['change']): ReadonlyArray<KmsKeyName> =>
+    kmsKeysBackedBy(
+      kms,
+      clusterId,
+      new Set(changes.flatMap((each) => (each.kind === 'key' && each.change === change ? each.id : []))),
+    )
   return {
     access: changes.flatMap(accessOf).filter((each) => each.kind !== 'share' || cryptoUsers.has(each.user)),
     changes,

@@ -23,8 +23,8 @@ const sourceOf = (control: Control, env: HasSha256, offer: LogOffer): LogSource 
 }
 
 /** The logs that the services of a running instance stream, cut at this moment. Those with a live state come first. */
-export const runningLogs = async (control: Control, env: HasSha256): AsyncResult<Logs> => {
-  const answer = await control.call('logs', { all: true, cut: true })
+export const runningLogs = async (control: Control, env: HasSha256, cut = true): AsyncResult<Logs> => {
+  const answer = await control.call('logs', { all: true, cut })
   if (E.isLeft(answer)) return answer
   const offers = answer.right.logs.toSorted((a, b) => Number(a.is !== undefined) - Number(b.is !== undefined))
   return E.right({ isRunning: true, sources: offers.map((offer) => sourceOf(control, env, offer)) })

@@ -25,7 +25,7 @@ import { inspectOpenFiles } from './open-files.ts'
 import { verifyBackups } from './verify-backups.ts'
 
 /** Reads the logs of an unreachable service from the data folder, if the folder has them. */
-const completedFrom = async (dataDirectory: string, logs: Logs): Promise<Logs> => {
+export const completedFrom = async (dataDirectory: string, logs: Logs): Promise<Logs> => {
   const away = new Set(logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : serviceOf(log))))
   if (away.size === 0) return logs
   // If the folder cannot be listed, the logs stay marked as absent.

@@ -73,6 +73,13 @@ export type Dependant = Readonly<{
   name: string
 }>
 
+/** Data that scheduled work deletes permanently. `id` is its identifier in its service's API, and `name` a key's aliases. */
+export type Ending = Readonly<{
+  kind: 'kms-key' | 'key-material' | 'object' | 'database' | 'database-snapshot'
+  id: string
+  name?: string
+}>
+
 /** Everything needed to read a service's log without running the service. */
 export type LogDefinition<State, Event, Name extends string = string, Summary extends object = object> = Readonly<{
   /** The name of the log and its folder. The log's key is derived from it, so it must never change. */
@@ -92,6 +99,8 @@ export type LogDefinition<State, Event, Name extends string = string, Summary ex
   summary: (state: State) => Summary
   /** The service's data and settings that need KMS keys, for `hsmlab audit`. */
   dependants?: (state: State) => Iterable<Dependant>
+  /** The data that the service's scheduled work deletes up to this time of the Region. It may mutate `state`. */
+  endingBy?: (state: State, untilMicros: number) => Iterable<Ending>
   /** The error that calls return while the log cannot be written. */
   internalError: Readonly<{ code: string; status: number }>
   /** Whether an event frees disk space. Such events are written even when the disk is full. */

@@ -5,7 +5,7 @@ export type Due = Readonly<
   { at: number; key: KmsKey; do: 'delete' | 'rotate' } | { at: number; key: KmsKey; do: 'expire'; materialId: string }
 >
 
-const workOn = (key: KmsKey): ReadonlyArray<Due> => {
+export const workOn = (key: KmsKey): ReadonlyArray<Due> => {
   const { deletion, rotation, materials, pending } = key
   if (deletion !== undefined) return deletion.at === undefined ? [] : [{ at: deletion.at, key, do: 'delete' }]
   const isRotated = rotation !== undefined && key.isEnabled && (key.primaryRegion ?? key.region) === key.region

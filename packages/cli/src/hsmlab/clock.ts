@@ -3,6 +3,7 @@ import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { spanText } from '@hsmlab/audit'
 import { isoTime } from '@hsmlab/event-sourcing'
 import type { RegionTime, WorkDone } from '@hsmlab/protocol/local'
+import type { ConfirmLosses } from './confirm-losses.ts'
 import { EXIT, type Outcome, commandResult } from './outcome.ts'
 
 /** Formats a time to whole seconds: `2027-01-01T12:00:00Z`. */
@@ -37,8 +38,11 @@ export const forwardClock = (
   instance: InstanceAddress,
   move: Readonly<{ millis: number; keepSessions: boolean }>,
   print: (line: string) => void,
+  confirm: ConfirmLosses,
 ): Promise<Outcome> =>
   withControl(instance, async (control): Promise<Outcome> => {
+    const allowed = await confirm(await control.call('clockLosses', { millis: move.millis }))
+    if (E.isLeft(allowed)) return allowed
     const work: WorkDone[] = []
     const moved = await control.call('clockForward', move, (done) => {
       work.push(done)

@@ -122,6 +122,8 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   scenarios: notHere,
   runScenario: notHere,
   runKeyTask: notHere,
+  faultLosses: async () => E.right({ losses: [] }),
+  clockLosses: async () => E.right({ losses: [] }),
   keyStory: notHere,
   evidence: notHere,
   actions: notHere,

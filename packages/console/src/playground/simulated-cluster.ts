@@ -199,6 +199,8 @@ export const startSimulatedCluster = async ({
       followCalls: refuse,
       clock: refuse,
       clockForward: refuse,
+      // The playground is temporary.
+      faultLosses: async () => E.right({ losses: [] }),
       readyMadeLogins: refuse,
       liveState: refuse,
       scenarios: refuse,

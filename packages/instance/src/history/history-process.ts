@@ -1,10 +1,10 @@
 import { constants, setPriority } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { allActions, answerSigning, checkEvidence, findings, keyHistory } from '@hsmlab/audit'
+import { allActions, answerSigning, checkEvidence, clockLosses, faultLosses, findings, keyHistory } from '@hsmlab/audit'
 import { HISTORY_METHODS, type Problem } from '@hsmlab/protocol/local'
 import { boundedActions, boundedFindings, boundedHistory } from './bounded.ts'
-import type { HistoryCrash, HistoryRequest } from './messages.ts'
+import { type HistoryCrash, type HistoryRequest, isUrgent } from './messages.ts'
 
 /** The program that the operator starts for each request of the console or the HTTP API about the history. */
 
@@ -32,10 +32,15 @@ const resultOf = async ({ dataDirectory, method, params }: HistoryRequest): Prom
     const found = await findings(dataDirectory, atMicros === undefined ? {} : { at: { _tag: 'time', atMicros } })
     return E.map(boundedFindings)(found)
   }
+  if (method === 'faultLosses' && HISTORY_METHODS.faultLosses.params.is(params))
+    return faultLosses(dataDirectory, params.faults)
+  if (method === 'clockLosses' && HISTORY_METHODS.clockLosses.params.is(params))
+    return clockLosses(dataDirectory, params.millis)
   return E.left({ code: 'InvalidArgument', message: `The parameters of ${method} are invalid.` })
 }
 
 const respond = async (request: HistoryRequest): Promise<void> => {
+  if (!isUrgent(request.method)) lowerPriority()
   const result = await resultOf(request).catch((cause: unknown) => {
     if (!isSystemError(cause)) throw cause
     return E.left({ code: cause.code, message: systemErrorMessage(cause) })
@@ -44,7 +49,6 @@ const respond = async (request: HistoryRequest): Promise<void> => {
   process.stdout.write(`${JSON.stringify(json)}\n`)
 }
 
-lowerPriority()
 process.once('uncaughtException', (error) => {
   process.send?.({ crash: String(error) } satisfies HistoryCrash, () => process.exit(1))
 })

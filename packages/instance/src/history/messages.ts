@@ -9,3 +9,7 @@ export type HistoryRequest = Readonly<{
 
 /** Sent by that process when it throws. */
 export type HistoryCrash = Readonly<{ crash: string }>
+
+/** A command waits for these requests before it acts, so they do not queue behind the others. */
+export const isUrgent = (method: HistoryRequest['method']): boolean =>
+  method === 'faultLosses' || method === 'clockLosses'

@@ -13,7 +13,7 @@ import {
   type LocalHandlers,
 } from '@hsmlab/protocol/local'
 import { bundledProgram } from '../bundled-program.ts'
-import type { HistoryCrash, HistoryRequest } from '../history/messages.ts'
+import { type HistoryCrash, type HistoryRequest, isUrgent } from '../history/messages.ts'
 
 /** Requests run one at a time, because each may take a processor and several hundred megabytes. */
 const WAITING_MAX = 16
@@ -90,10 +90,10 @@ export const historyReader = (
     output.onGone(() => (isGone = true))
     const request = { dataDirectory: root, method, params }
     waiting += 1
-    const answered = last
+    const answered = (isUrgent(method) ? Promise.resolve() : last)
       .then(() => (isGone ? notRead('is not needed any more') : watch(start(), request, output)))
       .catch((cause: unknown) => notRead(`cannot start: ${systemErrorMessage(cause)}`))
-    last = answered
+    if (!isUrgent(method)) last = answered
     return answered.finally(() => (waiting -= 1))
   }
 

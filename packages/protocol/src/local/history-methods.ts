@@ -1,6 +1,7 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
 import { numberParam, textParam } from './fault-params.ts'
+import { LOSS_METHODS } from './losses.ts'
 
 const moment = (summary: string) =>
   numberParam('MICROS', `${summary}, in microseconds of the Region's time`, 0, Number.MAX_SAFE_INTEGER)
@@ -52,5 +53,6 @@ export const HISTORY_METHODS = {
       lines: t.readonlyArray(t.string),
     }),
   },
+  ...LOSS_METHODS,
 } as const
 export type HistoryMethods = typeof HISTORY_METHODS

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import {
   ActiveFault,
+  endangersHsm,
   type Fault,
   faultKind,
   faultNames,
@@ -10,6 +11,7 @@ import {
   type ResultOf,
   CONTROL_METHODS,
 } from '@hsmlab/protocol/local'
+import type { ConfirmLosses } from '../confirm-losses.ts'
 import { textTable } from '../table.ts'
 import { type Outcome, commandResult } from '../outcome.ts'
 
@@ -19,8 +21,13 @@ export const inject = (
   fault: Fault,
   written: string,
   forMillis: number | undefined,
+  confirm: ConfirmLosses,
 ): Promise<Outcome> =>
   withControl(instance, async (control): Promise<Outcome> => {
+    if (endangersHsm(fault.fault)) {
+      const allowed = await confirm(await control.call('faultLosses', { faults: [fault] }))
+      if (E.isLeft(allowed)) return allowed
+    }
     const limit = forMillis === undefined ? {} : { forMillis }
     const answer = await control.call('chaosInject', { fault, written, ...limit })
     if (E.isLeft(answer)) return answer

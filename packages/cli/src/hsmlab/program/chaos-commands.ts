@@ -12,6 +12,7 @@ import {
   writtenArguments,
 } from '@hsmlab/protocol/local'
 import { chaosAvailable, chaosList, heal, inject } from '../chaos/faults.ts'
+import { confirmLosses } from '../confirm-losses.ts'
 import { addExploreCommand } from './explore-command.ts'
 import { type CommandGroups, groupCommands } from './help.ts'
 import { addScenarioCommands } from './scenario-commands.ts'
@@ -78,9 +79,13 @@ const flagOf = (key: string, { kind, placeholder }: FaultParam): string => {
   return kind === 'flag' ? name : `${name} <${placeholder}>`
 }
 
-type FaultOptions = Readonly<Record<string, unknown>> & Common & Readonly<{ for?: number }>
+type FaultOptions = Readonly<Record<string, unknown>> & Common & Readonly<{ for?: number; yes?: true }>
 
-const addFault = (chaos: Command, name: FaultName, { printOutcome, instance }: Context): void => {
+/** These faults ask before they destroy a last copy. The others that endanger an HSM only name it. */
+const ASKING: ReadonlyArray<FaultName> = ['tamper', 'lose-storage', 'replace-hsm']
+
+const addFault = (chaos: Command, name: FaultName, context: Context): void => {
+  const { printOutcome, instance } = context
   const { target, summary, required, optional, atOnce } = faultKind(name)
   const params = { ...required, ...optional }
   const command = commandUnder(chaos, name, summary, { hidden: name === 'aws-error' })
@@ -91,6 +96,7 @@ const addFault = (chaos: Command, name: FaultName, { printOutcome, instance }: C
     const option = new Option(flagOf(key, param), param.summary)
     command.addOption(key in required ? option.makeOptionMandatory() : option)
   }
+  if (ASKING.includes(name)) command.option('--yes', 'do not ask before the last copy of a key or user is destroyed')
   if (!atOnce)
     command.addOption(
       new Option('--for <TIME>', 'heal the fault after this time, such as 30s or 5m').argParser(
@@ -110,7 +116,9 @@ const addFault = (chaos: Command, name: FaultName, { printOutcome, instance }: C
     const request = { fault: name, ...Object.fromEntries(given) }
     const fault = readFault(request)
     if (E.isLeft(fault)) return printOutcome(E.left({ code: 'InvalidArgument', message: fault.left }), options)
-    printOutcome(await inject(instance(options), fault.right, writtenArguments(request), options.for), options)
+    const written = writtenArguments(request)
+    const confirm = confirmLosses(context, ASKING.includes(name) ? options : { yes: true }, written)
+    printOutcome(await inject(instance(options), fault.right, written, options.for, confirm), options)
   }
   command.action(own === undefined ? (options: FaultOptions) => act(undefined, options) : act)
 }

@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError } from 'commander'
 import { FORWARD_MILLIS_MAX } from '@hsmlab/protocol/local'
 import { forwardClock, showClock } from '../clock.ts'
+import { confirmLosses, type Consent } from '../confirm-losses.ts'
 import { commandUnder, type Common, type Context, durationArgument } from './context.ts'
 
 const EXPECTED = 'A time with its unit, such as 90m, 12h, 8d or 2w; at most 3650d.'
@@ -19,19 +20,22 @@ records and API responses. Request signatures, session tokens and certificates
 use the machine's clock. The Region's time cannot be moved back.`
 
 /** Registers `clock` and `clock forward`. */
-export const addClockCommands = (program: Command, { printOutcome, instance, print }: Context): void => {
+export const addClockCommands = (program: Command, context: Context): void => {
+  const { printOutcome, instance, print } = context
   const clock = commandUnder(program, 'clock', 'Show the simulated time, or move it forward')
     .addHelpText('after', NOTE)
     .action(async (options: Common) => printOutcome(await showClock(instance(options)), options))
   commandUnder(clock, 'forward', "Move the Region's time forward, and run the scheduled work that becomes due")
     .argument('<TIME>', 'how far to move, such as 90m, 12h, 8d or 2w', forwardArgument)
     .option('--keep-sessions', 'do not count the skipped time against STS sessions, such as those of roles')
+    .option('--yes', 'do not ask before backups, KMS keys or other data are deleted permanently')
     .action(
       async (millis: number, { keepSessions = false }: Readonly<{ keepSessions?: boolean }>, command: Command) => {
         // The parent command `clock` declares the same options, so commander stores their values there.
-        const options = command.optsWithGlobals<Common>()
+        const options = command.optsWithGlobals<Common & Consent>()
         const printLine = options.json === true ? () => undefined : print
-        printOutcome(await forwardClock(instance(options), { millis, keepSessions }, printLine), options)
+        const confirm = confirmLosses(context, options, 'This move of the clock')
+        printOutcome(await forwardClock(instance(options), { millis, keepSessions }, printLine, confirm), options)
       },
     )
 }

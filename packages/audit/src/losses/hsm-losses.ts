@@ -1,0 +1,59 @@
+/**
+ * Forecasts the content of a cluster after some of its HSMs are destroyed or replaced.
+ *
+ * A count of copies is not enough. HSMs synchronize keys, but not users, and a new HSM gets both from a backup. So:
+ *
+ * - A key survives on any HSM that is not destroyed, even one that is off now. An HSM that is retired hands its keys over.
+ * - A user survives on an HSM that stays, or on the HSM from whose backup the successor of a retired HSM is restored.
+ * - If no HSM with content is left, the controller restores the newest backup.
+ */
+
+import { backupSource } from '@hsmlab/controller'
+import { type Cluster, hasContent, hsmsOf } from '@hsmlab/domain/cluster'
+import type { HsmState } from '@hsmlab/domain/hsm'
+import { type Fault, harmedHsms, type Loss } from '@hsmlab/protocol/local'
+import { contentItems } from '../backups/backup-contents.ts'
+import { hasContents } from '../diff/cluster-items.ts'
+import type { Item } from '../diff/item.ts'
+
+export type ContentLoss = Extract<Loss, Readonly<{ clusterId: string }>>
+
+/** The HSMs that have the cluster's content now, and those whose keys and users it has afterwards. */
+export type Holders = Readonly<Record<'now' | 'keys' | 'users', ReadonlyArray<string>>>
+
+/** `isIntact` is false for an HSM that has lost its content. `isRunning` is false for one that cannot deliver a backup now. */
+export const holdersAfter = (
+  cluster: Cluster,
+  faults: ReadonlyArray<Fault>,
+  { isIntact, isRunning }: Readonly<Record<'isIntact' | 'isRunning', (hsmId: string) => boolean>>,
+): Holders => {
+  const [destroyed, retired] = [harmedHsms(faults, 'destroys'), harmedHsms(faults, 'retires')]
+  const now = hsmsOf(cluster).flatMap((hsm) => (hasContent(hsm) && isIntact(hsm.hsmId) ? hsm.hsmId : []))
+  const keys = now.filter((hsmId) => !destroyed.includes(hsmId))
+  const sight = (hsmId: string) => ({ troubles: keys.some((id) => id === hsmId) ? Number(!isRunning(hsmId)) : 2 })
+  const source = backupSource(cluster, { sight })?.hsmId
+  const users = keys.filter((hsmId) => !retired.includes(hsmId) || hsmId === source)
+  // Without another source, the successor waits for the retired HSM.
+  return { now, keys, users: users.length === 0 ? keys : users }
+}
+
+export const itemsOf = (hsms: ReadonlyArray<HsmState | undefined>): ReadonlyArray<Item> =>
+  contentItems(hsms.filter((hsm): hsm is HsmState => hsm !== undefined && hasContents(hsm)))
+
+/** The users, passwords, keys and certificates of `before` that `after` lacks. */
+export const missingFrom = (
+  clusterId: string,
+  before: ReadonlyArray<Item>,
+  after: ReadonlyArray<Item>,
+): ReadonlyArray<ContentLoss> => {
+  const kept = new Map(after.map((item) => [`${item.kind} ${item.id}`, item]))
+  return before.flatMap(({ kind, id, name: label = '', fields, passwordTimes }): ReadonlyArray<ContentLoss> => {
+    const other = kept.get(`${kind} ${id}`)
+    if (kind === 'key' && other === undefined)
+      return [{ kind: fields['class'] === 'certificate' ? 'certificate' : 'key', clusterId, handle: id, label }]
+    if (kind !== 'user' || fields['role'] === 'appliance-user') return []
+    const user = { clusterId, username: id, role: String(fields['role']) }
+    if (other === undefined) return [{ kind: 'user', ...user }]
+    return String(other.passwordTimes) === String(passwordTimes) ? [] : [{ kind: 'password', ...user }]
+  })
+}

@@ -1,0 +1,99 @@
+import * as t from 'io-ts'
+import { groupedCountText, struct } from '@hsmlab/event-sourcing'
+import { visible } from '@hsmlab/user-files'
+import { Fault, type FaultName } from './faults.ts'
+
+/**
+ * `destroys`: the HSM loses its content, and the controller replaces it. `retires`: the HSM hands over its keys, but not its users.
+ * `none`: the content is intact after the heal. Only `--time-scale real` replaces an HSM that stays silent, after ten minutes.
+ */
+// prettier-ignore
+const HSM_HARMS = {
+  tamper: 'destroys', 'lose-storage': 'destroys', 'torn-write': 'destroys', 'flip-bit': 'destroys', 'roll-back': 'destroys',
+  'replace-hsm': 'retires',
+  'kill-az': 'none', 'pause-az': 'none', 'restart-az': 'none', 'kill-hsm': 'none', 'pause-hsm': 'none', 'restart-hsm': 'none',
+  'kill-service': 'none', 'pause-service': 'none', 'restart-service': 'none', 'clock-skew': 'none', 'clock-freeze': 'none',
+  cut: 'none', flap: 'none', latency: 'none', loss: 'none', duplicate: 'none', reorder: 'none', alter: 'none', bandwidth: 'none',
+  'disk-full': 'none', 'disk-error': 'none', 'disk-slow': 'none', 'feed-down': 'none', 'lose-feed': 'none',
+  'slow-hsm': 'none', 'self-test-failure': 'none', 'repeating-random': 'none', 'wrong-certificate': 'none',
+  backup: 'none', throttle: 'none', 'slow-join': 'none', 'slow-activation': 'none', 'key-sync-delay': 'none',
+  call: 'none', 'mass-start': 'none', 'lose-sessions': 'none', 'lose-login': 'none', 'lose-handles': 'none',
+  aws: 'none', 'aws-error': 'none', 'expire-credentials': 'none', 'short-session': 'none',
+} as const satisfies Record<FaultName, 'destroys' | 'retires' | 'none'>
+
+/** Whether the fault can destroy the content of an HSM, or makes the controller replace it. */
+export const endangersHsm = (name: FaultName): boolean => HSM_HARMS[name] !== 'none'
+
+/** The HSMs that these faults harm in this way. */
+export const harmedHsms = (faults: ReadonlyArray<Fault>, harm: 'destroys' | 'retires'): ReadonlyArray<string> =>
+  faults.flatMap((fault) => (HSM_HARMS[fault.fault] === harm && 'hsm' in fault ? (fault.hsm ?? []) : []))
+
+const RESOURCE_NOUNS = {
+  backup: 'backup',
+  'kms-key': 'KMS key',
+  'key-material': 'imported material of the KMS key',
+  object: 'S3 object',
+  database: 'database',
+  'database-snapshot': 'database snapshot',
+} as const
+
+const inCluster = { clusterId: t.string }
+const inBackup = { backupId: t.string }
+
+/**
+ * Something that a command would end. `backupId`: the newest backup that still has it. `password`: the user stays, with an older password.
+ * `name`: a key's aliases, or a backup's cluster. `more` counts the losses that did not fit into a response.
+ */
+export const Loss = t.union([
+  struct(
+    { kind: t.keyof({ key: null, certificate: null }), ...inCluster, handle: t.string, label: t.string },
+    inBackup,
+  ),
+  struct({ kind: t.keyof({ user: null, password: null }), ...inCluster, username: t.string, role: t.string }, inBackup),
+  struct({ kind: t.keyof(RESOURCE_NOUNS), id: t.string }, { name: t.string }),
+  t.strict({ kind: t.literal('unchecked'), reason: t.string }),
+  t.strict({ kind: t.literal('more'), count: t.number }),
+])
+export type Loss = t.TypeOf<typeof Loss>
+
+const Losses = t.strict({ losses: t.readonlyArray(Loss) })
+
+/** Forecasts that change nothing. A failed check is a loss of the kind `unchecked`. A temporary instance has nothing to lose. */
+export const LOSS_METHODS = {
+  /** What the clusters would lack if all these faults happened now, once the active faults are healed. */
+  faultLosses: { params: t.strict({ faults: t.readonlyArray(Fault) }), result: Losses },
+  /** What exists now, and would be deleted permanently by `clockForward`. */
+  clockLosses: { params: t.strict({ millis: t.number }), result: Losses },
+} as const
+
+const LINES_PER_KIND_MAX = 10
+
+const lossLine = (loss: Loss, quote: (text: string) => string): string => {
+  if (loss.kind === 'unchecked') return `could not be checked: ${loss.reason}`
+  if (loss.kind === 'more') return `and ${groupedCountText(loss.count, 'more item')}`
+  if ('id' in loss) return `${RESOURCE_NOUNS[loss.kind]} ${quote(loss.id)}${loss.name ? ` (${loss.name})` : ''}`
+  const { kind, clusterId, backupId } = loss
+  const what = 'handle' in loss ? `${quote(loss.label)} (${loss.handle})` : `${quote(loss.username)} (${loss.role})`
+  const line = `${kind === 'password' ? 'current password of' : kind} ${what} of ${clusterId}`
+  if (backupId === undefined) return line
+  const option = kind === 'key' ? ` --key ${loss.handle}` : ''
+  return `${line}. A backup has it: hsmlab backup restore ${backupId}${option} --cluster ${clusterId}`
+}
+
+/** One line for each loss, up to a limit for each kind. `mark` gets each text of the user. */
+export const lossLines = (
+  losses: ReadonlyArray<Loss>,
+  mark = (text: string): string => text,
+): ReadonlyArray<string> => {
+  const shown = [...new Set(losses.map(({ kind }) => kind))].flatMap((kind) =>
+    kind === 'more' ? [] : losses.filter((loss) => loss.kind === kind).slice(0, LINES_PER_KIND_MAX),
+  )
+  const count = losses.reduce((sum, loss) => sum + (loss.kind === 'more' ? loss.count : 1), -shown.length)
+  return [...shown, ...(count === 0 ? [] : [{ kind: 'more', count } as const])].map((loss) =>
+    lossLine(loss, (text) => `"${mark(visible(text))}"`),
+  )
+}
+
+/** The sentence above `lossLines`. `action` is its subject, such as `tamper hsm-abcdefghijk`. */
+export const lossHeading = (action: string, losses: ReadonlyArray<Loss>): string =>
+  `${action} ${losses.every(({ kind }) => kind === 'unchecked') ? 'may destroy data' : 'destroys'}:`
