@@ -132,7 +132,7 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
     chaosInject: async ({ fault, forMillis, whileConnected, by, source, ownOutage, written }, { onGone }) => {
       const injected = await chaos.inject(fault, forMillis, by, source, ownOutage, written)
       if (whileConnected === true && E.isRight(injected))
-        onGone(() => void chaos.heal({ id: injected.right.id }, 'abandoned'))
+        onGone(() => void chaos.heal({ id: injected.right.id, ...(by && { by }) }, 'abandoned'))
       return injected
     },
     ...historyHandlers(clock, chaos.journal),

@@ -90,6 +90,24 @@ test('only the search heals the faults that it has injected', async (t) => {
   t.like(await chaos.heal({ by: 'search' }), { right: { hsmIds: [HSM_B] } })
 })
 
+for (const by of ['scenario', 'bench'] as const) {
+  test(`a fault of the user outlasts the same fault of a ${by}, and keeps its expiry`, async (t) => {
+    const { chaos, clock, handlers } = memoryOperator()
+    const fault = { fault: 'kill-hsm', hsm: HSM_B } as const
+    await chaos.inject(fault, 60_000)
+    const before = chaos.active()
+    const gone: Array<() => void> = []
+    const sink = { ...sinkOf(), onGone: (run: () => void) => void gone.push(run) }
+    t.like(await handlers.chaosInject({ fault, by, whileConnected: true }, sink), { right: { id: 'f1' } })
+    t.deepEqual(await chaos.heal({ id: 'f1', source: by }), E.right({ healed: [], hsmIds: [] }))
+    for (const run of gone) run()
+    await clock.advance(1000)
+    t.deepEqual([gone.length, chaos.active()], [1, before])
+    await clock.advance(60_000)
+    t.deepEqual(chaos.active(), [])
+  })
+}
+
 test('a closed operator sends no faults to services that outlive it, as in a reset', async (t) => {
   const { chaos, services, clock } = memoryOperator()
   let broadcasts = 0

@@ -60,7 +60,8 @@ type InjectedFault = InjectionResult & NotBackTargets & Readonly<{ id: string; w
 export interface Chaos {
   /**
    * `forMillis`: the fault expires after this time. Injecting an active fault again keeps its id and resets its call count. `by`: the
-   * component that injects it, if not a user. A fault that a user has also injected is attributed to the user.
+   * component that injects it, if not a user. A fault that a user has also injected is attributed to the user, and a scenario or the
+   * benchmark neither changes nor heals it.
    */
   readonly inject: (
     fault: Fault,
@@ -101,6 +102,9 @@ const BROADCAST_TIMEOUT_MILLIS = 1000
 const AT_ONCE_MILLIS_MAX = 10_000
 
 type TrackedFault = ActiveFault & Readonly<{ cancel: () => void }>
+
+const isOffLimits = (fault: ActiveFault | undefined, source: FaultSource): boolean =>
+  fault !== undefined && fault.by === undefined && (source === 'scenario' || source === 'bench')
 
 export const startChaos = ({
   clock,
@@ -225,6 +229,7 @@ export const startChaos = ({
     const text = faultArguments(fault)
     const before = [...active.values()].find((each) => each.text === text)
     const id = before?.id ?? `f${lastId + 1}`
+    if (isOffLimits(before, source)) return E.right({ id, hsmIds: [], text })
     const injector = by === undefined || (before !== undefined && before.by === undefined) ? {} : { by }
     const askedMicros = clock.wallMicros()
     const begun = begin(fault, id)
@@ -344,22 +349,23 @@ export const startChaos = ({
       const deadline = clock.monotonicMillis() + HEAL_MILLIS_MAX
       const wanted = id ?? (what === undefined || what === 'all' ? undefined : storedName(what))
       const healing = inTurn(async () => {
-        const chosen = [...active.values()]
+        const named = [...active.values()]
           .filter((each) => each.by !== 'search' || by === 'search')
           .filter((each) => wanted === undefined || names(each, wanted))
+        const chosen = named.filter((each) => !isOffLimits(each, source))
         const earlier = recoveries
           .unfinished()
           .filter(({ faultId, recovery }) => [undefined, faultId, recovery.target].includes(wanted))
         const released = await healNow(chosen, { end, ...(end === 'healed' && { source }) })
-        return { chosen, awaited: [...earlier, ...released] }
+        return { chosen, awaited: [...earlier, ...released], isKnown: named.length + earlier.length > 0 }
       })
-      const { chosen, awaited } = (await inTime(clock, HEAL_MILLIS_MAX, healing)) ?? {}
+      const { chosen, awaited, isKnown } = (await inTime(clock, HEAL_MILLIS_MAX, healing)) ?? {}
       if (chosen === undefined || awaited === undefined)
         return refusal(
           'NotBack',
           `The heal has not finished within ${HEAL_MILLIS_MAX / 1000} s, and goes on. See: hsmlab status`,
         )
-      if (wanted !== undefined && chosen.length + awaited.length === 0)
+      if (wanted !== undefined && isKnown !== true)
         return refusal('NothingToHeal', `No fault affects ${printedName(wanted)}. hsmlab chaos list shows all faults.`)
       const back = await untilBack(awaited, deadline, ownOutage)
       return E.isLeft(back) ? back : E.right({ healed: chosen.map(viewOf), ...back.right })
