@@ -10,7 +10,7 @@ export const byDocker =
     return {
       take: async (zone) => void got('docker', await faults.inject(faultOf(loss, zone))),
       giveBack: async () => {
-        got('docker', await faults.healAll())
+        got('docker', await faults.healOwn())
         got('docker', await faults.untilHealthy())
       },
     }

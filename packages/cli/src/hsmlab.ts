@@ -8,12 +8,13 @@ const ask = async (question: string): Promise<string | undefined> => {
   return answer._tag === 'line' ? answer.text : undefined
 }
 
-const isInstance = ['up', 'join'].includes(process.argv[2] ?? '')
+/** An instance, or a run that disturbs one. Both must clean up when their terminal closes, and must then exit. */
+const mustCleanUp = /^(up|join|bench|learn|chaos run)( |$)/.test(process.argv.slice(2, 4).join(' '))
 
 const onStopSignal = (run: () => void): void => {
   for (const name of ['SIGINT', 'SIGTERM', 'SIGBREAK']) process.on(name, run)
   // A terminal that closes may send its signal twice, and a second stop signal would cut the stop short.
-  if (isInstance) process.once('SIGHUP', run).on('SIGHUP', () => undefined)
+  if (mustCleanUp) process.once('SIGHUP', run).on('SIGHUP', () => undefined)
   // Windows has no signal by which a parent asks its child to stop.
   process.on('message', (message) => message === 'stop' && run())
   process.channel?.unref()
@@ -22,7 +23,7 @@ const onStopSignal = (run: () => void): void => {
 /** Long enough for a process without leftover work to exit by itself. */
 const EXIT_MILLIS = 200
 
-/** Ends a process whose instance has stopped, even if a timer or a socket is left. Its output is flushed first. */
+/** Ends a process whose command has finished, even if a timer or a socket is left. Its output is flushed first. */
 const exitSoon = (): void => {
   const exit = (): void => void process.stdout.write('', () => process.stderr.write('', () => process.exit()))
   setTimeout(exit, EXIT_MILLIS).unref()
@@ -35,8 +36,8 @@ const main = async (args: ReadonlyArray<string>): Promise<number> => {
   try {
     const { runHsmlab } = await import('./hsmlab/program/run.ts')
     endOnBrokenPipe(process.stdout)
-    // An instance must outlive a message that its full disk or its closed terminal does not take.
-    if (isInstance) process.stderr.on('error', () => undefined)
+    // The process must outlive a message that its full disk or its closed terminal does not take.
+    if (mustCleanUp) process.stderr.on('error', () => undefined)
     return await runHsmlab(args, {
       environment: process.env,
       output: process.stdout,
@@ -49,7 +50,7 @@ const main = async (args: ReadonlyArray<string>): Promise<number> => {
   } finally {
     // The host is still running only if the arguments were refused. It has no files before its first instance.
     hostForRun?.child.kill('SIGKILL')
-    if (isInstance) exitSoon()
+    if (mustCleanUp) exitSoon()
   }
 }
 

@@ -45,6 +45,8 @@ export type StatusDeps = ServiceApis &
     monitor?: Monitor | undefined
     /** The operator's log. Missing in the playground. */
     ownLog?: Readonly<{ problems: () => ReadonlyArray<LogProblem>; loaded: () => Promise<unknown> }> | undefined
+    /** Only a temporary instance has its logs in memory, and this call to write them. */
+    writeLogs?: unknown
     /** Missing if all services are in this process. */
     hosts?: Hosts | undefined
     hostLosses: () => CallResult<ResultOf<ControlMethods['hostLosses']>>
@@ -148,6 +150,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       dataDirectory,
       startedAtMicros,
       ...(facts.region !== undefined && { region: facts.region }),
+      ...(deps.writeLogs !== undefined && { isTemporary: true }),
       ...clusters,
       ...(aws !== undefined && E.isRight(aws) && { awsPrograms: aws.right.programs }),
       ...(facts.strict === true && { strict: true }),

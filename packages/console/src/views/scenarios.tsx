@@ -103,7 +103,7 @@ const Topic = ({
     <ul>
       {all
         .filter((each) => each.topic === topic)
-        .map(({ name, description, duration, isFresh }) => (
+        .map(({ name, description, duration, isFresh, lasting = [] }) => (
           <li key={name}>
             <div>
               <b>{name}</b>{' '}
@@ -112,6 +112,12 @@ const Topic = ({
               )}
               <br />
               <small class="f lines">{description}</small>
+              {isFresh !== true && lasting.length > 0 && (
+                <>
+                  <br />
+                  <small class="f">{`It leaves ${lasting.join(', ')}.`}</small>
+                </>
+              )}
             </div>
             <button
               type="button"
@@ -138,7 +144,8 @@ export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         title="Scenarios"
         command={scenarioCommand(run?.name, valueOf(scenarios.value)?.find(({ name }) => name === run?.name)?.isFresh)}
       >
-        Programs sign while something breaks, and a report says what they saw. The scenario heals what it broke.
+        Programs sign while something breaks, and a report says what they saw. A scenario disturbs this instance, unless
+        it has a cluster of its own. To use a temporary instance, run its command with --fresh.
       </Head>
       <div class="split">
         <div>

@@ -11,7 +11,14 @@ import { outputOf, startHsmlab } from './start-hsmlab.ts'
 
 const Listed = t.type({
   scenarios: t.readonlyArray(
-    t.strict({ name: t.string, description: t.string, topic: t.string, duration: t.number, isFresh: t.boolean }),
+    t.strict({
+      name: t.string,
+      description: t.string,
+      topic: t.string,
+      duration: t.number,
+      isFresh: t.boolean,
+      lasting: t.readonlyArray(t.string),
+    }),
   ),
 })
 const Problem = t.strict({ code: t.string, message: t.string })

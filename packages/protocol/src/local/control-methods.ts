@@ -167,7 +167,12 @@ export type UncheckedPart = t.TypeOf<typeof UncheckedPart>
 /** The status for `hsmlab status` and the console. `region` is the home Region. `operatorEvents` changes with `faultHistory`. */
 export const InstanceStatus = t.intersection([
   ApiStatus,
-  optional({ region: t.string, unchecked: t.readonlyArray(UncheckedPart), operatorEvents: t.number }),
+  optional({
+    region: t.string,
+    unchecked: t.readonlyArray(UncheckedPart),
+    operatorEvents: t.number,
+    isTemporary: t.boolean,
+  }),
 ])
 export type InstanceStatus = t.TypeOf<typeof InstanceStatus>
 
@@ -337,7 +342,7 @@ export const CONTROL_METHODS = {
       scenarios: t.readonlyArray(
         t.intersection([
           t.strict({ name: t.string, description: t.string }),
-          optional({ topic: t.string, duration: t.number, isFresh: t.boolean }),
+          optional({ topic: t.string, duration: t.number, isFresh: t.boolean, lasting: t.readonlyArray(t.string) }),
         ]),
       ),
     }),

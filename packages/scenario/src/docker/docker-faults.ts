@@ -21,11 +21,12 @@ export interface DockerFaults extends Pick<RunningInstance, 'inject' | 'heal'> {
   readonly has: (id: string) => boolean
   /** Whether a fault of this run is active. */
   readonly isAnyActive: () => boolean
-  /**
-   * Starts, unpauses and reconnects every container, also after faults of other runs. Returns the repaired states, such as `region was
-   * paused`.
-   */
-  readonly healAll: () => AsyncResult<ReadonlyArray<string>>
+  /** The containers that are stopped, paused or disconnected now, whoever has caused that. */
+  readonly harmed: () => AsyncResult<ReadonlyArray<Readonly<{ service: string; state: string }>>>
+  /** Starts, unpauses and reconnects every container, also after faults of other runs. */
+  readonly healAll: () => AsyncResult<unknown>
+  /** Ends the faults of this run, without a wait for their containers. */
+  readonly healOwn: () => AsyncResult<void>
   /** Waits until all containers pass their health checks. */
   readonly untilHealthy: () => AsyncResult<void>
 }
@@ -119,6 +120,8 @@ export const dockerFaults = (
   const { docker, containers, project, network } = composition
   const all = [...containers.keys()]
   const active = new Map<string, Strike>()
+  /** Faults whose heal docker has refused. */
+  const unhealed = new Set<Strike>()
   const inTurn = mutex()
   let count = 0
 
@@ -135,10 +138,13 @@ export const dockerFaults = (
       return found
     })
   const end = async (id: string): Promise<ReadonlyArray<string>> => {
-    const services = active.get(id)?.services ?? []
+    const strike = active.get(id)
+    if (strike === undefined) return []
     active.delete(id)
-    await apply(services)
-    return services
+    unhealed.add(strike)
+    await apply(strike.services)
+    unhealed.delete(strike)
+    return strike.services
   }
   const isStruck = (service: string): boolean => [...active.values()].some(({ services }) => services.includes(service))
   const isKeptDown = (service: string): boolean => isStruck(service) || all.filter(isNats).every(isStruck)
@@ -180,12 +186,19 @@ export const dockerFaults = (
         return { id: isLasting(fault) ? id : undefined, text: faultArguments(fault) }
       }),
     heal: (id) => byDocker(async () => ({ notBack: (await heal(id)).map((target) => ({ target })) })),
-    healAll: () =>
+    harmed: () =>
+      byDocker(async () =>
+        (await inspect(docker, all.map(idOf))).flatMap((one) =>
+          harmsOf(one, network).map((harm) => ({ service: one.service, state: harm === 'killed' ? 'stopped' : harm })),
+        ),
+      ),
+    healAll: () => byDocker(() => apply(all)),
+    healOwn: () =>
       byDocker(async () => {
+        const services = new Set([...active.values(), ...unhealed].flatMap((strike) => strike.services))
         active.clear()
-        return (await apply(all)).flatMap((one) =>
-          harmsOf(one, network).map((harm) => `${one.service} was ${harm === 'killed' ? 'stopped' : harm}`),
-        )
+        await apply([...services])
+        unhealed.clear()
       }),
     untilHealthy: () =>
       byDocker(async () => {

@@ -35,6 +35,15 @@ export const writeRestorePoint = (composition: Composition, point: RestorePoint)
 
 export const removeRestorePoint = (composition: Composition): Promise<unknown> => inOperator(composition, 'rm -f "$0"')
 
+/** Exists while a run may have faults in containers, so that the next run can tell them from the user's. */
+const RUN_MARKER = '/data/docker-faults'
+
+export const markRun = ({ docker, operator }: Composition, isRunning: boolean): Promise<unknown> =>
+  docker(['exec', operator, 'sh', '-c', isRunning ? ': > "$0"' : 'rm -f "$0"', RUN_MARKER])
+
+export const hasUnfinishedRun = async ({ docker, operator }: Composition): Promise<boolean> =>
+  (await docker(['exec', operator, 'sh', '-c', '[ ! -e "$0" ] || echo yes', RUN_MARKER])) !== ''
+
 /** Starts the containers anew that were running, so that none keeps the damage of an incident. Removed containers are left out. */
 export const restoreContainers = async ({ docker, project }: Composition, point: RestorePoint): Promise<void> => {
   const present = (await containersWith(docker, { project })).filter(({ id }) =>

@@ -1,6 +1,7 @@
+import type { CkrName } from '@hsmlab/pkcs11'
 import { connectProgram } from '../program/connect-program.ts'
 import { CallFailed, type Program } from '../program/program.ts'
-import { NO_CONNECTION } from './samples.ts'
+import { NO_CONNECTION, OK } from './samples.ts'
 import type { LoadTarget } from './target.ts'
 
 /** Extracts the return code from an error that a call threw. */
@@ -12,13 +13,21 @@ export type Connection = Readonly<{
   close: () => void
 }>
 
-type Target = Pick<LoadTarget, 'pkcs11Socket' | 'pin'>
+type Target = Pick<LoadTarget, 'pkcs11Socket' | 'pin' | 'guardLogin'>
 
-const open = async ({ pkcs11Socket, pin }: Target): Promise<Program> => {
-  const program = await connectProgram(pkcs11Socket)
+/** Logs in as the crypto user. Rejects with `CallFailed`. */
+export const logIn = async (program: Program, session: number, { pin, guardLogin }: Target): Promise<void> => {
+  const code = await guardLogin(pin.slice(0, pin.indexOf(':')), () =>
+    program.login(session, pin).then(() => OK, codeOfError),
+  )
+  if (code !== OK) throw new CallFailed('C_Login', code as CkrName)
+}
+
+const open = async (target: Target): Promise<Program> => {
+  const program = await connectProgram(target.pkcs11Socket)
   try {
     // This session stays open to keep the login, which is valid for all sessions of the program.
-    await program.login(await program.openSession(), pin)
+    await logIn(program, await program.openSession(), target)
     return program
   } catch (error) {
     program.close()

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { connectProgram } from '../program/connect-program.ts'
+import { logIn } from './connection.ts'
 import { READY_MADE_ALIAS } from './key-store.ts'
 import { OK } from './samples.ts'
 import { openUserTool, type UserTool } from './user-tool.ts'
@@ -8,12 +9,12 @@ import type { LoadTarget } from './target.ts'
 
 /** Runs a whole program each time: connect, open a session, log in, log out, disconnect. */
 export const loginErrand =
-  ({ pkcs11Socket, pin }: LoadTarget): Work =>
+  (target: LoadTarget): Work =>
   async () => {
-    const program = await connectProgram(pkcs11Socket)
+    const program = await connectProgram(target.pkcs11Socket)
     try {
       const session = await program.openSession()
-      await program.login(session, pin)
+      await logIn(program, session, target)
       await program.done('C_Logout', session)
       return OK
     } finally {
@@ -21,11 +22,17 @@ export const loginErrand =
     }
   }
 
+/** A user name has at most 31 characters, and ends with a number. */
+const USER_PREFIX_LENGTH_MAX = 26
+
 /** Creates one user per call, over the socket of `cloudhsm-cli`. */
 export const createUsersErrand = (target: LoadTarget, label: string): Work => {
   let tool: UserTool | undefined
   let made = 0
-  const prefix = label.toLowerCase().replaceAll(/[^a-z0-9]/g, '_')
+  const prefix = label
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9]/g, '_')
+    .slice(-USER_PREFIX_LENGTH_MAX)
   return async () => {
     if (tool === undefined) {
       const opened = await openUserTool(target)
@@ -33,7 +40,9 @@ export const createUsersErrand = (target: LoadTarget, label: string): Work => {
       tool = opened.right
       target.ended.addEventListener('abort', () => tool?.close())
     }
-    const code = await tool.createUser(`${prefix}_${(made += 1)}`, 'crypto-user')
+    const username = `${prefix}_${(made += 1)}`
+    target.clientUsers.add(username)
+    const code = await tool.createUser(username, 'crypto-user')
     if (!code.startsWith('CKR_')) tool = undefined // The connection was lost. The next call opens a new one.
     return code
   }
@@ -46,10 +55,10 @@ export const rowsErrand = async ({ database }: LoadTarget, arn: string, label: s
   return database.writes(label)
 }
 
-/** Encrypts and decrypts through KMS, with a key in the cluster's custom key store. The default is `alias/hsmlab`. */
+/** Encrypts and decrypts through KMS, with a key in the cluster's custom key store. The default is that of `loadKey`. */
 export const kmsErrand = async ({ keyStore, ledger }: LoadTarget, arn: string | undefined): Promise<Work> => {
   if (arn !== undefined) return () => keyStore.encryptAndDecrypt(arn)
-  const key = await keyStore.readyMadeKey()
+  const key = await keyStore.loadKey()
   if (E.isLeft(key)) throw new Error(`${READY_MADE_ALIAS} cannot be used: ${key.left.message}`)
   if (key.right.storeId !== undefined) ledger.keyMade(key.right.arn)
   return () => keyStore.encryptAndDecrypt(key.right.arn)

@@ -22,6 +22,12 @@ export interface KeyStore {
   readonly createKey: (storeId?: string) => Promise<E.Either<string, KmsKey>>
   /** Uses `alias/hsmlab`, which creates its key and connects its store if needed. */
   readonly readyMadeKey: () => AsyncResult<KmsKey & Readonly<{ storeId: string | undefined }>>
+  /** The key of `alias/hsmlab`. If the cluster has a key store of the user's instead, this creates one key there. */
+  readonly loadKey: KeyStore['readyMadeKey']
+  /** Schedules the deletion of the key that `loadKey` has created. `undefined`: there is none. */
+  readonly dropLoadKey: () => Promise<Readonly<{ arn: string; code: string }> | undefined>
+  /** The key store of the run's cluster, if it has one. */
+  readonly ofCluster: () => AsyncResult<Readonly<{ id: string; isConnected: boolean }> | undefined>
   /** The cluster of the key store of `alias/hsmlab`. `undefined`: its key does not work, or is in no key store. */
   readonly aliasCluster: () => Promise<string | undefined>
   /** Decrypts the first ciphertext of the key. */
@@ -33,6 +39,8 @@ export interface KeyStore {
 const POLL_MILLIS = 100
 const SETTLED_MILLIS_MAX = 60_000
 const NAME = 'scenario'
+/** The shortest waiting period of KMS. */
+export const DELETION_DAYS = 7
 
 export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluster'>): KeyStore => {
   let store: Readonly<{ id: string; clusterId: string }> | undefined
@@ -99,7 +107,33 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
     return opened.right['Plaintext'] === plaintext ? OK : WRONG_RESULT
   }
 
+  let ownLoadKey: Awaited<ReturnType<KeyStore['loadKey']>> | undefined
+
   const self: KeyStore = {
+    ofCluster: async () => {
+      const [found, stores] = await Promise.all([cluster(), aws('kms', 'DescribeCustomKeyStores', {})])
+      if (E.isLeft(found)) return found
+      if (E.isLeft(stores)) return stores
+      const own = (stores.right['CustomKeyStores'] as ReadonlyArray<Readonly<Record<string, string>>>).find(
+        (each) => each['CloudHsmClusterId'] === found.right.clusterId,
+      )
+      return E.right(own && { id: own['CustomKeyStoreId'] ?? '', isConnected: own['ConnectionState'] === 'CONNECTED' })
+    },
+    loadKey: async () => {
+      const key = ownLoadKey ?? (await self.readyMadeKey())
+      if (E.isRight(key)) return key
+      const own = await self.ofCluster()
+      if (E.isLeft(own) || own.right?.isConnected !== true) return key
+      const created = await self.createKey(own.right.id)
+      if (E.isLeft(created))
+        return E.left({ code: created.left, message: `CreateKey in ${own.right.id} failed with ${created.left}` })
+      return (ownLoadKey = E.right({ ...created.right, storeId: own.right.id }))
+    },
+    dropLoadKey: async () => {
+      if (ownLoadKey === undefined || E.isLeft(ownLoadKey)) return undefined
+      const { arn } = ownLoadKey.right
+      return { arn, code: codeOf(await ask('ScheduleKeyDeletion', { KeyId: arn, PendingWindowInDays: DELETION_DAYS })) }
+    },
     connect: async (password) => {
       const ready = await prepared(password)
       if (E.isLeft(ready)) return ready.left

@@ -76,7 +76,11 @@ export const openUserTool = async (
   )()
   if (E.isLeft(connected)) return E.left(NO_CONNECTION)
   const login = { username: username as Username, role, password: base64(password) }
-  const code = codeOf(await connected.right.call('login', login))
+  const logIn = async (): Promise<string> => codeOf(await connected.right.call('login', login))
+  const isPublished = [`${target.admin.username}:${target.admin.password}`, target.pin].includes(
+    `${username}:${password}`,
+  )
+  const code = await (isPublished ? target.guardLogin(username, logIn) : logIn())
   if (code === OK) return E.right(toolOver(connected.right, target))
   connected.right.close()
   return E.left(code)

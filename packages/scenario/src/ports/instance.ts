@@ -1,4 +1,13 @@
-import type { AsyncResult, Fault, FaultHistory, InstanceStatus, Recording, AlarmView } from '@hsmlab/protocol/local'
+import type {
+  AsyncResult,
+  ClusterLogins,
+  Fault,
+  FaultHistory,
+  InstanceStatus,
+  Loss,
+  Recording,
+  AlarmView,
+} from '@hsmlab/protocol/local'
 import type { ExploreStep } from '../file/explore-step.ts'
 import type { Inventory } from '../file/resources.ts'
 
@@ -56,15 +65,19 @@ export interface RunningInstance {
   /** The status with a new diagnosis. */
   readonly diagnose: () => AsyncResult<InstanceStatus>
   readonly faultHistory: () => AsyncResult<FaultHistory>
+  /** Checks the published passwords without a login attempt. */
+  readonly publishedLogins: () => AsyncResult<Readonly<{ clusters: ReadonlyArray<ClusterLogins> }>>
+  /** What these faults would destroy if they happened now. */
+  readonly losses: (faults: ReadonlyArray<Fault>) => AsyncResult<Readonly<{ losses: ReadonlyArray<Loss> }>>
   /** The services that `kill-service` can stop, such as `proxy`, `nats` or `nats-us-east-1a`. */
   readonly stoppable: () => AsyncResult<ReadonlyArray<string>>
   /** `ownOutage`: an active fault that the run has injected without hsmlab. A restart or a heal does not wait for a target that it keeps down. */
   readonly inject: (fault: Fault, ownOutage?: string) => AsyncResult<Readonly<{ id: string | undefined; text: string }>>
-  /** Heals the fault with this id. Left: its target is not back in time. `notBack`: the targets that another fault keeps down. */
+  /** Heals the fault with this id. Left: its target is not back in time. `notBack`: the targets that another fault keeps down. `healed` is empty if the user has the same fault. */
   readonly heal: (
     id: string,
     ownOutage?: string,
-  ) => AsyncResult<Readonly<{ notBack?: ReadonlyArray<Readonly<{ target: string }>> }>>
+  ) => AsyncResult<Readonly<{ notBack?: ReadonlyArray<Readonly<{ target: string }>>; healed?: ReadonlyArray<unknown> }>>
   /** Records faults that docker injects in the operator's log. `agoMillis`: the time since the injection or the heal began. */
   readonly dockerRecords?: Readonly<{
     injected: (fault: Fault, agoMillis: number) => AsyncResult<Readonly<{ id: string }>>

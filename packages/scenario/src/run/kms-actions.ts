@@ -16,7 +16,7 @@ export type KmsActions = Readonly<{
   createdAt: (name: string) => Date | undefined
 }>
 
-/** `usesAlias`: the instance is the user's, and its cluster takes only one key store. The first key is then that of `alias/hsmlab`. */
+/** `usesAlias`: the instance is the user's, and its cluster takes only one key store. The first key is then that of `alias/hsmlab`, if that works. */
 export const kmsActions = (
   { keyStore, passwords, ledger }: LoadTarget,
   users: UserActions,
@@ -46,7 +46,12 @@ export const kmsActions = (
   const inAliasStore = async (): Promise<E.Either<string, KmsKey>> => {
     if (aliasStoreId !== undefined) return keyStore.createKey(aliasStoreId)
     const key = await keyStore.readyMadeKey()
-    if (E.isLeft(key)) return E.left(`${key.left.code}: ${key.left.message}`)
+    if (E.isLeft(key)) {
+      const own = await keyStore.ofCluster()
+      return E.isRight(own) && own.right?.isConnected === true
+        ? keyStore.createKey(own.right.id)
+        : E.left(`${key.left.code}: ${key.left.message}`)
+    }
     aliasStoreId = key.right.storeId
     return aliasStoreId === undefined ? E.left(`${READY_MADE_ALIAS} names a key outside the HSMs`) : key
   }

@@ -6,6 +6,7 @@ import { findAbove, readNamedFile, withHome } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { problemText } from '@hsmlab/user-files'
 import { firstSentence } from '../evaluate/format.ts'
+import { lastingEffectsOf } from '../file/footprint.ts'
 import { warningsAbout, readScenario } from '../file/read-scenario.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { needsFresh } from '../file/uses.ts'
@@ -73,7 +74,7 @@ const topicOf = ({ name, incident, timeline = [] }: Scenario): (typeof TOPICS)[n
     : 'Zones and HSMs'
 }
 
-/** `duration` is in milliseconds. `isFresh`: the scenario needs a new instance. */
+/** `duration` is in milliseconds. `isFresh`: the scenario needs a new instance. `lasting`: what it leaves on a permanent one. */
 export type ShippedScenario = Readonly<{
   name: string
   file: string
@@ -82,6 +83,7 @@ export type ShippedScenario = Readonly<{
   requires: Scenario['requires']
   topic: (typeof TOPICS)[number]
   isFresh: boolean
+  lasting: ReadonlyArray<string>
 }>
 
 /** Reads the scenarios that come with hsmlab, in the order of their names. */
@@ -98,6 +100,7 @@ const summaryOf = ({ file, scenario }: ScenarioFile): ShippedScenario => ({
   requires: scenario.requires,
   topic: topicOf(scenario),
   isFresh: needsFresh(scenario) !== undefined,
+  lasting: lastingEffectsOf(scenario),
 })
 
 /** Summarizes the scenarios that come with hsmlab. */

@@ -8,6 +8,7 @@ import { OK } from '../load/samples.ts'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Actions } from './actions.ts'
+import { untilAgreed } from './agreement.ts'
 import { requireOneCluster } from './one-cluster.ts'
 
 export const STEADY_MILLIS_MAX = 30_000
@@ -17,6 +18,20 @@ export const notRun = (message: string): E.Either<Problem, never> => E.left({ co
 export const statusOf = async (instance: Pick<RunningInstance, 'status'>): Promise<InstanceStatus | undefined> => {
   const status = await instance.status()
   return E.isRight(status) ? status.right : undefined
+}
+
+/** Waits until all HSMs are ACTIVE and hold the same keys, and resolves to the status then. */
+export const untilSteady = async (
+  { setup, steadyState }: Scenario,
+  instance: RunningInstance,
+  signal: AbortSignal,
+): AsyncResult<InstanceStatus> => {
+  const steady =
+    setup?.product === 'empty' ? 0 : await untilAgreed(instance, steadyState?.within ?? STEADY_MILLIS_MAX, signal)
+  if (steady !== undefined) return instance.status()
+  return signal.aborted
+    ? E.left({ code: 'Interrupted', message: 'The run was interrupted.' })
+    : notRun('the cluster is not in a steady state: not all HSMs are ACTIVE and hold the same keys')
 }
 
 /** Creates or deletes HSMs over the AWS API until there are `wanted`, spread over the zones. */

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto'
 import { cpus, release, type } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Environment, packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local'
+import { type Environment, isRemote, packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
@@ -15,10 +15,11 @@ import { forOwnDeployment, withCommand } from '../file/with-command.ts'
 import type { RunEvent } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Report } from '../report/report.ts'
+import { admitGuest, type GuestScenario, type Visit } from './admit-guest.ts'
 import { type ParseUpArguments, withFreshInstance } from './fresh-instance.ts'
 import { keepLogs } from './keep-logs.ts'
 import { isShipped, type ScenarioFile } from './open-scenario.ts'
-import { notRun } from './prepare.ts'
+import { notRun, statusOf } from './prepare.ts'
 import { type InstanceConnection, withReached } from './reach.ts'
 import { runScenario } from './run-scenario.ts'
 import { runningInstance } from './running-instance.ts'
@@ -77,6 +78,7 @@ export type RunIo = Readonly<{
   environment: Environment
   /** Prints a line of progress or a warning. */
   log: (text: string) => void
+  confirm: Visit['confirm']
   progressOf: (scenario: Scenario) => Progress
   parseUpArguments: ParseUpArguments
   search: SearchPort
@@ -96,9 +98,16 @@ const environmentOf = (options: ScenarioOptions): Readonly<Record<string, string
   ...(options.recipe !== undefined && { command: commandText(options.recipe.subject.command) }),
 })
 
+/** Resolves to the scenario as it runs on this instance. `name` describes the instance. */
+type Admit = (instance: RunningInstance, name: string) => AsyncResult<GuestScenario & Readonly<{ isGuest: boolean }>>
+
+/** The token in a URL is a secret. */
+const nameOf = (address: InstanceAddress): string =>
+  isRemote(address) ? `the instance at ${new URL(address.url).origin}` : `the instance in ${address}`
+
 const onInstance = async (
   { file, source, scenario: own }: ScenarioFile,
-  scenario: Scenario,
+  admit: Admit,
   options: ScenarioOptions,
   reached: InstanceConnection,
   around: (instance: RunningInstance) => RunningInstance,
@@ -107,6 +116,9 @@ const onInstance = async (
 ): Promise<E.Either<Problem, Report>> => {
   const instance = await runningInstance(reached)
   if (E.isLeft(instance)) return instance
+  const admitted = await admit(around(instance.right), nameOf(reached.address))
+  if (E.isLeft(admitted)) return admitted
+  const { scenario, leftOut, isGuest } = admitted.right
   const progress = io.progressOf(scenario)
   const { admin, cryptoUser } = READY_MADE
   try {
@@ -120,7 +132,8 @@ const onInstance = async (
       observeIncident: (stage) => io.search.observeIncident(stage, reached.address),
       fixOfCall: io.search.fixOfCall,
       isFresh: options.fresh === true,
-      environment: environmentOf(options),
+      isGuest,
+      environment: { ...environmentOf(options), ...(leftOut && { without: leftOut }) },
       variables: { ...reached.variables, ...options.startingState?.variables },
       pin: `${cryptoUser.username}:${cryptoUser.password}`,
       admin,
@@ -210,8 +223,18 @@ export const runOpened = async (
     return E.left({ code: NEEDS_SERVER, message })
   }
   const { onComposition, instance, startingState } = asked
+  const visit = { isShipped: isShipped(opened.file), seed, log: io.log, confirm: io.confirm, signal }
+  const admitOnce: Admit = async (running, name) => {
+    if (options.fresh || (await statusOf(running))?.isTemporary === true) return E.right({ scenario, isGuest: false })
+    return E.map((guest: GuestScenario) => ({ ...guest, isGuest: true }))(
+      await admitGuest(scenario, running, { ...visit, name }),
+    )
+  }
+  // A composition is checked before it is rearranged, and a run that is repeated asks only once.
+  let admitted: ReturnType<Admit> | undefined
+  const admit: Admit = (running, name) => (admitted ??= admitOnce(running, name))
   const use = (address: InstanceAddress, around: (instance: RunningInstance) => RunningInstance = (same) => same) =>
-    withReached(address, (reached) => onInstance(opened, scenario, options, reached, around, io, signal))
+    withReached(address, (reached) => onInstance(opened, admit, options, reached, around, io, signal))
   const useFresh = async (folder: string, around: Parameters<typeof use>[1]): AsyncResult<Report> => {
     const result = await use(folder, around)
     if (E.isLeft(result) || result.right.verdict !== 'failed' || asked.keepsLogs !== true) return result
@@ -223,7 +246,7 @@ export const runOpened = async (
   const run = () =>
     options.fresh || onComposition === undefined
       ? withFreshInstance(scenario, startingState, io, useFresh)
-      : onComposition(scenario, use)
+      : onComposition(scenario, admit, use)
   const first = await run()
   // The steps of the user's own incident may not be repeatable on one cluster.
   const isRepeatable = options.fresh || isShipped(opened.file)

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import { countText } from '@hsmlab/event-sourcing'
@@ -12,25 +11,22 @@ import { expandedSource } from '../file/expanded-source.ts'
 import type { Subject } from '../file/explore-step.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { actionsOf, isAboutProgram, isOwnClient, runsCommands, usesAlias } from '../file/uses.ts'
-import { database } from '../load/database.ts'
-import { keyStore } from '../load/key-store.ts'
-import { ledger } from '../load/ledger.ts'
 import { OK, recorder } from '../load/samples.ts'
-import type { LoadTarget } from '../load/target.ts'
 import { type RunClock, runClock } from '../ports/clock.ts'
 import type { RunEvent } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import { makeReport } from '../report/make-report.ts'
 import type { Report } from '../report/report.ts'
 import { actions } from './actions.ts'
-import { untilAgreed } from './agreement.ts'
 import { alarmWatch } from './alarm-watch.ts'
 import { chooseFaults } from './choose-faults.ts'
+import { cleanUp } from './clean-up.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import { finalState } from './final-state.ts'
 import { holdCall } from './hold-call.ts'
+import { loadTarget } from './load-target.ts'
 import { requireOneCluster } from './one-cluster.ts'
-import { notRun, prepareInstance, requireOwnSettings, runSetup, STEADY_MILLIS_MAX } from './prepare.ts'
+import { notRun, prepareInstance, requireOwnSettings, runSetup, untilSteady } from './prepare.ts'
 import { testRecovery, untilServicesWork } from './recovery.ts'
 import type { IncidentObserver, IncidentStage, SearchPort } from './search-port.ts'
 import { type Stage, stageOf } from './stage.ts'
@@ -51,6 +47,8 @@ export type RunOptions = Readonly<{
   fixOfCall: SearchPort['fixOfCall']
   /** Whether the instance was started for this run, and is removed afterwards. */
   isFresh: boolean
+  /** Whether the instance is permanent. The run then removes what its clients have created. */
+  isGuest: boolean
   environment: Readonly<Record<string, string>>
   /** The complete environment of the scenario's commands. */
   variables: NodeJS.ProcessEnv
@@ -102,37 +100,12 @@ const recoveryOf = async (stage: Stage, instance: RunningInstance, load: Load): 
   return recovery
 }
 
-/** Creates the state that clients and actions share. New passwords are added to `drawn`. */
-export const loadTarget = (
-  instance: RunningInstance,
-  { pin, admin }: Pick<RunOptions, 'pin' | 'admin'>,
-  drawn: string[],
-  ended: AbortSignal,
-): LoadTarget => {
-  const makePassword = (): string => {
-    const password = `p${randomBytes(12).toString('hex')}`
-    drawn.push(password)
-    return password
-  }
-  return {
-    pkcs11Socket: instance.pkcs11Socket,
-    clientSocket: instance.clientSocket,
-    pin,
-    admin,
-    keyStore: keyStore(instance),
-    database: database(instance, makePassword),
-    ledger: ledger(),
-    passwords: new Map(),
-    makePassword,
-    ended,
-  }
-}
-
-/** Runs a scenario on an instance. Left: why the scenario could not run. */
-export const runScenario = async (
+/** `onEnd` gets the function that ends the run, whatever its result is. `hasFailed`: the verdict is `failed`. */
+const runPhases = async (
   asked: Scenario,
   instance: RunningInstance,
   options: RunOptions,
+  onEnd: (end: (hasFailed: boolean) => Promise<void>) => void,
 ): AsyncResult<Report> => {
   const { signal, emit: onEvent, seed, isFresh, subject } = options
   const startedAt = new Date().toISOString()
@@ -157,14 +130,10 @@ export const runScenario = async (
   // Every thread of every client listens to these signals.
   for (const each of [loadEnd.signal, signal]) setMaxListeners(0, each)
   const target = loadTarget(instance, options, drawn, loadEnd.signal)
-  const { setup, duration } = asked
-  const isEmpty = setup?.product === 'empty'
+  const { duration } = asked
 
   phase('steady state')
-  const steady = isEmpty ? 0 : await untilAgreed(instance, asked.steadyState?.within ?? STEADY_MILLIS_MAX, signal)
-  if (steady === undefined)
-    return notRun('the cluster is not in a steady state: not all HSMs are ACTIVE and hold the same keys')
-  const first = await instance.status()
+  const first = await untilSteady(asked, instance, signal)
   if (E.isLeft(first)) return first
   const chosen = await chooseFaults(asked, instance, first.right, seed)
   if (E.isLeft(chosen)) return chosen
@@ -200,18 +169,27 @@ export const runScenario = async (
     onLoad: (step) => load?.take(step),
     signal,
   })
-  const stopAll = async <A>(outcome: A): Promise<A> => {
+  let stopped: Promise<void> | undefined
+  const stopAll = async (): Promise<void> => {
     loadEnd.abort()
     actor.close()
-    await load?.stop()
-    return outcome
+    await (stopped ??= load?.stop())
   }
+  const watchEnd = new AbortController()
+  const prefix = `${scenario.name}-${run}`
+  onEnd(async (hasFailed) => {
+    watchEnd.abort()
+    await stopAll()
+    const prefixes = (scenario.load ?? []).map(({ name }) => `${prefix}-${name}.`)
+    const lines = options.isGuest ? await cleanUp(instance, target, prefixes, hasFailed) : []
+    for (const text of lines) onEvent({ at: clock.now(), kind: 'action', text })
+  })
   phase('setup')
   const created = await runSetup(scenario, actor, commands)
-  if (E.isLeft(created)) return stopAll(created)
+  if (E.isLeft(created)) return created
   // A command of the setup may have configured another cluster.
   const configured = runsCommands(scenario) ? await requireOneCluster(scenario, instance, isFresh) : first
-  if (E.isLeft(configured)) return stopAll(configured)
+  if (E.isLeft(configured)) return configured
   follow(configured.right)
   const record = recorder()
   const parts = { load: () => load, timeline: (): Timeline => line, events: () => events, recorder: record }
@@ -234,7 +212,7 @@ export const runScenario = async (
     commands,
     subject,
     around: observer?.around,
-    prefix: `${scenario.name}-${run}`,
+    prefix,
     labelOf: actor.labelOf,
     now: clock.now,
     onPhase: phase,
@@ -243,24 +221,23 @@ export const runScenario = async (
     onDockerFailure: (text) => emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true }),
     signal,
   })
-  if (E.isLeft(started)) return stopAll(started)
+  if (E.isLeft(started)) return started
   load = started.right
   const { cleanMillis, gate } = load
   const observed = (await observer?.beforeLoad()) ?? E.right(undefined)
-  if (E.isLeft(observed)) return stopAll(observed)
+  if (E.isLeft(observed)) return observed
   const settings = await requireOwnSettings(scenario, instance)
-  if (E.isLeft(settings)) return stopAll(settings)
+  if (E.isLeft(settings)) return settings
   const isShippedIncident = observer !== undefined && options.isShipped
   if (isShippedIncident && !actionsOf(scenario).some((action) => action.do === 'restart')) {
     const status = await instance.status()
-    if (E.isLeft(status)) return stopAll(status)
+    if (E.isLeft(status)) return status
     places.aimAtSessionKeys(status.right)
   }
 
   const stopRecording = await instance.record()
   clock.begin()
   phase('load')
-  const watchEnd = new AbortController()
   const watching = watch(instance, clock.now, emit, follow, watchEnd.signal, duration)
   const alarms = alarmWatch({ scenario, instance, now: clock.now, emit, signal })
   const hsms = () => watching.observations().at(-1)?.hsms ?? first.right.clusters.flatMap((cluster) => cluster.hsms)
@@ -300,7 +277,7 @@ export const runScenario = async (
   const recording = await stopRecording()
   const recovery = await recoveryOf(stage, instance, load)
   if (observer === undefined && scenario.check !== undefined) await checkAfterHealing(stage, emit)
-  await stopAll(undefined)
+  await stopAll()
   await stage.heal()
   // A service that stays down is no error here. The checks that need it say so.
   void (await untilServicesWork(
@@ -366,4 +343,19 @@ export const runScenario = async (
   return E.right(
     makeReport(evidence, { ...facts, evaluateIncident: observer?.evaluate, isInterrupted: signal.aborted }),
   )
+}
+
+/** Runs a scenario on an instance. Left: why the scenario could not run. */
+export const runScenario = async (
+  scenario: Scenario,
+  instance: RunningInstance,
+  options: RunOptions,
+): AsyncResult<Report> => {
+  let end: ((hasFailed: boolean) => Promise<void>) | undefined
+  let result: E.Either<Problem, Report> | undefined
+  try {
+    return (result = await runPhases(scenario, instance, options, (given) => (end = given)))
+  } finally {
+    await end?.(result !== undefined && E.isRight(result) && result.right.verdict === 'failed')
+  }
 }

@@ -47,6 +47,8 @@ export const runningInstance = async ({
     status,
     diagnose: () => used.narrow(control.call('status', { diagnose: true })),
     faultHistory: () => control.call('faultHistory', {}),
+    publishedLogins: () => control.call('readyMadeLogins', {}),
+    losses: (faults) => control.call('faultLosses', { faults }),
     stoppable: async () => {
       const found = await control.call('stoppableServices', {})
       return E.isLeft(found) ? found : E.right(found.right.services)

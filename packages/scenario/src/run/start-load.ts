@@ -106,6 +106,7 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
   try {
     for (const client of clients) await client.prepare()
   } catch (error) {
+    for (const client of clients) client.disconnect()
     await stop()
     return notRun(`a client cannot start: ${error instanceof Error ? error.message : String(error)}`)
   }

@@ -149,6 +149,12 @@ export const timeline = (deps: TimelineDeps): Timeline => {
       one.span.to = now()
       if (E.isLeft(healed) && healed.left.code === 'NothingToHeal') return endedElsewhere(one)
       if (E.isLeft(healed)) return failure(`${one.span.text} cannot be healed`, healed.left)
+      if (healed.right.healed?.length === 0)
+        return emit({
+          at: now(),
+          kind: 'heal',
+          text: `ended: ${one.span.text}, but your own fault of that kind goes on`,
+        })
       const down = healed.right.notBack?.map(({ target }) => printedName(target)).join(', ')
       const text = down ? `ended: ${one.span.text}, but another fault keeps ${down} down` : `healed: ${one.span.text}`
       return emit({ at: now(), kind: 'heal', text })

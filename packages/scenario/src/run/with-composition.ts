@@ -10,7 +10,7 @@ import { type Composition, findComposition } from '../docker/composition.ts'
 import { byDocker } from '../docker/containers.ts'
 import { type DockerFaults, dockerFaults } from '../docker/docker-faults.ts'
 import { dockerClient } from '../docker/docker.ts'
-import { readRestorePoint, type RestorePoint } from '../docker/restore-point.ts'
+import { hasUnfinishedRun, markRun, readRestorePoint, type RestorePoint } from '../docker/restore-point.ts'
 import { recordedFaults } from '../docker/recorded-faults.ts'
 import { withDocker } from '../docker/with-docker.ts'
 import type { Recipe } from '../file/recipe.ts'
@@ -18,7 +18,7 @@ import type { Scenario } from '../file/scenario.ts'
 import { OK } from '../load/samples.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import { borrow, type Lender, type Loan, loanOf, placeHsms, restore } from './borrow-composition.ts'
-import { checkInstance } from './prepare.ts'
+import { notRun } from './prepare.ts'
 import { withReached } from './reach.ts'
 import { runningInstance } from './running-instance.ts'
 
@@ -58,8 +58,12 @@ type InstanceCallback<A> = (
   around: (instance: RunningInstance) => RunningInstance,
 ) => AsyncResult<A>
 
-/** Prepares the composition for a scenario, calls `use`, and heals all containers. */
-export type OnComposition = <A>(scenario: Scenario, use: InstanceCallback<A>) => AsyncResult<A>
+/** Prepares the composition for a scenario if `admit` allows that, calls `use`, and heals the run's faults. `name` describes the composition. */
+export type OnComposition = <A>(
+  scenario: Scenario,
+  admit: (instance: RunningInstance, name: string) => AsyncResult<unknown>,
+  use: InstanceCallback<A>,
+) => AsyncResult<A>
 
 type CompositionIo = Readonly<{ environment: Environment; log: (text: string) => void }>
 type Connection = Omit<Lender, 'instance'> & Readonly<{ operator: RemoteInstance; faults: DockerFaults }>
@@ -82,6 +86,26 @@ const giveBack = async (connection: Connection, when = 'this run'): AsyncResult<
   return withLender(connection, (lender) => restore(lender, point))
 }
 
+/** Heals the containers that a killed run has left. Left: a container is down for another reason, which is the user's to end. */
+const healEarlierRun = async ({ composition, faults, log }: Omit<Connection, 'operator'>): AsyncResult<unknown> => {
+  const harmed = await faults.harmed()
+  if (E.isLeft(harmed) || harmed.right.length === 0) return harmed
+  const states = (verb: string): string =>
+    harmed.right.map(({ service, state }) => `${service} ${verb} ${state}`).join(', ')
+  const isOurs = await byDocker(() => hasUnfinishedRun(composition))
+  if (E.isLeft(isOurs)) return isOurs
+  if (!isOurs.right) {
+    const services = [...new Set(harmed.right.map(({ service }) => service))].join(' ')
+    return notRun(
+      `A scenario needs all containers, and ${states('is')}. Nothing was changed. To end that: docker compose up --wait --no-deps --force-recreate ${services}`,
+    )
+  }
+  const healed = await faults.healAll()
+  if (E.isLeft(healed)) return healed
+  log(`healed before the run: ${states('was')}`)
+  return byDocker(() => markRun(composition, false))
+}
+
 /** Finds the composition, and repairs what an earlier run has left. */
 const connect = async (data: MeantFolder, io: CompositionIo): AsyncResult<Connection> => {
   const found = await meantComposition(data, io.environment)
@@ -89,9 +113,8 @@ const connect = async (data: MeantFolder, io: CompositionIo): AsyncResult<Connec
   const composition = found.right
   const containers = dockerFaults(composition)
   const log = (text: string): void => io.log(`composition ${composition.project}: ${text}`)
-  const left = await containers.healAll()
+  const left = await healEarlierRun({ composition, faults: containers, log })
   if (E.isLeft(left)) return left
-  if (left.right.length > 0) log(`healed before the run: ${left.right.join(', ')}`)
   log('waiting until all containers are healthy')
   const healthy = await containers.untilHealthy()
   const operator = E.isLeft(healthy) ? healthy : await operatorOf(composition, io.environment)
@@ -148,7 +171,7 @@ export const withComposition = async <A>(
     return E.isLeft(point) ? point : placeHsms(lender.instance, point.right, loan.hsms, signal)
   }
 
-  const onComposition: OnComposition = async (scenario, run) => {
+  const onComposition: OnComposition = async (scenario, admit, run) => {
     const connected = await (connecting ??= connect(data, io))
     if (E.isLeft(connected)) return connected
     const { composition, operator, faults, log } = connected.right
@@ -160,17 +183,22 @@ export const withComposition = async <A>(
       })
     const prepared = await withLender(connected.right, async (lender, variables) => {
       const healthy = await faults.untilHealthy()
-      const checked = E.isLeft(healthy) ? healthy : await checkInstance(scenario, around(lender.instance), false)
+      const checked = E.isLeft(healthy)
+        ? healthy
+        : await admit(around(lender.instance), `the composition ${composition.project}`)
       if (E.isLeft(checked)) return checked
       const done = recipe && (await (setup ??= runSetupCommands(recipe, lender.instance, variables, signal)))
       return done !== undefined && E.isLeft(done) ? done : lend(connected.right, lender, loan)
     })
     if (E.isLeft(prepared)) return prepared
+    const marked = await byDocker(() => markRun(composition, true))
+    if (E.isLeft(marked)) return marked
     try {
       return await run(operator, around)
     } finally {
-      const healed = await faults.healAll()
-      if (E.isLeft(healed)) log(`a fault may be left, which the next run heals. ${healed.left.message}`)
+      const healed = await faults.healOwn()
+      const ended = E.isLeft(healed) ? healed : await byDocker(() => markRun(composition, false))
+      if (E.isLeft(ended)) log(`a fault may be left, which the next run heals. ${ended.left.message}`)
     }
   }
 

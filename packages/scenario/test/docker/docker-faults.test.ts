@@ -76,16 +76,26 @@ test('a restart leaves nothing to heal', async (t) => {
   t.deepEqual(done, ['kill a/client-proxy', 'start a/client-proxy'])
 })
 
-test('healAll repairs and reports the faults that an earlier run left active', async (t) => {
+test('a later run finds and repairs the faults that an earlier run left active', async (t) => {
   const { faults, composition, harmed } = await started()
   await inject(faults, { fault: 'kill-service', service: 'nats' })
   await inject(faults, { fault: 'pause-service', service: 'proxy' })
-  t.deepEqual(got(await dockerFaults(composition).healAll()), [
-    'client-proxy was paused',
-    'nats-us-east-1a was stopped',
-    'nats-us-east-1b was stopped',
+  const later = dockerFaults(composition)
+  t.deepEqual(got(await later.harmed()), [
+    { service: 'client-proxy', state: 'paused' },
+    { service: 'nats-us-east-1a', state: 'stopped' },
+    { service: 'nats-us-east-1b', state: 'stopped' },
   ])
+  got(await later.healAll())
   t.deepEqual(harmed(), [])
+})
+
+test('a run heals its own faults at its end, and leaves the containers that the user has stopped', async (t) => {
+  const { faults, composition, harmed } = await started()
+  await inject(dockerFaults(composition), { fault: 'pause-service', service: 'proxy' })
+  await inject(faults, { fault: 'kill-az', zone: ZONE })
+  got(await faults.healOwn())
+  t.deepEqual(harmed(), ['a/client-proxy'])
 })
 
 test('faults that docker cannot reproduce exactly are left to hsmlab', async (t) => {

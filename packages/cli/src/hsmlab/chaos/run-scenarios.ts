@@ -42,7 +42,8 @@ const isInconclusive = ({ report }: ScenarioResult): boolean => report?.verdict 
 
 const exitOf = (all: ReadonlyArray<ScenarioResult>, { requireHit = false }: ScenarioOptions): ExitCode => {
   const verdicts = all.map(({ report }) => report?.verdict)
-  if (verdicts.includes('interrupted')) return EXIT.interrupted
+  if (verdicts.includes('interrupted') || all.some(({ problem }) => problem?.code === 'Interrupted'))
+    return EXIT.interrupted
   if (verdicts.includes(undefined)) return EXIT.usage
   if (verdicts.includes('failed')) return EXIT.failed
   return requireHit && all.some(isInconclusive) ? EXIT.inconclusive : EXIT.done
@@ -204,6 +205,7 @@ export const runScenarios = async (
   chosen: ChosenOptions,
   gate: GateFlags,
   io: Pick<HsmlabIo, 'environment' | 'errors' | 'onStopSignal'>,
+  confirm: RunIo['confirm'],
 ): Promise<Outcome> => {
   const read = await readRecipe(typed)
   if (E.isLeft(read)) return notRun(read.left)
@@ -232,6 +234,7 @@ export const runScenarios = async (
     environment: io.environment,
     search: searchPort({ failOn: gate.failOn ?? 5, acceptances: acceptances.right }),
     log: (text) => writeText(io.errors, `${text}\n`),
+    confirm,
     progressOf: (scenario) => progressOn(io.errors, scenario),
     parseUpArguments: (args, hasCopies) =>
       parseUpArguments([...configArguments(chosen), ...args], io.environment, hasCopies),

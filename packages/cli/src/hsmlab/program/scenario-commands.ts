@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { isRemote } from '@hsmlab/adapter-node/local'
 import { routingNotice } from '@hsmlab/instance'
 import type { GateFlags } from '../chaos/run-scenarios.ts'
+import { confirmLosses } from '../confirm-losses.ts'
 import { commandResult } from '../outcome.ts'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
 import { referToUp } from './help.ts'
@@ -20,6 +21,7 @@ type RunCommandOptions = Common &
   GateFlags &
   Readonly<{
     fresh?: true
+    yes?: true
     docker?: true
     moveTime?: true
     requireHit?: boolean
@@ -82,10 +84,8 @@ Examples:
   hsmlab chaos run incidents --docker --service app --request 'http://127.0.0.1:$PORT/'`
 
 /** `chaos run`, `check`, `scenarios` and `schema`. */
-export const addScenarioCommands = (
-  chaos: Command,
-  { printOutcome, instance, dataHere, io, args, warn }: Context,
-): void => {
+export const addScenarioCommands = (chaos: Command, context: Context): void => {
+  const { printOutcome, instance, dataHere, io, args, warn } = context
   commandUnder(chaos, 'scenarios', 'List the scenarios that come with hsmlab').action(async (options: Common) => {
     const { shippedScenarios } = await import('../chaos/scenario-files.ts')
     printOutcome(await shippedScenarios(), options)
@@ -143,6 +143,7 @@ export const addScenarioCommands = (
     .option('--strict', 'fail calls where AWS would fail them [on for your own program]')
     .option('--no-strict', 'turn off strict mode')
     .addOption(dockerOption)
+    .option('--yes', 'do not ask before your own scenario destroys the last copy of a key or user')
     .option(
       '--move-time',
       "allow a scenario with alarms to move the Region's time of a running instance, which cannot be undone",
@@ -204,6 +205,7 @@ export const addScenarioCommands = (
       },
       options,
       io,
+      (action, losses) => confirmLosses(context, options, action)(E.right({ losses })),
     )
     printOutcome(outcome, options)
   })

@@ -1,0 +1,44 @@
+import { randomBytes } from 'node:crypto'
+import * as E from 'fp-ts/lib/Either.js'
+import { database } from '../load/database.ts'
+import { keyStore } from '../load/key-store.ts'
+import { ledger } from '../load/ledger.ts'
+import { loginGuard } from '../load/login-guard.ts'
+import type { LoadTarget } from '../load/target.ts'
+import type { RunningInstance } from '../ports/instance.ts'
+
+/** Whether a login with the published password is known to cost the user no attempt. */
+export const hasPublishedPassword = async (instance: RunningInstance, username: string): Promise<boolean> => {
+  const [status, checked] = await Promise.all([instance.status(), instance.publishedLogins()])
+  if (E.isLeft(status) || E.isLeft(checked)) return false
+  const own = checked.right.clusters.find(({ clusterId }) => clusterId === status.right.clusters[0]?.clusterId)
+  return own?.logins.some((login) => login.username === username && login.state !== 'changed') === true
+}
+
+/** Creates the state that clients and actions share. New passwords are added to `drawn`. */
+export const loadTarget = (
+  instance: RunningInstance,
+  { pin, admin }: Pick<LoadTarget, 'pin' | 'admin'>,
+  drawn: string[],
+  ended: AbortSignal,
+): LoadTarget => {
+  const makePassword = (): string => {
+    const password = `p${randomBytes(12).toString('hex')}`
+    drawn.push(password)
+    return password
+  }
+  return {
+    pkcs11Socket: instance.pkcs11Socket,
+    clientSocket: instance.clientSocket,
+    pin,
+    admin,
+    guardLogin: loginGuard((username) => hasPublishedPassword(instance, username)),
+    clientUsers: new Set(),
+    keyStore: keyStore(instance),
+    database: database(instance, makePassword),
+    ledger: ledger(),
+    passwords: new Map(),
+    makePassword,
+    ended,
+  }
+}
