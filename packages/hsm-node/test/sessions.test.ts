@@ -151,3 +151,18 @@ test('a new user is listed only once it is durable', async (t) => {
   t.true((await settled(list)).reply?.users.some(({ username }) => username === 'user2'))
   await cluster.close()
 })
+
+test("only a published password in one of hsmlab's own sessions is refused without being counted", async (t) => {
+  const cluster = await realCluster()
+  const { settled } = cluster
+  const raw = await rawChannel(cluster, 0)
+  const own = (await settled(raw.json('openSession', 0, { application: 'own', isOwn: true }))).reply?.session ?? 0
+  const refusalsAfter = async (session: number, password: string): Promise<number> => {
+    t.is((await settled(raw.withPassword('login', session, 'admin', 'admin', password))).ckr, 'CKR_PIN_INCORRECT')
+    return (await loggedEvents(cluster, 0)).filter(({ type }) => type === 'LoginRefused').length
+  }
+  t.is(await refusalsAfter(own, 'password'), 0)
+  t.is(await refusalsAfter(own, WRONG), 1)
+  t.is(await refusalsAfter(await raw.openSession(), 'password'), 2)
+  await cluster.close()
+})

@@ -10,6 +10,7 @@ import {
   type HsmStatus,
   type HsmTraffic,
   joinedTraffic,
+  lockedUsersOf,
   type LogProblem,
   type NamedProgram,
   type ProgramTraffic,
@@ -176,10 +177,11 @@ export const clustersStatus = async (
     programs,
     namedPrograms: named,
     keysInOneZone: inOneZone,
-    clusters: clusters.map((cluster) => ({
-      ...cluster,
-      hsms: cluster.hsms.map((hsm) => hsmStatus(withReason(hsm), all, traffic.get(hsm.hsmId), killed)),
-    })),
+    clusters: clusters.map((cluster) => {
+      const lockedUsers = lockedUsersOf(cluster.hsms.flatMap(({ hsmId }) => all.get(hsmId) ?? []))
+      const seen = cluster.hsms.map((hsm) => hsmStatus(withReason(hsm), all, traffic.get(hsm.hsmId), killed))
+      return { ...cluster, hsms: seen, ...(lockedUsers.length > 0 && { lockedUsers }) }
+    }),
     ...(clientClusters && { clientClusters }),
     unchecked,
   }

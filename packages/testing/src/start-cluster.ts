@@ -4,11 +4,15 @@ import { fileURLToPath } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type HostProcess, INSTANCE_ENDED, launchHost, SERVICE_ENDPOINTS } from '@hsmlab/instance'
 import {
+  type ClusterLogins,
+  clusterOfTool,
   type Fault,
   type InstanceStatus,
   MAIN_CHECKPOINT,
   type MissedFaults,
   type Problem,
+  PUBLISHED_LOGINS,
+  publishedLoginProblem,
   readFault,
   refusalSummary,
   type WorkDone,
@@ -28,9 +32,7 @@ const CHILD = fileURLToPath(new URL('../bundle/cluster-process.js', import.meta.
 const TIMEOUT_MILLIS = 60_000
 const ANSWER_MILLIS_MAX = 20_000
 
-const PASSWORD = 'password1'
-const ADMIN = { username: 'admin', password: PASSWORD } as const
-const CRYPTO_USER = { username: 'user1', password: PASSWORD } as const
+const { admin: ADMIN, cryptoUser: CRYPTO_USER } = PUBLISHED_LOGINS
 
 const CREDENTIALS = { accessKeyId: '000000000000', secretAccessKey: 'hsmlab' } as const
 
@@ -61,6 +63,19 @@ export const internalsOf = (cluster: TestCluster): Internals => {
   const found = internals.get(cluster)
   if (found === undefined) throw new Error('The first argument of isolateTests must be the result of startCluster().')
   return found
+}
+
+/** A saved state may have another password, and each test would then spend one of the user's login attempts. */
+const refuseChangedPassword = async (operator: Operator): Promise<void> => {
+  const { clusters } = await operator<Readonly<{ clusters: ReadonlyArray<ClusterLogins> }>>('readyMadeLogins', {})
+  const changed = clusters.filter(({ logins }) =>
+    logins.some(({ username, state }) => username === CRYPTO_USER.username && state === 'changed'),
+  )
+  if (changed.length === 0) return
+  const clusterId = clusterOfTool(await operator('status', {}), 'pkcs11')?.clusterId
+  if (clusterId === undefined || !changed.some((each) => each.clusterId === clusterId)) return
+  const problem = publishedLoginProblem(changed, clusterId, 'cryptoUser', 'login() without arguments')
+  throw new HsmError('CKR_PIN_INCORRECT', `${problem} Call login({ username, password }).`)
 }
 
 const requested = new WeakMap<object, ReadonlyArray<string>>()
@@ -170,7 +185,10 @@ const launchCluster = async ({
     admin: ADMIN,
     cryptoUser: CRYPTO_USER,
     environment: { ...process.env, ...variables },
-    login: async (who = CRYPTO_USER) => {
+    login: async (given) => {
+      // A fault could hold up the check.
+      if (given === undefined && options.from !== undefined && !hasInjected) await refuseChangedPassword(operator)
+      const who: NonNullable<typeof given> = given ?? CRYPTO_USER
       const { username, password, role = username === ADMIN.username ? 'admin' : 'crypto-user' } = who
       const target = (await call('operator', 'openClient', [])) as number | 'proxy'
       if (target === 'proxy') return hsmClientOverNats(facts.pkcs11Socket, { role, username, password })

@@ -52,8 +52,12 @@ const CHECK_MILLIS = { min: 100, max: 5000 }
 
 const HEARTBEAT_WAIT_MILLIS = { step: 10, max: 200 }
 
+/** The HSMs do not count a refused published password of hsmlab's own clients, so KMS cannot lock the admin. */
 const SETTINGS = { keyAvailabilityCheck: false, isOwn: true }
 const PROGRAM = 'AWS KMS set-up'
+
+const LOGIN_FIX =
+  'Only the first use needs it, to create kmsuser. Set that password until then (cloudhsm-cli user change-password --username admin --role admin), or use a key store of your own.'
 
 const isLoginRefused = ({ _tag }: Rejection): boolean => _tag.startsWith('CKR_PIN_')
 
@@ -102,8 +106,7 @@ const setUser = async (
 
 const refusalOf = (why: Rejection): Outcome<never> => {
   if (why._tag === 'CKR_DEVICE_ERROR') return cannotReach
-  const changed = 'the admin of the ready-made cluster has another password now. Make a key store of your own.'
-  return refuse('KMSInvalidStateException', isLoginRefused(why) ? changed : why.message)
+  return refuse('KMSInvalidStateException', isLoginRefused(why) ? `${why.message} ${LOGIN_FIX}` : why.message)
 }
 
 export const readyMadeUser = (env: StoresEnv, sessions: StoreSessions, kmsOf: () => Kms): ReadyMadeUser => {
@@ -144,7 +147,7 @@ export const readyMadeUser = (env: StoresEnv, sessions: StoreSessions, kmsOf: ()
       const [password] = passwordsOf(kmsOf(), store)
       if (password === undefined) return true
       const done = await setUser(kmsOf().env.clock, client, env, password)
-      // Further attempts would lock the admin out.
+      // The user has taken over the admin, and with it the care of kmsuser.
       if (E.isLeft(done) && isLoginRefused(done.left)) return true
       covered = E.isRight(done) ? done.right : []
       checkMillis = covered.length > 0 ? CHECK_MILLIS.min : Math.min(2 * checkMillis, CHECK_MILLIS.max)

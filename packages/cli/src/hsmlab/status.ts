@@ -77,6 +77,12 @@ const messageLines = ({ hsms }: ClusterStatus, colour: Colour): ReadonlyArray<st
   ]
 }
 
+const lockLines = ({ hsms, lockedUsers = [] }: ClusterStatus, colour: Colour): ReadonlyArray<string> =>
+  lockedUsers.flatMap(({ username, role, hsmIds, fix }) => {
+    const where = hsmIds.length === hsms.length ? 'all HSMs' : hsmIds.join(', ')
+    return [colour.bad(`  The ${role} "${username}" is locked on ${where}.`), `    Fix: ${fix}`]
+  })
+
 const usersLines = (
   { clusterId }: ClusterStatus,
   { clientClusters }: InstanceStatus,
@@ -110,6 +116,7 @@ const clusterText = (cluster: ClusterStatus, status: InstanceStatus, colour: Col
     table,
     ...summary,
     ...messageLines(cluster, colour),
+    ...lockLines(cluster, colour),
   ].join('\n')
 }
 

@@ -32,6 +32,12 @@ const Restarts = (): JSX.Element | null => {
   return blocked.length === 0 ? null : <b class="bad">{`${who} would not start again. `}</b>
 }
 
+const Locks = (): JSX.Element | null => {
+  const locked = (status.value?.clusters ?? []).flatMap(({ lockedUsers = [] }) => lockedUsers)
+  const who = locked.length === 1 ? `${locked[0]?.username} is` : `${locked.length} users are`
+  return locked.length === 0 ? null : <b class="bad" title={locked[0]?.fix}>{`${who} locked. `}</b>
+}
+
 const hsmsText = (clusters: ReadonlyArray<DrawnCluster>): string => {
   const hsms = clusters.flatMap((cluster) => cluster.hsms)
   if (hsms.length === 0) return 'There is no HSM.'
@@ -82,6 +88,7 @@ export const Summary = (): JSX.Element => {
     <>
       {diagnosis && <b class="bad">{`Outage: ${causesText(diagnosis, CAUSES_MAX)}. `}</b>}
       <Outcome /> <Restarts />
+      <Locks />
       {clusters && isCountUseful(clusters) && hsmsText(clusters)}
       {diagnosis && <Effects diagnosis={diagnosis} />}
     </>

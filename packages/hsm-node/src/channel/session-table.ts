@@ -20,6 +20,8 @@ export type SessionKey = UsableKey &
 export type Session = {
   readonly handle: number
   readonly channel: string
+  /** hsmlab itself has opened the session, and not a user's program. */
+  isOwn?: boolean
   user: Readonly<{ username: Username; role: HsmRole }> | undefined
   readonly keys: Map<KeyHandle, SessionKey>
   /** The quorum tokens of this login. */

@@ -19,7 +19,14 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import { canonicalHsmState, type HsmIdentity, type HsmPhase, inLimitedWrite, rootDigest } from '@hsmlab/domain/hsm'
+import {
+  canonicalHsmState,
+  type HsmIdentity,
+  type HsmPhase,
+  inLimitedWrite,
+  isLocked,
+  rootDigest,
+} from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
 import { type Base64, fromBase64, mutex, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type DeviceHome, inTime, type StoreFailure, type Unsubscribe } from '@hsmlab/ports'
@@ -268,6 +275,9 @@ class RunningHsm {
   }
 
   describe(): HsmDescription {
+    const users = [...this.#state.users.values()]
+    const hasAdmin = users.some((user) => user.role === 'admin' && !isLocked(user))
+    const lockedUsers = users.filter(isLocked).map(({ username, role }) => ({ username, role, hasAdmin }))
     return {
       clusterId: this.#identity.clusterId,
       hsmId: this.#identity.hsmId,
@@ -282,6 +292,7 @@ class RunningHsm {
       sessions: this.#sessions.count(),
       sessionKeys: this.#sessions.keyCount().keys,
       ...(this.#channels === undefined ? {} : { served: this.#channels.served() }),
+      ...(lockedUsers.length > 0 && { lockedUsers }),
     }
   }
 

@@ -35,6 +35,8 @@ const decodeVerifier = (bytes: Uint8Array): PasswordVerifier | undefined => {
 const PUBLISHED_PASSWORDS: ReadonlyArray<string | undefined> = ['password', 'password1']
 const PUBLISHED_ITERATIONS = 1
 
+export const isPublished = (password: Uint8Array): boolean => PUBLISHED_PASSWORDS.includes(utf8Text(password))
+
 type Needs = Pick<HsmCore, 'engine' | 'passwordCache' | 'random' | 'sealer' | 'settings'>
 
 /** Hashes with a fresh salt, asynchronously, and seals the result for this user. */
@@ -44,8 +46,7 @@ export const hashPassword = async (
   password: Uint8Array,
 ): Promise<SealedVerifier> => {
   const salt = random.bytes(PASSWORD_SALT_BYTES)
-  const isPublished = PUBLISHED_PASSWORDS.includes(utf8Text(password))
-  const iterations = isPublished ? PUBLISHED_ITERATIONS : settings.passwordIterations
+  const iterations = isPublished(password) ? PUBLISHED_ITERATIONS : settings.passwordIterations
   const verifier = encodeVerifier(await passwordVerifier(engine, password, salt, iterations))
   passwordCache.add(verifier, password)
   return sealer.seal(PURPOSE.verifier(username), verifier)

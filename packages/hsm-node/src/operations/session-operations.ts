@@ -13,10 +13,11 @@ import {
   type SealedVerifier,
 } from '@hsmlab/domain/hsm'
 import { type CommandId, UsernameCodec, CommandIdCodec, type Username } from '@hsmlab/domain'
-import { refuse } from '@hsmlab/pkcs11'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import { type PasswordRequest, userView } from '@hsmlab/protocol'
+import { LOGIN_CAUSES } from '@hsmlab/protocol/local'
 import type { HsmCore } from '../device/hsm-core.ts'
-import { checkPassword, hashPassword, isPasswordAllowed, pretendToCheck } from './passwords.ts'
+import { checkPassword, hashPassword, isPasswordAllowed, isPublished, pretendToCheck } from './passwords.ts'
 import { approvedCaller, commitApproved } from './quorum-tokens.ts'
 import type { Handler, Outcome } from './handler.ts'
 import { done, MALFORMED, NOT_LOGGED_IN } from './reply.ts'
@@ -29,6 +30,7 @@ import { whenSettled } from './when-settled.ts'
 export const openSession: Handler<'openSession'> = async (core, channel, { isOwn }) => {
   const session = core.sessions.open(channel)
   if (session === undefined) return refuse('CKR_SESSION_COUNT', 'The HSM has no session left.')
+  if (isOwn) session.isOwn = true
   const reply = E.right({ session: session.handle })
   const type = isOwn ? 'OwnChannelOpened' : 'ChannelOpened'
   const committed = await core.log.commit({ events: [{ type, session: session.handle }], reply })
@@ -93,6 +95,17 @@ const USER_TYPE_NAMES = { PRECO: 'unactivated-admin', admin: 'admin', 'crypto-us
 
 const ALREADY = refuse('CKR_USER_ALREADY_LOGGED_IN', 'A user is logged in on this session.')
 
+/**
+ * hsmlab's own clients know only the published passwords, and must never lock a user. Their refusal is therefore neither logged nor
+ * counted. A check before the login would not do: it misses an HSM that returns later. No other password can be tried in this way.
+ */
+const uncounted = (core: HsmCore, { username, role }: Credentials, refusal: Rejection): Outcome<'login'> => {
+  const user = findUser(core.log.state, username, role)
+  const unlocked = user?.signer?.mfa === true ? 'second-factor' : 'changed'
+  const cause = LOGIN_CAUSES[user === undefined ? 'missing' : isLocked(user) ? 'locked' : unlocked]
+  return E.left({ ...refusal, message: `hsmlab needs the published password of ${username}, but ${cause}.` })
+}
+
 /** A refusal counts even if the session was closed in the meantime. A login needs an open session without a user. */
 export const login = withCredentials<'login'>(async (core, session, request) => {
   const { role, username } = request
@@ -101,6 +114,8 @@ export const login = withCredentials<'login'>(async (core, session, request) => 
   const checking = verdictOn(core, session, request)
   const verdict = await core.inLoginOrder(() => checking)
   const decision = decideLogin(core.log.state, { session: session.handle, username, role }, verdict)
+  if (E.isLeft(decision.reply) && session.isOwn && isPublished(request.password))
+    return uncounted(core, request, decision.reply.left)
   if (E.isRight(decision.reply) && !stillOpen(core, session)) return CLOSED
   if (E.isRight(decision.reply) && session.user !== undefined) return ALREADY
   const committed = await core.log.commit(decision, (user) => {

@@ -1,4 +1,4 @@
-import { PUBLISHED_LOGINS } from './published-logins.ts'
+import { PUBLISHED_LOGINS } from '@hsmlab/protocol/local'
 
 export { type JoinAddress, readAddress } from '../addresses/join-address.ts'
 export { ORIGIN_EXPECTED, readOrigin, readOrigins } from '../addresses/allowed-origins.ts'
@@ -6,7 +6,7 @@ export { allowedRulesOf, readRules } from '../allowed-rules.ts'
 export { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../addresses/listen-address.ts'
 export { CLIENT_SWITCHES, type ClientSwitches } from '../switches/client-switches.ts'
 export { CLUSTER_MODES, MODE_EXPECTED, readMode } from './cluster-mode.ts'
-export { publishedLoginProblem, type PublishedUser } from './published-logins.ts'
+export { publishedLoginProblem, type PublishedUser } from '@hsmlab/protocol/local'
 
 /** The properties of the ready-made cluster, which `hsmlab up` prints. */
 export const READY_MADE = {

@@ -192,8 +192,9 @@ const makeCryptoUser = async ({ call }: Tool): Step<unknown> => {
     role: 'admin',
     password: password(admin.password),
   } as const
-  const loggedIn = await asked(step, call('login', adminLogin))
-  if (E.isLeft(loggedIn)) return loggedIn
+  const loggedIn = await call('login', adminLogin)
+  const fix = `While "hsmlab up --empty" runs, you can create it: cloudhsm-cli user create --username ${cryptoUser.username} --role crypto-user`
+  if (E.isLeft(loggedIn)) return failed(step, `${loggedIn.left.message}\n${fix}`)
   const user = { username: cryptoUser.username as Username, password: password(cryptoUser.password) }
   return asked(step, call('createUser', { ...user, role: 'crypto-user' }))
 }

@@ -85,6 +85,8 @@ export const HsmDescription = struct(
     /** The numbers of client sessions and session keys; missing while no log is open. */
     sessions: t.number,
     sessionKeys: t.number,
+    /** Missing if no user is locked. `hasAdmin`: this HSM has an unlocked admin, who can set a new password. */
+    lockedUsers: t.readonlyArray(t.strict({ username: t.string, role: t.string, hasAdmin: t.boolean })),
   },
 )
 export type HsmDescription = t.TypeOf<typeof HsmDescription>

@@ -13,6 +13,7 @@ import { AuditGap, AuditRepair } from './audit-repair.ts'
 import { Diagnosis } from './diagnosis.ts'
 import { Fault, FAULT_MILLIS_MAX } from './faults.ts'
 import { HISTORY_METHODS } from './history-methods.ts'
+import { LockedUser } from './locked-users.ts'
 import { KeyTaskParams } from './key-task.ts'
 import { HostLoss, HostLosses } from './watermarks.ts'
 import { HOST_METHODS, ServiceStatus } from './link-methods.ts'
@@ -74,7 +75,7 @@ export const HsmStatus = t.intersection([
 ])
 export type HsmStatus = t.TypeOf<typeof HsmStatus>
 
-/** `restoringBackupId`: the cluster is the clone of a restore that has not ended. */
+/** `restoringBackupId`: the cluster is the clone of a restore that has not ended. `lockedUsers`: on the HSMs that answer. */
 export const ClusterStatus = struct(
   {
     clusterId: ClusterIdCodec,
@@ -84,7 +85,7 @@ export const ClusterStatus = struct(
     availabilityZones: t.readonlyArray(AvailabilityZoneCodec),
     hsms: t.readonlyArray(HsmStatus),
   },
-  { restoringBackupId: t.string },
+  { restoringBackupId: t.string, lockedUsers: t.readonlyArray(LockedUser) },
 )
 export type ClusterStatus = t.TypeOf<typeof ClusterStatus>
 

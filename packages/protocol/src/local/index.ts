@@ -41,6 +41,14 @@ export {
   type UncheckedPart,
   WorkDone,
 } from './control-methods.ts'
+export { lockedUsersOf } from './locked-users.ts'
+export {
+  clusterOfTool,
+  LOGIN_CAUSES,
+  PUBLISHED_LOGINS,
+  publishedLoginProblem,
+  type PublishedUser,
+} from './published-logins.ts'
 export {
   affectedText,
   FaultEnd,

@@ -1,4 +1,4 @@
-import type { ClusterLogins, LoginState } from '@hsmlab/protocol/local'
+import type { ClusterLogins, InstanceStatus, LoginState } from './control-methods.ts'
 
 /** The users of the ready-made cluster. The manual prints their passwords, and their owner may have changed them. */
 export const PUBLISHED_LOGINS = {
@@ -8,7 +8,8 @@ export const PUBLISHED_LOGINS = {
 
 export type PublishedUser = keyof typeof PUBLISHED_LOGINS
 
-const CAUSES: Readonly<Record<Exclude<LoginState, 'holds'> | 'unchecked', string>> = {
+/** Ends a sentence such as "hsmlab needs the password of admin, but …". */
+export const LOGIN_CAUSES: Readonly<Record<Exclude<LoginState, 'holds'> | 'unchecked', string>> = {
   changed: 'that password has been changed',
   locked: 'that user is locked',
   missing: 'that user is missing',
@@ -30,5 +31,11 @@ export const publishedLoginProblem = (
   const logins = clusters.find((each) => each.clusterId === clusterId)?.logins
   const state = logins?.find((login) => login.username === username)?.state ?? 'unchecked'
   if (state === 'holds') return undefined
-  return `${who} needs the published password of ${username} in ${clusterId}, but ${CAUSES[state]}.`
+  return `${who} needs the published password of ${username} in ${clusterId}, but ${LOGIN_CAUSES[state]}.`
+}
+
+/** The cluster that a client tool uses without `--cluster-id`. A status lists the clients' clusters only if there are several. */
+export const clusterOfTool = ({ clusters, clientClusters }: InstanceStatus, tool: 'pkcs11' | 'cli') => {
+  const named = clientClusters?.find((each) => each.tool === tool)?.clusterIds[0]
+  return clusters.find(({ clusterId }) => clusterId === named) ?? clusters.find(({ hsms }) => hsms.length > 0)
 }
