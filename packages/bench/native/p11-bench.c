@@ -2,6 +2,8 @@
  * A load generator for PKCS#11. It loads any PKCS#11 module like an ordinary program, and counts the calls per second.
  *
  *   p11-bench MODULE PIN keys                                    creates the keys for the operations
+ *   p11-bench MODULE PIN pair                                    creates only the key pair for ecdsa
+ *   p11-bench MODULE PIN remove                                  destroys those keys
  *   p11-bench MODULE PIN fill COUNT                              creates COUNT AES token keys
  *   p11-bench MODULE PIN churn COUNT                             creates and destroys COUNT AES session keys
  *   p11-bench MODULE PIN OPERATION threads|processes N MS        runs N workers for MS milliseconds
@@ -10,6 +12,8 @@
  * OPERATION is info, ecdsa, rsa, hmac (1 KiB), gcm (16,000 bytes), find (one key by its label), list (all objects),
  * session-key (generates and destroys an AES session key), token-pair (the same for a P-256 pair of token keys), or
  * login (logs out and in again; for one worker, because all threads of a process share a login).
+ *
+ * The keys have the label in the variable P11_BENCH_LABEL, or else p11-bench.
  *
  * With a rate, calls are due at regular times. The next free worker makes the next call. Its latency counts from the time
  * when it was due, so the time that it waited for a worker is included.
@@ -61,6 +65,7 @@ typedef struct {
 
 static functions_t *p11;
 static const char *pin, *module_path;
+static char *label = "p11-bench";
 static operation_t operation;
 /* Calls per second. 0 means unlimited. */
 static double rate;
@@ -120,9 +125,8 @@ static ulong_t open_session(void) {
 /* Finds the private or secret key of this type. Returns 0 if there is none. */
 static ulong_t find_key(ulong_t session, ulong_t type) {
   ulong_t class = type == CKK_EC || type == CKK_RSA ? CKO_PRIVATE_KEY : CKO_SECRET_KEY, key = 0, count = 0;
-  char label[] = "p11-bench";
   attribute_t wanted[] = { { CKA_CLASS, &class, sizeof class }, { CKA_KEY_TYPE, &type, sizeof type },
-                           { CKA_LABEL, label, sizeof label - 1 } };
+                           { CKA_LABEL, label, strlen(label) } };
   must("C_FindObjectsInit", p11->find_objects_init(session, wanted, 3));
   must("C_FindObjects", p11->find_objects(session, &key, 1, &count));
   must("C_FindObjectsFinal", p11->find_objects_final(session));
@@ -133,19 +137,18 @@ static byte_t yes = 1;
 
 static ulong_t generate_pair(ulong_t session, ulong_t type, ulong_t *public_key, ulong_t *private_key) {
   byte_t p256[] = { 0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07 }, f4[] = { 1, 0, 1 };
-  char label[] = "p11-bench";
   ulong_t bits = 2048;
   /* A PKCS#11 URI cannot select by key type, so the id distinguishes the two keys. */
   byte_t id = type == CKK_EC ? 1 : 2;
   attribute_t curve = { CKA_EC_PARAMS, p256, sizeof p256 }, size = { CKA_MODULUS_BITS, &bits, sizeof bits };
   attribute_t for_public[] = { { CKA_TOKEN, &yes, 1 },
                                { CKA_VERIFY, &yes, 1 },
-                               { CKA_LABEL, label, sizeof label - 1 },
+                               { CKA_LABEL, label, strlen(label) },
                                { CKA_ID, &id, 1 },
                                type == CKK_EC ? curve : size,
                                { CKA_PUBLIC_EXPONENT, f4, sizeof f4 } };
   attribute_t for_private[] = { { CKA_TOKEN, &yes, 1 }, { CKA_PRIVATE, &yes, 1 }, { CKA_SENSITIVE, &yes, 1 },
-                                { CKA_SIGN, &yes, 1 }, { CKA_ID, &id, 1 }, { CKA_LABEL, label, sizeof label - 1 } };
+                                { CKA_SIGN, &yes, 1 }, { CKA_ID, &id, 1 }, { CKA_LABEL, label, strlen(label) } };
   mechanism_t how = { type == CKK_EC ? CKM_EC_KEY_PAIR_GEN : CKM_RSA_PKCS_KEY_PAIR_GEN, NULL, 0 };
   return p11->generate_key_pair(session, &how, for_public, type == CKK_EC ? 5 : 6, for_private, 6, public_key,
                                 private_key);
@@ -157,24 +160,34 @@ static void make_pair(ulong_t session, ulong_t type) {
 }
 
 static void make_secret(ulong_t session, ulong_t type) {
-  char label[] = "p11-bench";
   ulong_t bytes = 32, key;
   attribute_t attributes[] = { { CKA_TOKEN, &yes, 1 },
                                { type == CKK_AES ? CKA_ENCRYPT : CKA_SIGN, &yes, 1 },
-                               { CKA_VALUE_LEN, &bytes, sizeof bytes }, { CKA_LABEL, label, sizeof label - 1 } };
+                               { CKA_VALUE_LEN, &bytes, sizeof bytes }, { CKA_LABEL, label, strlen(label) } };
   mechanism_t how = { type == CKK_AES ? CKM_AES_KEY_GEN : CKM_GENERIC_SECRET_KEY_GEN, NULL, 0 };
   must("C_GenerateKey", p11->generate_key(session, &how, attributes, 4, &key));
 }
 
-static void make_keys(void) {
+static void make_keys(int is_all) {
   load();
   ulong_t session = open_session();
   if (find_key(session, CKK_EC) == 0) make_pair(session, CKK_EC);
-  if (find_key(session, CKK_RSA) == 0) make_pair(session, CKK_RSA);
-  if (find_key(session, CKK_GENERIC_SECRET) == 0) make_secret(session, CKK_GENERIC_SECRET);
-  if (find_key(session, CKK_AES) == 0) make_secret(session, CKK_AES);
+  if (is_all && find_key(session, CKK_RSA) == 0) make_pair(session, CKK_RSA);
+  if (is_all && find_key(session, CKK_GENERIC_SECRET) == 0) make_secret(session, CKK_GENERIC_SECRET);
+  if (is_all && find_key(session, CKK_AES) == 0) make_secret(session, CKK_AES);
   p11->finalize(NULL);
   printf("{}\n");
+}
+
+static void remove_keys(void) {
+  load();
+  ulong_t session = open_session(), keys[16], count = 0;
+  attribute_t wanted = { CKA_LABEL, label, strlen(label) };
+  must("C_FindObjectsInit", p11->find_objects_init(session, &wanted, 1));
+  must("C_FindObjects", p11->find_objects(session, keys, 16, &count));
+  must("C_FindObjectsFinal", p11->find_objects_final(session));
+  for (ulong_t i = 0; i < count; i++) must("C_DestroyObject", p11->destroy_object(session, keys[i]));
+  p11->finalize(NULL);
 }
 
 static void fill(long count) {
@@ -396,7 +409,7 @@ static void report(int workers, long milliseconds) {
 }
 
 static int usage(void) {
-  fprintf(stderr, "usage: p11-bench MODULE PIN keys | fill COUNT | churn COUNT | "
+  fprintf(stderr, "usage: p11-bench MODULE PIN keys | pair | remove | fill COUNT | churn COUNT | "
                   "info|ecdsa|rsa|hmac|gcm|find|list|session-key|token-pair|login "
                   "threads|processes WORKERS MILLIS [RATE]\n");
   return 2;
@@ -408,7 +421,10 @@ int main(int argc, char **argv) {
   pin = argv[2];
   const char *what = argv[3];
   signal(SIGPIPE, SIG_IGN);
-  if (argc == 4 && strcmp(what, "keys") == 0) return make_keys(), 0;
+  if (getenv("P11_BENCH_LABEL") != NULL) label = getenv("P11_BENCH_LABEL");
+  if (argc == 4 && strcmp(what, "keys") == 0) return make_keys(1), 0;
+  if (argc == 4 && strcmp(what, "pair") == 0) return make_keys(0), 0;
+  if (argc == 4 && strcmp(what, "remove") == 0) return remove_keys(), 0;
   if (argc == 5 && strcmp(what, "fill") == 0) return fill(atol(argv[4])), 0;
   if (argc == 5 && strcmp(what, "churn") == 0) return churn(atol(argv[4])), 0;
   if (argc != 7 && argc != 8) return usage();

@@ -7,11 +7,11 @@ export const byDocker =
   (loss: Loss, composition: Composition) =>
   (_control: unknown, region: string): ZoneBreaker => {
     const faults = dockerFaults(composition, region)
-    return {
-      take: async (zone) => void got('docker', await faults.inject(faultOf(loss, zone))),
-      giveBack: async () => {
+    return async (zone) => {
+      got('docker', await faults.inject(faultOf(loss, zone)))
+      return async () => {
         got('docker', await faults.healOwn())
         got('docker', await faults.untilHealthy())
-      },
+      }
     }
   }

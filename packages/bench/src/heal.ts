@@ -1,6 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
+import type { ClusterStatus } from '@hsmlab/protocol/local'
 import { BenchFailure } from './run-tool.ts'
 
 const HEALED_WITHIN_MILLIS = 120_000
@@ -11,15 +12,15 @@ export const got = <A>(what: string, answer: E.Either<Readonly<{ message: string
   throw new BenchFailure(`${what}: ${answer.left.message}`)
 }
 
-/** Waits until all HSMs respond, hold the same keys, and have caught up. */
-export const untilHealed = async (control: ControlClient): Promise<void> => {
+/** Waits until all HSMs respond, hold the keys of their cluster, and have caught up. */
+export const untilHealed = async (control: ControlClient, signal?: AbortSignal): Promise<void> => {
   const begun = performance.now()
   while (performance.now() - begun < HEALED_WITHIN_MILLIS) {
     const { clusters } = got('status', await control.call('status', {}))
-    const hsms = clusters.flatMap((cluster) => cluster.hsms)
-    const isOne = new Set(hsms.map(({ digest }) => digest)).size === 1
-    if (isOne && hsms.every(({ digest, lag }) => digest !== undefined && lag === 0)) return
-    await after(POLL_MILLIS)
+    const isHealed = ({ hsms }: ClusterStatus): boolean =>
+      hsms.every(({ digest, lag }) => digest !== undefined && digest === hsms[0]?.digest && lag === 0)
+    if (clusters.length > 0 && clusters.every(isHealed)) return
+    await after(POLL_MILLIS, undefined, { signal })
   }
   throw new BenchFailure('the zone did not come back in time')
 }

@@ -26,6 +26,8 @@ export type Target = Readonly<{
   pin: string
   module?: string
   env?: Readonly<Record<string, string>>
+  /** Ends the load generator. */
+  signal?: AbortSignal
 }>
 
 export type Operation =
@@ -52,6 +54,9 @@ export type LoadGenerator = Readonly<{
   program: string
   /** Creates the keys for `run`. */
   makeKeys: (target: Target) => Promise<void>
+  /** Creates only the keys for `ecdsa`. */
+  makePair: (target: Target) => Promise<void>
+  removeKeys: (target: Target) => Promise<void>
   /** Creates `count` AES keys. */
   fill: (target: Target, count: number) => Promise<void>
   /** Creates and destroys `count` session keys, which makes the logs longer. */
@@ -92,11 +97,13 @@ export const loadGenerator = async (folder: string): Promise<LoadGenerator> => {
   const call = (target: Target, ...args: ReadonlyArray<string>): Promise<string> => {
     const { socket = '', pin, module = p11Kit, env = {} } = target
     const addresses = { P11_KIT_SERVER_ADDRESS: `unix:path=${socket}`, HSMLAB_PKCS11_SOCKET: socket }
-    return runTool(program, [module, pin, ...args], { ...addresses, ...env })
+    return runTool(program, [module, pin, ...args], { ...addresses, ...env }, 0, target.signal)
   }
   return {
     program,
     makeKeys: async (target) => void (await call(target, 'keys')),
+    makePair: async (target) => void (await call(target, 'pair')),
+    removeKeys: async (target) => void (await call(target, 'remove')),
     fill: async (target, count) => void (await call(target, 'fill', String(count))),
     churn: async (target, count) => void (await call(target, 'churn', String(count))),
     run: async (target, operation, mode, workers, millis, perSecond) => {

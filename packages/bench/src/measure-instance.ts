@@ -43,11 +43,8 @@ const zonesInTurn = (region: string, count: number): ReadonlyArray<AvailabilityZ
 /** How a zone fails: it loses power, or all its messages are silently dropped. */
 export type Loss = 'kill-az' | 'cut'
 
-/** Stops zones, and brings them back. */
-export type ZoneBreaker = Readonly<{
-  take: (zone: AvailabilityZone) => Promise<void>
-  giveBack: (zone: AvailabilityZone) => Promise<void>
-}>
+/** Stops a zone. Returns a function that brings it back, and heals no other fault. */
+export type ZoneBreaker = (zone: AvailabilityZone) => Promise<() => Promise<void>>
 
 export const faultOf = (loss: Loss, zone: AvailabilityZone): Fault =>
   loss === 'cut' ? { fault: 'cut', places: [zone] } : { fault: 'kill-az', zone }
@@ -55,11 +52,12 @@ export const faultOf = (loss: Loss, zone: AvailabilityZone): Fault =>
 /** Breaks zones with hsmlab's injected faults. */
 export const byChaos =
   (loss: Loss) =>
-  (control: ControlClient): ZoneBreaker => ({
-    take: async (zone) =>
-      void got('chaos', await control.call('chaosInject', { fault: faultOf(loss, zone), by: 'bench' })),
-    giveBack: async () => void got('chaos', await control.call('chaosHeal', { source: 'bench' })),
-  })
+  (control: ControlClient): ZoneBreaker =>
+  async (zone) => {
+    const request = { fault: faultOf(loss, zone), by: 'bench', whileConnected: true } as const
+    const { id } = got('chaos', await control.call('chaosInject', request))
+    return async () => void got('chaos', await control.call('chaosHeal', { id, source: 'bench' }))
+  }
 
 /** Signs until `done` resolves, and for one more loop, because a returning zone is slower at first. */
 const signMeanwhile = async (sign: () => Promise<Load>, done: Promise<void>): Promise<ReadonlyArray<Load>> => {
@@ -86,26 +84,33 @@ export const measureZoneLoss = (
 ): Promise<ZoneLoss> =>
   withControl(instance.data, async (control) => {
     const region = got('env', await homeRegionAt(instance.data))
-    const breaker = breakerOn(control, region)
+    const { signal } = instance
+    const take = breakerOn(control, region)
     const pausesMillis: number[] = []
     const returnsMillis: number[] = []
     const sign = () => load.run(instance, 'ecdsa', 'threads', 1, loopMillis)
     let failed = 0
     for (const zone of zonesInTurn(region, times)) {
       const signing = sign()
-      await after(KILLED_AFTER_MILLIS)
-      await breaker.take(zone)
-      const loop = await signing
-      pausesMillis.push(loop.longestMicros / 1000)
-      failed += loop.failed
-      const giveBack = async (): Promise<void> => {
-        await after(KILLED_AFTER_MILLIS)
-        await breaker.giveBack(zone)
-        await untilHealed(control)
+      // A failure is thrown where the loop is awaited. Without a handler now, it would end the process before the zone is back.
+      signing.catch(() => undefined)
+      await after(KILLED_AFTER_MILLIS, undefined, { signal })
+      const giveBack = await take(zone)
+      let givenBack: Promise<void> | undefined
+      const giveBackOnce = (): Promise<void> => (givenBack ??= giveBack())
+      try {
+        const loop = await signing
+        pausesMillis.push(loop.longestMicros / 1000)
+        const healed = after(KILLED_AFTER_MILLIS, undefined, { signal })
+          .then(giveBackOnce)
+          .then(() => untilHealed(control, signal))
+        const loops = await signMeanwhile(sign, healed)
+        returnsMillis.push(Math.max(...loops.map(({ longestMicros }) => longestMicros / 1000)))
+        failed += [loop, ...loops].reduce((sum, each) => sum + each.failed, 0)
+      } finally {
+        // Ctrl-C also ends a docker command that is bringing the zone back.
+        await giveBackOnce().catch(giveBack)
       }
-      const loops = await signMeanwhile(sign, giveBack())
-      returnsMillis.push(Math.max(...loops.map(({ longestMicros }) => longestMicros / 1000)))
-      failed += loops.reduce((sum, each) => sum + each.failed, 0)
     }
     return E.right({ pausesMillis, returnsMillis, failed })
   }).then((measured) => got('chaos', measured))

@@ -18,9 +18,10 @@ export const runTool = (
   args: ReadonlyArray<string>,
   env: Environment = {},
   withinMillis = 0,
+  signal?: AbortSignal,
 ): Promise<string> =>
   new Promise((resolve, reject) => {
-    const options = { env: { ...process.env, ...env }, timeout: withinMillis, maxBuffer: OUTPUT_BYTES_MAX }
+    const options = { env: { ...process.env, ...env }, timeout: withinMillis, maxBuffer: OUTPUT_BYTES_MAX, signal }
     execFile(file, args, options, (error, stdout, stderr) => {
       if (error === null) return resolve(stdout)
       const isLate = withinMillis > 0 && error.killed === true

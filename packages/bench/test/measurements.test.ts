@@ -10,6 +10,8 @@ import { warmUp } from '../src/warm-up.ts'
 const generatorOf = (run: LoadGenerator['run']): LoadGenerator => ({
   program: 'p11-bench',
   makeKeys: async () => undefined,
+  makePair: async () => undefined,
+  removeKeys: async () => undefined,
   fill: async () => undefined,
   churn: async () => undefined,
   run,

@@ -4,7 +4,7 @@ import { needsLinux } from '@hsmlab/adapter-node/local'
 import type { Section } from '@hsmlab/bench'
 import { hideLogins, type NatsOptions } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
-import { commandResult } from '../outcome.ts'
+import { commandResult, EXIT } from '../outcome.ts'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
 import { natsOptions, natsArguments } from './nats-options.ts'
 import { writeText } from '../write-text.ts'
@@ -59,7 +59,7 @@ const sectionsArgument = (text: string, earlier: ReadonlyArray<Section> = []): R
   ...text.split(',').map((name) => sectionNamed(name.trim())),
 ]
 
-export const addBenchCommand = (program: Command, { printOutcome, print, data, dataHere, io }: Context): void => {
+export const addBenchCommand = (program: Command, { printOutcome, print, end, data, dataHere, io }: Context): void => {
   const command = commandUnder(program, 'bench', 'Measure signing, start-up, replay, memory and failover')
     .option(
       '--seconds <N>',
@@ -92,12 +92,21 @@ export const addBenchCommand = (program: Command, { printOutcome, print, data, d
     const log = (text: string): void => writeText(io.errors, text)
     const show = <A extends object>(figures: E.Either<Problem, A>, text: (figures: A) => string): void =>
       printOutcome(E.isLeft(figures) ? figures : E.right(commandResult(figures.right, text(figures.right))), options)
-    if (docker) {
-      const { benchComposition } = await import('../bench-composition.ts')
-      const chosen = { data: dataHere(options), isDataNamed: options.data !== undefined, environment: io.environment }
-      return show(await benchComposition({ ...chosen, quick }, log), texts.runningFiguresText)
+    if (docker || running) {
+      const stopping = new AbortController()
+      io.onStopSignal(() => stopping.abort())
+      const common = {
+        quick,
+        signal: stopping.signal,
+        isDataNamed: options.data !== undefined,
+        environment: io.environment,
+      }
+      const figures = docker
+        ? await (await import('../bench-composition.ts')).benchComposition({ ...common, data: dataHere(options) }, log)
+        : await benchRunning({ ...common, dataDirectory: data(options) }, log)
+      show(figures, texts.runningFiguresText)
+      return E.isLeft(figures) && stopping.signal.aborted ? end(E.right(EXIT.interrupted), options) : undefined
     }
-    if (running) return show(await benchRunning({ dataDirectory: data(options), quick }, log), texts.runningFiguresText)
     const access = await readNatsAccess(options, io.environment, [])
     if (E.isLeft(access)) return printOutcome(access, options)
     // Without servers of the user, the benchmark starts a local one.
