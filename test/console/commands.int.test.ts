@@ -127,6 +127,10 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
     const exercise = EXERCISES.find(({ name }) => name === 'lose-a-zone')
     await begins(t, exercise === undefined ? '' : commands.learn(exercise), /○/)
   },
+  learnElsewhere: async (t) => {
+    const [command = ''] = EXERCISES.map(commands.learnElsewhere)
+    await ends(t, `${command} --json; hsmlab down --data sign-a-file-lab`, /"name": ?"sign-a-file"/)
+  },
   prepareExercise: async (t) => {
     // For the other exercises, the command is the same as for `learn`.
     const shared = EXERCISES.filter(({ own }) => own === undefined)
@@ -136,7 +140,7 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   },
   // The steps of all exercises take minutes: test/learn/exercises.long.ts runs them.
   ofStep: async (t) => {
-    const [step] = EXERCISES.find(({ name }) => name === 'read-the-audit')?.steps.slice(1) ?? []
+    const [step] = EXERCISES.find(({ name }) => name === 'read-the-audit')?.steps ?? []
     await ends(t, step === undefined ? '' : commands.ofStep(step, 'command', 'look'), /CN_CREATE_USER/)
   },
   scenarioCommand: (t) => begins(t, commands.scenarioCommand(), /kill-az/),

@@ -1,5 +1,14 @@
 import type { Remediation } from '@hsmlab/audit/replay'
-import { AS_ADMIN, AWS, createCluster, enterInstance, type Exercise, preparation, type Step } from '@hsmlab/learn'
+import {
+  AS_ADMIN,
+  AWS,
+  createCluster,
+  enterInstance,
+  type Exercise,
+  onNewInstance,
+  preparation,
+  type Step,
+} from '@hsmlab/learn'
 import { type Fault, FAULTS, faultArguments, type KeyTask, keyTaskArguments } from '@hsmlab/protocol/local'
 import { shellWord } from '@hsmlab/user-files'
 import { exactly } from './time-text.ts'
@@ -57,6 +66,8 @@ export const scenarioCommand = (name = 'az-outage', isFresh = false): CommandVie
   commandView(`hsmlab chaos run ${name}${isFresh ? ' --fresh' : ''}`)
 
 export const learn = ({ name }: Exercise): CommandView => commandView(`hsmlab learn ${name}`)
+
+export const learnElsewhere = (exercise: Exercise): CommandView => commandView(onNewInstance(exercise))
 
 export const prepareExercise = (exercise: Exercise, dataDirectory: string): CommandView =>
   commandView(preparation(exercise, dataDirectory).command)

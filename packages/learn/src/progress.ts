@@ -29,6 +29,8 @@ export type Exercise = Readonly<{
   about: string
   /** Set if the exercise needs its own instance, with this data folder and these options. */
   own?: Readonly<{ folder: string; options?: string }>
+  /** The zones that its steps power off. */
+  kills?: ReadonlyArray<string>
   steps: ReadonlyArray<Step>
 }>
 

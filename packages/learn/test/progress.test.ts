@@ -126,8 +126,8 @@ const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
     { _tag: 'KmsKeyUsed', ...key, operation: 'Decrypt' },
   ),
   'read-the-audit': inTurn(
-    [A, { _tag: 'LoginRefused', username: 'user1' }],
     user('auditor'),
+    [A, { _tag: 'LoginRefused', username: 'auditor' }],
     [A, made(6, 'trace')],
     deleted(6),
   ),
@@ -207,8 +207,8 @@ test('keys, users, signatures and clusters of other programs complete no step', 
     user('kmsuser'),
   )
   for (const { name } of EXERCISES) t.deepEqual(notesOf(name, others), [], name)
-  t.deepEqual(notesOf('read-the-audit', inTurn({ _tag: 'LoginRefused', username: 'user1' }, user('kmsuser'))), [
-    'user1',
+  t.deepEqual(notesOf('read-the-audit', inTurn(user('auditor'), { _tag: 'LoginRefused', username: 'user1' })), [
+    'auditor',
   ])
 })
 

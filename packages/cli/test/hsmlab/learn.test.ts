@@ -33,6 +33,10 @@ const STATUS = {
 /** Returns the data folder of a fake instance in which the first step of key-on-one-hsm is done. */
 const withTwoZonesKilled = async (t: ExecutionContext): Promise<string> => {
   const { data, shown } = await controlledBy(t, STATUS)
+  shown.logins = STATUS.clusters.map(({ clusterId }) => ({
+    clusterId,
+    logins: [{ username: 'user1', state: 'holds' }],
+  }))
   shown.faults = ['us-east-1b', 'us-east-1c'].map(
     (zone) => ({ ...KILLED, id: zone, fault: { fault: 'kill-az', zone } }) as ActiveFault,
   )
@@ -53,7 +57,7 @@ test('learn lists the exercises with their progress', async (t) => {
 test('learn EXERCISE shows the completed steps and the next step, and exits on Ctrl-C', async (t) => {
   const data = await withTwoZonesKilled(t)
   let stop = (): void => undefined
-  const { code, output } = await hsmlab(data, 'learn key-on-one-hsm', {
+  const { code, output } = await hsmlab(data, `learn key-on-one-hsm --data ${data}`, {
     onStopSignal: (run) => void (stop = run),
     onOutput: (text) => {
       if (text.includes('○')) stop()

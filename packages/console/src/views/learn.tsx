@@ -2,8 +2,9 @@ import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
 import { handleText } from '@hsmlab/domain'
-import { preparation, type Progress, type Step, type StepDone } from '@hsmlab/learn'
-import { learn, ofStep, prepareExercise } from '../commands.ts'
+import type { ClusterLogins } from '@hsmlab/protocol/local'
+import { exerciseProblem, isOwnInstance, preparation, type Progress, type Step, type StepDone } from '@hsmlab/learn'
+import { learn, learnElsewhere, ofStep, prepareExercise } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'
 import { progress, actionsInView, watchActions } from '../learning.ts'
@@ -87,6 +88,16 @@ const StepRow = ({ step, done, isNext }: Readonly<{ step: Step; done?: StepDone;
 const ExerciseView = ({ selected, call }: Readonly<{ selected: Progress; call: Call }>): JSX.Element => {
   const { exercise, done } = selected
   const dataDirectory = status.value?.dataDirectory ?? '.hsmlab'
+  const logins = useSignal<ReadonlyArray<ClusterLogins> | undefined>(undefined)
+  useEffect(() => {
+    // Without an answer, as in the playground, the commands cannot be run either.
+    void call('readyMadeLogins', {}).then(
+      (result) => (logins.value = result._tag === 'Right' ? result.right.clusters : undefined),
+    )
+  }, [exercise.name, done.length])
+  const isForHere = exercise.own === undefined || isOwnInstance(exercise, dataDirectory)
+  const problem =
+    isForHere && status.value && logins.value ? exerciseProblem(selected, status.value, logins.value) : undefined
   return (
     <>
       <Head title={exercise.title} command={learn(exercise)}>
@@ -96,15 +107,17 @@ const ExerciseView = ({ selected, call }: Readonly<{ selected: Progress; call: C
         <List selected={exercise.name} />
         <div>
           <section class="own" aria-label="Before the first step">
-            <p class="f">{preparation(exercise, dataDirectory).text}</p>
-            <Command text={prepareExercise(exercise, dataDirectory)} />
+            <p class="f">{problem ?? preparation(exercise, dataDirectory).text}</p>
+            <Command
+              text={problem === undefined ? prepareExercise(exercise, dataDirectory) : learnElsewhere(exercise)}
+            />
           </section>
           <ol class="steps">
             {exercise.steps.map((step, i) => (
               <StepRow
                 key={step.title}
                 step={step}
-                isNext={i === done.length}
+                isNext={i === done.length && problem === undefined}
                 {...(done[i] !== undefined && { done: done[i] })}
               />
             ))}

@@ -17,13 +17,15 @@ export const enterInstance = (dataDirectory: string): string => {
 }
 
 /** Whether this data folder belongs to the instance that was started for the exercise. */
-export const isOwnInstance = ({ own }: Exercise, dataDirectory: string): boolean =>
-  dataDirectory.split(/[\\/]/).at(-1) === own?.folder
+export const isOwnInstance = ({ name, own }: Exercise, dataDirectory: string): boolean =>
+  [own?.folder, `${name}-lab`].includes(dataDirectory.split(/[\\/]/).at(-1))
 
 /** The setup before the first step. `dataDirectory` belongs to the instance that shows the exercise. */
 export const preparation = (exercise: Exercise, dataDirectory: string): Readonly<{ text: string; command: string }> => {
   if (exercise.own === undefined || isOwnInstance(exercise, dataDirectory)) {
-    return { text: 'Run this first in the shell for the commands:', command: enterInstance(dataDirectory) }
+    // The steps write files, such as customerCA.key, whose names the learner may use too.
+    const command = `${enterInstance(dataDirectory)} && cd "$(mktemp -d)"`
+    return { text: 'Run this first in the shell for the commands:', command }
   }
   return {
     text: `This exercise needs a cluster of its own. This command starts one in the folder ${exercise.own.folder}, and prints the address of its console:`,

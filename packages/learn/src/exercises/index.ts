@@ -11,7 +11,7 @@ import { readTheAudit } from './read-the-audit.ts'
 import { restoreABackup } from './restore-a-backup.ts'
 import { signAFile } from './sign-a-file.ts'
 
-/** The exercises for a home Region, in their recommended order. The first ones are short, and need no second instance. */
+/** The exercises for a home Region, in their recommended order. The first two are short, and need no second instance. */
 export const exercisesIn = (region = DEFAULT_HOME_REGION): ReadonlyArray<Exercise> => {
   const zones = homeZonesOf(region)
   return [

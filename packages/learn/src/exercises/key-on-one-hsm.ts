@@ -7,6 +7,8 @@ export const keyOnOneHsm = ([firstZone, ...others]: HomeZones): Exercise => ({
   name: 'key-on-one-hsm',
   title: 'A key on one HSM only',
   about: 'A key that one HSM alone has is lost with that HSM. CloudHSM does not let you use it, unless you ask for it.',
+  own: { folder: 'learn-one-hsm' },
+  kills: others,
   steps: [
     {
       title: 'Take two zones away',
@@ -33,7 +35,7 @@ configure-cli --enable-key-availability-check`,
     {
       title: 'Give the zones back',
       text: 'The other HSMs return.',
-      command: 'hsmlab chaos heal',
+      command: others.map((zone) => `hsmlab chaos heal ${zone}`).join('\n'),
       done: (action, { faults }) =>
         whatOf(action, 'FaultEnded') && !others.some((zone) => areKilled(faults, zone))
           ? 'All zones are back.'

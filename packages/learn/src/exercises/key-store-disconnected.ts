@@ -13,6 +13,7 @@ export const keyStoreDisconnected: Exercise = {
   name: 'key-store-disconnected',
   title: 'Disconnect a key store',
   about: 'KMS uses keys in your HSMs through a key store. You can take them away from KMS, and from all of AWS.',
+  own: { folder: 'learn-key-store' },
   steps: [
     {
       title: 'Encrypt with a key in your HSMs',

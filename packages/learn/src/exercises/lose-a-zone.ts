@@ -8,6 +8,7 @@ export const loseAZone = ([zone]: HomeZones): Exercise => ({
   name: 'lose-a-zone',
   title: 'Lose a zone',
   about: 'One of three HSMs fails. Programs keep working, and the HSM catches up when it returns.',
+  kills: [zone],
   steps: [
     {
       title: 'Let a program sign',
@@ -45,7 +46,7 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=priv
     {
       title: 'Make a key while the zone is gone',
       text: 'Two HSMs must have it before you may use it. Two are left.',
-      command: `${AS_USER} key generate-symmetric aes --label away --key-length-bytes 32`,
+      command: `${AS_USER} key generate-symmetric aes --label away-$RANDOM --key-length-bytes 32`,
       done: (action, { faults }) => {
         const created = createdKey(action, 'away')
         return created !== undefined && areKilled(faults, zone) ? `Key ${created.label}` : undefined
@@ -54,7 +55,7 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=priv
     {
       title: 'Give the zone back',
       text: 'Its HSM returns with its own log, which knows nothing of the new key.',
-      command: 'hsmlab chaos heal',
+      command: `hsmlab chaos heal ${zone}`,
       done: (action) => {
         const ended = whatOf(action, 'FaultEnded')
         return ended !== undefined && areKilled([ended.fault], zone) ? ended.text : undefined

@@ -16,8 +16,9 @@ export const objectWithoutKey: Exercise = {
       title: 'Store an object under it',
       text: 'S3 asks KMS for a data key, and keeps it in encrypted form beside the object.',
       command: `echo 'a diary' > diary.txt
-${AWS} s3 mb s3://learn-diary
-${AWS} s3 cp diary.txt s3://learn-diary/diary.txt --sse aws:kms --sse-kms-key-id $key`,
+bucket=learn-diary-$RANDOM
+${AWS} s3 mb s3://$bucket
+${AWS} s3 cp diary.txt s3://$bucket/diary.txt --sse aws:kms --sse-kms-key-id $key`,
       done: (action, { ticked: [first] }) => {
         const stored = whatOf(action, 'ObjectStored')
         return stored !== undefined && stored.keyArn === whatOf(first, 'KmsKeyMade')?.arn
@@ -37,7 +38,7 @@ ${AWS} s3 cp diary.txt s3://learn-diary/diary.txt --sse aws:kms --sse-kms-key-id
     {
       title: 'Try to read the object',
       text: 'S3 has all its bytes, and cannot decrypt them.',
-      command: `${AWS} s3 cp s3://learn-diary/diary.txt -`,
+      command: `${AWS} s3 cp s3://$bucket/diary.txt -`,
       done: (action, { ticked: [first] }) => readRefused(action, first),
     },
     {
@@ -50,7 +51,7 @@ ${AWS} s3 cp diary.txt s3://learn-diary/diary.txt --sse aws:kms --sse-kms-key-id
     {
       title: 'Read the object',
       text: 'S3 asks KMS to decrypt the data key.',
-      command: `${AWS} s3 cp s3://learn-diary/diary.txt -`,
+      command: `${AWS} s3 cp s3://$bucket/diary.txt -`,
       done: (action, { ticked: [first] }) => {
         const used = whatOf(action, 'KmsKeyUsed')
         return used?.operation === 'Decrypt' && used.arn === whatOf(first, 'KmsKeyMade')?.arn

@@ -7,18 +7,22 @@ export const readTheAudit: Exercise = {
   about: 'Each HSM writes down who did what to users and keys. Leave traces, and find them.',
   steps: [
     {
-      title: 'Give a wrong password',
-      text: 'Find CN_LOGIN with the name of the user, and the reason of the refusal.',
-      command: 'CLOUDHSM_ROLE=crypto-user CLOUDHSM_PIN=user1:guess cloudhsm-cli key list',
-      look: 'hsmlab audit show | tail -n 20',
-      done: (action) => (whatOf(action, 'LoginRefused')?.username === 'user1' ? 'user1' : undefined),
-    },
-    {
       title: 'Create a user',
       text: 'Find CN_CREATE_USER. Each HSM has a record of its own, so there are three.',
-      command: `${AS_ADMIN} user create --username auditor_$RANDOM --role crypto-user --password password3`,
+      command: `auditor=auditor_$RANDOM
+${AS_ADMIN} user create --username $auditor --role crypto-user --password password3`,
       look: 'hsmlab audit show | grep -A 9 CN_CREATE_USER',
       done: (action) => userCreated(action, 'auditor'),
+    },
+    {
+      title: 'Give a wrong password',
+      text: 'Find CN_LOGIN with the name of the user, and the reason of the refusal.',
+      command: 'CLOUDHSM_ROLE=crypto-user CLOUDHSM_PIN=$auditor:guess cloudhsm-cli key list',
+      look: 'hsmlab audit show | tail -n 20',
+      done: (action, { ticked: [first] }) => {
+        const username = whatOf(action, 'LoginRefused')?.username
+        return username === whatOf(first, 'UserCreated')?.username ? username : undefined
+      },
     },
     {
       title: 'Make a key',

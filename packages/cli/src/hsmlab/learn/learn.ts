@@ -7,7 +7,9 @@ import {
   type Action,
   actionReader,
   type Exercise,
+  exerciseProblem,
   inOrder,
+  onNewInstance,
   type Progress,
   progressOf,
   responsibilities,
@@ -42,6 +44,41 @@ const looker = (control: ControlClient): Look => {
 const progressIn = ({ status, actions }: LearnerState, exercise: Exercise): Progress =>
   progressOf(exercisesIn(status.region).find(({ name }) => name === exercise.name) ?? exercise, actions)
 
+/** Refuses an exercise whose commands do not suit the instance, before any of them is printed. */
+const checked = async (
+  control: ControlClient,
+  seen: LearnerState,
+  exercise: Exercise,
+): Promise<E.Either<Problem, unknown>> => {
+  const logins = await control.call('readyMadeLogins', {})
+  if (E.isLeft(logins)) return logins
+  const problem = exerciseProblem(progressIn(seen, exercise), seen.status, logins.right.clusters)
+  return problem === undefined
+    ? logins
+    : E.left({ code: 'ExerciseRefused', message: `${problem}\n  ${onNewInstance(exercise)}` })
+}
+
+/** Heals the zones that the learner has killed for the exercise since `before`. All other faults stay. */
+const healKills = async (
+  control: ControlClient,
+  before: LearnerState,
+  exercise: Exercise,
+  print: FollowOutput['print'],
+): Promise<E.Either<Problem, unknown>> => {
+  const { kills = [] } = progressIn(before, exercise).exercise
+  if (kills.length === 0) return E.right(undefined)
+  const listed = await control.call('chaosList', {})
+  if (E.isLeft(listed)) return listed
+  for (const { id, by, fault, text } of listed.right.active) {
+    const isOwn = by === undefined && fault.fault === 'kill-az' && kills.includes(fault.zone)
+    if (!isOwn || before.status.faults.some((each) => each.id === id)) continue
+    const healed = await control.call('chaosHeal', { id })
+    if (E.isLeft(healed)) return healed
+    print(`Healed: ${text}\n`)
+  }
+  return listed
+}
+
 const dated = (progress: Progress, clock: MovedClock): Progress => ({
   ...progress,
   done: progress.done.map(onClock(clock)),
@@ -59,11 +96,13 @@ export const listExercises = (dataDirectory: string, colour: Colour): Promise<Ou
     return E.right(commandResult({ exercises: all.map(progressJson), ...clock.json }, listText(all, colour)))
   })
 
-/** Implements `hsmlab learn EXERCISE --json`. */
-export const showExercise = (dataDirectory: string, exercise: Exercise): Promise<Outcome> =>
+/** Implements `hsmlab learn EXERCISE --json`. `isForHere`: the exercise would use this instance. */
+export const showExercise = (dataDirectory: string, exercise: Exercise, isForHere: boolean): Promise<Outcome> =>
   withControl(dataDirectory, async (control): Promise<Outcome> => {
     const seen = await looker(control)()
     if (E.isLeft(seen)) return seen
+    const allowed = isForHere ? await checked(control, seen.right, exercise) : seen
+    if (E.isLeft(allowed)) return allowed
     const clock = await movedClock(dataDirectory)
     const progress = dated(progressIn(seen.right, exercise), clock)
     return E.right(commandResult({ ...progressJson(progress), ...clock.json }, ''))
@@ -88,10 +127,17 @@ export const followExercise = (
     const stopped = new Promise<'stopped'>((resolve) => onStop(() => resolve('stopped')))
     const readClock = clockFollower(dataDirectory, (note) => print(`${note}\n`))
     let printed: Progress | undefined
+    let first: LearnerState | undefined
     for (;;) {
       const seen = await Promise.race([look(), stopped])
-      if (seen === 'stopped') return E.right(EXIT.done)
-      if (E.isLeft(seen)) return seen.left.code === LOCAL_ERROR.connectionClosed ? E.right(EXIT.done) : seen
+      if (seen === 'stopped' || E.isLeft(seen)) {
+        const healed = first && (await healKills(control, first, exercise, print))
+        const ended = seen === 'stopped' ? healed : seen
+        return ended?._tag === 'Left' && ended.left.code !== LOCAL_ERROR.connectionClosed ? ended : E.right(EXIT.done)
+      }
+      const allowed = first === undefined ? await checked(control, seen.right, exercise) : seen
+      if (E.isLeft(allowed)) return allowed
+      first ??= seen.right
       const progress = progressIn(seen.right, exercise)
       const before = printed?.done.length ?? 0
       if (printed === undefined) print(introText(exercise, seen.right.status, colour))

@@ -29,7 +29,9 @@ export const listText = (all: ReadonlyArray<Progress>, colour: Colour): string =
 
 /** Introduces the exercise, and explains how to reach its instance from a browser and a shell. */
 export const introText = (exercise: Exercise, status: InstanceStatus, colour: Colour): string => {
-  const { text, command } = preparation(exercise, status.dataDirectory)
+  // The command follows this instance, even if the exercise would otherwise start its own.
+  const { own: _own, ...here } = exercise
+  const { text, command } = preparation(here, status.dataDirectory)
   const page = status.console === undefined ? '' : `Watch the cluster at ${status.console}\n`
   return `${colour.strong(exercise.title)}\n${exercise.about}\n${page}\n${text}\n${indented(command, '    ')}\n\n`
 }

@@ -11,7 +11,9 @@ EXERCISE, it shows the steps and ticks them off as you do them, until all are
 done or you press Ctrl-C. --json prints the progress once.
 
 Exercises use the running instance. An exercise that needs a different cluster
-starts one in a subfolder of the current folder, unless you give --data.
+starts one in a subfolder of the current folder, unless you give --data. An
+exercise is refused if it needs a password that you have changed, or would
+change a cluster that has keys. Ctrl-C heals the zones that its steps killed.
 
 "hsmlab learn responsibilities" compares your duties and AWS's with CloudHSM,
 with a KMS key store, and with KMS.`
@@ -27,9 +29,10 @@ export const addLearnCommand = (program: Command, context: Context): void => {
       const { followExercise, listExercises, showExercise, showResponsibilities } = await import('../learn/learn.ts')
       if (name === RESPONSIBILITIES) return printOutcome(await showResponsibilities(data(options), colour), options)
       if (exercise === undefined) return printOutcome(await listExercises(data(options), colour), options)
-      if (options.json === true) return printOutcome(await showExercise(data(options), exercise), options)
       const { folderOf, startOwnInstance } = await import('../learn/own-instance.ts')
       const folder = options.data === undefined ? folderOf(exercise, data(options)) : data(options)
+      if (options.json === true)
+        return printOutcome(await showExercise(data(options), exercise, folder === data(options)), options)
       const started =
         options.data === undefined ? await startOwnInstance(exercise, folder, data(options), print) : E.right(undefined)
       if (E.isLeft(started)) return end(started, options)
