@@ -6,7 +6,7 @@ export { allowedRulesOf, readRules } from '../allowed-rules.ts'
 export { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../addresses/listen-address.ts'
 export { CLIENT_SWITCHES, type ClientSwitches } from '../switches/client-switches.ts'
 export { CLUSTER_MODES, MODE_EXPECTED, readMode } from './cluster-mode.ts'
-export { publishedLoginProblem, type PublishedUser } from '@hsmlab/protocol/local'
+export { publishedLoginProblem } from '@hsmlab/protocol/local'
 
 /** The properties of the ready-made cluster, which `hsmlab up` prints. */
 export const READY_MADE = {

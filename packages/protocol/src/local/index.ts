@@ -42,13 +42,7 @@ export {
   WorkDone,
 } from './control-methods.ts'
 export { lockedUsersOf } from './locked-users.ts'
-export {
-  clusterOfTool,
-  LOGIN_CAUSES,
-  PUBLISHED_LOGINS,
-  publishedLoginProblem,
-  type PublishedUser,
-} from './published-logins.ts'
+export { clusterOfTool, LOGIN_CAUSES, PUBLISHED_LOGINS, publishedLoginProblem } from './published-logins.ts'
 export {
   affectedText,
   FaultEnd,

@@ -6,7 +6,7 @@ export const PUBLISHED_LOGINS = {
   cryptoUser: { username: 'user1', password: 'password1' },
 } as const
 
-export type PublishedUser = keyof typeof PUBLISHED_LOGINS
+type PublishedUser = keyof typeof PUBLISHED_LOGINS
 
 /** Ends a sentence such as "hsmlab needs the password of admin, but …". */
 export const LOGIN_CAUSES: Readonly<Record<Exclude<LoginState, 'holds'> | 'unchecked', string>> = {
