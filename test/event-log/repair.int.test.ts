@@ -61,7 +61,7 @@ test.serial('a flipped bit stops only S3, and repair keeps its intact records', 
   t.regex((await home.hsmlab('repair', 's3', '--yes')).text, /Stop it first.*--stop/)
   const asked = await home.hsmlab('repair', 's3', '--stop')
   t.regex(asked.text, /Lost: 1 record, and 1 record that .* Kept: 3\.\n.*\nNothing was changed\. Add --yes/)
-  const { repaired } = await home.asked<{ repaired: Array<{ keptIn: string }> }>('repair', '--yes')
+  const { repaired } = await home.asked<{ repaired: Array<{ keptIn: string }> }>('repair', '--stop', '--yes')
   t.like(repaired, [{ log: 's3', lost: 1, dropped: 1, kept: 3 }])
 
   const after = clientsAt(await upOnWarmHost(t, home))

@@ -9,6 +9,7 @@ import { agreement, hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
 import { type NatsInstance, overNats, startNats } from '../support/nats.ts'
 import { labelsOf } from '../support/nats-services.ts'
 import { type Home, makeHome, startInstance, up, upOnWarmHost } from '../support/instance.ts'
+import { resetsCompletely } from '../support/reset-completely.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 import { allConnected, otherHost, expectRefusal, tokenFor } from './folder-hosts.ts'
@@ -126,6 +127,10 @@ step('the history can be replayed after a proxy is forgotten', async (t, { insta
   t.regex((await instance.hsmlab('status')).text, /client-proxy-2 was forgotten/)
   t.regex((await instance.hsmlab('audit', 'findings')).text, /INCOMPLETE: key-uses-2 .* was given up/)
   await succeeds(t, instance, 'replay', '--verify')
+})
+
+step('the folders of the operator and of the joined hosts reset completely', async (t, { instance, zone, proxy }) => {
+  for (const home of [zone, proxy, instance]) await resetsCompletely(t, home)
 })
 
 test('a single-process instance refuses to invite, and explains how to start for several hosts', async (t) => {

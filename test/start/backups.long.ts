@@ -16,7 +16,7 @@ process.env['HSMLAB_NATS_SERVER'] = findTool('nats-server') ?? ''
 
 /** The names in a data folder, except those that a failed start may leave. */
 const leftIn = async (folder: string): Promise<ReadonlyArray<string>> =>
-  (await readdir(folder)).filter((name) => !['.gitignore', 'hsmlab.log', 'log'].includes(name))
+  (await readdir(folder)).filter((name) => !['.gitignore', '.hsmlab-folder', 'hsmlab.log', 'log'].includes(name))
 
 const savedState = async (t: ExecutionContext, instance: Home): Promise<string> => {
   t.is((await instance.hsmlab('save', 'state')).status, 0)

@@ -20,11 +20,15 @@ const makeDirectory = async (directory: string): Promise<void> => {
   await system.files.sync(dirname(directory))
 }
 
+const LEVEL_FILE = /^(CURRENT|LOCK|LOG(\.old)?|MANIFEST-\d+|\d+\.(log|ldb))$/
+
 /** LevelDB creates world-readable files. The folder's mode 0700 protects them here, and restricting each file also protects its copies. */
 const restrict = async (directory: string): Promise<void> => {
   await chmod(directory, 0o700)
   await Promise.all(
-    (await readdir(directory)).map((file) => chmod(join(directory, file), 0o600).catch(() => undefined)),
+    (await readdir(directory))
+      .filter((name) => LEVEL_FILE.test(name))
+      .map((file) => chmod(join(directory, file), 0o600).catch(() => undefined)),
   )
 }
 

@@ -22,6 +22,9 @@ const NEW = 'new'
 const READY = 'ready-'
 export const DAMAGED = 'damaged-'
 
+/** The user may have a folder such as `ready-notes` here. */
+const isReady = (name: string): boolean => /^ready-\d{4}-[\dT.-]+Z$/.test(name)
+
 /**
  * Replaces the log in `directory`. The new log is built in `new`, and renaming that folder to `ready-TIME` commits the replacement. The
  * entries then move into place one by one, and the damaged entries move to `damaged-TIME`. An entry that is still in `ready-TIME` has not
@@ -47,7 +50,7 @@ export const levelReplacement = (directory: string): DiskReplacement => {
 
   const recover = async (): Promise<void> => {
     const names = await readdir(root).catch((): string[] => [])
-    for (const name of names.filter((each) => each.startsWith(READY)).sort()) await move(name)
+    for (const name of names.filter(isReady).sort()) await move(name)
   }
 
   return {
@@ -76,8 +79,7 @@ export const levelReplacement = (directory: string): DiskReplacement => {
 }
 
 /** Whether a replacement in `directory` was interrupted, so that `recover` has work to do. */
-export const isBeingReplaced = async (directory: string): Promise<boolean> =>
-  (await namesIn(directory)).some((name) => name.startsWith(READY))
+export const isBeingReplaced = async (directory: string): Promise<boolean> => (await namesIn(directory)).some(isReady)
 
 /** The folder to which the last replacement in `directory` moved the damaged log. Empty if there is none. */
 export const newestDamagedFolder = async (directory: string): Promise<string> => {

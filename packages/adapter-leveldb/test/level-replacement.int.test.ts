@@ -49,7 +49,10 @@ test('a replacement that a crash interrupted at any step is completed', async (t
     await write(levelDisk(directory), 1)
     const begun = right(await levelReplacement(directory).begin()())
     await write(begun.disk, 2)
-    const [ready, aside] = [join(directory, 'ready-now'), join(directory, 'damaged-now')]
+    const [ready, aside] = [
+      join(directory, 'ready-2026-01-02T03-04-05.678Z'),
+      join(directory, 'damaged-2026-01-02T03-04-05.678Z'),
+    ]
     renameSync(join(directory, 'new'), ready)
     mkdirSync(aside)
     for (const part of moved) {

@@ -161,7 +161,7 @@ test('a log with files stays on the disk if it is damaged, too large or half rep
   for (const name of ['torn', 'replaced']) await fill(levelDisk(join(root, name)), [1, 2])
   await fill(levelDisk(join(root, 'large')), [1, 2, 3, 4, 5, 6])
   await harmLevelLog(join(root, 'torn'), { type: 'tear', bytes: 7 })
-  await mkdir(join(root, 'replaced', 'ready-1'))
+  await mkdir(join(root, 'replaced', 'ready-2026-01-02T03-04-05.678Z'))
   for (const [name, count] of Object.entries({ torn: 1, replaced: 2, large: 6 })) {
     t.is((await keysIn(diskOf(name))).length, count, name)
     t.true(folders.isOnDisk(join(root, name)), name)

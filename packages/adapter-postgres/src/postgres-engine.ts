@@ -26,6 +26,9 @@ const tried = async <A>(run: () => AsyncResult<A>): AsyncResult<A> => {
   }
 }
 
+/** Entries with other names are the user's. */
+const FILES_ID = /^(db|snap)-[\dA-Z]{26}$/
+
 /** The version that is fetched where the customer names no version. */
 const FETCHED_MAJOR = 18
 
@@ -107,7 +110,7 @@ export const postgresEngine = (env: PostgresEnv, root: string, secret: Uint8Arra
       }),
     remove: (id) => rm(folderOf(id), { recursive: true, force: true }),
     removeUnnamed: async (isNamed) => {
-      const unnamed = (await readdir(root).catch(() => [])).filter((id) => !isNamed(id))
+      const unnamed = (await readdir(root).catch(() => [])).filter((id) => FILES_ID.test(id) && !isNamed(id))
       await discardUnnamed(root, unnamed)
       return unnamed.length
     },

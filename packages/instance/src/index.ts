@@ -1,13 +1,18 @@
 export {
   clearDataFolder,
-  isDataFolder,
   isOfContainers,
   isOperatorVolume,
   PID_FILE,
+  resetProblem,
   startCommand,
   userFilesIn,
 } from './data-folder/data-contents.ts'
-export { dataFolderProblem } from './data-folder/data-folder-problem.ts'
+export {
+  dataFolderProblem,
+  isDataFolder,
+  markDataFolder,
+  releaseDataFolder,
+} from './data-folder/data-folder-problem.ts'
 export { watchCrashes } from './launch/watch-crashes.ts'
 export { prepareSharedFolder } from './launch/shared-folder.ts'
 export { type SettingsOrigin, startHere, type UpOptions } from './launch/start-here.ts'
@@ -65,6 +70,7 @@ export { describeStartFailure, type StartFailure } from './start-failure.ts'
 export type { ConsolePort } from './operator/serve-console.ts'
 export { type RepairSummary, repairLogs, type RepairReport } from './repair/repair-logs.ts'
 export { storedLogs } from './repair/stored-logs.ts'
+export { previewRepair } from './repair/preview-repair.ts'
 export { finishInterruptedReset } from './reset/finish-interrupted-reset.ts'
 export { servicesIn } from './services/index.ts'
 export { outdatedVolumes } from './watermarks/outdated-volumes.ts'

@@ -21,16 +21,16 @@ import { mirrorOf, passesWhile } from '../src/saved-state/mirror.ts'
 import { filesIn, folderWith, namedFiles, writeFiles } from './support/folders.ts'
 import { right } from './support/results.ts'
 
-const BEFORE = { 'keys/a': 'one', 'kms/log/b': 'two' }
+const BEFORE = { 'keys/region.json': 'one', 'kms/log/LOG': 'two' }
 
 for (const [change, now, isSame] of [
   ['no change', BEFORE, true],
   ['new files that a reset keeps', { ...BEFORE, ...namedFiles('hsmlab.log', 'resets.json') }, true],
-  ['other content of the same size', { ...BEFORE, 'kms/log/b': 'owt' }, false],
-  ['an added file', { ...BEFORE, 'kms/log/c': '' }, false],
-  ['a removed folder', { 'keys/a': 'one' }, false],
-  ['a renamed file', { 'keys/a': 'one', 'kms/log/c': 'two' }, false],
-  ['a file in place of a folder', { 'keys/a': 'one', 'kms/log': 'two' }, false],
+  ['other content of the same size', { ...BEFORE, 'kms/log/LOG': 'owt' }, false],
+  ['an added file', { ...BEFORE, 'kms/log/LOCK': '' }, false],
+  ['a removed folder', { 'keys/region.json': 'one' }, false],
+  ['a renamed file', { 'keys/region.json': 'one', 'kms/log/LOCK': 'two' }, false],
+  ['a file in place of a folder', { 'keys/region.json': 'one', 'kms/log': 'two' }, false],
 ] as const) {
   test(`a data folder with ${change} ${isSame ? 'equals' : 'differs from'} its checkpoint`, (t) => {
     t.is(hasSameFiles(folderWith(t, now), folderWith(t, BEFORE), isResetState), isSame)
@@ -41,7 +41,7 @@ const WAITING = { unblock: () => undefined, stopping: new AbortController().sign
 
 test('a file with other permissions, and a large file with another last byte, differ from their checkpoint', (t) => {
   const root = folderWith(t, BEFORE)
-  chmodSync(join(root, 'keys/a'), 0o400)
+  chmodSync(join(root, 'keys/region.json'), 0o400)
   t.false(hasSameFiles(root, folderWith(t, BEFORE), isResetState))
   const large = (end: string): string => folderWith(t, { 's3/a': end.padStart(70_000) })
   t.false(hasSameFiles(large('1'), large('2'), isResetState))
@@ -52,7 +52,7 @@ test('a mirror follows each change, and is consistent only after a pass without 
   const mirror = mirrorOf(source, target, () => true)
   for (const change of [
     () => writeFiles(source, { empty: '' }),
-    () => writeFiles(source, { 'keys/a': 'eno' }),
+    () => writeFiles(source, { 'keys/region.json': 'eno' }),
     () => rmSync(join(source, 'kms'), { recursive: true }),
   ]) {
     change()
@@ -90,9 +90,9 @@ test("a reset restores the checkpoint's files, and keeps its record, the signing
   writeFiles(root, {
     ...lasting,
     ...namedFiles(
-      'keys/a',
-      'kms/log/c',
-      's3/new',
+      'keys/region.json',
+      'kms/log/LOCK',
+      's3/head',
       'audit-log/keys',
       'audit-log/kms/checkpoint.10',
       'audit-log/kms/checkpoint.9',
@@ -106,7 +106,7 @@ test("a reset restores the checkpoint's files, and keeps its record, the signing
   }
   await prepareReset(root, 1)
   await prepareRecord(root, 1, record)
-  t.like(filesIn(root), { 'resets.json': 'older', 's3/new': 's3/new' })
+  t.like(filesIn(root), { 'resets.json': 'older', 's3/head': 's3/head' })
   await applyRecord(root)
   await applyReset(root)
   t.false(isResetUnfinished(root))
@@ -121,10 +121,14 @@ test("a reset restores the checkpoint's files, and keeps its record, the signing
 for (const [stage, inRoot, staged] of [
   [
     'removed the old files',
-    namedFiles('kms/log/b', 's3/new'),
-    { 'old/keys/a': '', 'clearing/keys/a': 'one', 'clearing/kms/log/b': 'two' },
+    namedFiles('kms/log/LOG', 's3/head'),
+    { 'old/keys/region.json': '', 'clearing/keys/region.json': 'one', 'clearing/kms/log/LOG': 'two' },
   ],
-  ['moved the new files', { 'keys/a': 'one', 'kms/written-since': '' }, { 'filling/kms/log/b': 'two' }],
+  [
+    'moved the new files',
+    { 'keys/region.json': 'one', 'kms/log/LOG': 'written since' },
+    { 'filling/kms/log/LOG': 'two' },
+  ],
 ] as const) {
   test(`a reset that was killed while it ${stage} is completed`, async (t) => {
     const root = folderWith(t, inRoot)

@@ -17,18 +17,18 @@ const reset = (root: string, name?: string) =>
 
 for (const isTemporary of [false, true]) {
   test(`a reset returns logs ${isTemporary ? 'in memory' : 'on disk'}, files and faults to the named checkpoint`, async (t) => {
-    const root = folderWith(t, { 'etc/file': 'start' })
+    const root = folderWith(t, { 'etc/cloudhsm-jce.cfg': 'start' })
     const running = right(await start(t, root, { allowReset: true, isTemporary }))
     const work = async (text: string, place: 'audit' | 'controller'): Promise<void> => {
       await createKmsKey(running)
-      writeFiles(root, { 'etc/file': text })
+      writeFiles(root, { 'etc/cloudhsm-jce.cfg': text })
       right(
         await withControl(root, ({ call }) => call('chaosInject', { fault: { fault: 'disk-slow', place, millis: 1 } })),
       )
     }
     const state = async () => {
       const { active } = right(await withControl(root, ({ call }) => call('chaosList', {})))
-      return { keys: await countKeys(root), faults: active.length, ...filesIn(join(root, 'etc')) }
+      return { keys: await countKeys(root), faults: active.length, file: filesIn(root)['etc/cloudhsm-jce.cfg'] }
     }
     right(await checkpoint(root, START_CHECKPOINT))
     await work('suite', 'audit')

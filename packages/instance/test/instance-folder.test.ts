@@ -161,7 +161,7 @@ const withLogs = async (t: ExecutionContext) => {
   await keepInstance(first)
   const write = async (folder: string): Promise<void> => {
     await mkdir(join(fixture.folder, folder), { recursive: true })
-    await writeFile(join(fixture.folder, folder, 'CURRENT'), '')
+    await writeFile(join(fixture.folder, folder, 'head'), '')
   }
   await Promise.all(['controller', 'audit'].map(write))
   return { ...fixture, first, keyFile: (name: string) => join(fixture.folder, 'keys', `${name}.json`) }

@@ -30,7 +30,7 @@ const failure =
 
 /** The folder of a region that has joined, and an operator on the loopback that answers with `admission.admit`. */
 const setUp = async (t: ExecutionContext, isConfirmed = true) => {
-  const root = folderWith(t, { 'kms/file': '' })
+  const root = folderWith(t, { 'kms/head': '' })
   const admission = { admit: failure('OperatorFailed') }
   const roster = right(await readRoster(instancePaths(root)))
   const hub = right(
@@ -90,7 +90,7 @@ test('the files of an interrupted join are removed only if the operator says tha
   ] as const) {
     admission.admit = failure(code)
     t.like(await joinAgain(), refusedWith(code))
-    t.is('kms/file' in filesIn(root), areKept)
+    t.is('kms/head' in filesIn(root), areKept)
   }
 })
 

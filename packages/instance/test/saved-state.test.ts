@@ -4,7 +4,6 @@ import { gzipSync } from 'node:zlib'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { create } from 'tar/create'
-import { clearDataFolder, isDataFolder, userFilesIn } from '../src/data-folder/data-contents.ts'
 import { FORMAT, MANIFEST_NAME } from '../src/saved-state/manifest.ts'
 import { restore, settleKilledRestore } from '../src/saved-state/restore.ts'
 import { saveState } from '../src/saved-state/save.ts'
@@ -80,7 +79,7 @@ for (const [cause, files, name, code] of [
 }
 
 test('a restore refuses a folder with any state, and accepts one with other files', async (t) => {
-  const [file, used] = [archiveOf(t, KEYS), namedFiles('notes.txt', 's3/file')]
+  const [file, used] = [archiveOf(t, KEYS), namedFiles('notes.txt', 's3/head')]
   const target = folderWith(t, used)
   t.like(await restoreTo(target, file), { code: 'DataFolderNotEmpty' })
   t.deepEqual(filesIn(target), used)
@@ -94,12 +93,21 @@ for (const [how, fail] of [
   ['throws', () => Promise.reject(new Error('It failed.'))],
 ] as const) {
   test(`a start that ${how} undoes the restore, and keeps the earlier files and its log`, async (t) => {
-    const before = namedFiles('notes.txt', 'consoleCA.crt', 'run/cloudhsm-cli.log', 'jetstream/old', 'last-known/old')
+    const before = namedFiles(
+      'notes.txt',
+      'consoleCA.crt',
+      'run/cloudhsm-cli.log',
+      'jetstream/old',
+      'last-known/region',
+    )
     const added = namedFiles('hsmlab.log', 'new-notes.txt')
     const [file, dataDirectory] = [archiveOf(t, { ...KEYS, ...namedFiles('s3/file') }), folderWith(t, before)]
-    const written = folderWith(t, { ...added, ...namedFiles('iam/file', 'services/file', 'last-known/new') })
+    const written = folderWith(t, {
+      ...added,
+      ...namedFiles('iam/head', 'services/refused.json', 'last-known/client-proxy'),
+    })
     const result = await restore({ file, dataDirectory, isTemporary: false }, () => {
-      t.false('last-known/old' in filesIn(dataDirectory))
+      t.false('last-known/region' in filesIn(dataDirectory))
       cpSync(written, dataDirectory, { recursive: true })
       return fail()
     }).catch(() => FAILED)
@@ -171,37 +179,6 @@ test('a saved state without its last bytes is refused', async (t) => {
   const file = archiveOf(t, KEYS)
   writeFileSync(file, readFileSync(file).subarray(0, -4))
   t.like(await restoreTo(folderWith(t), file), { code: 'SavedStateUnusable' })
-})
-
-test("clearing a data folder removes hsmlab's files, and keeps the user's files with similar names", async (t) => {
-  const kept = namedFiles(
-    '.gitignore',
-    'pid',
-    'nats/ca',
-    'etc/app.cfg',
-    'log',
-    'my-customerCA.key',
-    'customerCA.key.bak',
-    'keys2/file',
-  )
-  const root = folderWith(t, {
-    ...STATE,
-    ...TRANSIENT,
-    ...kept,
-    ...namedFiles('logs-in-memory', 'run/cloudhsm-cli.log'),
-  })
-  t.true(isDataFolder(root))
-  t.false(isDataFolder(folderWith(t, namedFiles('keys/id_rsa'))))
-  t.deepEqual((await userFilesIn(root)).toSorted(), [
-    'customerCA.key.bak',
-    'etc/app.cfg',
-    'keys2',
-    'my-customerCA.key',
-    'nats',
-  ])
-  t.deepEqual(await userFilesIn(folderWith(t, namedFiles('keys/vault', 'keys/controller.json'))), ['keys/vault'])
-  await clearDataFolder(root)
-  t.deepEqual(filesIn(root), kept)
 })
 
 test('a save replaces only an empty file or a saved state', async (t) => {

@@ -9,6 +9,7 @@ import { discardUnnamed } from './unnamed-files.ts'
 /** The number of files that are created in advance as a batch, so that one sync of the folder covers all of them. */
 const SPARE_FILES = 16
 const ID = /^[\da-f]{20}$/
+const FOLDER = /^[\da-f]{2}$/
 const FOLDER_DIGITS = 2
 
 const failureOf = (cause: unknown): StoreFailure => {
@@ -124,7 +125,7 @@ export const nodeByteFiles = (directory: string): ByteFiles => {
       attempt(async () => {
         const unnamed: string[] = []
         await mkdir(root, { recursive: true, mode: 0o700 })
-        for (const first of await readdir(root)) {
+        for (const first of (await readdir(root)).filter((name) => FOLDER.test(name))) {
           for (const rest of await readdir(join(root, first))) {
             const id = `${first}${rest}`
             if (ID.test(id) && !isNamed(id)) unnamed.push(join(first, rest))

@@ -109,7 +109,7 @@ export const runDetached = async <A>(
   interrupted?: Promise<void>,
 ): Promise<E.Either<Problem, A>> => {
   const begin = performance.now()
-  const problem = await dataFolderProblem(dataDirectory)
+  const problem = await dataFolderProblem(dataDirectory, false)
   if (problem !== undefined) return E.left(problem)
   const result = openReserved(resultPath(dataDirectory))
   const errors = openReserved(errorsPath(dataDirectory))

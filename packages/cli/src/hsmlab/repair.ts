@@ -1,7 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { repairLossText } from '@hsmlab/audit'
-import { isOperatorVolume, type RepairSummary, repairLogs, type RepairReport, startCommand } from '@hsmlab/instance'
+import {
+  isOperatorVolume,
+  previewRepair,
+  type RepairSummary,
+  repairLogs,
+  type RepairReport,
+  startCommand,
+} from '@hsmlab/instance'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 
@@ -13,6 +21,7 @@ const IN_VOLUMES = `Each service has its logs in its own volume. Stop all with d
 export type RepairOptions = ChangeOptions &
   Readonly<{ log: string | undefined; isReset: boolean; regionDirectory?: string | undefined }>
 
+const UNCHANGED = 'Nothing was changed.'
 const LOST_CHANGES =
   'A lost record is a change that is undone: look at policies, disabled keys and deletions afterwards.'
 const LOST_KEYS = 'What is encrypted under a lost key of KMS cannot be read again.'
@@ -49,17 +58,30 @@ const resultText = ({ dataDirectory, log }: RepairOptions, { repaired, left }: R
 /** Implements `hsmlab repair`: keeps the intact records of damaged logs, or resets one service. */
 export const repair = async (options: RepairOptions): Promise<Outcome> => {
   if (isOperatorVolume(options.dataDirectory)) return refuse('KeptElsewhere', IN_VOLUMES)
-  return whileStopped(options, async () => {
-    const confirm = (planned: ReadonlyArray<RepairReport>) => {
-      const plan = planText(planned)
-      const declined = 'Nothing was changed.'
-      return confirmed(options, { question: `${plan}\nGo on?`, refusal: `${plan}\n${declined}`, declined })
-    }
+  const ask = (plan: string, declined: string): AsyncResult<void> =>
+    confirmed(options, { question: `${plan}\nGo on?`, refusal: `${plan}\n${declined}`, declined })
+  let accepted: string | undefined
+  const beforeStop = async (runs: boolean): AsyncResult<void> => {
+    if (!runs) return E.right(undefined)
+    const preview = await previewRepair(options)
+    if (E.isLeft(preview)) return preview
+    if ('unknown' in preview.right)
+      return ask(`The cost of the repair is unknown until hsmlab is stopped: ${preview.right.unknown}.`, UNCHANGED)
+    accepted = planText(preview.right.planned)
+    return accepted === '' ? E.right(undefined) : ask(accepted, UNCHANGED)
+  }
+  const change = async (wasRunning: boolean): Promise<Outcome> => {
+    // The instance may have written further records before it stopped.
+    const confirm = async (planned: ReadonlyArray<RepairReport>): AsyncResult<void> =>
+      planText(planned) === accepted
+        ? E.right(undefined)
+        : ask(planText(planned), wasRunning ? 'No log was repaired.' : UNCHANGED)
     try {
       const done = await repairLogs({ ...options, confirm })
       return E.isLeft(done) ? done : E.right(commandResult(done.right, resultText(options, done.right)))
     } catch (cause) {
       return refuse('NotRepaired', `The repair was not finished: ${systemErrorMessage(cause)}`)
     }
-  })
+  }
+  return whileStopped(options, change, beforeStop)
 }

@@ -1,7 +1,14 @@
 import { existsSync, readdirSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { GIT_IGNORE, keepOutOfGit, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { clearDataFolder, isOfContainers, isOperatorVolume } from '@hsmlab/instance'
+import {
+  clearDataFolder,
+  isOfContainers,
+  isOperatorVolume,
+  markDataFolder,
+  releaseDataFolder,
+  resetProblem,
+} from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 
@@ -10,6 +17,8 @@ const INSTEAD = 'To return a running instance to its checkpoint, use: hsmlab res
 
 const clear = async (dataDirectory: string): Promise<Outcome> => {
   try {
+    // With the marker, a reset that is killed can be repeated.
+    await markDataFolder(dataDirectory)
     const { removed, kept } = await clearDataFolder(dataDirectory)
     await keepOutOfGit(dataDirectory)
     const others = kept.length === 0 ? '' : ` Kept: ${kept.join(', ')}.`
@@ -43,8 +52,12 @@ export const reset = async (options: ChangeOptions): Promise<Outcome> => {
   const outcome = await whileStopped(
     options,
     () => clear(dataDirectory),
-    () => confirmed(options, texts),
+    async () => {
+      const problem = resetProblem(dataDirectory)
+      return problem === undefined ? confirmed(options, texts) : E.left(problem)
+    },
   )
+  if (E.isRight(outcome)) await releaseDataFolder(dataDirectory)
   if (E.isRight(outcome) || outcome.left.code !== 'StillRunning') return outcome
   return refuse('StillRunning', `${instead}${removes} ${outcome.left.message}`)
 }

@@ -1,8 +1,8 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl, connectToUnixSocket, systemReason, takePidFile } from '@hsmlab/adapter-node/local'
-import { isDataFolder, isOfContainers, PID_FILE } from '@hsmlab/instance'
+import { isDataFolder, isOfContainers, PID_FILE, startCommand } from '@hsmlab/instance'
 import { CONTROL_METHODS, localClient, type Problem } from '@hsmlab/protocol/local'
 import { shellWord } from '@hsmlab/user-files'
 import { down } from './down.ts'
@@ -35,7 +35,7 @@ const isRunning = async (dataDirectory: string): Promise<boolean> => {
 /** Probes the sockets of the services, because the pid in a container's pid file is meaningless on this machine. */
 const containersRun = async (dataDirectory: string): Promise<boolean> => {
   const services = join(dataDirectory, 'services')
-  for (const name of existsSync(services) ? readdirSync(services) : []) {
+  for (const name of existsSync(services) && statSync(services).isDirectory() ? readdirSync(services) : []) {
     const socket = join(services, name, 'door.sock')
     const opened = await connectToUnixSocket(socket, (connection) => localClient(CONTROL_METHODS, connection))()
     if (E.isLeft(opened)) continue
@@ -56,25 +56,7 @@ export const confirmed = async (
   return /^\s*y(es)?\s*$/i.test(answer ?? '') ? E.right(undefined) : refuse('NotConfirmed', texts.declined)
 }
 
-/**
- * Runs `change` while no instance runs in the folder and none can start. `beforeStop` can refuse the change before the instance is stopped.
- */
-export const whileStopped = async (
-  { dataDirectory, stop }: ChangeOptions,
-  change: () => Promise<Outcome>,
-  beforeStop?: () => Promise<E.Either<Problem, void>>,
-): Promise<Outcome> => {
-  if (!isDataFolder(dataDirectory)) {
-    return refuse('NoDataFolder', `${dataDirectory} is not a data folder of hsmlab. Choose one with --data.`)
-  }
-  const runs = await isRunning(dataDirectory)
-  if ((runs && !stop) || (await containersRun(dataDirectory))) {
-    return refuse('StillRunning', `hsmlab runs on ${dataDirectory}. Stop it first: ${howToStop(dataDirectory)}`)
-  }
-  const allowed = await beforeStop?.()
-  if (allowed !== undefined && E.isLeft(allowed)) return allowed
-  const stopped = runs ? await down(dataDirectory) : undefined
-  if (stopped !== undefined && E.isLeft(stopped)) return stopped
+const holding = async (dataDirectory: string, change: () => Promise<Outcome>): Promise<Outcome> => {
   const held = await takePidFile(join(dataDirectory, PID_FILE))
   if (E.isRight(held)) {
     try {
@@ -86,4 +68,30 @@ export const whileStopped = async (
   return held.left._tag === 'PidFileHeld'
     ? refuse('StillRunning', `Process ${held.left.pid} is starting or stopping hsmlab on ${dataDirectory}. Try again.`)
     : refuse('NotRemoved', `The file ${held.left.path} cannot be written: ${systemReason(held.left.cause)}.`)
+}
+
+/**
+ * Runs `change` while no instance runs in the folder and none can start. `beforeStop` can refuse the change before the instance is stopped.
+ * A later failure says that it was stopped.
+ */
+export const whileStopped = async (
+  { dataDirectory, stop }: ChangeOptions,
+  change: (wasRunning: boolean) => Promise<Outcome>,
+  beforeStop?: (runs: boolean) => Promise<E.Either<Problem, void>>,
+): Promise<Outcome> => {
+  if (!isDataFolder(dataDirectory)) {
+    return refuse('NoDataFolder', `${dataDirectory} is not a data folder of hsmlab. Choose one with --data.`)
+  }
+  const runs = await isRunning(dataDirectory)
+  if ((runs && !stop) || (await containersRun(dataDirectory))) {
+    return refuse('StillRunning', `hsmlab runs on ${dataDirectory}. Stop it first: ${howToStop(dataDirectory)}`)
+  }
+  const allowed = await beforeStop?.(runs)
+  if (allowed !== undefined && E.isLeft(allowed)) return allowed
+  const stopped = runs ? await down(dataDirectory) : undefined
+  if (stopped !== undefined && E.isLeft(stopped)) return stopped
+  const outcome = await holding(dataDirectory, () => change(runs))
+  if (!runs || E.isRight(outcome)) return outcome
+  const message = `${outcome.left.message}\nhsmlab was stopped. Start it again with: ${startCommand(dataDirectory)}`
+  return E.left({ ...outcome.left, message })
 }

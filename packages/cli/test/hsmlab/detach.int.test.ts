@@ -49,7 +49,7 @@ test('up reports a data folder that cannot be created in one line, with and with
 
 test('a detached start reports the last output of its process, however the process exits', async (t) => {
   const data = temporaryFolder(t)
-  writeFileSync(join(data, 'hardware'), '')
+  for (const name of ['.hsmlab-folder', 'hardware']) writeFileSync(join(data, name), '')
   const refused = await hsmlab(data, 'up --detach --empty --port 0')
   t.is(refused.code, 1)
   t.regex(refused.errors, /^hsmlab: The hardware roots in \S+ cannot be used: [^\n]+ \(E[A-Z]+\)\.\n$/)

@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import test from 'ava'
 import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { hsmlab } from '../support/run-hsmlab.ts'
@@ -28,6 +28,16 @@ test("reset removes all of hsmlab's files and keeps all other files", async (t) 
   t.deepEqual(readdirSync(join(data, 'etc')), ['client.crt'])
 })
 
+test('a declined repair leaves hsmlab running, and an accepted one stops it', async (t) => {
+  const data = temporaryFolder(t)
+  t.is((await hsmlab(data, 'up --detach --empty --port 0')).code, 0)
+  t.teardown(() => hsmlab(data, 'down'))
+  t.regex((await hsmlab(data, 'repair kms --reset --stop', { answer: 'no' })).errors, /Nothing was changed\.\n$/)
+  t.is((await hsmlab(data, 'status')).code, 0)
+  t.regex((await hsmlab(data, 'repair kms --reset --stop', { answer: 'y' })).output, /Reset kms/)
+  t.is((await hsmlab(data, 'status')).code, 3)
+})
+
 test('reset refuses a folder that is not a data folder, and does nothing in an empty folder', async (t) => {
   const data = temporaryFolder(t)
   t.like((await hsmlab(data, 'reset --json')).json, { removed: [] })
@@ -45,9 +55,9 @@ test('reset keeps a folder usable for containers, and removes the credentials of
   const contents = (): ReadonlyArray<string> => readdirSync(data, { recursive: true }).map(String).sort()
   mkdirSync(join(data, 'nats/ca'), { recursive: true })
   const fresh = contents()
-  for (const folder of ['keys', 'hsm/us-east-1a/hsm-a', 'controller/log', 'services/region', 'jetstream/us-east-1a']) {
-    mkdirSync(join(data, folder), { recursive: true })
-    writeFileSync(join(data, folder, 'file'), '')
+  for (const file of ['keys/region.json', 'controller/log/CURRENT', 'services/region/credentials.json']) {
+    mkdirSync(dirname(join(data, file)), { recursive: true })
+    writeFileSync(join(data, file), '')
   }
   for (const file of ['ready-made', 'customerCA.crt', 'instance.json']) writeFileSync(join(data, file), '')
   const done = await hsmlab(data, 'reset --yes')

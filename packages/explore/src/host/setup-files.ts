@@ -40,7 +40,7 @@ type ReadFile = UserFile & Readonly<{ bytes: Buffer | undefined }>
  */
 export const readUserFiles = async (dataDirectory: string): Promise<ReadonlyMap<string, ReadFile | undefined>> => {
   const files = new Map<string, ReadFile | undefined>()
-  const paths = [...(await userFilesIn(dataDirectory))]
+  const paths = [...userFilesIn(dataDirectory)]
   for (const path of paths) {
     const whole = join(dataDirectory, path)
     const stats = await lstat(whole).catch(() => undefined)
@@ -59,7 +59,7 @@ export const readUserFiles = async (dataDirectory: string): Promise<ReadonlyMap<
 /** Copies the user's files from a data folder to `folder`. Rejects if one cannot be copied. */
 export const saveSetupFiles = async (origin: string, folder: string): Promise<SetupFiles> => {
   await mkdir(folder, { recursive: true })
-  await copyAll(origin, await userFilesIn(origin), folder)
+  await copyAll(origin, userFilesIn(origin), folder)
   const withPath = [...(await readUserFiles(origin))].flatMap(([path, file]) =>
     file?.bytes?.includes(FOLDER_MARK) === true ? path : [],
   )

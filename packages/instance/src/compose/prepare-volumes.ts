@@ -5,10 +5,12 @@ import * as E from 'fp-ts/lib/Either.js'
 import { nkeyOf } from '@hsmlab/adapter-nats'
 import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { fingerprintOf } from '@hsmlab/adapter-node/link'
-import { instancePaths, isSystemError, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
+import { isSystemError, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { rightsOf } from '../bus-rights.ts'
 import { chooseZones, type DataOrigin } from '../data-folder/choose-zones.ts'
+import { dataFolderProblem } from '../data-folder/data-folder-problem.ts'
 import { clearUnfinished, type Instance, lendKeys, openInstance } from '../data-folder/instance-folder.ts'
+import { hasOwnFiles } from '../data-folder/own-files.ts'
 import { credentialsOf, servicePaths, writeCredentials } from '../link/credentials.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { homeSecret, readRoster, type Roster, writeRoster } from '../link/roster.ts'
@@ -51,7 +53,7 @@ export const openOperatorVolume = async (
 
 /** Opens the operator's volume after `prepareVolumes`. An emptied volume must not get new keys. */
 export const openPreparedVolume = async (root: string): Promise<E.Either<StartFailure, Instance>> =>
-  existsSync(instancePaths(root).keys)
+  hasOwnFiles(root, 'keys')
     ? openOperatorVolume(root)
     : E.left({ _tag: 'ServiceFailed', message: `The operator's volume with the keys is empty. ${EMPTY_FIX}` })
 
@@ -123,6 +125,8 @@ const originOf = ({ isOneFolder }: Volumes): DataOrigin => ({
  * to the NATS servers, and the customer's CA certificate to programs.
  */
 export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFailure, void>> => {
+  const problem = await dataFolderProblem(volumes.root)
+  if (problem !== undefined) return E.left({ _tag: 'ServiceFailed', message: problem.message })
   const zones = await chooseZones(volumes.root, { variable: volumes.region }, originOf(volumes))
   if (E.isLeft(zones)) return E.left({ _tag: 'ServiceFailed', message: zones.left.message })
   const opened = await openOperatorVolume(volumes.root, zones.right)

@@ -1,4 +1,5 @@
-import { mkdir, readdir, rm } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
@@ -25,7 +26,9 @@ import { servicesIn } from '../services/index.ts'
 import { type KeyGenerationDeps, isOlderThanLogs, type Secrets, SecretsIn } from '../services/keys.ts'
 import { type Service, titleOf } from '../services/service.ts'
 import type { FolderFailure } from '../start-failure.ts'
+import { hasCredentials } from './data-folder-problem.ts'
 import { makeInstanceKeys, type ServiceKeys } from './make-instance-keys.ts'
+import { hasOwnFiles, namesIn, removeOwnFiles } from './own-files.ts'
 
 /** `folder` is relative to the data folder. */
 export type LogToMake = Readonly<{ service: Service; folder: string }>
@@ -50,13 +53,6 @@ const LOGS_TO_MAKE = 'logs-to-make'
 
 const text = (keys: ServiceKeys): string => `${JSON.stringify(keys, undefined, 2)}\n`
 
-/** A missing folder or a plain file has no entries. Other errors reject, so that an unreadable instance is not taken for a new one. */
-const entries = (folder: string): Promise<ReadonlyArray<string>> =>
-  readdir(folder).catch((cause: NodeJS.ErrnoException) => {
-    if (cause.code === 'ENOENT' || cause.code === 'ENOTDIR') return []
-    throw cause
-  })
-
 /** The controller's key file names the zones that have an hsm-node. */
 const ZonesKept = t.type({ racks: t.readonlyArray(t.type({ availabilityZone: AvailabilityZoneCodec })) })
 
@@ -68,11 +64,8 @@ export const storedZones = async (paths: InstancePaths): Promise<E.Either<Folder
 /** Zones are only appended, so the first one is in the Region in which the instance was created. */
 export const homeRegionOf = ([first]: Instance['zones']): string => first?.slice(0, -1) ?? DEFAULT_HOME_REGION
 
-const isFilled = async ({ root }: InstancePaths, folder: string): Promise<boolean> =>
-  (await entries(join(root, folder))).length > 0
-
-const hasLog = async (paths: InstancePaths, { logFolders = [] }: Service): Promise<boolean> =>
-  (await Promise.all(logFolders.map((folder) => isFilled(paths, folder)))).includes(true)
+const hasLog = ({ root }: InstancePaths, { logFolders = [] }: Service): boolean =>
+  logFolders.some((folder) => hasOwnFiles(root, folder))
 
 /** Reads the secrets of the services. A new service has none yet. Missing secrets of an existing service are an error. */
 const readSecrets = async (
@@ -85,17 +78,14 @@ const readSecrets = async (
     const read = await readServiceKeys(paths.keyFile(service.keyFile), SecretsIn(service.secrets))
     if (E.isRight(read)) kept.set(service, read.right)
     else if (read.left._tag !== 'InstanceKeysMissing') return read
-    else if (service.zone === undefined ? await hasLog(paths, service) : zonesBefore.includes(service.zone)) return read
+    else if (service.zone === undefined ? hasLog(paths, service) : zonesBefore.includes(service.zone)) return read
   }
   return E.right(kept)
 }
 
 /** HSMs are stored in one folder per zone, which may exist before the zone's first HSM. */
-const hasHsms = async ({ hsms }: InstancePaths): Promise<boolean> => {
-  const zones = await entries(hsms)
-  const found = await Promise.all(zones.map((zone) => entries(join(hsms, zone))))
-  return found.some(({ length }) => length > 0)
-}
+const hasHsms = ({ root, hsms }: InstancePaths): boolean =>
+  namesIn(hsms).some((zone) => hasOwnFiles(root, `hsm/${zone}`))
 
 /** Only AWS calls and fixtures write to these logs, so they are empty until a first start has stored its keys. */
 const LOGS_OF_REQUESTS = ['cloudtrail-events', 'kms', 's3']
@@ -103,12 +93,6 @@ const LOGS_OF_REQUESTS = ['cloudtrail-events', 'kms', 's3']
 const hasServedRequests = async ({ regionLog }: InstancePaths): Promise<boolean> => {
   const cells = await Promise.all(LOGS_OF_REQUESTS.map((log) => intactHeadCell(join(regionLog(log), 'head'))))
   return cells.some((cell) => cell !== undefined && (claimedHead(cell)?.revision ?? 0) > 0)
-}
-
-const hasCredentials = async ({ root }: InstancePaths): Promise<boolean> => {
-  const folder = join(root, 'services')
-  const found = await Promise.all((await entries(folder)).map((title) => entries(join(folder, title))))
-  return found.flat().includes('credentials.json')
 }
 
 /** Writes the changed key files: first those of new services, then the files that refer to those services. */
@@ -152,7 +136,7 @@ const newLogsIn = async (
   for (const log of logsOf(services)) {
     const isNew =
       newServices.includes(log.service) ||
-      (!(await knownLogs(paths, log.service)).includes(log.folder) && !(await isFilled(paths, log.folder)))
+      (!(await knownLogs(paths, log.service)).includes(log.folder) && !hasOwnFiles(paths.root, log.folder))
     if (isNew) found.push(log)
   }
   return found
@@ -193,6 +177,17 @@ const openKept = async (
   return E.right({ paths, zones, services, keys, isNew: false, logsToMake })
 }
 
+const draftOf = ({ root }: InstancePaths): InstancePaths => instancePaths(join(root, 'keys.draft'))
+
+/** For a `keys` that has files of the user. The controller's file moves last, so a start without it completes a move that was killed. */
+const mergeKeys = async (paths: InstancePaths): Promise<void> => {
+  const { keys, controllerKeys } = draftOf(paths)
+  if (!existsSync(controllerKeys) || !existsSync(join(paths.keys, LOGS_TO_MAKE))) return
+  for (const name of namesIn(keys))
+    if (join(keys, name) !== controllerKeys) await system.files.rename(join(keys, name), join(paths.keys, name))
+  await system.files.rename(controllerKeys, paths.controllerKeys)
+}
+
 const openKeys = async (
   dataDirectory: string,
   engine: Pick<CryptoEngine, 'ed25519' | 'x25519'>,
@@ -204,9 +199,12 @@ const openKeys = async (
   try {
     await mkdir(paths.root, { recursive: true, mode: 0o700 })
     await keepOutOfGit(paths.root)
-    if ((await entries(paths.keys)).length > 0) return await openKept(paths, drawing, wanted ?? [])
-    if (await hasCredentials(paths)) return E.left({ _tag: 'FolderOfService', path: paths.root })
-    if ((await hasHsms(paths)) || (await hasServedRequests(paths)))
+    if (hasOwnFiles(paths.root, 'keys')) {
+      if (!existsSync(paths.controllerKeys)) await mergeKeys(paths)
+      return await openKept(paths, drawing, wanted ?? [])
+    }
+    if (hasCredentials(paths.root)) return E.left({ _tag: 'FolderOfService', path: paths.root })
+    if (hasHsms(paths) || (await hasServedRequests(paths)))
       return E.left({ _tag: 'InstanceKeysMissing', path: paths.keys })
     const zones = wanted ?? homeZonesOf(DEFAULT_HOME_REGION)
     const services = servicesIn(zones)
@@ -235,23 +233,26 @@ export const openInstance = async (
 /** Writes the keys of a new instance atomically, so that services can create its logs. Call `keepInstance` when the logs exist. */
 export const lendKeys = async ({ paths, keys, isNew }: Instance): Promise<void> => {
   if (!isNew) return
-  const draft = instancePaths(join(paths.root, 'keys.draft'))
+  const draft = draftOf(paths)
   await rm(draft.root, { recursive: true, force: true })
   for (const [{ keyFile }, content] of keys) await writeSecretFile(draft.keyFile(keyFile), text(content))
   await writeSecretFile(join(draft.keys, LOGS_TO_MAKE), '')
-  await system.files.rename(draft.keys, paths.keys)
+  if (existsSync(paths.keys)) {
+    await system.files.rename(join(draft.keys, LOGS_TO_MAKE), join(paths.keys, LOGS_TO_MAKE))
+    await mergeKeys(paths)
+  } else await system.files.rename(draft.keys, paths.keys)
   await rm(draft.root, { recursive: true, force: true })
 }
 
 /** Call this when the logs of an instance have been created. From then on a missing log is an error. */
 export const keepInstance = async (instance: Instance): Promise<void> => {
   const { paths } = instance
-  if ((await entries(paths.keys)).length === 0) await lendKeys(instance)
+  if (!hasOwnFiles(paths.root, 'keys')) await lendKeys(instance)
   await rm(join(paths.keys, LOGS_TO_MAKE), { force: true })
 }
 
 /** Removes the logs of a first start that was interrupted before it stored its keys. They are empty, and cannot be opened. */
 export const clearUnfinished = async ({ paths, services, isNew }: Instance): Promise<void> => {
   if (!isNew) return
-  for (const { folder } of logsOf(services)) await rm(join(paths.root, folder), { recursive: true, force: true })
+  for (const { folder } of logsOf(services)) await removeOwnFiles(paths.root, folder)
 }

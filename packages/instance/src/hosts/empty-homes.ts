@@ -1,9 +1,10 @@
-import { mkdir, rm } from 'node:fs/promises'
+import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstancePaths, systemReason } from '@hsmlab/adapter-node/local'
 import type { CallResult } from '@hsmlab/operator'
 import { CONTROLLER_METHODS } from '@hsmlab/protocol/local'
+import { removeOwnFiles } from '../data-folder/own-files.ts'
 import type { Links } from '../link/hub.ts'
 import { linkClient } from '../link/link-client.ts'
 import { refuse } from './refusals.ts'
@@ -17,7 +18,7 @@ export const emptyHomes = async (paths: InstancePaths, links: Links, zone: strin
   if (E.isLeft(known)) return known
   const lost = known.right.clusters.flatMap(({ hsms }) => hsms).filter((hsm) => hsm.availabilityZone === zone)
   try {
-    await rm(paths.hsmsIn(zone), { recursive: true, force: true })
+    await removeOwnFiles(paths.root, `hsm/${zone}`)
     for (const { hsmId } of lost) await mkdir(join(paths.hsmsIn(zone), hsmId), { recursive: true, mode: 0o700 })
     return E.right(undefined)
   } catch (cause) {

@@ -12,6 +12,7 @@ import {
   type LocalError,
   type ParamsOf,
 } from '@hsmlab/protocol/local'
+import { removeOwnFiles } from '../data-folder/own-files.ts'
 import { servicePaths } from '../link/credentials.ts'
 import type { Service } from '../services/service.ts'
 import { refuse } from './refusals.ts'
@@ -61,7 +62,7 @@ const removeHeadCopy = (folder: string): Promise<void> => rm(headCopyPath(folder
 
 export const removeFiles = async (root: string, { logFolders = [] }: Service): Promise<void> => {
   for (const folder of logFolders) {
-    await rm(join(root, folder), { recursive: true, force: true })
+    await removeOwnFiles(root, folder)
     await removeHeadCopy(join(root, folder))
   }
 }

@@ -1,10 +1,9 @@
-import { existsSync } from 'node:fs'
-import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { LocalError } from '@hsmlab/protocol/local'
+import { hasOwnFiles, removeOwnFiles } from '../data-folder/own-files.ts'
 import { serviceTitled } from '../hosts/members.ts'
 import { refuse } from '../hosts/refusals.ts'
 import { removeFiles } from '../hosts/service-files.ts'
@@ -37,15 +36,13 @@ export const writeJoined = (root: string, note: Note): Promise<void> =>
 /** Removes the files of an unfinished join. */
 export const dropDraft = async (root: string, { service }: JoinedFolder): Promise<void> => {
   await removeFiles(root, service)
-  await rm(join(root, 'services'), { recursive: true, force: true })
+  await removeOwnFiles(root, 'services')
 }
-
-const isFilled = async (folder: string): Promise<boolean> => existsSync(folder) && (await readdir(folder)).length > 0
 
 /** A service moves only into a folder that has no other state. */
 export const isFree = async (root: string, { logFolders = [] }: Service): Promise<E.Either<LocalError, void>> => {
   for (const folder of ['keys', 'services', ...logFolders]) {
-    if (!(await isFilled(join(root, folder)))) continue
+    if (!hasOwnFiles(root, folder)) continue
     return refuse('FolderInUse', `${root} has data already (${folder}). Choose another folder with --data.`)
   }
   return E.right(undefined)

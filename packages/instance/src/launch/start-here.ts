@@ -18,7 +18,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { busRights } from '../bus-rights.ts'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
 import { chooseZones } from '../data-folder/choose-zones.ts'
-import { dataFolderProblem } from '../data-folder/data-folder-problem.ts'
+import { dataFolderProblem, releaseDataFolder } from '../data-folder/data-folder-problem.ts'
 import { homeRegionOf } from '../data-folder/instance-folder.ts'
 import type { Fixtures } from '../fixtures/fixtures-file.ts'
 import { givenNatsFlags, type NatsOptions } from '../nats/nats-options.ts'
@@ -385,7 +385,10 @@ export const startHere = async (options: UpOptions, isInterrupted = (): boolean 
     strict: options.strict ?? strict === 'true',
     allowedRules: allowedRules.right,
   }
-  return startOnFolder(options, iam.right?.iam, isInterrupted, (regional) =>
+  const started = await startOnFolder(options, iam.right?.iam, isInterrupted, (regional) =>
     startServices(resolved, regional, iam.right, listen),
   )
+  // A marker that stays does no harm, and the start's own failure matters more.
+  if (E.isLeft(started)) await releaseDataFolder(dataDirectory).catch(() => undefined)
+  return started
 }

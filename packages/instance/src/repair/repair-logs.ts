@@ -42,6 +42,8 @@ import { writeGappedLog, writeLog } from '@hsmlab/event-store'
 import { openOperatorLog } from '@hsmlab/operator'
 import type { Logger } from '@hsmlab/ports'
 import { type LocalError, OPERATOR_LOG } from '@hsmlab/protocol/local'
+import { userFilesProblem } from '../data-folder/data-contents.ts'
+import { contentsOf } from '../data-folder/own-files.ts'
 import { giveTo } from './give-to.ts'
 import { keepFiles } from './keep-files.ts'
 import { logFailure, type PlannedRepair, planRepair } from './plan-repair.ts'
@@ -161,6 +163,13 @@ const repairLog = async (env: Env, trails: StoredLog, planned: PlannedRepair): R
   return E.isLeft(finished) ? logFailure(identity, finished.left) : E.right({ ...reportOf(planned), keptIn })
 }
 
+/** A repair moves the folder `log` of each of these logs aside, and empties its folder `new`. */
+export const repairProblem = (root: string, planned: ReadonlyArray<RepairReport>): LocalError | undefined =>
+  userFilesProblem(
+    root,
+    planned.flatMap(({ log }) => ['log', 'new'].flatMap((name) => contentsOf(root, `${log}/${name}`).foreign)),
+  )
+
 /** Repairs those of `logs` that need it. They must include the log of trails. */
 export const planAndRepair = async (
   env: Env,
@@ -181,6 +190,8 @@ export const planAndRepair = async (
     if (planned.right !== undefined) found.push(planned.right)
   }
   const selected = found.filter(({ stored, stillStarts }) => !stillStarts || stored.identity === logName)
+  const problem = repairProblem(dataDirectory, selected.map(reportOf))
+  if (problem !== undefined) return E.left(problem)
   const confirmed = selected.length === 0 ? E.right(undefined) : await confirm(selected.map(reportOf))
   if (E.isLeft(confirmed)) return confirmed
   const repaired: RepairReport[] = []

@@ -19,6 +19,7 @@ import {
   ServiceCredentials,
 } from '@hsmlab/protocol/local'
 import { REGION_LOGS, serviceNamed } from '@hsmlab/region/services'
+import { hasOwnFiles } from '../data-folder/own-files.ts'
 import { servicePaths } from '../link/credentials.ts'
 
 /** A log in the folder of a stopped instance. */
@@ -37,7 +38,7 @@ export type StoredLog = LogOwner &
 /** Reads a service's keys from the data folder `root`: from the instance's key files, or from the service's own credentials. */
 const keysIn = async (root: string, name: string): Promise<unknown> => {
   const paths = instancePaths(root)
-  if (existsSync(paths.keys)) {
+  if (hasOwnFiles(root, 'keys')) {
     const isElsewhere = (await servicesElsewhere(root)).includes(name)
     return isElsewhere ? undefined : parseJson(await readFileIfAny(paths.keyFile(name)))
   }
@@ -104,14 +105,14 @@ const hasDamagedKeys = async (
   log: string,
   areValid: (keys: unknown) => boolean,
 ): Promise<boolean> => {
-  const ownsService = existsSync(instancePaths(root).keys) || existsSync(servicePaths(root, { name }).credentials)
+  const ownsService = hasOwnFiles(root, 'keys') || existsSync(servicePaths(root, { name }).credentials)
   if (!existsSync(log) || !ownsService || (await servicesElsewhere(root)).includes(name)) return false
   return !areValid(await keysIn(root, name))
 }
 
 const withoutRegion = async (root: string): Promise<E.Either<LocalError, never>> => {
   const { keys } = instancePaths(root)
-  if (existsSync(keys) && !(await servicesElsewhere(root)).includes('region')) {
+  if (hasOwnFiles(root, 'keys') && !(await servicesElsewhere(root)).includes('region')) {
     const message = `The keys in ${keys} cannot be read. If an older hsmlab made the folder, start this one on it once.`
     return E.left({ code: 'KeysUnreadable', message })
   }

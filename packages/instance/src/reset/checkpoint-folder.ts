@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs'
 import { mkdir, readdir, rm } from 'node:fs/promises'
-import { join } from 'node:path'
 import { instancePaths, system, writeWholeFile } from '@hsmlab/adapter-node/local'
 import type { ResetRecord } from '@hsmlab/protocol/local'
 import { CHECKPOINT_FOLDER, pathOf } from '../data-folder/checkpoint-stages.ts'
-import { isResetState } from '../data-folder/data-contents.ts'
+import { isResetState, userFilesIn } from '../data-folder/data-contents.ts'
+import { moveFiles } from '../data-folder/move-files.ts'
+import { removeOwnFiles } from '../data-folder/own-files.ts'
 import { mirrorOf, passesWhile } from '../saved-state/mirror.ts'
 import { hasSameFiles } from './same-files.ts'
 import { addSignedSizes, keepSigningKey } from './signed-checkpoints.ts'
@@ -12,6 +13,7 @@ import { addSignedSizes, keepSigningKey } from './signed-checkpoints.ts'
 /**
  * The files of a checkpoint. `saved-N` is the state of checkpoint number N. A reset copies it to `draft`, renames that to `clearing` while it moves
  * the current state to `old`, and to `filling` while it moves the copy into place. A start can therefore finish a reset that was killed.
+ * The user's files are neither copied nor moved, except in a temporary instance, whose resets also undo the files of a test.
  * All functions reject with the system's error.
  */
 
@@ -23,14 +25,10 @@ const emptied = async (folder: string): Promise<string> => {
   return folder
 }
 
-/** A tool such as `configure-cli` may have created an entry again after a reset was interrupted. It is replaced. */
-const moveState = async (from: string, to: string): Promise<void> => {
-  const names = (await readdir(from)).filter(isResetState)
-  const move = async (name: string): Promise<void> => {
-    if (existsSync(join(to, name))) await remove(join(to, name))
-    await system.files.rename(join(from, name), join(to, name))
-  }
-  await Promise.all(names.map(move))
+const sparedIn = (root: string, isTemporary: boolean): ReadonlyArray<string> => (isTemporary ? [] : userFilesIn(root))
+
+const moveState = async (from: string, to: string, spared: ReadonlyArray<string>): Promise<void> => {
+  await Promise.all((await readdir(from)).filter(isResetState).map((name) => moveFiles(from, to, name, spared)))
 }
 
 /**
@@ -42,9 +40,10 @@ export const writeCheckpoint = async (
   id: number,
   copyRest: () => boolean,
   goesOn: (passes: number) => boolean,
+  isTemporary = false,
 ): Promise<boolean> => {
   const draft = await emptied(pathOf(root, 'draft'))
-  const mirror = mirrorOf(root, draft, isResetState)
+  const mirror = mirrorOf(root, draft, isResetState, () => sparedIn(root, isTemporary))
   const pass = async (): Promise<boolean> => (await mirror.pass()) && copyRest()
   try {
     if (!(await passesWhile({ pass }, goesOn))) return false
@@ -93,21 +92,21 @@ export const writeRecord = (root: string, record: ResetRecord | undefined): Prom
   return record === undefined ? rm(path, { force: true }) : writeWholeFile(path, JSON.stringify(record), 0o600)
 }
 
-const finishReset = async (root: string): Promise<void> => {
+const finishReset = async (root: string, isTemporary = false): Promise<void> => {
   const [clearing, filling] = [pathOf(root, 'clearing'), pathOf(root, 'filling')]
   if (existsSync(clearing)) {
-    await moveState(root, pathOf(root, 'old'))
+    await moveState(root, pathOf(root, 'old'), sparedIn(root, isTemporary))
     await system.files.rename(clearing, filling)
   }
   if (!existsSync(filling)) return
-  await moveState(filling, root)
+  await moveState(filling, root, sparedIn(root, isTemporary))
   await remove(filling)
 }
 
 /** Replaces the files of the stopped services with the copy of `prepareReset`. */
-export const applyReset = async (root: string): Promise<void> => {
+export const applyReset = async (root: string, isTemporary = false): Promise<void> => {
   await system.files.rename(pathOf(root, 'draft'), pathOf(root, 'clearing'))
-  await finishReset(root)
+  await finishReset(root, isTemporary)
 }
 
 /** While the logs are in memory, most tests change no file. */
@@ -117,5 +116,5 @@ export const hasCheckpointFiles = (root: string, id: number): boolean =>
 /** Removes the checkpoints of a stopped instance, after finishing an interrupted reset. */
 export const dropCheckpoint = async (root: string): Promise<void> => {
   await finishReset(root)
-  await remove(join(root, CHECKPOINT_FOLDER))
+  await removeOwnFiles(root, CHECKPOINT_FOLDER)
 }

@@ -3,6 +3,7 @@ import type { LogsSnapshot } from '@hsmlab/adapter-leveldb'
 import { systemClock } from '@hsmlab/adapter-node'
 import { readResetRecord } from '@hsmlab/adapter-node/local'
 import { faultArguments } from '@hsmlab/protocol/local'
+import { resetProblem } from '../data-folder/data-contents.ts'
 import { flushRecords } from '../saved-state/flush-records.ts'
 import { writeCheckpoint } from './checkpoint-folder.ts'
 import type { QueuedWork } from './reset-state.ts'
@@ -32,6 +33,8 @@ export const createCheckpoint: QueuedWork = async (state, instance, { name, arri
     const message = `A checkpoint needs all services, and ${faultArguments(kill.fault)} is active. End that fault with: hsmlab chaos heal ${kill.id}`
     return E.left({ code: 'NotPossibleHere', message })
   }
+  const problem = memory === undefined ? resetProblem(root) : undefined
+  if (problem !== undefined) return E.left(problem)
   state.clean = undefined
   // The time counts from the arrival, so that any number of queued checkpoints delays a reset no longer than one does.
   const millisLeft = (): number => arrivedAt + SETTLE_MILLIS_MAX - performance.now()
@@ -47,7 +50,8 @@ export const createCheckpoint: QueuedWork = async (state, instance, { name, arri
   const record = await readResetRecord(root)
   if (name === START_CHECKPOINT && E.isLeft(record)) return record
   const id = checkpoints.nextId()
-  if (!(await writeCheckpoint(root, id, copyLogs, mayRunPass))) return stopping.aborted ? NOT_READY : STILL_WRITING
+  if (!(await writeCheckpoint(root, id, copyLogs, mayRunPass, memory !== undefined)))
+    return stopping.aborted ? NOT_READY : STILL_WRITING
   const created = { id, atMicros: systemClock.wallMicros(), faults: operator.saveFaults(), logs, lengths, record }
   hits?.checkpoint(name)
   await checkpoints.put(root, name, created)

@@ -22,6 +22,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { CallResult } from '@hsmlab/operator'
+import { resetProblem } from '../data-folder/data-contents.ts'
 import type { ResetScope } from '../services/activity.ts'
 import {
   applyRecord,
@@ -105,7 +106,7 @@ const replaceState = async (
       )
     if (logs !== undefined) await memory?.restore(logs)
     isCopyUnused = memory !== undefined && hasCheckpointFiles(root, id)
-    if (!isCopyUnused) await applyReset(root)
+    if (!isCopyUnused) await applyReset(root, memory !== undefined)
     await checkpoints.discardAfter(root, id)
   }
   const done = await restartServices(instance, { scope, faults, restore }, stopping)
@@ -119,6 +120,8 @@ export const resetToCheckpoint: QueuedWork = async (state, instance, { name, cop
   if (checkpoint === undefined) return NO_CHECKPOINT
   const [{ root, memory }, { id, faults, logs }] = [instance, checkpoint]
   invariant(memory === undefined || logs !== undefined, 'a checkpoint includes the logs that are kept in memory')
+  const problem = memory === undefined ? resetProblem(root) : undefined
+  if (problem !== undefined) return E.left(problem)
   if (copied !== id) await prepareReset(root, id)
   await follower.announce({ type: 'before-reset' })
   const before = state.clean?.id === id && !follower.isFollowed() ? state.clean : undefined

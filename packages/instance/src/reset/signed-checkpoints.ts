@@ -1,11 +1,10 @@
-import { copyFileSync, existsSync, readdirSync } from 'node:fs'
+import { copyFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { instancePaths } from '@hsmlab/adapter-node/local'
+import { namesIn } from '../data-folder/own-files.ts'
 
 /** Tests can create any number of HSMs. The logs of the checkpoint come first, so they are always listed. */
 const LOGS_MAX = 1000
-
-const namesIn = (folder: string): ReadonlyArray<string> => (existsSync(folder) ? readdirSync(folder) : [])
 
 /** Adds the signed checkpoints that `root` has and its copy `saved` lacks: the smallest size for each log. Throws the system's error. */
 export const addSignedSizes = (

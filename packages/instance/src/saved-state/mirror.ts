@@ -1,6 +1,6 @@
 import { constants, readdirSync, statSync } from 'node:fs'
 import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { join, normalize } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import { isSystemError } from '@hsmlab/adapter-node/local'
 
@@ -26,7 +26,8 @@ const ignoreMissing = (cause: unknown): undefined => {
   return undefined
 }
 
-const scan = (root: string, path: string, found: Map<string, FileStatus>): void => {
+const scan = (root: string, path: string, found: Map<string, FileStatus>, skipped: ReadonlySet<string>): void => {
+  if (skipped.has(path)) return
   try {
     const now = Date.now()
     const stats = statSync(join(root, path))
@@ -39,18 +40,24 @@ const scan = (root: string, path: string, found: Map<string, FileStatus>): void 
       stamp,
       isSettled: Math.abs(now - stats.ctimeMs) > TICK_MILLIS,
     })
-    if (isFolder) for (const name of readdirSync(join(root, path))) scan(root, join(path, name), found)
+    if (isFolder) for (const name of readdirSync(join(root, path))) scan(root, join(path, name), found, skipped)
   } catch (cause) {
     ignoreMissing(cause)
   }
 }
 
-/** Recursively mirrors the entries of `source` that `isWanted` accepts into the existing folder `target`. */
-export const mirrorOf = (source: string, target: string, isWanted: (name: string) => boolean): Mirror => {
+/** Recursively mirrors the entries of `source` that `isWanted` accepts into the existing folder `target`, except the paths of `skip`. */
+export const mirrorOf = (
+  source: string,
+  target: string,
+  isWanted: (name: string) => boolean,
+  skip = (): ReadonlyArray<string> => [],
+): Mirror => {
   let copied = new Map<string, FileStatus>()
   const pass = async (): Promise<boolean> => {
     const found = new Map<string, FileStatus>()
-    for (const name of readdirSync(source).filter(isWanted)) scan(source, name, found)
+    const skipped = new Set(skip().map(normalize))
+    for (const name of readdirSync(source).filter(isWanted)) scan(source, name, found, skipped)
     const gone = [...copied.keys()].filter((path) => !found.has(path))
     const changed = [...found].filter(([path, { stamp }]) => {
       const before = copied.get(path)

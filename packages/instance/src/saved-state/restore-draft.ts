@@ -9,8 +9,9 @@
 import { existsSync } from 'node:fs'
 import { readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { system } from '@hsmlab/adapter-node/local'
-import { isState, RESTORE_DRAFT } from '../data-folder/data-contents.ts'
+import { isState, topOf, userFilesIn } from '../data-folder/data-contents.ts'
+import { moveFiles } from '../data-folder/move-files.ts'
+import { removeOwnFiles, RESTORE_DRAFT } from '../data-folder/own-files.ts'
 
 export const draftOf = (root: string): string => join(root, RESTORE_DRAFT)
 const markerOf = (root: string): string => join(draftOf(root), 'complete')
@@ -22,26 +23,29 @@ export const isMarkedComplete = (root: string): boolean => existsSync(markerOf(r
 const stateIn = async (folder: string): Promise<ReadonlyArray<string>> =>
   (await readdir(folder)).filter(isState).toSorted((a, b) => Number(b === 'keys') - Number(a === 'keys'))
 
-const move = async (names: ReadonlyArray<string>, from: string, to: string): Promise<void> => {
-  for (const name of names) {
-    const [source, target] = [join(from, name), join(to, name)]
-    if (existsSync(source) && !existsSync(target)) await system.files.rename(source, target)
-  }
+const move = async (names: ReadonlyArray<string>, from: string, to: string, spared: ReadonlyArray<string>) => {
+  for (const name of names) if (existsSync(join(from, name))) await moveFiles(from, to, name, spared)
 }
 
 /** This cache of an earlier instance would contradict the saved state, so it waits in the draft. */
-export const setCacheAside = (root: string): Promise<void> => move(['last-known'], root, draftOf(root))
+export const setCacheAside = (root: string): Promise<void> =>
+  move(['last-known'], root, draftOf(root), userFilesIn(root))
 
 export const putCacheBack = async (root: string): Promise<void> => {
   if (!existsSync(join(draftOf(root), 'last-known'))) return
-  await rm(join(root, 'last-known'), { recursive: true, force: true })
-  await move(['last-known'], draftOf(root), root)
+  await removeOwnFiles(root, 'last-known')
+  await move(['last-known'], draftOf(root), root, [])
 }
 
-export const moveIn = async (root: string): Promise<void> => move(await stateIn(draftOf(root)), draftOf(root), root)
+/** A file of the user is not overwritten by its copy in the saved state. */
+export const moveIn = async (root: string): Promise<void> =>
+  move(await stateIn(draftOf(root)), draftOf(root), root, userFilesIn(root))
 
-export const moveOut = async (root: string): Promise<void> =>
-  move((await stateIn(root)).toReversed(), root, draftOf(root))
+/** `before`: the earlier names in the folder. Under other names, the files that hsmlab did not create are from the saved state. */
+export const moveOut = async (root: string, before: ReadonlyArray<string>): Promise<void> => {
+  const spared = userFilesIn(root).filter((path) => before.includes(topOf(path)))
+  await move((await stateIn(root)).toReversed(), root, draftOf(root), spared)
+}
 
 export const isHalfMoved = async (root: string): Promise<boolean> =>
   isMarkedComplete(root) && (await stateIn(draftOf(root))).length > 0

@@ -5,7 +5,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, isSystemError, system, systemReason, takePidFile } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
-import { clearDataFolder, isState, PID_FILE } from '../data-folder/data-contents.ts'
+import { clearDataFolder, isState, PID_FILE, topOf } from '../data-folder/data-contents.ts'
+import { contentsOf } from '../data-folder/own-files.ts'
 import { describeStartFailure } from '../start-failure.ts'
 import {
   discardDraft,
@@ -87,15 +88,15 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
 /** The logs of a failed start stay, because they explain the failure. */
 const LOGS = ['hsmlab.log', 'log']
 
-/** Removes the state, and the files that a start has added. `before`: the earlier names in the folder, none of which is state. */
+/** Removes the state, and the files that a start has added. `before`: the earlier names in the folder, none of which has state of hsmlab. */
 const undo = async (root: string, before: ReadonlyArray<string>): Promise<void> => {
   // A full disk may refuse even a rename. The state is then removed where it is.
-  if (isMarkedComplete(root)) await moveOut(root).catch(() => undefined)
+  if (isMarkedComplete(root)) await moveOut(root, before).catch(() => undefined)
   await putCacheBack(root)
   await discardDraft(root)
   // Other commands may be trying to take the folder.
   const ofCommands = (await readdir(root)).filter((name) => /^(?:pid\.|up-)/.test(name))
-  await clearDataFolder(root, [...before, ...LOGS, ...ofCommands])
+  await clearDataFolder(root, [...before.filter((name) => !isState(name)), ...LOGS, ...ofCommands])
 }
 
 /** Right: the names that the data folder had before. */
@@ -117,7 +118,8 @@ const fill = async (options: RestoreOptions): Promise<E.Either<Problem, Readonly
   try {
     await settleDraft(root)
     const before = await readdir(root)
-    if (before.some(isState)) {
+    const { own, obstacles } = contentsOf(root)
+    if ([...own, ...obstacles].map(topOf).some(isState)) {
       const fix = 'Start on that data without --from, name a new folder with --data, or remove it with: hsmlab reset'
       return E.left({ code: 'DataFolderNotEmpty', message: `--from does not overwrite the data in ${root}. ${fix}` })
     }

@@ -117,12 +117,23 @@ const mirrorCheckpoint = async (
   return E.right(mirror)
 }
 
-const mirrorPresent = async (draft: string, dataDirectory: string): Promise<E.Either<Problem, Mirror>> => {
+/** Copies a consistent state to `draft`. `added` are further names to copy, and `skip` lists paths to leave out. */
+export const mirrorPresent = async (
+  draft: string,
+  dataDirectory: string,
+  added: ReadonlyArray<string> = [],
+  skip?: () => ReadonlyArray<string>,
+): Promise<E.Either<Problem, Mirror>> => {
   // With the marker of a flushed log, a start from the saved state would report a gap.
   const markers = new Set((await flushRecords(dataDirectory)).map(runMarkerName))
   const written = await writeLogs(dataDirectory)
   if (E.isLeft(written)) return written
-  const mirror = mirrorOf(dataDirectory, draft, (name) => isState(name) && !markers.has(name))
+  const mirror = mirrorOf(
+    dataDirectory,
+    draft,
+    (name) => (isState(name) && !markers.has(name)) || added.includes(name),
+    skip,
+  )
   // A reset meanwhile returns the logs to memory, and leaves the mirror without them.
   if (!(await settle(mirror, dataDirectory)) || existsSync(instancePaths(dataDirectory).logsInMemory)) {
     return refuse(
