@@ -1,4 +1,5 @@
 import type { Dependant, RunningService, ServiceDefinition } from '@hsmlab/aws-kit'
+import { databasesEndingBy } from './lifecycle/endings.ts'
 import type { DatabasesEnv } from './open-databases.ts'
 import { canonicalDatabases } from './state/canonical.ts'
 import { type DatabaseEvent, databaseFacts } from './state/events.ts'
@@ -31,6 +32,7 @@ export const DATABASES: DatabasesDefinition = {
   canonical: canonicalDatabases,
   summary: summaryOf,
   dependants,
+  endingBy: databasesEndingBy,
   internalError: { code: 'InternalFailure', status: 500 },
   makesRoom: ({ type }) => ['InstanceDeletionStarted', 'InstanceDeleted', 'SnapshotDeleted'].includes(type),
   filesFolder: 'files',

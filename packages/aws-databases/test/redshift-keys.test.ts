@@ -167,7 +167,9 @@ test('a cluster survives if its key becomes usable just before the fourteenth da
 })
 
 test('after fourteen days without its key a cluster is deleted, and a copy of its backup stays', async (t) => {
-  const { ask, until, untilSnapshot, statusOf, state, kms, files, forward, dueWork, close } = await withCluster()
+  const { ask, until, untilSnapshot, statusOf, state, kms, files, forward, dueWork, endingIn, close } =
+    await withCluster()
+  t.deepEqual(endingIn(99), [])
   kms.disabled.add(arnOfKey('mine'))
   await until('sales', WITHOUT_KEY)
   const backup = (await state()).snapshots[0]?.identifier ?? ''
@@ -176,6 +178,14 @@ test('after fourteen days without its key a cluster is deleted, and a copy of it
   t.is(await ask('DeleteClusterSnapshot', { SnapshotIdentifier: backup }), 'InvalidClusterSnapshotState')
   await ask('CopyClusterSnapshot', { SourceSnapshotIdentifier: backup, TargetSnapshotIdentifier: 'kept' })
   await untilSnapshot('kept', 'available')
+  t.deepEqual(endingIn(13), [])
+  t.deepEqual(
+    endingIn(14).map(({ kind, id }) => [kind, id.endsWith(kind === 'database' ? 'sales' : backup)]),
+    [
+      ['database', true],
+      ['database-snapshot', true],
+    ],
+  )
 
   forward(14)
   t.deepEqual(await dueWork.run(), ['The Redshift cluster sales was without its KMS key for 14 days, and was deleted.'])

@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { toBase64 } from '@hsmlab/event-sourcing'
 import { materialImported } from '../src/keys/imported-materials.ts'
 import { keyStateOf } from '../src/keys/key-state.ts'
+import { kmsEndingBy } from '../src/state/endings.ts'
 import type { KmsEvent, Material } from '../src/state/events.ts'
 import { evolveKms } from '../src/state/evolve.ts'
 import { emptyState } from '../src/state/state.ts'
@@ -68,3 +69,30 @@ test('a replica that an earlier release rotated without its first material impor
 
 test('a replica of an earlier release without material needs all materials of its primary key', (t) =>
   t.deepEqual(replicaAfter([rotated('home', 'b')], 'b', 'a'), ['PendingImport ', 'PendingImport a,b', 'Enabled a,b']))
+
+test('a forecast has expired material, and a primary key whose waiting period starts with the deletion of its replica', (t) => {
+  const DAY = 86_400_000_000
+  const events: ReadonlyArray<KmsEvent> = [
+    created('home'),
+    created('away'),
+    { ...created('other'), keyId: 'other', primaryRegion: 'other' } as KmsEvent,
+    {
+      type: 'KeyMaterialImported',
+      arn: 'other',
+      material: { ...materialOf('a'), expiresAt: 9 * DAY },
+      isPending: false,
+    },
+    { type: 'KeyDeletionScheduled', arn: 'home', days: 7 },
+    { type: 'KeyDeletionScheduled', arn: 'away', days: 8 },
+  ]
+  const endingIn = (days: number) => {
+    const state = events.reduce((before, event) => evolveKms(before, { at: 0, event }), emptyState())
+    return [...kmsEndingBy(state, days * DAY)].map(({ kind, id }) => `${kind} ${id}`)
+  }
+  t.deepEqual([7, 8, 14, 15].map(endingIn), [
+    [],
+    ['kms-key away'],
+    ['key-material other', 'kms-key away'],
+    ['key-material other', 'kms-key away', 'kms-key home'],
+  ])
+})

@@ -1,4 +1,5 @@
 import type { ServiceDefinition } from '@hsmlab/aws-kit'
+import { s3EndingBy } from './lifecycle/endings.ts'
 import type { RunningS3, S3Env } from './open-s3.ts'
 import { canonicalS3 } from './state/canonical.ts'
 import { s3Dependants } from './state/dependants.ts'
@@ -26,6 +27,7 @@ export const S3: S3Definition = {
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
   }),
   dependants: s3Dependants,
+  endingBy: s3EndingBy,
   internalError: { code: 'InternalError', status: 500 },
   makesRoom: ({ type }) => ['VersionDeleted', 'UploadAborted', 'BucketDeleted'].includes(type),
   filesFolder: 'objects',

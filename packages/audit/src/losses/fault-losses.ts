@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlClient } from '@hsmlab/adapter-node/local'
 import { foldOf } from '@hsmlab/aws-kit'
 import { KMS } from '@hsmlab/aws-kms'
 import { allClusters, type Cluster, hsmsOf, restorableFrom } from '@hsmlab/domain/cluster'
@@ -17,22 +16,22 @@ import { foldLog, hsmFold } from '../replay/fold.ts'
 import { type ContentLoss, holdersAfter, itemsOf, missingFrom } from './hsm-losses.ts'
 import { forecast, type Losses, unchecked } from './loss-logs.ts'
 
-type Evidence = Pick<Catalogue, 'digestOf'> & Readonly<{ logs: Logs; control: ControlClient }>
+type Evidence = Pick<Catalogue, 'digestOf'> & Readonly<{ logs: Logs; active: ReadonlyArray<Fault> }>
 
 /** The content of each backup that the cluster can restore, the newest first. `undefined`: no readable log has it. */
 const backupContents = async (
-  { logs, control, digestOf }: Evidence,
+  { logs, digestOf }: Evidence,
   { backups, source }: Cluster,
 ): AsyncResult<ReadonlyMap<string, HsmState | undefined>> => {
-  const check = await control.call('verifyBackups', {})
-  if (E.isLeft(check)) return check
+  const check = await logs.verifyBackups?.()
+  if (check !== undefined && E.isLeft(check)) return check
   const ready = [...(source ? [source] : []), ...backups.filter(({ state, copy }) => state === 'READY' && !copy)]
   const states = new Map<string | undefined, HsmState | undefined>(ready.map(({ digest }) => [digest, undefined]))
   await replayHsms(
     logs,
     (id, state) => states.has(digestOf.get(id)) && states.set(digestOf.get(id), copyHsmState(state)),
   )
-  const intact = ready.filter(({ backupId }) => !check.right.damaged.includes(backupId))
+  const intact = ready.filter(({ backupId }) => check?.right.damaged.includes(backupId) !== true)
   return E.right(new Map(intact.toReversed().map(({ backupId, digest }) => [backupId, states.get(digest)])))
 }
 
@@ -79,7 +78,7 @@ const clusterLosses = async (
   cluster: Cluster,
   faults: ReadonlyArray<Fault>,
 ): Promise<ReadonlyArray<Loss>> => {
-  const [{ logs }, { clusterId }] = [evidence, cluster]
+  const [{ logs, active }, { clusterId }] = [evidence, cluster]
   const [states, unread, running] = [new Map<string, HsmState>(), new Map<string, Problem>(), new Set<string>()]
   for (const { hsmId, place } of hsmsOf(cluster)) {
     const source = logs.sources.find(({ log }) => log === hsmId)
@@ -90,7 +89,7 @@ const clusterLosses = async (
     if (E.isLeft(read) && (running.has(hsmId) || !isDamage(read.left))) unread.set(hsmId, read.left)
   }
   const isIntact = (hsmId: string): boolean => states.has(hsmId) || unread.has(hsmId)
-  const { now, keys, users } = holdersAfter(cluster, faults, { isIntact, isRunning: (hsmId) => running.has(hsmId) })
+  const { now, keys, users } = holdersAfter(cluster, faults, { isIntact, running, active })
   const itemsOn = (hsmIds: ReadonlyArray<string>) => itemsOf(hsmIds.map((hsmId) => states.get(hsmId)))
   const before = itemsOn(now)
   const after = [
@@ -114,15 +113,31 @@ const clusterLosses = async (
   return [...(await kmsLosses(logs, clusterId, lost)), ...withBackupIds(lost, before, contents)]
 }
 
-/** What the clusters of a running instance would lose if all `faults` happened now. */
+/** What the clusters would lose if all `faults` happened now, during the `active` faults. */
+export const faultLossesIn = async (
+  logs: Logs,
+  faults: ReadonlyArray<Fault>,
+  active: ReadonlyArray<Fault>,
+): AsyncResult<ReadonlyArray<Loss>> => {
+  const controller = await foldController(logs)
+  if (E.isLeft(controller)) return controller
+  const { plane, digestOf } = controller.right
+  const targets = faults.flatMap(placesNamedBy)
+  const losses: Array<ReadonlyArray<Loss>> = []
+  for (const cluster of allClusters(plane).filter(({ hsms }) => targets.some((target) => target in hsms)))
+    losses.push(await clusterLosses({ logs, active, digestOf }, cluster, faults))
+  return E.right(losses.flat())
+}
+
+/** `faultLossesIn` for a running instance. */
 export const faultLosses = (dataDirectory: string, faults: ReadonlyArray<Fault>): AsyncResult<Losses> =>
-  forecast(dataDirectory, async (logs, control) => {
-    const controller = await foldController(logs)
-    if (E.isLeft(controller)) return controller
-    const { plane, digestOf } = controller.right
-    const targets = faults.flatMap(placesNamedBy)
-    const losses: Array<ReadonlyArray<Loss>> = []
-    for (const cluster of allClusters(plane).filter(({ hsms }) => targets.some((target) => target in hsms)))
-      losses.push(await clusterLosses({ logs, control, digestOf }, cluster, faults))
-    return E.right(losses.flat())
+  forecast(dataDirectory, async (logs, { call }) => {
+    const listed = await call('chaosList', {})
+    return E.isLeft(listed)
+      ? listed
+      : faultLossesIn(
+          logs,
+          faults,
+          listed.right.active.map(({ fault }) => fault),
+        )
   })

@@ -3,7 +3,8 @@
  *
  * A count of copies is not enough. HSMs synchronize keys, but not users, and a new HSM gets both from a backup. So:
  *
- * - A key survives on any HSM that is not destroyed, even one that is off now. An HSM that is retired hands its keys over.
+ * - A key survives on any HSM that is not destroyed, even one that is off now. A retired HSM hands its keys over, unless
+ *   `kill-hsm` keeps it off: the controller then gives up on it, and no heal starts it again.
  * - A user survives on an HSM that stays, or on the HSM from whose backup the successor of a retired HSM is restored.
  * - If no HSM with content is left, the controller restores the newest backup.
  */
@@ -21,20 +22,30 @@ export type ContentLoss = Extract<Loss, Readonly<{ clusterId: string }>>
 /** The HSMs that have the cluster's content now, and those whose keys and users it has afterwards. */
 export type Holders = Readonly<Record<'now' | 'keys' | 'users', ReadonlyArray<string>>>
 
-/** `isIntact` is false for an HSM that has lost its content. `isRunning` is false for one that cannot deliver a backup now. */
+/** `isIntact` is false for an HSM that has lost its content. */
+type Conditions = Readonly<{
+  isIntact: (hsmId: string) => boolean
+  running: ReadonlySet<string>
+  active: ReadonlyArray<Fault>
+}>
+
 export const holdersAfter = (
   cluster: Cluster,
   faults: ReadonlyArray<Fault>,
-  { isIntact, isRunning }: Readonly<Record<'isIntact' | 'isRunning', (hsmId: string) => boolean>>,
+  { isIntact, running, active }: Conditions,
 ): Holders => {
   const [destroyed, retired] = [harmedHsms(faults, 'destroys'), harmedHsms(faults, 'retires')]
-  const now = hsmsOf(cluster).flatMap((hsm) => (hasContent(hsm) && isIntact(hsm.hsmId) ? hsm.hsmId : []))
-  const keys = now.filter((hsmId) => !destroyed.includes(hsmId))
-  const sight = (hsmId: string) => ({ troubles: keys.some((id) => id === hsmId) ? Number(!isRunning(hsmId)) : 2 })
+  const now: ReadonlyArray<string> = hsmsOf(cluster).flatMap((hsm) =>
+    hasContent(hsm) && isIntact(hsm.hsmId) ? hsm.hsmId : [],
+  )
+  const left = now.filter((hsmId) => !destroyed.includes(hsmId))
+  const sight = (hsmId: string) => ({ troubles: left.includes(hsmId) && running.has(hsmId) ? 0 : 1 })
   const source = backupSource(cluster, { sight })?.hsmId
-  const users = keys.filter((hsmId) => !retired.includes(hsmId) || hsmId === source)
+  const users = left.filter((hsmId) => !retired.includes(hsmId) || (hsmId === source && running.has(hsmId)))
   // Without another source, the successor waits for the retired HSM.
-  return { now, keys, users: users.length === 0 ? keys : users }
+  if (users.length === 0) return { now, keys: left, users: left }
+  const isOff = (hsmId: string): boolean => active.some((each) => each.fault === 'kill-hsm' && each.hsm === hsmId)
+  return { now, keys: left.filter((hsmId) => users.includes(hsmId) || !isOff(hsmId)), users }
 }
 
 export const itemsOf = (hsms: ReadonlyArray<HsmState | undefined>): ReadonlyArray<Item> =>

@@ -4,6 +4,7 @@ import type { AsyncResult, Loss, Problem } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { runningLogs } from '../logs/running-logs.ts'
+import { verifyBackups } from '../open/verify-backups.ts'
 import { completedFrom } from '../open/with-logs.ts'
 
 export type Losses = Readonly<{ losses: ReadonlyArray<Loss> }>
@@ -31,7 +32,9 @@ export const forecast = (
 ): AsyncResult<Losses> =>
   withControl(dataDirectory, async (control) => {
     const logs = await runningLogs(control, HASHES, false)
-    return E.isLeft(logs)
-      ? logs
-      : E.map(bounded)(await lossesIn(await completedFrom(dataDirectory, logs.right), control))
+    if (E.isLeft(logs)) return logs
+    const found = await completedFrom(dataDirectory, logs.right)
+    return E.map(bounded)(
+      await lossesIn({ ...found, verifyBackups: () => verifyBackups(dataDirectory, found, control) }, control),
+    )
   })

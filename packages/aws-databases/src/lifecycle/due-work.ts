@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { DueTasks } from '@hsmlab/aws-kit'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import { type Fleet, instancesOf } from '../fleet.ts'
 import type { Instance, Snapshot } from '../state/state.ts'
+import { expiresAt, givenUpAt } from './endings.ts'
 import { returnWithKey } from './key-watch.ts'
 import { finishRemoval } from './remove.ts'
 import { deleteSnapshot } from './snapshots.ts'
@@ -38,18 +38,11 @@ const expire = async (fleet: Fleet, snapshot: Snapshot): Promise<string | undefi
 
 const allDue = (fleet: Fleet): ReadonlyArray<Due> => {
   const { log, rules } = fleet
-  const instances = instancesOf(fleet)
-    .filter(({ status }) => status === 'key-away')
-    .map((instance) => ({
-      at: instance.statusAt + rules.withoutKey.days * DAY_MICROS,
-      run: () => giveUp(fleet, instance),
-    }))
-  const snapshots = [...log.state().snapshots.values()].flatMap((snapshot) => {
-    const { service, status, keptDays, createdAt } = snapshot
-    if (service !== rules.name || status === 'creating' || keptDays === undefined) return []
-    return [{ at: createdAt + keptDays * DAY_MICROS, run: () => expire(fleet, snapshot) }]
-  })
-  return [...instances, ...snapshots]
+  const snapshots = [...log.state().snapshots.values()].filter(({ service }) => service === rules.name)
+  return [
+    ...instancesOf(fleet).map((instance) => ({ at: givenUpAt(instance), run: () => giveUp(fleet, instance) })),
+    ...snapshots.map((snapshot) => ({ at: expiresAt(snapshot), run: () => expire(fleet, snapshot) })),
+  ].filter(({ at }) => at !== Infinity)
 }
 
 /** Gives up instances whose keys have been unusable for too long, and deletes snapshots whose retention has expired. */

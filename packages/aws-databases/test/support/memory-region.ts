@@ -7,6 +7,7 @@ import type { HasDisk } from '@hsmlab/event-store'
 import { type Clock, type KeyValueStore, LENIENT, STRICT } from '@hsmlab/ports'
 import { memoryDisk, memoryLogger, seededRandom } from '@hsmlab/ports/memory'
 import { DATABASES } from '../../src/definition.ts'
+import { databasesEndingBy } from '../../src/lifecycle/endings.ts'
 import type { DatabasesState } from '../../src/state/state.ts'
 import { memoryDatabases } from './memory-databases.ts'
 import { ACCOUNT, neighbours } from './neighbours.ts'
@@ -156,7 +157,10 @@ export const memoryRegion = (name: 'rds' | 'redshift', strict = false) => {
       JSON.parse(DATABASES.canonical(log.state())) as {
         [List in keyof DatabasesState]: Array<NonNullable<ReturnType<DatabasesState[List]['get']>>>
       }
-    return { ...clientIn({}), clientIn, close, dueWork, state, store }
+    const endingIn = (days: number) => [
+      ...databasesEndingBy(log.state(), clock.wallMicros() + aheadMicros + days * DAY_MICROS),
+    ]
+    return { ...clientIn({}), clientIn, endingIn, close, dueWork, state, store }
   }
   /** Simulates kill -9 and a restart. */
   const killAndOpen = async () => {

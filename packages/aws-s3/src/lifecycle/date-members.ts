@@ -2,8 +2,7 @@ import { writeTimestamp } from '@hsmlab/aws-front'
 import type { LifecycleRule } from '../model.ts'
 import type { Bucket, Upload } from '../state/state.ts'
 import type { ObjectVersion } from '../state/versions.ts'
-import { abortionOf, expiriesOf } from './expiries.ts'
-import { lifecycleRulesOf } from './lifecycle-rows.ts'
+import { abortionOf, expiriesOf, lifecycleRulesOf } from './expiries.ts'
 
 type DueRule = Readonly<{ at: number; ruleId: string }>
 

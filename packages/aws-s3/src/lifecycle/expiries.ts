@@ -1,5 +1,6 @@
 import type { LifecycleRule, LifecycleRuleFilter, Tag } from '../model.ts'
-import type { Upload } from '../state/state.ts'
+import type { Output } from '../s3.ts'
+import type { Bucket, Upload } from '../state/state.ts'
 import type { Version } from '../state/versions.ts'
 import { midnightAfterDays } from './dates.ts'
 
@@ -11,6 +12,9 @@ type ObjectFacts = Readonly<{
   size?: number
   tags?: ReadonlyArray<Readonly<{ key: string; value: string }>>
 }>
+
+export const lifecycleRulesOf = ({ settings }: Bucket): ReadonlyArray<LifecycleRule> =>
+  (settings.lifecycle as Output<'GetBucketLifecycleConfiguration'> | undefined)?.Rules ?? []
 
 const hasTag = ({ tags = [] }: ObjectFacts, { Key, Value }: Tag): boolean =>
   tags.some(({ key, value }) => key === Key && value === Value)

@@ -6,7 +6,6 @@ import type { LifecycleExpiration, LifecycleRule } from '../model.ts'
 import { refuse, type Refusal } from '../refusals.ts'
 import type { Output, Rows, S3 } from '../s3.ts'
 import { changes, reads, removes } from '../settings/setting-row.ts'
-import type { Bucket } from '../state/state.ts'
 import { transitionProblem } from './check-transitions.ts'
 
 const RULES_MAX = 1000
@@ -14,9 +13,6 @@ const ID_LENGTH_MAX = 255
 const USUAL_SIZE = 'all_storage_classes_128K'
 
 type Lifecycle = Output<'GetBucketLifecycleConfiguration'>
-
-export const lifecycleRulesOf = ({ settings }: Bucket): ReadonlyArray<LifecycleRule> =>
-  (settings.lifecycle as Lifecycle | undefined)?.Rules ?? []
 
 const isPositive = (days: number | undefined): boolean => days === undefined || days > 0
 

@@ -7,8 +7,7 @@ import { textOf } from '../state/key-order.ts'
 import { type Bucket, filesOf, type Upload, uploadsOf } from '../state/state.ts'
 import { versionsOf } from '../state/versions.ts'
 import { midnightFrom } from './dates.ts'
-import { abortionOf, type Expiry, expiriesOf } from './expiries.ts'
-import { lifecycleRulesOf } from './lifecycle-rows.ts'
+import { abortionOf, type Expiry, expiriesOf, lifecycleRulesOf } from './expiries.ts'
 
 /** The number of deletions that are submitted to the log together. */
 const BATCH = 100

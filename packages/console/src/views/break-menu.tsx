@@ -2,7 +2,15 @@ import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import type { HsmId } from '@hsmlab/domain'
-import { type Fault, FAULTS } from '@hsmlab/protocol/local'
+import {
+  endangersHsm,
+  type Fault,
+  faultArguments,
+  FAULTS,
+  type Loss,
+  lossHeading,
+  lossLines,
+} from '@hsmlab/protocol/local'
 import { BREAKS, type Target } from '../breaks.ts'
 import { injectFault } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
@@ -19,6 +27,8 @@ const target = signal<Target | undefined>(undefined)
 const seconds = signal(30)
 const looked = signal(0)
 const refused = signal('')
+/** A fault that waits for the user's consent. */
+const held = signal<Readonly<{ fault: Fault; losses: ReadonlyArray<Loss> }> | undefined>(undefined)
 
 const MENU = 'break'
 
@@ -29,6 +39,7 @@ const GAP = 8
 export const openBreakMenu = (hsm: Target, button: Element): void => {
   target.value = hsm
   refused.value = ''
+  held.value = undefined
   const menu = document.getElementById(MENU)
   if (menu === null) return
   menu.showPopover()
@@ -48,6 +59,40 @@ const inject = async (call: Call, fault: Fault): Promise<void> => {
   const done = await call('chaosInject', { fault, ...forMillis, source: 'console' })
   if (E.isRight(done)) document.getElementById(MENU)?.hidePopover()
   else refused.value = done.left.message
+}
+
+const injectUnlessHarmful = async (call: Call, fault: Fault): Promise<void> => {
+  held.value = undefined
+  if (!endangersHsm(fault.fault)) return inject(call, fault)
+  const shownFor = target.value
+  const forecast = await call('faultLosses', { faults: [fault] })
+  if (target.value !== shownFor) return
+  if (E.isLeft(forecast)) refused.value = forecast.left.message
+  else if (forecast.right.losses.length === 0) await inject(call, fault)
+  else {
+    held.value = { fault, ...forecast.right }
+    // The list needs the height of the window.
+    Object.assign(document.getElementById(MENU)?.style ?? {}, { top: `${GAP}px`, bottom: 'auto' })
+  }
+}
+
+const Consent = ({ call }: Readonly<{ call: Call }>): JSX.Element | null => {
+  if (held.value === undefined) return null
+  const { fault, losses } = held.value
+  return (
+    <div role="alert">
+      <p class="bad">{lossHeading(faultArguments(fault), losses)}</p>
+      {lossLines(losses).map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+      <button type="button" class="bad" onClick={() => void inject(call, fault)}>
+        Continue
+      </button>{' '}
+      <button type="button" onClick={() => (held.value = undefined)}>
+        Cancel
+      </button>
+    </div>
+  )
 }
 
 /** The menu of faults for an HSM or its zone. It previews the command for each fault. */
@@ -72,7 +117,7 @@ export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             autofocus={i === 0}
             onMouseEnter={() => (looked.value = i)}
             onFocus={() => (looked.value = i)}
-            onClick={() => void inject(call, fault)}
+            onClick={() => void injectUnlessHarmful(call, fault)}
           >
             {text}
             <small>{effect}</small>
@@ -80,6 +125,7 @@ export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         ))}
       </div>
       <p class="m f">{chosen && injectFault(chosen.fault, seconds.value)}</p>
+      <Consent call={call} />
       {refused.value !== '' && (
         <p class="bad" role="alert">
           {refused.value}

@@ -1,0 +1,98 @@
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import type { Fault, Loss } from '@hsmlab/protocol/local'
+import type { Logs } from '../src/logs/log-source.ts'
+import { faultLossesIn } from '../src/losses/fault-losses.ts'
+import { FIRST, SECOND } from './support/memory-logs.ts'
+import { control, destroy, generate, hsm, logsOf, onBoth, replicate, type Script, user } from './support/script.ts'
+
+const PROVISIONED: Script = [FIRST, SECOND].map((hsmId) =>
+  control('HsmProvisioned', { hsmId, serialNumber: '1', identityKey: 'AAAA' }),
+)
+const ONLY_ON_FIRST: Script = [
+  generate(1, 'both'),
+  replicate(1, 'both'),
+  generate(2, 'only'),
+  hsm('UserCreated', user('bob')),
+]
+const [TAMPER, REPLACE] = [
+  { fault: 'tamper', hsm: FIRST },
+  { fault: 'replace-hsm', hsm: FIRST },
+] as const
+const BOTH: ReadonlyArray<Fault> = [TAMPER, { fault: 'lose-storage', hsm: SECOND }]
+
+const backup = (backupId: string): Script => {
+  const taken = { backupId, size: 1, digest: backupId.at(-1)?.repeat(64), position: 1 }
+  return [hsm('BackupTaken', taken), control('BackupTaken', { ...taken, hsmId: FIRST })]
+}
+const [OLDER, NEWER] = ['backup-aaaaaaaaaaa', 'backup-bbbbbbbbbbb']
+
+const nameOf = (loss: Loss): string =>
+  'clusterId' in loss
+    ? `${loss.kind} ${'label' in loss ? loss.label : loss.username}${loss.backupId ? ` in ${loss.backupId}` : ''}`
+    : loss.kind
+
+type Situation = Readonly<{ off?: string; unread?: string; damaged?: string; damagedBackup?: string }>
+
+const lost = async (
+  script: Script,
+  faults: ReadonlyArray<Fault>,
+  { off, unread, damaged, damagedBackup }: Situation = {},
+) => {
+  const all = logsOf([...PROVISIONED, ...script], damaged)
+  const live = async () => E.right({ length: 0, bytes: new Uint8Array() })
+  const logs: Logs = {
+    ...all,
+    sources: all.sources
+      .filter(({ log }) => log !== unread)
+      .map((each) => ({ ...each, live: each.log === off ? undefined : live })),
+    verifyBackups: async () => E.right({ checked: 1, damaged: damagedBackup ? [damagedBackup] : [] }),
+  }
+  const result = await faultLossesIn(logs, faults, off === FIRST ? [{ fault: 'kill-hsm', hsm: FIRST }] : [])
+  return E.isLeft(result) ? result.left : result.right.map(nameOf).sort()
+}
+
+test('a destroyed HSM takes along what no other HSM has, even one that is off', async (t) => {
+  t.deepEqual(await lost(ONLY_ON_FIRST, [TAMPER]), ['key only', 'user bob'])
+  t.deepEqual(await lost(ONLY_ON_FIRST, [TAMPER], { off: SECOND }), ['key only', 'user bob'])
+  t.deepEqual(await lost(ONLY_ON_FIRST, [{ ...TAMPER, hsm: SECOND }]), [])
+})
+
+test('a deleted key is no loss, whichever HSM has its tombstone', async (t) => {
+  t.deepEqual(await lost([generate(1, 'a'), destroy(1, SECOND), replicate(2, 'b'), destroy(2)], [TAMPER]), [])
+})
+
+test('a password that only the destroyed HSM has is lost', async (t) => {
+  t.deepEqual(await lost([hsm('PasswordChanged', { ...user('user1'), changedAt: 5 })], [TAMPER]), ['password user1'])
+  t.deepEqual(await lost(onBoth('PasswordChanged', { ...user('user1'), changedAt: 5 }), [TAMPER]), [])
+})
+
+test('a replaced HSM hands over its keys unless it is off, and its users only as the source of the backup', async (t) => {
+  t.deepEqual(await lost(ONLY_ON_FIRST, [REPLACE]), [])
+  t.deepEqual(await lost(ONLY_ON_FIRST, [REPLACE], { off: FIRST }), ['key only', 'user bob'])
+  const onSecond = [replicate(2, 'only'), hsm('UserCreated', user('bob'), SECOND)]
+  t.deepEqual(await lost(onSecond, [{ ...REPLACE, hsm: SECOND }]), ['user bob'])
+  t.deepEqual(await lost(onSecond, [{ ...REPLACE, hsm: SECOND }], { off: FIRST }), [])
+})
+
+test('without another HSM the newest backup decides, and an older one replaces it only as a hint', async (t) => {
+  const script = [generate(1, 'old'), ...backup(OLDER), generate(2, 'new'), ...backup(NEWER), generate(3, 'late')]
+  t.deepEqual(await lost(script, BOTH), ['key late'])
+  t.deepEqual(await lost(script, [TAMPER]), ['key late', `key new in ${NEWER}`, `key old in ${NEWER}`])
+  t.deepEqual(await lost(script, BOTH, { damagedBackup: NEWER }), [
+    'key late',
+    'key new',
+    `key old in ${OLDER}`,
+    `user admin in ${OLDER}`,
+    `user user1 in ${OLDER}`,
+  ])
+  t.deepEqual(await lost([generate(1, 'a')], BOTH), ['key a', 'user admin', 'user user1'])
+})
+
+test('an unreadable log makes the result unchecked only if it matters', async (t) => {
+  t.deepEqual(await lost([], [TAMPER], { unread: FIRST }), ['unchecked'])
+  t.deepEqual(await lost([], [TAMPER], { unread: SECOND }), ['unchecked'])
+  t.deepEqual(await lost([], [REPLACE], { unread: SECOND }), [])
+  t.deepEqual(await lost([], [TAMPER], { damaged: SECOND }), ['unchecked'])
+  t.deepEqual(await lost([], [TAMPER], { damaged: SECOND, off: SECOND }), ['user admin', 'user user1'])
+})
