@@ -96,3 +96,13 @@ test('an unreadable log makes the result unchecked only if it matters', async (t
   t.deepEqual(await lost([], [TAMPER], { damaged: SECOND }), ['unchecked'])
   t.deepEqual(await lost([], [TAMPER], { damaged: SECOND, off: SECOND }), ['user admin', 'user user1'])
 })
+
+test('the last HSM with content is the source of its successor, even while it is off', async (t) => {
+  const script = [...ONLY_ON_FIRST, hsm('HsmZeroized', { reason: 'tamper' }, SECOND)]
+  t.deepEqual(await lost(script, [REPLACE], { off: FIRST }), [])
+})
+
+test('an HSM that has already lost its content keeps no backup from being restored', async (t) => {
+  const script = [generate(1, 'old'), ...backup(OLDER), generate(2, 'new')]
+  t.deepEqual(await lost(script, [TAMPER], { damaged: SECOND, off: SECOND }), ['key new'])
+})

@@ -11,11 +11,11 @@ import {
 import type { Chaos } from './faults/fault-control.ts'
 import type { CallResult, HistoryReader } from './services.ts'
 
-/** A fault must stay injectable while other faults hold up the services. */
-const FORECAST_MILLIS_MAX = 10_000
+/** Long logs on a busy machine take time, but a fault must stay injectable while other faults hold up the services. */
+const FORECAST_MILLIS_MAX = { healthy: 60_000, duringFaults: 10_000 }
 
 type Losses = Readonly<{ losses: ReadonlyArray<Loss> }>
-type LossDeps = Readonly<{ clock: Clock; chaos: Pick<Chaos, 'killed' | 'state'>; history: HistoryReader }>
+type LossDeps = Readonly<{ clock: Clock; chaos: Pick<Chaos, 'active' | 'killed' | 'state'>; history: HistoryReader }>
 
 /** The forecasts of what a fault or a move of the clock would destroy. */
 export const lossHandlers = (
@@ -26,15 +26,15 @@ export const lossHandlers = (
   const forecast = async (ask: (onGone: (stop: () => void) => void) => CallResult<Losses>): CallResult<Losses> => {
     if (isTemporary) return nothing
     const stops: Array<() => void> = []
+    const millis = FORECAST_MILLIS_MAX[chaos.active().length === 0 ? 'healthy' : 'duringFaults']
     const result = await inTime(
       clock,
-      FORECAST_MILLIS_MAX,
+      millis,
       ask((stop) => stops.push(stop)),
     )
     if (result !== undefined && E.isRight(result)) return result
     for (const stop of stops) stop()
-    const reason =
-      result?.left.message ?? `The logs were not read within ${FORECAST_MILLIS_MAX / 1000} s. See: hsmlab status`
+    const reason = result?.left.message ?? `The logs were not read within ${millis / 1000} s. See: hsmlab status`
     return E.right({ losses: [{ kind: 'unchecked', reason }] })
   }
   /** An HSM without power refuses a fault that would destroy it. */

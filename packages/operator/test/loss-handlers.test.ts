@@ -11,6 +11,7 @@ const stalled = (isTemporary: boolean) => {
     after: (_millis: number, run: () => void) => (void Promise.resolve().then(run), () => undefined),
   } as Clock
   const chaos = {
+    active: () => [],
     killed: () => ({ zones: new Set([ZONE_A]), hsms: new Set<never>() }),
     state: () => ({ faults: [], hsms: [{ hsmId: HSM_A, availabilityZone: ZONE_A, eniIp: '' }] }),
   }
