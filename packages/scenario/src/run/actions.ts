@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import { CKA, CKK } from '@hsmlab/pkcs11'
+import { CKA, CKK, CKO } from '@hsmlab/pkcs11'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Commands } from '../command/commands.ts'
 import { TIMEOUT_MILLIS } from '../file/own-programs.ts'
@@ -74,7 +74,7 @@ const codeOfResult = async (answer: AsyncResult<unknown>): Promise<string> => {
 const useOf = async (thread: Thread, target: LoadTarget): Promise<Work | undefined> => {
   const label = { CKA_LABEL: utf8Bytes(thread.key ?? '') }
   const { program, session } = thread
-  const pairs = await program.find(session, { ...label, CKA_SIGN: true })
+  const pairs = await program.find(session, { ...label, CKA_CLASS: CKO.CKO_PRIVATE_KEY })
   const [key] = pairs
   if (key === undefined) {
     const secrets = await program.find(session, { ...label, CKA_ENCRYPT: true })
