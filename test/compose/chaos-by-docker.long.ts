@@ -124,6 +124,14 @@ test('Docker injects the faults of scenarios, and they are removed on Ctrl-C or 
   const servers = await chaos('nats-restart', 'control-plane-outage')
   t.is(servers.status, 0, servers.text)
 
+  const { dockerd, compose } = containers
+  await dockerd.docker('kill', container('hsm-node-us-east-1a'))
+  await dockerd.docker('pause', container('hsm-node-us-east-1c'))
+  const ofUser = await harmsOf(containers)
+  const blocked = await chaos('az-outage')
+  t.deepEqual([blocked.status, await harmsOf(containers)], [2, ofUser], blocked.text)
+  for (const [, fix = ''] of blocked.text.matchAll(/^ +docker compose (.*)$/gm)) await compose(...fix.split(' '))
+
   const refused = await chaos('kms-key-deleted', '--', 'true')
   t.is(refused.status, 2)
   t.regex(refused.text, /--fresh instead of --docker/)

@@ -15,7 +15,7 @@ export { commandText, PORT, type ReadyConditions, TIMEOUT_MILLIS, withPort } fro
 export { plainLine } from './command/output.ts'
 export { request } from './command/request.ts'
 export { pause, poll } from './ports/clock.ts'
-export { loadTarget } from './run/load-target.ts'
+export { loadTarget, loginProblemOf } from './run/load-target.ts'
 export { type JunitCase, junitDocument } from './report/junit.ts'
 export { actions } from './run/actions.ts'
 export { clusterPlaces } from './run/cluster-places.ts'

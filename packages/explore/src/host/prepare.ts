@@ -3,13 +3,14 @@ import * as E from 'fp-ts/lib/Either.js'
 import { readNamedBytes, tryFile, withControl } from '@hsmlab/adapter-node/local'
 import { type Host, type PrivateOptions, saveState } from '@hsmlab/instance'
 import { READY_MADE } from '@hsmlab/instance/facts'
-import { type AsyncResult, clusterOfTool, type InstanceStatus, publishedLoginProblem } from '@hsmlab/protocol/local'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Recipe } from '@hsmlab/scenario'
 import {
   actions,
   clusterPlaces,
   commandsOn,
   loadTarget,
+  loginProblemOf,
   makeKeysAndUsers,
   OK,
   prepareInstance,
@@ -63,22 +64,6 @@ export const saveStartingState = async (
   })
 }
 
-/** A saved state may have other passwords than the published ones, with which the recipe's own keys and users are created. */
-const checkLogins = (dataDirectory: string, status: InstanceStatus, { setup, steps }: Recipe): AsyncResult<unknown> =>
-  withControl(dataDirectory, async (control) => {
-    const logins = await control.call('readyMadeLogins', {})
-    if (E.isLeft(logins)) return logins
-    const usesKeys =
-      setup.keys?.some(({ type }) => type !== 'kms') ||
-      steps.some((step) => step.do === 'create-key' && step.type !== 'kms')
-    const usesUsers = setup.users?.length || steps.some((step) => 'user' in step)
-    const problemOf = (user: 'admin' | 'cryptoUser'): string | undefined =>
-      publishedLoginProblem(logins.right.clusters, clusterOfTool(status, 'pkcs11')?.clusterId ?? '', user, 'The setup')
-    const problem = (usesKeys && problemOf('cryptoUser')) || (usesUsers && problemOf('admin'))
-    const message = `${problem} Create the keys and users in the setup's command, or before you save the state.`
-    return problem ? E.left({ code: 'SetupFailed', message }) : logins
-  })
-
 /** Starts an instance, runs the setup and the steps of a recipe on it, and saves its state. */
 export const prepare = async (
   host: Host,
@@ -100,9 +85,14 @@ export const prepare = async (
       return E.left({ code: 'SetupFailed', message: 'The HSMs of the cluster did not become ACTIVE in time.' })
     const status = await hsmlab.status()
     if (E.isLeft(status)) return status
-    const allowed =
-      options.stateFile === undefined ? status : await checkLogins(host.dataDirectory, status.right, recipe)
-    if (E.isLeft(allowed)) return allowed
+    const timeline = recipe.steps.map((action) => ({ _tag: 'action', at: 0, action }) as const)
+    // A saved state may have other passwords than the published ones.
+    const problem =
+      options.stateFile && (await loginProblemOf({ ...scenario, name: 'The setup', timeline }, hsmlab, status.right))
+    if (problem) {
+      const message = `${problem} Create the keys and users in the setup's command, or before you save the state.`
+      return E.left({ code: 'SetupFailed', message })
+    }
     setClusterVariables(commands, status.right)
     const { admin, cryptoUser } = READY_MADE
     const target = loadTarget(hsmlab, { pin: `${cryptoUser.username}:${cryptoUser.password}`, admin }, [], signal)

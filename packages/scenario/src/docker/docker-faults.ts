@@ -21,8 +21,8 @@ export interface DockerFaults extends Pick<RunningInstance, 'inject' | 'heal'> {
   readonly has: (id: string) => boolean
   /** Whether a fault of this run is active. */
   readonly isAnyActive: () => boolean
-  /** The containers that are stopped, paused or disconnected now, whoever has caused that. */
-  readonly harmed: () => AsyncResult<ReadonlyArray<Readonly<{ service: string; state: string }>>>
+  /** The containers that are stopped, paused or disconnected now, whoever has caused that. `fix`: the command that ends it. */
+  readonly harmed: () => AsyncResult<ReadonlyArray<Readonly<{ service: string; state: string; fix: string }>>>
   /** Starts, unpauses and reconnects every container, also after faults of other runs. */
   readonly healAll: () => AsyncResult<unknown>
   /** Ends the faults of this run, without a wait for their containers. */
@@ -64,6 +64,11 @@ const harmsOf = ({ isRunning, isPaused, networks }: Container, network: string):
   ...(isPaused ? (['paused'] as const) : []),
   ...(networks.includes(network) ? [] : (['disconnected'] as const)),
 ]
+
+const fixOf = ({ id, service }: Container, harm: Harm, network: string): string =>
+  harm === 'disconnected'
+    ? `docker network connect --alias ${service} ${network} ${id.slice(0, 12)}`
+    : `docker compose ${harm === 'paused' ? 'unpause' : 'start'} ${service}`
 
 /** Puts containers into the state that `strikes` require. Faults may overlap, and an earlier run may have left faults active. */
 const bringAbout = async (
@@ -189,7 +194,11 @@ export const dockerFaults = (
     harmed: () =>
       byDocker(async () =>
         (await inspect(docker, all.map(idOf))).flatMap((one) =>
-          harmsOf(one, network).map((harm) => ({ service: one.service, state: harm === 'killed' ? 'stopped' : harm })),
+          harmsOf(one, network).map((harm) => ({
+            service: one.service,
+            state: harm === 'killed' ? 'stopped' : harm,
+            fix: fixOf(one, harm, network),
+          })),
         ),
       ),
     healAll: () => byDocker(() => apply(all)),

@@ -1,10 +1,10 @@
-import { endangersHsm, type FaultName } from '@hsmlab/protocol/local'
+import { endangersHsm, type FaultName, PUBLISHED_LOGINS } from '@hsmlab/protocol/local'
 import { assertsAlarms } from './alarms.ts'
 import type { LoadKind, Scenario } from './scenario.ts'
 import type { Action, ActionName } from './steps.ts'
 import { actionsOf } from './uses.ts'
 
-type PublishedUser = 'admin' | 'cryptoUser'
+type PublishedUser = keyof typeof PUBLISHED_LOGINS
 
 const LOGIN_OF_CLIENT: Readonly<Record<LoadKind, PublishedUser | undefined>> = {
   'sign-p256': 'cryptoUser',
@@ -29,18 +29,15 @@ const allActionsOf = (scenario: Scenario): ReadonlyArray<Action> => [
   ...actionsOf(scenario),
 ]
 
-/** The users whose published passwords a scenario logs in with. `names` are their user names. */
-export const publishedUsersOf = (
-  scenario: Scenario,
-  names: Readonly<Record<PublishedUser, Readonly<{ username: string }>>>,
-): ReadonlyArray<PublishedUser> => {
+/** The users whose published passwords a scenario logs in with. */
+export const publishedUsersOf = (scenario: Scenario): ReadonlyArray<PublishedUser> => {
   const actions = allActionsOf(scenario)
   const kmsKeys = actions.flatMap((action) => (action.do === 'create-key' && action.type === 'kms' ? action.key : []))
   const needs = (user: PublishedUser): boolean =>
     (scenario.load ?? []).some(({ kind }) => LOGIN_OF_CLIENT[kind] === user) ||
     actions.some((action) => {
       if ('key' in action) return user === 'cryptoUser' && !kmsKeys.includes(action.key)
-      if (action.do === 'log-in') return action.user === names[user].username
+      if (action.do === 'log-in') return action.user === PUBLISHED_LOGINS[user].username
       return user === 'admin' && ['create-user', 'delete-user', 'set-password'].includes(action.do)
     })
   return (['cryptoUser', 'admin'] as const).filter(needs)
@@ -80,7 +77,8 @@ const LASTING: {
 }
 
 const lastingOfFault = (name: FaultName): ReadonlyArray<string> => {
-  if (endangersHsm(name)) return ['a new HSM in the place of an old one']
+  if (name === 'replace-hsm') return ['a replaced HSM']
+  if (endangersHsm(name)) return ['a replaced HSM', "a possible gap in that HSM's log"]
   if (name === 'backup') return ['a backup']
   return name === 'kill-service' || name === 'restart-service' ? ['a possible gap in the logs of a killed service'] : []
 }

@@ -4,7 +4,6 @@
  * is refused if it would destroy something. The user's own file runs as it is written, after a confirmation.
  */
 import * as E from 'fp-ts/lib/Either.js'
-import { publishedLoginProblem, READY_MADE } from '@hsmlab/instance/facts'
 import {
   type AsyncResult,
   endangersHsm,
@@ -15,7 +14,7 @@ import {
   lossHeading,
   lossLines,
 } from '@hsmlab/protocol/local'
-import { lastingEffectsOf, publishedUsersOf, withFreeUserNames } from '../file/footprint.ts'
+import { lastingEffectsOf, withFreeUserNames } from '../file/footprint.ts'
 import { placesIn } from '../file/places.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { actionsOf, usesKms } from '../file/uses.ts'
@@ -23,6 +22,7 @@ import { keyStore, READY_MADE_ALIAS } from '../load/key-store.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import { chooseFaults } from './choose-faults.ts'
 import { clusterPlaces } from './cluster-places.ts'
+import { loginProblemOf } from './load-target.ts'
 import { checkInstance, notRun, untilSteady } from './prepare.ts'
 
 export type Visit = Readonly<{
@@ -130,11 +130,8 @@ export const admitGuest = async (
   if (E.isLeft(status)) return status
   const clusterId = status.right.clusters[0]?.clusterId ?? ''
 
-  const logins = await instance.publishedLogins()
-  for (const user of publishedUsersOf(fitted, READY_MADE)) {
-    const problem = publishedLoginProblem(E.isRight(logins) ? logins.right.clusters : [], clusterId, user, asked.name)
-    if (problem !== undefined) return refuse(problem)
-  }
+  const problem = await loginProblemOf(fitted, instance, status.right)
+  if (problem !== undefined) return refuse(problem)
   const hasUsers = fitted.setup?.users !== undefined || actionsOf(fitted).some((action) => 'user' in action)
   const contents = hasUsers ? await instance.contents() : E.right({ hsms: [] })
   if (E.isLeft(contents)) return contents

@@ -1,11 +1,27 @@
 import { randomBytes } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
+import { type InstanceStatus, publishedLoginProblem } from '@hsmlab/protocol/local'
+import { publishedUsersOf } from '../file/footprint.ts'
+import type { Scenario } from '../file/scenario.ts'
 import { database } from '../load/database.ts'
 import { keyStore } from '../load/key-store.ts'
 import { ledger } from '../load/ledger.ts'
 import { loginGuard } from '../load/login-guard.ts'
 import type { LoadTarget } from '../load/target.ts'
 import type { RunningInstance } from '../ports/instance.ts'
+
+/** Says why a scenario must not log in with a published password that it needs. */
+export const loginProblemOf = async (
+  scenario: Scenario,
+  instance: RunningInstance,
+  { clusters: [cluster] }: InstanceStatus,
+): Promise<string | undefined> => {
+  const logins = await instance.publishedLogins()
+  const checked = E.isRight(logins) ? logins.right.clusters : []
+  return publishedUsersOf(scenario)
+    .map((user) => publishedLoginProblem(checked, cluster?.clusterId ?? '', user, scenario.name))
+    .find((problem) => problem !== undefined)
+}
 
 /** Whether a login with the published password is known to cost the user no attempt. */
 export const hasPublishedPassword = async (instance: RunningInstance, username: string): Promise<boolean> => {

@@ -95,10 +95,8 @@ const healEarlierRun = async ({ composition, faults, log }: Omit<Connection, 'op
   const isOurs = await byDocker(() => hasUnfinishedRun(composition))
   if (E.isLeft(isOurs)) return isOurs
   if (!isOurs.right) {
-    const services = [...new Set(harmed.right.map(({ service }) => service))].join(' ')
-    return notRun(
-      `A scenario needs all containers, and ${states('is')}. Nothing was changed. To end that: docker compose up --wait --no-deps --force-recreate ${services}`,
-    )
+    const fixes = harmed.right.map(({ fix }) => `\n  ${fix}`).join('')
+    return notRun(`A scenario needs all containers, and ${states('is')}. Nothing was changed. Run this first:${fixes}`)
   }
   const healed = await faults.healAll()
   if (E.isLeft(healed)) return healed

@@ -81,8 +81,8 @@ test('a later run finds and repairs the faults that an earlier run left active',
   await inject(faults, { fault: 'kill-service', service: 'nats' })
   await inject(faults, { fault: 'pause-service', service: 'proxy' })
   const later = dockerFaults(composition)
-  t.deepEqual(got(await later.harmed()), [
-    { service: 'client-proxy', state: 'paused' },
+  t.like(got(await later.harmed()), [
+    { service: 'client-proxy', state: 'paused', fix: 'docker compose unpause client-proxy' },
     { service: 'nats-us-east-1a', state: 'stopped' },
     { service: 'nats-us-east-1b', state: 'stopped' },
   ])

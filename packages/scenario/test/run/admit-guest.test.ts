@@ -171,7 +171,7 @@ test('the announcement names the instance, the way around it, and what lasts', a
   )
   t.deepEqual(lines, [
     'it will disturb the instance in /data. To use a temporary instance, add --fresh.',
-    'It leaves a new HSM in the place of an old one, a possible gap in the logs of a killed service, the key kept, the user bob_3.',
+    "It leaves a replaced HSM, a possible gap in that HSM's log, a possible gap in the logs of a killed service, the key kept, the user bob_3.",
   ])
   t.is((await admit(steps('fault: kill-az, zone: zone-1'))).lines[1], 'It leaves only records in the logs.')
 })
