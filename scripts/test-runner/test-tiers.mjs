@@ -10,6 +10,18 @@ export const CASES_IN_CI = {
   'own-program/same-findings': ['*replaces_key.py*slowed*', '*buggy.mjs under race*unrelated*', '*hides_error is*'],
   'own-program/same-incidents': ['*no_retry.py*slowed*', '*server_careless.py*unrelated*', '*signer in hsm-restarts*'],
   'own-program/servers': ['*tenacity and a supervisor', 'during-backup*opossum*', '*uncaught error in a timer'],
+  'harm/commands': [
+    'commands that*changed passwords',
+    'tamper names*one HSM',
+    'clock forward*key store',
+    'reset spares*',
+  ],
+  'harm/scenarios': [
+    '*scenario lost-storage*key store',
+    '*thundering-herd*key store',
+    '*random is*passwords',
+    'Ctrl-C*',
+  ],
   'audit/under-faults': ['kill-az changes*', 'clock-skew changes*', 'the audit of a killed instance*'],
 }
 

@@ -1,0 +1,81 @@
+import { writeFile } from 'node:fs/promises'
+import test from 'ava'
+import { ADMIN, dataOf, startInstance } from '../support/instance.ts'
+import { type Ledger, ledgerOf } from './ledger.ts'
+import { type LivedIn, livedIn } from './lived-in.ts'
+import { changesSince, runOn } from './try-command.ts'
+
+const runFile = async (instance: LivedIn, body: string) => {
+  await writeFile(instance.file('mine.yaml'), `name: a-scenario-with-a-long-name\nduration: 1s\n${body}`)
+  return runOn(instance, ['chaos', 'run', 'mine.yaml'])
+}
+
+const CLIENTS = `load:
+  - { name: signers, kind: sign-p256, rate: 5/s }
+  - { name: makers, kind: generate-keys, rate: 5/s }
+  - { name: people, kind: create-users, rate: 2/s }
+`
+
+test.serial(
+  "a run removes what its clients have created, and keeps its steps' keys and the user's fault",
+  async (t) => {
+    const instance = await livedIn(t, 'four HSMs and a key store')
+    const before = await ledgerOf(instance)
+    const { status, stderr } = await runFile(
+      instance,
+      `${CLIENTS}  - { name: kms, kind: encrypt-kms, connections: 2, rate: 2/s }
+timeline:
+  - { at: 0s, do: create-key, key: k1 }
+  - { at: 0s, do: sign, key: k1 }
+  - { at: 0s, fault: aws, action: 'rds:DeleteDBSnapshot', latency: 1ms, for: 100ms }
+`,
+    )
+    t.is(status, 0, stderr)
+    t.regex(stderr, /your own fault of that kind goes on/)
+    const { lost, added } = await changesSince(instance, before)
+    t.deepEqual(lost, [])
+    t.regex(added.filter((line) => !line.startsWith('finding')).join(), /^key \S+-k1,kms-key \S+ PendingDeletion$/)
+
+    const failed = await runFile(instance, `${CLIENTS}assertions: [hsms: { active: 9 }]`)
+    t.is(failed.status, 1)
+    t.regex(failed.stderr, /keys and \d+ users? of the built-in clients stay as evidence/)
+    t.true((await changesSince(instance, before)).added.some((line) => line.includes('-makers.')))
+  },
+)
+
+test.serial('a run whose second client cannot start exits, and removes the key of the first', async (t) => {
+  const instance = await livedIn(t, 'one HSM')
+  await instance.configure('configure-pkcs11', '--disable-key-availability-check')
+  await instance.hsmlab('chaos', 'aws', 'kms:Encrypt', '--error', 'AccessDeniedException')
+  const before = await ledgerOf(instance)
+  const { status, stdout } = await runFile(
+    instance,
+    'load: [{ name: a, kind: sign-p256 }, { name: b, kind: encrypt-kms }]',
+  )
+  t.is(status, 2)
+  t.regex(stdout, /a client cannot start/)
+  const after = await ledgerOf(instance)
+  const keysIn = (ledger: Ledger): Ledger => ledger.filter((line) => line.startsWith('key '))
+  t.deepEqual(keysIn(after), keysIn(before))
+
+  const refused = await runOn(instance, ['chaos', 'run', 'tamper'])
+  t.is(refused.status, 2)
+  t.regex(refused.stdout, /user "bob"[^]*key "precious"[^]*Nothing was changed/)
+  t.deepEqual(await changesSince(instance, after), { lost: [], added: [] })
+})
+
+test.serial('clients that log in again and again do not lock a user whose password changes meanwhile', async (t) => {
+  const instance = { ...(await startInstance(t, { permanent: true })), logins: [], hsmIds: [] }
+  const { stderr } = await runFile(
+    instance,
+    'load: [{ name: a, kind: login, rate: 50/s }]\ntimeline: [{ at: 100ms, do: set-password, user: user1 }]',
+  )
+  t.regex(stderr, /current password of "user1"[^]*set-password user1: done/)
+  const { users } = dataOf<{ users: ReadonlyArray<{ locked: string }> }>(
+    await instance.cloudhsmCli(ADMIN, 'user', 'list'),
+  )
+  t.deepEqual(
+    users.map(({ locked }) => locked),
+    ['false', 'false', 'false'],
+  )
+})
