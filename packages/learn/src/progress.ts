@@ -47,10 +47,10 @@ export const whatOf = <Name extends Kind>(action: Action | undefined, kind: Name
 /** Whether a name is the one in a step's command, with or without a random numeric suffix. */
 const isNamed = (found: string | undefined, name: string): boolean => found?.replace(/[-_]\d+$/, '') === name
 
-/** The created key, if it has the label from the step's command. Keys of other programs complete no step. */
-export const createdKey = (action: Action, label: string): WhatOf<'KeyMade'> | undefined => {
+/** The created key, if it has the label from the step's command. Keys of other programs complete no step, because a later step deletes this one. */
+export const createdKey = (action: Action, label: string, hasSuffix = true): WhatOf<'KeyMade'> | undefined => {
   const created = whatOf(action, 'KeyMade')
-  return isNamed(created?.label, label) ? created : undefined
+  return isNamed(created?.label, label) && hasSuffix === (created?.label !== label) ? created : undefined
 }
 
 /** The ARN of the created KMS key, if it has the description from the step's command. */

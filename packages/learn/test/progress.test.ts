@@ -84,8 +84,11 @@ const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
     user('alice'),
     ...hsmCreated(B),
   ),
-  'sign-a-file': inTurn([A, made(1, 'contract', true)], [B, copied(1)], signed(1, 'contract'), [A, deleted(1)]),
-  'lose-a-zone': inTurn(steady, began('us-east-1a'), steady, [A, made(2, 'away')], ended('us-east-1a'), [C, copied(2)]),
+  'sign-a-file': inTurn([A, made(1, 'contract-7', true)], [B, copied(1)], signed(1, 'contract'), [A, deleted(1)]),
+  'lose-a-zone': inTurn(steady, began('us-east-1a'), steady, [A, made(2, 'away-7')], ended('us-east-1a'), [
+    C,
+    copied(2),
+  ]),
   'key-on-one-hsm': inTurn(
     began('us-east-1b'),
     began('us-east-1c'),
@@ -102,7 +105,7 @@ const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
     user('carol'),
   ),
   'restore-a-backup': inTurn(
-    [A, made(5, 'precious')],
+    [A, made(5, 'precious-7')],
     asked('CreateHsm', cluster.clusterId, B),
     backupTaken,
     [A, deleted(5)],
@@ -128,7 +131,7 @@ const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
   'read-the-audit': inTurn(
     user('auditor'),
     [A, { _tag: 'LoginRefused', username: 'auditor' }],
-    [A, made(6, 'trace')],
+    [A, made(6, 'trace-7')],
     deleted(6),
   ),
   'from-hsm1-to-hsm2m': inTurn(
@@ -166,7 +169,7 @@ test('a zone that is already down completes the step that asks to stop it', (t) 
 })
 
 test('a key created before or after the zone outage does not count', (t) => {
-  const actions = inTurn(steady, began('us-east-1a'), steady, ended('us-east-1a'), [A, made(2, 'away')])
+  const actions = inTurn(steady, began('us-east-1a'), steady, ended('us-east-1a'), [A, made(2, 'away-7')])
   t.is(notesOf('lose-a-zone', actions).length, 3)
 })
 
@@ -214,7 +217,7 @@ test('keys, users, signatures and clusters of other programs complete no step', 
 
 test('a step waits for its own key, zone, cluster or key store', (t) => {
   const ticks = (name: string, ...all: ReadonlyArray<ActionDetail>): number => notesOf(name, inTurn(...all)).length
-  t.is(ticks('sign-a-file', made(1, 'contract', true), copied(1), signed(2, 'contract-2')), 2)
+  t.is(ticks('sign-a-file', made(1, 'contract-7', true), copied(1), signed(2, 'contract-2')), 2)
   t.is(ticks('lose-a-zone', steady, began('us-east-1b'), began('us-east-1c')), 1)
   t.is(ticks('lose-a-zone', steady, began('us-east-1a'), signed(1, 'tls')), 2)
   t.is(ticks('key-on-one-hsm', began('us-east-1a'), began('us-east-1b')), 0)
@@ -232,7 +235,7 @@ test('cluster and key store changes by hsmlab itself complete no step', (t) => {
   const ticks = (name: string): number => notesOf(name, (WHOLE[name] ?? []).map(own)).length
   t.deepEqual(['make-a-cluster', 'key-store-disconnected', 'restore-a-backup'].map(ticks), [0, 1, 1])
   const backupBefore = [asked('CreateHsm', cluster.clusterId, A), backupTaken]
-  t.is(notesOf('restore-a-backup', inTurn(...backupBefore, made(5, 'precious'), backupTaken)).length, 1)
+  t.is(notesOf('restore-a-backup', inTurn(...backupBefore, made(5, 'precious-7'), backupTaken)).length, 1)
 })
 
 test('the faults of a scenario complete no step', (t) => {
@@ -240,4 +243,16 @@ test('the faults of a scenario complete no step', (t) => {
   const scripted = faults.map((fault) => ({ ...fault, by: 'scenario' as const }))
   t.is(notesOf('key-on-one-hsm', inOrder([], faults)).length, 1)
   t.is(notesOf('key-on-one-hsm', inOrder([], scripted)).length, 0)
+})
+
+test("a key of the user with an exercise's word as its label completes no step", (t) => {
+  t.is(notesOf('restore-a-backup', inTurn([A, made(5, 'precious')])).length, 0)
+})
+
+test('no command selects keys by a variable that may be empty in a new shell', (t) => {
+  const commands = EXERCISES.flatMap(({ steps }) => steps.map(({ command }) => command))
+  t.deepEqual(
+    commands.filter((command) => /attr\.\w+=\$(?!\{\w+:\?\})/.test(command)),
+    [],
+  )
 })

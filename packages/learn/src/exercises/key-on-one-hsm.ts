@@ -26,7 +26,7 @@ ${AS_USER} key generate-symmetric aes --label lonely --key-length-bytes 32
 configure-cli --enable-key-availability-check`,
       look: 'hsmlab status',
       done: (action, { faults }) => {
-        const created = createdKey(action, 'lonely')
+        const created = createdKey(action, 'lonely', false)
         return created !== undefined && areKilled(faults, ...others)
           ? `Key ${created.label} is on ${action.log} only`
           : undefined

@@ -16,7 +16,7 @@ export const loseAZone = ([zone]: HomeZones): Exercise => ({
       command: `name=steady-$RANDOM
 ${AS_USER} key generate-asymmetric-pair ec --curve secp256r1 --public-label $name --private-label $name \\
   --public-attributes verify=true --private-attributes sign=true
-while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=private-key \\
+while ${AS_USER} crypto sign ecdsa --key-filter attr.label=\${name:?} attr.class=private-key \\
   --hash-function sha256 --data aGVsbG8=; do :; done`,
       done: (action) => {
         const signed = signedWith(action, 'steady')

@@ -38,7 +38,7 @@ ${AS_USER} key generate-symmetric aes --label $name --key-length-bytes 32`,
     {
       title: 'Delete the key, and check the log',
       text: 'The key is gone, its records stay. A changed or missing record would be found.',
-      command: `${AS_USER} key delete --filter attr.label=$name`,
+      command: `${AS_USER} key delete --filter attr.label=\${name:?}`,
       look: 'hsmlab audit verify',
       done: (action, { ticked }) => {
         const created = whatOf(ticked[2], 'KeyMade')

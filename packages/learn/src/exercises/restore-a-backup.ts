@@ -29,7 +29,7 @@ ${AWS} cloudhsmv2 create-hsm --cluster-id $cluster --availability-zone ${zone}`,
     {
       title: 'Delete the key',
       text: 'All HSMs of the cluster delete it permanently.',
-      command: `${AS_USER} key delete --filter attr.label=$name`,
+      command: `${AS_USER} key delete --filter attr.label=\${name:?}`,
       done: (action, { ticked: [first] }) => {
         const created = whatOf(first, 'KeyMade')
         return created !== undefined && whatOf(action, 'KeyDeleted')?.handle === created.handle

@@ -30,7 +30,7 @@ ${AS_USER} key generate-asymmetric-pair ec --curve secp256r1 --public-label $nam
       title: 'Sign',
       text: 'The HSM gets the file, or its hash, and answers with the signature.',
       command: `echo 'a contract' > contract.txt
-${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=private-key \\
+${AS_USER} crypto sign ecdsa --key-filter attr.label=\${name:?} attr.class=private-key \\
   --hash-function sha256 --data-path contract.txt`,
       done: (action, { ticked: [pair] }) => {
         const created = whatOf(pair, 'KeyMade')
@@ -42,8 +42,8 @@ ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=private-ke
     {
       title: 'Delete the key pair',
       text: 'Old signatures can still be verified. Nobody can make new ones.',
-      command: `${AS_USER} key delete --filter attr.label=$name attr.class=private-key
-${AS_USER} key delete --filter attr.label=$name`,
+      command: `${AS_USER} key delete --filter attr.label=\${name:?} attr.class=private-key
+${AS_USER} key delete --filter attr.label=\${name:?}`,
       done: (action, { ticked: [pair] }) =>
         whatOf(action, 'KeyDeleted')?.handle === whatOf(pair, 'KeyMade')?.handle
           ? 'The private key is gone.'

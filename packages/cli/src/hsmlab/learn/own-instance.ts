@@ -4,6 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { NOT_RUNNING, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
 import { type Exercise, isOwnInstance } from '@hsmlab/learn'
 import type { Problem } from '@hsmlab/protocol/local'
+import { shellWord } from '@hsmlab/user-files'
 import { startDetached } from '../detach.ts'
 
 /** The data folder for an exercise. `usual`: the folder that other commands would use. */
@@ -20,7 +21,9 @@ export const startOwnInstance = async (
   if (own === undefined) return E.right(undefined)
   const running = await withControl(folder, async () => E.right(undefined))
   if (E.isRight(running) || running.left.code !== NOT_RUNNING) return running
-  print(`This exercise needs a cluster of its own. Starting it in ${folder}\n\n`)
+  print(
+    `This exercise needs a cluster of its own. Starting it in ${folder}\nIt runs until you stop it: hsmlab down --data ${shellWord(folder)}\n\n`,
+  )
   const region = existsSync(folder) ? undefined : (await readInstanceFile(usual))?.region
   const options = [...(own.options?.split(' ') ?? []), ...(region === undefined ? [] : ['--region', region])]
   return startDetached(folder, [...options, '--port', '0', '--console-port', '0', '--no-config', '--data', folder])

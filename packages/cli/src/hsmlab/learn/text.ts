@@ -11,7 +11,7 @@ import {
 } from '@hsmlab/learn'
 import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
-import type { Colour } from '../colour.ts'
+import { type Colour, verbatim } from '../colour.ts'
 import { textTable } from '../table.ts'
 
 const indented = (text: string, indent: string): string => text.replaceAll(/^/gm, indent)
@@ -46,15 +46,16 @@ export const doneText = ({ exercise, done }: Progress, before: number, colour: C
     })
     .join('')
 
-/** Formats the next step. */
+/** Formats the next step. Its commands get no `--data`, because their shell has the instance's variables, and is in another folder. */
 export const nextText = ({ exercise, done }: Progress, dataDirectory: string, colour: Colour): string => {
   const step = exercise.steps[done.length]
   if (step === undefined) {
     const own = ' Stop their cluster in the shell of the commands, and close that shell: hsmlab down'
     return `\nAll steps are done.${isOwnInstance(exercise, dataDirectory) ? own : ''}\n`
   }
-  const look = step.look === undefined ? '' : `  ${colour.faint('Then look:')}\n${indented(step.look, '    ')}\n`
-  return `\n○ ${colour.strong(step.title)}\n  ${step.text}\n${indented(step.command, '    ')}\n${look}\n`
+  const look =
+    step.look === undefined ? '' : `  ${colour.faint('Then look:')}\n${indented(verbatim(step.look), '    ')}\n`
+  return `\n○ ${colour.strong(step.title)}\n  ${step.text}\n${indented(verbatim(step.command), '    ')}\n${look}\n`
 }
 
 export const progressJson = ({ exercise, done }: Progress) => ({
