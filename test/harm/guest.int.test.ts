@@ -1,5 +1,7 @@
 import { writeFile } from 'node:fs/promises'
+import { DescribeKeyCommand } from '@aws-sdk/client-kms'
 import test from 'ava'
+import { checkedClient } from '../kms/clients.ts'
 import { ADMIN, dataOf, startInstance } from '../support/instance.ts'
 import { type Ledger, ledgerOf } from './ledger.ts'
 import { type LivedIn, livedIn } from './lived-in.ts'
@@ -62,6 +64,18 @@ test.serial('a run whose second client cannot start exits, and removes the key o
   t.is(refused.status, 2)
   t.regex(refused.stdout, /user "bob"[^]*key "precious"[^]*Nothing was changed/)
   t.deepEqual(await changesSince(instance, after), { lost: [], added: [] })
+})
+
+test.serial("the first use of alias/hsmlab leaves a kmsuser of the user's own alone", async (t) => {
+  const instance = await startInstance(t, { permanent: true })
+  const user = ['--username', 'kmsuser', '--role', 'crypto-user']
+  await instance.cloudhsmCli(ADMIN, 'user', 'create', ...user, '--password', 'kmsPassword1')
+  const client = checkedClient(t, instance.ready.endpoint, undefined)
+  const describe = () => client.send(new DescribeKeyCommand({ KeyId: 'alias/hsmlab' }))
+  await t.throwsAsync(describe, { message: /kmsuser of your own/ })
+  t.is((await instance.cloudhsmCli({ role: 'crypto-user', pin: 'kmsuser:kmsPassword1' }, 'key', 'list')).status, 0)
+  await instance.cloudhsmCli(ADMIN, 'user', 'delete', ...user)
+  await t.notThrowsAsync(describe)
 })
 
 test.serial('clients that log in again and again do not lock a user whose password changes meanwhile', async (t) => {

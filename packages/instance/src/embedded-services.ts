@@ -93,7 +93,13 @@ export const openEmbeddedServices = async (
   const open = await openServices(
     {
       instance,
-      options: { ...options, homeRegion: instance.region, ownKey, isShared: options.sharedFolder !== undefined },
+      options: {
+        ...options,
+        homeRegion: instance.region,
+        ownKey,
+        isShared: options.sharedFolder !== undefined,
+        isTemporary: writeLogs !== undefined,
+      },
       engine,
       logger: options.logger,
       tracer: options.tracer,

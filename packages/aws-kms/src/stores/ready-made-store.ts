@@ -13,6 +13,9 @@ import { sealPassword } from './store-sessions.ts'
 
 const STORE_NAME = 'hsmlab'
 
+const OWN_USER =
+  'the cluster has a kmsuser of your own, whose password would be replaced. Create your key store with that user, or delete it.'
+
 export type ReadyMadeEnv = StoreRowsEnv & StoresEnv
 
 const cannot = (why: string) => refuse('KMSInvalidStateException', why)
@@ -25,19 +28,22 @@ const setUpStore = async (
   before: KeyStore | undefined,
 ): Promise<Outcome<string>> => {
   const password = drawPassword(kms.env.random)
-  const user = await kms.stores.readyMadeUser.create(cluster, utf8Bytes(password))
-  if (E.isLeft(user)) return user
   const request = {
     CustomKeyStoreName: STORE_NAME,
     CloudHsmClusterId: cluster.clusterId,
     KeyStorePassword: password,
     TrustAnchorCertificate: cluster.trustAnchor,
   }
-  const created = before
-    ? E.right({ CustomKeyStoreId: before.storeId })
-    : await createStore(kms, env, cluster.accountRegion, request, 0)
-  if (E.isLeft(created)) return created
-  const { CustomKeyStoreId: storeId = '' } = created.right
+  let storeId = before?.storeId ?? ''
+  // The store is created first, so that a later attempt knows whose user it finds.
+  const user = await kms.stores.readyMadeUser.create(cluster, utf8Bytes(password), async (exists) => {
+    if (before !== undefined) return E.right(undefined)
+    if (exists && env.takesOverKmsUser !== true) return cannot(OWN_USER)
+    const created = await createStore(kms, env, cluster.accountRegion, request, 0)
+    if (E.isRight(created)) storeId = created.right.CustomKeyStoreId ?? ''
+    return created
+  })
+  if (E.isLeft(user)) return user
   const events: ReadonlyArray<KmsEvent> = [
     { type: 'KeyStoreSetUpBegun', storeId, sealedPassword: sealPassword(kms, storeId, password) },
     { type: 'KeyStoreConnecting', storeId },

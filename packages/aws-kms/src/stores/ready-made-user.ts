@@ -32,14 +32,23 @@ export type StoresEnv = Readonly<{
   /** Gets the network locations of each attached key store, so that their routes are known before the controller fails. */
   followRoutes?: ((ofStores: ReadonlyArray<ReadonlyArray<ClientPlace>>) => void) | undefined
   readyMadeAdmin: Readonly<{ username: string; password: string }>
+  /** On a temporary instance, the set-up may replace the password of a `kmsuser` that it has not created. */
+  takesOverKmsUser?: boolean | undefined
   /** Returns `undefined` if there is no ready-made cluster. */
   readyMade: () => Promise<ReadyMadeCluster | undefined | 'unreachable'>
 }>
 
 /** Manages `kmsuser` in the ready-made cluster while its key store is being set up. */
 export interface ReadyMadeUser {
-  /** Creates the user with this password on the HSMs that can be reached. Fails if no HSM has the user afterwards. */
-  readonly create: (cluster: ReadyMadeCluster, password: Uint8Array) => Promise<Outcome<void>>
+  /**
+   * Creates the user with this password on the HSMs that can be reached. Fails if no HSM has the user afterwards. `claim` is called after
+   * the login and before the change, with whether the user exists, and can refuse it.
+   */
+  readonly create: (
+    cluster: ReadyMadeCluster,
+    password: Uint8Array,
+    claim: (exists: boolean) => Promise<Outcome<unknown>>,
+  ) => Promise<Outcome<void>>
   /** Gives the user to the reachable HSMs that lack it, and continues in the background until all HSMs have it. */
   readonly complete: () => Promise<void>
   /** How often KMS has logged in again for further HSMs. Such a login ends the calls that are in flight. */
@@ -82,6 +91,7 @@ const setUser = async (
   client: ClusterClient,
   { readyMadeAdmin: admin }: StoresEnv,
   password: Uint8Array,
+  mayChange?: (exists: boolean) => Promise<boolean>,
 ): ClientResult<ReadonlyArray<string>> => {
   const application = client.openApplication(PROGRAM, SETTINGS)
   try {
@@ -91,6 +101,7 @@ const setUser = async (
     const asked = reachableBy(client)
     const before = await coverageOf(application)
     if (E.isLeft(before)) return before
+    if ((await mayChange?.(before.right !== undefined)) === false) return E.right([])
     const setPassword = () => application.changePassword(KMS_USER, 'crypto-user', password)
     const first = await (before.right === 'full'
       ? setPassword()
@@ -172,12 +183,14 @@ export const readyMadeUser = (env: StoresEnv, sessions: StoreSessions, kmsOf: ()
   const complete = (): Promise<void> => (checking ??= check().finally(() => (checking = undefined)))
 
   return {
-    create: async (cluster, password) => {
+    create: async (cluster, password, claim) => {
       const client = env.openClient(cluster, [])
-      const done = await setUser(kmsOf().env.clock, client, env, password)
+      let claimed: Outcome<unknown> = E.right(undefined)
+      const mayChange = async (exists: boolean): Promise<boolean> => E.isRight((claimed = await claim(exists)))
+      const done = await setUser(kmsOf().env.clock, client, env, password, mayChange)
       await client.close()
       covered = E.isRight(done) ? done.right : []
-      return E.isLeft(done) ? refusalOf(done.left) : E.right(undefined)
+      return E.isLeft(done) ? refusalOf(done.left) : E.map(() => undefined)(claimed)
     },
     complete,
     renewals: () => renewals,

@@ -13,7 +13,10 @@ import { READY_MADE } from '../ready-made/facts.ts'
 import { openLastKnown } from './last-known-file.ts'
 import type { ServiceHost } from './open-service.ts'
 
-type KeyStorePorts = Pick<KmsEnv, 'openClient' | 'followRoutes' | 'isIssuedBy' | 'readyMade' | 'readyMadeAdmin'>
+type KeyStorePorts = Pick<
+  KmsEnv,
+  'openClient' | 'followRoutes' | 'isIssuedBy' | 'readyMade' | 'readyMadeAdmin' | 'takesOverKmsUser'
+>
 type ClientFaults = Pick<ClientEnv, 'hold' | 'throttle' | 'noteHsmOfCall'>
 type KeyStoreClients = Pick<KmsEnv, 'followRoutes'> & Readonly<{ open: OpenClient; close: () => Promise<void> }>
 
@@ -98,6 +101,7 @@ export const keyStorePorts = (
     openClient: clients.open,
     followRoutes: clients.followRoutes,
     readyMadeAdmin: admin,
+    takesOverKmsUser: options.isTemporary,
     isIssuedBy: (clusterCertificate, trustAnchor) =>
       E.isRight(env.certificates.verifyChain(clusterCertificate, trustAnchor, env.clock.wallMicros())),
     readyMade: async () => {

@@ -58,6 +58,7 @@ export type ServiceOptions = Readonly<{
   clientPlace?: ClientPlace | undefined
   /** Whether other users may connect to the PKCS#11 socket. */
   isShared?: boolean | undefined
+  isTemporary?: boolean | undefined
   /** The address for PKCS#11 programs on the network. By default there is no listener. */
   listen?: ListenAddress | undefined
 }>
