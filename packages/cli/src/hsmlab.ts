@@ -1,5 +1,8 @@
+import { isatty } from 'node:tty'
 import { endOnBrokenPipe, openTerminal } from '@hsmlab/adapter-node/local'
 import { launchPrivateHost } from '@hsmlab/instance'
+
+const hasTerminal = process.platform !== 'win32' && [0, 1, 2].some(isatty)
 
 const ask = async (question: string): Promise<string | undefined> => {
   const terminal = openTerminal({ input: process.stdin, output: process.stderr })
@@ -11,10 +14,19 @@ const ask = async (question: string): Promise<string | undefined> => {
 /** An instance, or a run that disturbs one. Both must clean up when their terminal closes, and must then exit. */
 const mustCleanUp = /^(up|join|bench|learn|chaos run)( |$)/.test(process.argv.slice(2, 4).join(' '))
 
+/** At its exit, Node restores the mode of its terminal, and aborts if that is gone. The signal's default action skips that. */
+const endByHangUp = (): void => {
+  if (hasTerminal) process.on('exit', () => process.removeAllListeners('SIGHUP').kill(process.pid, 'SIGHUP'))
+}
+
 const onStopSignal = (run: () => void): void => {
   for (const name of ['SIGINT', 'SIGTERM', 'SIGBREAK']) process.on(name, run)
   // A terminal that closes may send its signal twice, and a second stop signal would cut the stop short.
-  if (mustCleanUp) process.once('SIGHUP', run).on('SIGHUP', () => undefined)
+  if (mustCleanUp)
+    process
+      .once('SIGHUP', run)
+      .once('SIGHUP', endByHangUp)
+      .on('SIGHUP', () => undefined)
   // Windows has no signal by which a parent asks its child to stop.
   process.on('message', (message) => message === 'stop' && run())
   process.channel?.unref()
