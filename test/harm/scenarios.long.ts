@@ -14,14 +14,14 @@ const [PASSED, FAILED, REFUSED, INTERRUPTED] = [0, 1, 2, 130]
 /** Whether the run has told the user about a new line of the ledger. */
 const isAnnounced = (line: string, { status, stderr }: CommandEnd): boolean => {
   const [kind = '', name = ''] = line.split(' ')
-  const leaves = /^It leaves .*(?:\n.*)?/m.exec(stderr)?.[0].replaceAll(/\s+/g, ' ') ?? ''
+  const leaves = /^If it passes, it leaves .*(?:\n.*)?/m.exec(stderr)?.[0].replaceAll(/\s+/g, ' ') ?? ''
   const isEvidence = status === FAILED && /stay as\s+evidence/.test(stderr)
-  if (kind === 'key') return isEvidence || leaves.includes(`the key ${name.split('-').at(-1)}`)
+  if (kind === 'key') return isEvidence || leaves.includes(`-*-${name.split('-').at(-1)}`)
   if (kind === 'kms-key')
-    return leaves.includes('the KMS key') || (line.endsWith('PendingDeletion') && stderr.includes(name))
+    return leaves.includes('a KMS key') || (line.endsWith('PendingDeletion') && stderr.includes(name))
   if (kind === 'key-store' || name === 'kmsuser') return leaves.includes('the key store')
   if (kind === 'user') return leaves.includes(`the user ${name}`)
-  return kind === 'finding' && (isEvidence || /the (KMS )?key|the user/.test(leaves))
+  return kind === 'finding' && (isEvidence || / key|the user/.test(leaves))
 }
 
 const check = async (t: ExecutionContext, instance: LivedIn, before: Ledger, name: string, end: CommandEnd) => {

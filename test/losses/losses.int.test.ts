@@ -51,7 +51,7 @@ test.serial('at a terminal a destruction asks, and a refusal changes nothing', a
   for (const [fault, option] of [
     ['tamper', '--yes'],
     ['lose-storage', '--json'],
-    ['flip-bit', ''],
+    ['flip-bit', '--yes'],
   ]) {
     await create('again')
     const hsmId = (await hsmsNow())[0]?.hsmId ?? ''

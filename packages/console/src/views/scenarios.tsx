@@ -115,7 +115,7 @@ const Topic = ({
               {isFresh !== true && lasting.length > 0 && (
                 <>
                   <br />
-                  <small class="f">{`It leaves ${lasting.join(', ')}.`}</small>
+                  <small class="f">{`If it passes, it leaves ${lasting.join(', ')}.`}</small>
                 </>
               )}
             </div>

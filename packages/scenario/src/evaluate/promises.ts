@@ -71,6 +71,8 @@ const p3 = (evidence: Evidence): Finding => {
   if (back.length > 0) return broken(`deleted keys came back: ${listText(back)}`)
   const { convergence: limit = AGREEMENT_MILLIS_MAX } = scenario
   if (limit === 'none') return notChecked('the scenario has convergence: none')
+  if (convergedMillis === undefined && evidence.observations.at(-1)?.hsms.length === 0)
+    return notChecked('the cluster has no HSM')
   if (convergedMillis === undefined) return broken(`the HSMs did not hold the same keys within ${seconds(limit)}`)
   const found = `all HSMs held the same keys ${seconds(convergedMillis)} after all faults were healed`
   if (convergedMillis > limit) return broken(`${found}; at most ${seconds(limit)} is allowed`)

@@ -45,10 +45,10 @@ export const publishedUsersOf = (scenario: Scenario): ReadonlyArray<PublishedUse
 
 /** What a step leaves behind. `undefined`: nothing, or the step runs only on a temporary instance. */
 const LASTING: {
-  readonly [N in ActionName]: ((action: Extract<Action, { do: N }>) => string | undefined) | undefined
+  readonly [N in ActionName]: ((action: Extract<Action, { do: N }>, scenario: string) => string | undefined) | undefined
 } = {
-  'create-key': ({ key, type, session }) =>
-    session === true ? undefined : `the ${type === 'kms' ? 'KMS ' : ''}key ${key}`,
+  'create-key': ({ key, type, session }, scenario) =>
+    session === true ? undefined : type === 'kms' ? 'a KMS key' : `the key ${scenario}-*-${key}`,
   'create-user': ({ user }) => `the user ${user}`,
   'delete-user': ({ user }) => `the deletion of the user ${user}`,
   'set-password': ({ user }) => `an unknown password of the user ${user}`,
@@ -89,7 +89,13 @@ export const lastingEffectsOf = (scenario: Scenario): ReadonlyArray<string> => {
   const deleted = actions.flatMap((action) => (action.do === 'delete-key' ? action.key : []))
   const ofActions = actions
     .filter((action) => action.do !== 'create-key' || !deleted.includes(action.key))
-    .flatMap((action) => (LASTING[action.do] as ((each: Action) => string | undefined) | undefined)?.(action) ?? [])
+    .flatMap(
+      (action) =>
+        (LASTING[action.do] as ((each: Action, name: string) => string | undefined) | undefined)?.(
+          action,
+          scenario.name,
+        ) ?? [],
+    )
   const ofFaults = (scenario.timeline ?? []).flatMap((step) =>
     step._tag === 'fault' ? lastingOfFault(step.fault['fault'] as FaultName) : [],
   )

@@ -27,7 +27,9 @@ export interface KeyStore {
   /** Schedules the deletion of the key that `loadKey` has created. `undefined`: there is none. */
   readonly dropLoadKey: () => Promise<Readonly<{ arn: string; code: string }> | undefined>
   /** The key store of the run's cluster, if it has one. */
-  readonly ofCluster: () => AsyncResult<Readonly<{ id: string; isConnected: boolean }> | undefined>
+  readonly ofCluster: () => AsyncResult<
+    Readonly<{ id: string; isConnected: boolean; isReadyMade: boolean }> | undefined
+  >
   /** The cluster of the key store of `alias/hsmlab`. `undefined`: its key does not work, or is in no key store. */
   readonly aliasCluster: () => Promise<string | undefined>
   /** Decrypts the first ciphertext of the key. */
@@ -117,7 +119,13 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
       const own = (stores.right['CustomKeyStores'] as ReadonlyArray<Readonly<Record<string, string>>>).find(
         (each) => each['CloudHsmClusterId'] === found.right.clusterId,
       )
-      return E.right(own && { id: own['CustomKeyStoreId'] ?? '', isConnected: own['ConnectionState'] === 'CONNECTED' })
+      return E.right(
+        own && {
+          id: own['CustomKeyStoreId'] ?? '',
+          isConnected: own['ConnectionState'] === 'CONNECTED',
+          isReadyMade: own['CustomKeyStoreName'] === 'hsmlab',
+        },
+      )
     },
     loadKey: async () => {
       const key = ownLoadKey ?? (await self.readyMadeKey())

@@ -50,6 +50,20 @@ const withHsmCount = (scenario: Scenario, active: number): Scenario => ({
   ),
 })
 
+/** Why a shipped scenario cannot run its steps on a cluster with this number of HSMs, and this key store of the user's. */
+const misfitOf = (
+  { name, timeline = [] }: Scenario,
+  hsmCount: number,
+  store: Readonly<{ id: string; isConnected: boolean }> | undefined,
+): string | undefined => {
+  const places = timeline.flatMap((step) => (step._tag === 'fault' ? Object.values(step.fault).flatMap(placesIn) : []))
+  const needed = Math.max(...places.map((place) => (place._tag === 'hsm' ? place.number : 0)))
+  if (needed > hsmCount) return `${name} needs ${needed} HSMs, and the cluster has ${hsmCount}.`
+  return store?.isConnected === false
+    ? `${name} needs the cluster's key store ${store.id}, which is not connected.`
+    : undefined
+}
+
 /** The sets of faults that a run may inject. An HSM that is chosen only during the run can be any of them. */
 const harmfulFaultsOf = async (
   scenario: Scenario,
@@ -130,13 +144,17 @@ export const admitGuest = async (
   if (E.isLeft(status)) return status
   const clusterId = status.right.clusters[0]?.clusterId ?? ''
 
-  const problem = await loginProblemOf(fitted, instance, status.right)
+  const ownStore = E.isRight(store) && usesKms(fitted) && store.right?.isReadyMade === false ? store.right : undefined
+  const createsStore = usesKms(fitted) && E.isRight(store) && store.right === undefined
+  const hsmCount = fitted.setup?.hsms ?? status.right.clusters[0]?.hsms.length ?? 0
+  const problem =
+    (isShipped && misfitOf(fitted, hsmCount, ownStore)) ||
+    (await loginProblemOf(fitted, instance, status.right, createsStore && isShipped))
   if (problem !== undefined) return refuse(problem)
   const hasUsers = fitted.setup?.users !== undefined || actionsOf(fitted).some((action) => 'user' in action)
   const contents = hasUsers ? await instance.contents() : E.right({ hsms: [] })
   if (E.isLeft(contents)) return contents
   const users = contents.right.hsms.flatMap((hsm) => (hsm.isMember ? hsm.users : []))
-  const hsmCount = fitted.setup?.hsms ?? status.right.clusters[0]?.hsms.length ?? 0
   const scenario = isShipped ? withHsmCount(withFreeUserNames(fitted, users), hsmCount) : fitted
   const expanded = await chooseFaults(scenario, instance, status.right, visit.seed)
   if (E.isLeft(expanded)) return expanded
@@ -145,15 +163,18 @@ export const admitGuest = async (
   const action = `At worst, ${asked.name}`
   if (isShipped && losses.length > 0) return refuse([lossHeading(action, losses), ...lossLines(losses)].join('\n  '))
 
-  const createsStore = usesKms(scenario) && E.isRight(store) && store.right === undefined
+  const count = (name: string): number => actionsOf(scenario).filter((each) => each.do === name).length
+  const hsmsLeft = hsmCount + count('create-hsm') - count('delete-hsm')
   const lasting = [
     ...lastingEffectsOf(expanded.right),
+    ...(hsmsLeft <= 0 ? ['a cluster without HSMs'] : []),
+    ...(ownStore !== undefined && scenario.load?.some(isAliasClient) ? ['a KMS key that is pending deletion'] : []),
     ...(createsStore ? [`the key store of ${READY_MADE_ALIAS} with its user`] : []),
   ]
   const leftOut = dropsClient ? 'the KMS client, because the cluster has no connected key store' : undefined
   log(`${asked.name} will disturb ${name}. To use a temporary instance, ${fresh}.`)
   log(
-    `It leaves ${lasting.length === 0 ? 'only records in the logs' : lasting.join(', ')}.${leftOut === undefined ? '' : ` It runs without ${leftOut}.`}`,
+    `If it passes, it leaves ${lasting.length === 0 ? 'only records in the logs' : lasting.join(', ')}.${leftOut === undefined ? '' : ` It runs without ${leftOut}.`}`,
   )
   return E.map(() => ({ scenario, ...(leftOut && { leftOut }) }))(await visit.confirm(action, losses))
 }

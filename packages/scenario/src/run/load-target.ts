@@ -10,15 +10,16 @@ import { loginGuard } from '../load/login-guard.ts'
 import type { LoadTarget } from '../load/target.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 
-/** Says why a scenario must not log in with a published password that it needs. */
+/** Says why a scenario must not log in with a published password that it needs. `createsStore`: KMS will log in as the admin. */
 export const loginProblemOf = async (
   scenario: Scenario,
   instance: RunningInstance,
   { clusters: [cluster] }: InstanceStatus,
+  createsStore = false,
 ): Promise<string | undefined> => {
   const logins = await instance.publishedLogins()
   const checked = E.isRight(logins) ? logins.right.clusters : []
-  return publishedUsersOf(scenario)
+  return [...publishedUsersOf(scenario), ...(createsStore ? ['admin' as const] : [])]
     .map((user) => publishedLoginProblem(checked, cluster?.clusterId ?? '', user, scenario.name))
     .find((problem) => problem !== undefined)
 }

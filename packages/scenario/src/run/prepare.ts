@@ -29,9 +29,11 @@ export const untilSteady = async (
   const steady =
     setup?.product === 'empty' ? 0 : await untilAgreed(instance, steadyState?.within ?? STEADY_MILLIS_MAX, signal)
   if (steady !== undefined) return instance.status()
+  const isControllerAway = (await statusOf(instance))?.controllerAway === true
+  const why = isControllerAway ? 'the controller does not answer' : 'not all HSMs are ACTIVE and hold the same keys'
   return signal.aborted
     ? E.left({ code: 'Interrupted', message: 'The run was interrupted.' })
-    : notRun('the cluster is not in a steady state: not all HSMs are ACTIVE and hold the same keys')
+    : notRun(`the cluster is not in a steady state: ${why}. See: hsmlab status`)
 }
 
 /** Creates or deletes HSMs over the AWS API until there are `wanted`, spread over the zones. */

@@ -47,7 +47,8 @@ export const stageOf = ({
   const heal = async (): Promise<void> => {
     await healFaults()
     onPhase('convergence')
-    if (convergence !== 'none')
+    const hasNoHsm = (await statusOf(instance))?.clusters[0]?.hsms.length === 0
+    if (convergence !== 'none' && !hasNoHsm)
       convergedMillis = await untilAgreed(instance, signal.aborted ? 0 : convergence, new AbortController().signal)
   }
   return {

@@ -108,7 +108,7 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
   } catch (error) {
     for (const client of clients) client.disconnect()
     await stop()
-    return notRun(`a client cannot start: ${error instanceof Error ? error.message : String(error)}`)
+    return notRun(`a client cannot start: ${error instanceof Error ? error.message : String(error)}\nSee: hsmlab why`)
   }
 
   const restart = async (): Promise<string> => {

@@ -37,7 +37,7 @@ const admit = async (body: string, { isShipped = true, holder, logins, store, de
       E.right({
         CustomKeyStores: [
           { CloudHsmClusterId: 'other', ConnectionState: 'CONNECTED' },
-          ...(store ? [{ CloudHsmClusterId: 'c', ConnectionState: store }] : []),
+          ...(store ? [{ CloudHsmClusterId: 'c', ConnectionState: store, CustomKeyStoreId: 'cks' }] : []),
         ],
       }),
     publishedLogins: async () =>
@@ -130,7 +130,7 @@ test('a scenario is refused if it needs a published password that may not work, 
     ['load: [{ name: a, kind: login }]', ['user1']],
     ['load: [{ name: a, kind: create-users }]', ['admin']],
     ['setup: { keys: [{ name: k }], users: [{ name: eve }] }', ['user1', 'admin']],
-    ['setup: { keys: [{ name: k, type: kms }] }', []],
+    ['setup: { keys: [{ name: k, type: kms }] }', ['admin']],
     [steps('do: log-in, user: admin, role: admin'), ['admin']],
     [steps('do: log-in, user: user1'), ['user1']],
     [steps('do: set-password, user: eve'), ['admin']],
@@ -171,15 +171,18 @@ test('the announcement names the instance, the way around it, and what lasts', a
   )
   t.deepEqual(lines, [
     'it will disturb the instance in /data. To use a temporary instance, add --fresh.',
-    "It leaves a replaced HSM, a possible gap in that HSM's log, a possible gap in the logs of a killed service, the key kept, the user bob_3.",
+    "If it passes, it leaves a replaced HSM, a possible gap in that HSM's log, a possible gap in the logs of a killed service, the key it-*-kept, the user bob_3.",
   ])
-  t.is((await admit(steps('fault: kill-az, zone: zone-1'))).lines[1], 'It leaves only records in the logs.')
+  t.is(
+    (await admit(steps('fault: kill-az, zone: zone-1'))).lines[1],
+    'If it passes, it leaves only records in the logs.',
+  )
 })
 
 test('a shipped scenario runs its KMS client only if the cluster has a connected key store', async (t) => {
   const body = 'load: [{ name: kms, kind: encrypt-kms }]'
   for (const [world, clients, line] of [
-    [{ store: 'CONNECTED' }, 1, /^It leaves only records in the logs\.$/],
+    [{ store: 'CONNECTED' }, 1, /leaves a KMS key that is pending deletion\.$/],
     [{ store: 'DISCONNECTED' }, 0, /only records.* without the KMS client/],
     [{}, 0, /only records.* without the KMS client/],
     [{ isShipped: false }, 1, /leaves the key store of alias\/hsmlab/],
@@ -188,4 +191,18 @@ test('a shipped scenario runs its KMS client only if the cluster has a connected
     t.is(scenario?.load?.length, clients)
     t.regex(lines[1] ?? '', line)
   }
+})
+
+test('a shipped scenario is refused if the cluster lacks its HSM, or if the key store is not connected', async (t) => {
+  t.regex((await admit(steps('fault: disk-full, place: hsm-5'))).refusal, /needs 5 HSMs, and the cluster has 4/)
+  t.is((await admit(steps('fault: disk-full, place: hsm-4'))).refusal, '')
+  const kmsKey = 'setup: { keys: [{ name: k, type: kms }] }'
+  t.regex((await admit(kmsKey, { store: 'FAILED' })).refusal, /key store cks, which is not connected/)
+  t.is((await admit(kmsKey, { store: 'CONNECTED', logins: { admin: 'changed' } })).refusal, '')
+})
+
+test('the announcement says when the steps delete the last HSM', async (t) => {
+  const deletions = [1, 2, 3, 4].map((number) => `do: delete-hsm, hsm: hsm-${number}`)
+  t.regex((await admit(steps(...deletions), { isShipped: false })).lines.join(), /a cluster without HSMs/)
+  t.notRegex((await admit(steps(...deletions.slice(1)), { isShipped: false })).lines.join(), /without HSMs/)
 })

@@ -2,6 +2,7 @@ import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import {
   FAULT_MILLIS_MAX,
+  endangersHsm,
   faultKind,
   type FaultName,
   faultNames,
@@ -81,9 +82,6 @@ const flagOf = (key: string, { kind, placeholder }: FaultParam): string => {
 
 type FaultOptions = Readonly<Record<string, unknown>> & Common & Readonly<{ for?: number; yes?: true }>
 
-/** These faults ask before they destroy a last copy. The others that endanger an HSM only name it. */
-const ASKING: ReadonlyArray<FaultName> = ['tamper', 'lose-storage', 'replace-hsm']
-
 const addFault = (chaos: Command, name: FaultName, context: Context): void => {
   const { printOutcome, instance } = context
   const { target, summary, required, optional, atOnce } = faultKind(name)
@@ -96,7 +94,7 @@ const addFault = (chaos: Command, name: FaultName, context: Context): void => {
     const option = new Option(flagOf(key, param), param.summary)
     command.addOption(key in required ? option.makeOptionMandatory() : option)
   }
-  if (ASKING.includes(name)) command.option('--yes', 'do not ask before the last copy of a key or user is destroyed')
+  if (endangersHsm(name)) command.option('--yes', 'do not ask before the last copy of a key or user is destroyed')
   if (!atOnce)
     command.addOption(
       new Option('--for <TIME>', 'heal the fault after this time, such as 30s or 5m').argParser(
@@ -117,7 +115,7 @@ const addFault = (chaos: Command, name: FaultName, context: Context): void => {
     const fault = readFault(request)
     if (E.isLeft(fault)) return printOutcome(E.left({ code: 'InvalidArgument', message: fault.left }), options)
     const written = writtenArguments(request)
-    const confirm = confirmLosses(context, ASKING.includes(name) ? options : { yes: true }, written)
+    const confirm = confirmLosses(context, options, written)
     printOutcome(await inject(instance(options), fault.right, written, options.for, confirm), options)
   }
   command.action(own === undefined ? (options: FaultOptions) => act(undefined, options) : act)
