@@ -18,7 +18,8 @@ import { commandResult, EXIT, type Outcome } from '../outcome.ts'
 import type { Common, Context } from '../program/context.ts'
 import { confirmed, refuse } from '../while-stopped.ts'
 import { writeText } from '../write-text.ts'
-import { changesTable, comparisonText, listText, restoredText } from './backup-text.ts'
+import { changesTable, comparisonText, listText } from './backup-text.ts'
+import { restoredText } from './restored-text.ts'
 
 export type BackupOptions = Common & Readonly<{ cluster?: string; key?: string; replace?: true; yes?: true }>
 
