@@ -22,7 +22,7 @@ type Field = Readonly<{ name: string; from?: unknown; to?: unknown }>
 type Change = Readonly<{ kind: string; id: string; change: string; fields: ReadonlyArray<Field> }>
 type Prediction = Readonly<{
   changes: ReadonlyArray<Change>
-  access: ReadonlyArray<Readonly<{ kind: string; user?: string; key?: string }>>
+  access: ReadonlyArray<Readonly<{ kind: string; user?: string; key?: string; name?: string }>>
 }> &
   Readonly<Record<'kmsKeysStopping' | 'kmsKeysReturning', ReadonlyArray<Readonly<{ arn: string }>>>>
 
@@ -50,9 +50,19 @@ const sentencesOf = ({ kind, id, change, fields }: Change): ReadonlyArray<string
 const isOfKms = ({ fields }: Change): boolean =>
   fields.some(({ name, from, to }) => name === 'owner' && (from ?? to) === 'kmsuser')
 
+/** Clients cannot observe a deleted key or user, or the certificate behind an anchor's reference. `protections.int.test.ts` covers them. */
+const needsLastState = (
+  { kind, user, key, name }: Prediction['access'][number],
+  changes: Prediction['changes'],
+): boolean =>
+  name === 'mtls-trust-anchor' ||
+  (!['user', 'share'].includes(kind) && changes.some(({ change, id }) => change === 'added' && id === (key ?? user)))
+
 const predicted = ({ changes, access, kmsKeysStopping, kmsKeysReturning }: Prediction): ReadonlyArray<string> => [
   ...changes.filter((each) => !isOfKms(each)).flatMap(sentencesOf),
-  ...access.map(({ kind, user, key }) => ['access', kind, user, key].filter(Boolean).join(' ')),
+  ...access
+    .filter((each) => !needsLastState(each, changes))
+    .map(({ kind, user, key, name }) => ['access', kind, name, user, key].filter(Boolean).join(' ')),
   ...kmsKeysStopping.map(({ arn }) => `kms stops ${arn}`),
   ...kmsKeysReturning.map(({ arn }) => `kms returns ${arn}`),
 ]
@@ -90,7 +100,11 @@ const accessOf = ({ kind, id, change, fields }: Change): ReadonlyArray<string> =
   return [
     ...(becomes('locked', false) ? [`access unlocked ${id}`] : []),
     ...(becomes('role', 'admin') ? [`access admin ${id}`] : []),
+    ...(becomes('role', 'crypto-user') ? [`access crypto-user ${id}`] : []),
     ...(becomes('extractable', true) ? [`access extractable ${id}`] : []),
+    ...fields
+      .filter(({ name, to }) => kind === 'key' && name !== 'extractable' && to === (name !== 'wrap-with-trusted'))
+      .map(({ name }) => `access attribute ${name} ${id}`),
   ]
 }
 

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { handleText } from '@hsmlab/domain'
-import type { HsmState } from '@hsmlab/domain/hsm'
+import { type HsmFact, type HsmState, quorumPolicyOf } from '@hsmlab/domain/hsm'
 import type { Base64 } from '@hsmlab/event-sourcing'
-import { keyItem, mergedKeys, settingFields, userItems } from '../diff/cluster-items.ts'
+import { agreed, keyItem, mergedKeys, settingFields, userItems } from '../diff/cluster-items.ts'
 import type { Item } from '../diff/item.ts'
 import { labelText } from '../keys/hsm-key.ts'
 import { isOfHsms } from '../logs/log-names.ts'
@@ -23,7 +23,15 @@ const certificateItems = (hsms: ReadonlyArray<HsmState>): ReadonlyArray<Item> =>
 
 /** The policies, users, keys and certificates of some HSMs. The items name no cluster, so that clones can be compared. */
 export const contentItems = (hsms: ReadonlyArray<HsmState>): ReadonlyArray<Item> => [
-  { kind: 'cluster', id: 'policies', fields: settingFields(hsms) },
+  {
+    kind: 'cluster',
+    id: 'policies',
+    fields: {
+      ...settingFields(hsms),
+      'generated-token-timeout': agreed(hsms, (hsm) => quorumPolicyOf(hsm).timeouts.generated),
+      'approved-token-timeout': agreed(hsms, (hsm) => quorumPolicyOf(hsm).timeouts.approved),
+    },
+  },
   // With only the newest password, an HSM that has missed the change does not hide the return of an old one.
   ...userItems('', hsms).map(
     ({ fields: { 'cluster-coverage': _coverage, ...fields }, passwordTimes = [], ...user }) => ({
@@ -44,10 +52,12 @@ export const replayHsms = async (
   { sources }: Logs,
   onBackup: (backupId: string, state: HsmState) => void,
   onEnd?: (hsmId: string, state: HsmState) => void,
+  onFact?: (state: HsmState, fact: HsmFact) => void,
 ): Promise<ReadonlyArray<BrokenLog>> => {
   const evolve: typeof hsmFold.evolve = (before, fact) => {
     const [state, { event }] = [hsmFold.evolve(before, fact), fact]
     if (event.type === 'BackupTaken' || event.type === 'BackupRestoreFinished') onBackup(event.backupId, state)
+    onFact?.(state, fact)
     return state
   }
   const broken: BrokenLog[] = []

@@ -1,19 +1,23 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { InstanceAddress } from '@hsmlab/adapter-node/local'
+import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
 import { foldOf } from '@hsmlab/aws-kit'
 import { KMS } from '@hsmlab/aws-kms'
 import { type Cluster, type ControlPlane, hsmsOf, newestBackup, servingHsmIds } from '@hsmlab/domain/cluster'
-import type { HsmState } from '@hsmlab/domain/hsm'
+import { copyHsmState, type HsmState } from '@hsmlab/domain/hsm'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { clusterContents } from '../diff/cluster-contents.ts'
 import { membersOf } from '../diff/cluster-items.ts'
 import type { Item } from '../diff/item.ts'
+import type { Logs } from '../logs/log-source.ts'
 import { withLogs } from '../open/with-logs.ts'
 import { foldLog } from '../replay/fold.ts'
 import { contentItems, replayHsms } from './backup-contents.ts'
 import { chooseBackup, chooseOriginal } from './choose-backup.ts'
 import { catalogueIn, countsOf, type ListedBackup } from './list-backups.ts'
 import { restoreEffects, type RestoreEffects } from './restore-effects.ts'
+import { type LastStates, noteLastStates, returningAccess } from './returning-access.ts'
+
+const NAMED_MAX = 5
 
 /** A backup beside the cluster that a restore would change. */
 export type BackupComparison = Readonly<{
@@ -31,63 +35,84 @@ export type BackupComparison = Readonly<{
   unchecked: ReadonlyArray<string>
 }>
 
+/** Like `compareBackup`, on logs that are already open. */
+export const compareIn = async (
+  logs: Logs,
+  control: ControlClient | undefined,
+  name: string,
+  clusterId?: string,
+): AsyncResult<BackupComparison> => {
+  const catalogue = await catalogueIn(logs, control)
+  if (E.isLeft(catalogue)) return catalogue
+  const { plane, digestOf } = catalogue.right
+  const chosen = chooseBackup(catalogue.right, name, clusterId)
+  if (E.isLeft(chosen)) return chosen
+  const found = chooseOriginal(catalogue.right, chosen.right, clusterId)
+  if (E.isLeft(found)) return found
+  const [{ backupId }, original] = [chosen.right, found.right]
+  const hsmIds: ReadonlyArray<string> = original === undefined ? [] : servingHsmIds(original)
+  const last =
+    original !== undefined && hsmsOf(original).length === 0 ? (newestBackup(original) ?? original.source) : undefined
+
+  const [contents, states] = [new Map<string | undefined, HsmState>(), new Map<string, HsmState>()]
+  const onBackup = (id: string, state: HsmState): void => {
+    const digest = digestOf.get(id)
+    if (digest === undefined || contents.has(digest)) return
+    if (digest === digestOf.get(backupId) || digest === last?.digest) contents.set(digest, copyHsmState(state))
+  }
+  const lastStates: LastStates = { keys: new Map(), users: new Map() }
+  const broken = await replayHsms(
+    logs,
+    onBackup,
+    (hsmId, state) => hsmIds.includes(hsmId) && states.set(hsmId, state),
+    (state, fact) => noteLastStates(lastStates, state, fact),
+  )
+  const members = original === undefined ? [] : membersOf(original, states)
+  const [content, lastContent] = [contents.get(digestOf.get(backupId)), contents.get(last?.digest)]
+  const hsms = members.length > 0 ? members : lastContent && [lastContent]
+  const [saved, now] = [content && contentItems([content]), hsms && contentItems(hsms)]
+  const backup = { ...chosen.right, ...(content && countsOf(content)) }
+  const unreadLogs = broken.map(({ log }) => log)
+  const { access = [], unknown = [] } =
+    (original && hsms && content && returningAccess(hsms, content, { plane, original, lastStates, unreadLogs })) ?? {}
+
+  const kmsLog = logs.sources.find(({ log }) => log === KMS.name)
+  const kms = kmsLog && (await foldLog(foldOf(KMS), kmsLog))
+  const kmsState = kms !== undefined && E.isRight(kms) ? kms.right.state : undefined
+  const unread = [...hsmIds.filter((hsmId) => !states.has(hsmId)), ...(kmsState === undefined ? ['KMS'] : [])]
+  const unchecked = [
+    ...(catalogue.right.unchecked === undefined
+      ? []
+      : [`The backup was not checked for damage. ${catalogue.right.unchecked}`]),
+    ...(saved === undefined
+      ? [`The backup's content is unknown, because the log of ${backup.hsmId} cannot be read.`]
+      : []),
+    ...(original !== undefined && now === undefined ? [`The content of ${original.clusterId} is unknown.`] : []),
+    ...unread.map((owner) => `The log of ${owner} cannot be read, so its state is left out.`),
+    ...(unknown.length === 0
+      ? []
+      : [
+          `These may return less protected, because a log with their last state cannot be read: ${unknown.slice(0, NAMED_MAX).join(', ')}${unknown.length > NAMED_MAX ? ', and more' : ''}.`,
+        ]),
+  ]
+  return E.right({
+    backup,
+    plane,
+    original,
+    saved,
+    now,
+    lastBackupId: last?.backupId,
+    hsmsDisagree: clusterContents('', members).differences.some(
+      ({ difference, fields }) => difference !== 'different' || Object.keys(fields).join() !== 'failed-logins',
+    ),
+    effects: saved && now && restoreEffects(now, saved, access, kmsState ?? KMS.empty(), original?.clusterId),
+    unchecked,
+  })
+}
+
 /** Compares a backup, or `latest`, with its cluster. The instance may be stopped. Fails if either cannot be chosen. */
 export const compareBackup = (
   instance: InstanceAddress,
   name: string,
   clusterId?: string,
-): AsyncResult<BackupComparison> =>
-  withLogs(instance, async (logs, control) => {
-    const catalogue = await catalogueIn(logs, control)
-    if (E.isLeft(catalogue)) return catalogue
-    const { plane, digestOf } = catalogue.right
-    const chosen = chooseBackup(catalogue.right, name, clusterId)
-    if (E.isLeft(chosen)) return chosen
-    const found = chooseOriginal(catalogue.right, chosen.right, clusterId)
-    if (E.isLeft(found)) return found
-    const [{ backupId }, original] = [chosen.right, found.right]
-    const hsmIds: ReadonlyArray<string> = original === undefined ? [] : servingHsmIds(original)
-    const last =
-      original !== undefined && hsmsOf(original).length === 0 ? (newestBackup(original) ?? original.source) : undefined
-
-    const [contents, states] = [new Map<string | undefined, ReadonlyArray<Item>>(), new Map<string, HsmState>()]
-    let backup = chosen.right
-    const onBackup = (id: string, state: HsmState): void => {
-      const digest = digestOf.get(id)
-      if (digest === undefined || contents.has(digest)) return
-      if (digest === digestOf.get(backupId)) backup = { ...backup, ...countsOf(state) }
-      if (digest === digestOf.get(backupId) || digest === last?.digest) contents.set(digest, contentItems([state]))
-    }
-    await replayHsms(logs, onBackup, (hsmId, state) => hsmIds.includes(hsmId) && states.set(hsmId, state))
-    const members = original === undefined ? [] : membersOf(original, states)
-    const saved = contents.get(digestOf.get(backupId))
-    const now = members.length > 0 ? contentItems(members) : contents.get(last?.digest)
-
-    const kmsLog = logs.sources.find(({ log }) => log === KMS.name)
-    const kms = kmsLog && (await foldLog(foldOf(KMS), kmsLog))
-    const kmsState = kms !== undefined && E.isRight(kms) ? kms.right.state : undefined
-    const unread = [...hsmIds.filter((hsmId) => !states.has(hsmId)), ...(kmsState === undefined ? ['KMS'] : [])]
-    const unchecked = [
-      ...(catalogue.right.unchecked === undefined
-        ? []
-        : [`The backup was not checked for damage. ${catalogue.right.unchecked}`]),
-      ...(saved === undefined
-        ? [`The backup's content is unknown, because the log of ${backup.hsmId} cannot be read.`]
-        : []),
-      ...(original !== undefined && now === undefined ? [`The content of ${original.clusterId} is unknown.`] : []),
-      ...unread.map((owner) => `The log of ${owner} cannot be read, so its state is left out.`),
-    ]
-    return E.right({
-      backup,
-      plane,
-      original,
-      saved,
-      now,
-      lastBackupId: last?.backupId,
-      hsmsDisagree: clusterContents('', members).differences.some(
-        ({ difference, fields }) => difference !== 'different' || Object.keys(fields).join() !== 'failed-logins',
-      ),
-      effects: saved && now && restoreEffects(now, saved, kmsState ?? KMS.empty(), original?.clusterId),
-      unchecked,
-    })
-  })
+): AsyncResult<BackupComparison> => withLogs(instance, (logs, control) => compareIn(logs, control, name, clusterId))

@@ -1,14 +1,9 @@
 import type { KmsState } from '@hsmlab/aws-kms'
 import { handleText } from '@hsmlab/domain'
-import { type Change, changesBetween, type FieldChange } from '../diff/changes.ts'
+import { type Change, changesBetween } from '../diff/changes.ts'
 import type { FieldValue, Item } from '../diff/item.ts'
 import { kmsItems } from '../diff/region-items.ts'
-
-/** A way to the keys that a restore would open. `key` is a key reference. */
-export type ReturningAccess =
-  | Readonly<{ kind: 'user' | 'password' | 'unlocked' | 'no-mfa' | 'admin'; user: string }>
-  | Readonly<{ kind: 'share'; user: string; key: string; label: string }>
-  | Readonly<{ kind: 'extractable'; key: string; label: string }>
+import type { ReturningAccess } from './returning-access.ts'
 
 type KmsKeyName = Readonly<{ arn: string; aliases: string }>
 
@@ -22,28 +17,6 @@ export type RestoreEffects = Readonly<{
 
 export const namesIn = (value: FieldValue | undefined): ReadonlyArray<string> =>
   typeof value === 'object' ? value : []
-
-const accessOf = ({ kind, change, id, name: label = '', fields }: Change): ReadonlyArray<ReturningAccess> => {
-  const field = (name: string): FieldChange | undefined => fields.find((each) => each.name === name)
-  if (kind === 'key') {
-    const { from, to } = field('shared-users') ?? {}
-    const users = namesIn(to).filter((user) => !namesIn(from).includes(user))
-    const isExtractable = change === 'changed' && field('extractable')?.to === true
-    return [
-      ...users.map((user) => ({ kind: 'share', user, key: id, label }) as const),
-      ...(isExtractable ? [{ kind: 'extractable', key: id, label } as const] : []),
-    ]
-  }
-  if (kind !== 'user' || change === 'removed') return []
-  if (change === 'added') return [{ kind: 'user', user: id }]
-  const returns = [
-    ['password', field('password') !== undefined],
-    ['unlocked', field('locked')?.to === false],
-    ['no-mfa', field('mfa')?.to === false],
-    ['admin', field('role')?.to === 'admin'],
-  ] as const
-  return returns.flatMap(([what, does]) => (does ? [{ kind: what, user: id }] : []))
-}
 
 /** The KMS keys whose material is one of these keys of a cluster. */
 export const kmsKeysBackedBy = (
@@ -65,6 +38,7 @@ export const kmsKeysBackedBy = (
 export const restoreEffects = (
   now: ReadonlyArray<Item>,
   backup: ReadonlyArray<Item>,
+  access: ReadonlyArray<ReturningAccess>,
   kms: KmsState,
   clusterId: string | undefined,
 ): RestoreEffects => {
@@ -74,8 +48,6 @@ export const restoreEffects = (
   const changes = changesBetween(now, backup).filter(
     ({ kind, id }) => !(isConnected && kind === 'user' && id === 'kmsuser'),
   )
-  // A share outlives its user.
-  const cryptoUsers = new Set(backup.flatMap(({ id, fields }) => (fields['role'] === 'crypto-user' ? id : [])))
   const kmsKeys = (change: Change['change']): ReadonlyArray<KmsKeyName> =>
     kmsKeysBackedBy(
       kms,
@@ -83,7 +55,9 @@ export const restoreEffects = (
       new Set(changes.flatMap((each) => (each.kind === 'key' && each.change === change ? each.id : []))),
     )
   return {
-    access: changes.flatMap(accessOf).filter((each) => each.kind !== 'share' || cryptoUsers.has(each.user)),
+    access: access.filter(
+      (each) => !(isConnected && each.kind !== 'share' && 'user' in each && each.user === 'kmsuser'),
+    ),
     changes,
     kmsKeysStopping: kmsKeys('removed'),
     kmsKeysReturning: kmsKeys('added'),

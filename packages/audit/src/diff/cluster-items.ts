@@ -18,7 +18,7 @@ import { hexOf, labelText } from '../keys/hsm-key.ts'
 import { type FieldValue, type Item, tagFields } from './item.ts'
 
 /** `undefined` if there is no HSM. Lists are compared by their contents. */
-const agreed = (hsms: ReadonlyArray<HsmState>, read: (hsm: HsmState) => FieldValue): FieldValue | undefined => {
+export const agreed = (hsms: ReadonlyArray<HsmState>, read: (hsm: HsmState) => FieldValue): FieldValue | undefined => {
   const distinct = new Map(hsms.map(read).map((value) => [JSON.stringify(value), value]))
   return hsms.length === 0 ? undefined : consensusOf([...distinct.values()])
 }
@@ -43,7 +43,7 @@ export const userItems = (within: string, hsms: ReadonlyArray<HsmState>): Readon
     })
 
 /** `CKA_WRAP_WITH_TRUSTED` is `wrap-with-trusted` in CloudHSM CLI, and `CKO_SECRET_KEY` is `secret-key`. */
-const cliName = (constant: string): string => constant.slice('CKA_'.length).toLowerCase().replaceAll('_', '-')
+export const cliName = (constant: string): string => constant.slice('CKA_'.length).toLowerCase().replaceAll('_', '-')
 
 export const keyItem = (within: string, record: KeyRecord): Item => {
   const { handle, owner, fixed } = record

@@ -38,7 +38,9 @@ export const record = (handle: number, label: string, mutable: Partial<MutableAt
     ...plain,
     fixed: { ...plain.fixed, CKA_NEVER_EXTRACTABLE: mutable.CKA_EXTRACTABLE !== true },
     mutable: { ...plain.mutable, CKA_EXTRACTABLE: false, ...mutable },
-    stamps: Object.fromEntries(version === 1 ? [] : Object.keys(plain.mutable).map((name) => [name, stampOf(version)])),
+    stamps: Object.fromEntries(
+      version === 1 ? [] : Object.keys({ ...plain.mutable, ...mutable }).map((name) => [name, stampOf(version)]),
+    ),
     seen: { [FIRST]: stampOf(version) },
   }
 }

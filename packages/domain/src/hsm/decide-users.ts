@@ -13,7 +13,7 @@ import { typeRules } from './type-rules.ts'
 /** More wrong passwords than this in a row lock a user, on this HSM ("HSM user management requirements"). */
 export const LOGIN_FAILURES_MAX = 5
 
-export const isLocked = (user: UserRecord): boolean => user.failures > LOGIN_FAILURES_MAX
+export const isLocked = (user: Pick<UserRecord, 'failures'>): boolean => user.failures > LOGIN_FAILURES_MAX
 
 /** The result of the asynchronous check of the password and, with MFA, the signature. `verifier` is the verifier that was used. */
 export type PasswordVerdict = Readonly<{ matches: boolean; verifier: SealedVerifier }>

@@ -3,6 +3,7 @@ import {
   type BackupList,
   type Change,
   isLiving,
+  type Item,
   type ListedBackup,
   type ReturningAccess,
   timeText,
@@ -20,7 +21,7 @@ const dayText = (micros: number): string => timeText(micros).slice(0, 10)
 
 const expiryText = ({ state, integrity, expiresAtMicros, deletesAtMicros }: ListedBackup, { bad }: Colour): string => {
   if (integrity === 'damaged') return bad('DAMAGED')
-  if (deletesAtMicros !== undefined) return `expired; gone ${dayText(deletesAtMicros)}`
+  if (deletesAtMicros !== undefined) return `pending deletion; gone ${dayText(deletesAtMicros)}`
   return state !== 'READY' ? 'being copied' : expiresAtMicros === undefined ? 'never' : dayText(expiresAtMicros)
 }
 
@@ -59,6 +60,12 @@ export const accessText = (access: ReturningAccess): string => {
       return `${access.user} can use the key ${quoted(access.label)} (${access.key}) again.`
     case 'extractable':
       return `The key ${quoted(access.label)} (${access.key}) is extractable again.`
+    case 'attribute':
+      return `The key ${quoted(access.label)} (${access.key}) is less protected. ${verbatim(visible(fieldText(access)))}`
+    case 'policy':
+      return access.name === 'mtls-trust-anchor'
+        ? `The mTLS trust anchor ${access.to} is trusted again.`
+        : `The cluster is less protected. ${fieldText(access)}`
     case 'user':
       return `The deleted user ${access.user} exists again.`
     case 'password':
@@ -67,32 +74,50 @@ export const accessText = (access: ReturningAccess): string => {
       return `${access.user} is no longer locked.`
     case 'no-mfa':
       return `${access.user} needs no second factor.`
+    case 'signing-key':
+      return `${access.user} has the old key for quorum approvals and MFA again.`
+    case 'crypto-user':
+      return `${access.user} is a crypto user again.`
     case 'admin':
       return `${access.user} is an admin again.`
   }
 }
 
-const changeRow = ({ kind, change, id, name = '', fields }: Change): ReadonlyArray<string> => {
+const changeRow = (
+  { kind, change, id, name = '', fields }: Change,
+  items: ReadonlyArray<Item>,
+): ReadonlyArray<string> => {
   const value = (field: string): ReadonlyArray<string> =>
     fields.flatMap((each) => (each.name === field ? valueText(each.to ?? each.from) : []))
+  const isCertificate =
+    (change === 'changed' ? items.find((each) => each.id === id)?.fields['class'] : value('class')[0]) === 'certificate'
   const summary = [
     ...value('role'),
     ...value('algorithm'),
-    ...value('class'),
+    ...(isCertificate ? [] : value('class')),
     ...value('owner').map((owner) => `of ${owner}`),
   ]
   const details = change === 'changed' ? fields.map(fieldText).join(', ') : summary.join(' ')
-  return [kind, id, kind === 'key' ? `"${name}"  ${details}` : details]
+  return [isCertificate ? 'certificate' : kind, id, kind === 'key' ? `"${name}"  ${details}` : details]
 }
 
-export const changesTable = (changes: ReadonlyArray<Change>): string => textTable(changes.map(changeRow), '  ')
+/** In JSON, a certificate is a key of that class. A changed one does not list its class, so it is looked up in `items`. */
+export const changesTable = (changes: ReadonlyArray<Change>, items: ReadonlyArray<Item> = []): string =>
+  textTable(
+    changes.map((each) => changeRow(each, items)),
+    '  ',
+  )
 
 /** The text of `hsmlab backup show`. Access comes first, because it is the effect that people overlook. */
 export const comparisonText = (comparison: BackupComparison, colour: Colour): string => {
-  const { backup, original, effects, lastBackupId, hsmsDisagree, unchecked } = comparison
+  const { backup, original, saved, effects, lastBackupId, hsmsDisagree, unchecked } = comparison
   const { access = [], changes = [], kmsKeysStopping = [], kmsKeysReturning = [] } = effects ?? {}
   const section = (title: string, body: string): ReadonlyArray<string> => (body === '' ? [] : [`${title}\n${body}`])
-  const those = (change: Change['change']): string => changesTable(changes.filter((each) => each.change === change))
+  const those = (change: Change['change']): string =>
+    changesTable(
+      changes.filter((each) => each.change === change),
+      saved,
+    )
   const kmsTable = (keys: typeof kmsKeysStopping): string =>
     textTable(
       keys.map(({ arn, aliases }) => [arn.replace(/.*key\//, ''), aliases]),
@@ -125,7 +150,7 @@ export const comparisonText = (comparison: BackupComparison, colour: Colour): st
     ...section(colour.strong('Would return'), those('added')),
     ...section(colour.strong('Would change'), those('changed')),
     ...section(colour.strong('KMS keys whose HSM keys would return'), kmsTable(kmsKeysReturning)),
-    ...(effects !== undefined && changes.length === 0 ? [same] : []),
+    ...(effects !== undefined && changes.length + access.length === 0 ? [same] : []),
     ...section(colour.bad('Could not be checked'), unchecked.map((text) => `  ${text}`).join('\n')),
   ].join('\n\n')
 }

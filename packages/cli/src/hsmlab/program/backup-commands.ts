@@ -18,6 +18,9 @@ removed. A backup comes from one HSM, so the command warns if the HSMs disagree.
 const RESTORE_HELP = `
 Without --key or --replace, the command only shows the difference.
 
+--replace always asks. --key asks at a terminal if the key would come back less
+protected than it last was. A script gets the warning, and goes on.
+
 --key logs in as "cloudhsm-cli key replicate" does: as the key's owner or an
 admin, with CLOUDHSM_ROLE and CLOUDHSM_PIN=USER:PASSWORD. That password is the
 one at the time of the backup. If it has changed since, give the current one in
@@ -28,6 +31,7 @@ Ctrl-C undoes the restore, unless the key is back already, or the original is
 being deleted. After a crash, the same command finishes or cleans up.`
 
 const ID = ['<ID>', 'the id of a backup, or "latest"'] as const
+const USAGE_HINT = `(ID is ${ID[1]}; add --help for more)`
 
 const clusterOption = (): Option =>
   new Option('--cluster <ID>', 'the cluster, if there are several').argParser(
@@ -59,14 +63,16 @@ export const addBackupCommands = (program: Command, context: Context): void => {
   commandUnder(backup, 'show', 'Show what a restore would do; hsmlab may be stopped')
     .argument(...ID)
     .addOption(clusterOption())
+    .showHelpAfterError(USAGE_HINT)
     .action(show)
   commandUnder(backup, 'restore', 'Bring back a key, or replace the cluster')
     .argument(...ID)
     .addOption(new Option('--key <KEY>', 'the label or reference of a key; a pair returns whole').conflicts('replace'))
     .option('--replace', 'replace the cluster by one in the state of the backup')
-    .option('--yes', 'do not ask for confirmation')
+    .option('--yes', 'do not ask before --replace, or before --key loosens a key')
     .addOption(clusterOption())
     .addHelpText('after', RESTORE_HELP)
+    .showHelpAfterError(USAGE_HINT)
     .action(async (id: string, options: BackupOptions) =>
       options.key === undefined && options.replace === undefined
         ? show(id, options)
