@@ -24,6 +24,7 @@ export type DrawnZone = Readonly<{
 
 export type DrawnCluster = Readonly<
   Record<'clusterId' | 'state' | 'hsmType' | 'mode', string> & {
+    restoringBackupId?: string | undefined
     zones: ReadonlyArray<DrawnZone>
     hsms: ReadonlyArray<DrawnHsm>
   }
@@ -53,7 +54,7 @@ const drawnHsmOfReplay = (hsm: ReplayedCluster['hsms'][number]): DrawnHsm => {
 }
 
 const drawn = (
-  { clusterId, state, hsmType, mode }: Omit<DrawnCluster, 'zones' | 'hsms'>,
+  { clusterId, state, hsmType, mode, restoringBackupId }: Omit<DrawnCluster, 'zones' | 'hsms'>,
   zoneNames: ReadonlyArray<string>,
   hsms: ReadonlyArray<DrawnHsm>,
 ): DrawnCluster => {
@@ -63,7 +64,7 @@ const drawn = (
     subnet: subnets?.find(({ availabilityZone }) => availabilityZone === name),
     hsms: hsms.filter(({ availabilityZone }) => availabilityZone === name),
   }))
-  return { clusterId, state, hsmType, mode, zones, hsms: zones.flatMap((zone) => zone.hsms) }
+  return { clusterId, state, hsmType, mode, restoringBackupId, zones, hsms: zones.flatMap((zone) => zone.hsms) }
 }
 
 /** The selected clusters at the selected time: from the live status for the present, and from the logs for the past. `undefined` if unknown. */

@@ -2,8 +2,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import type { Logs } from '../logs/log-source.ts'
-import { type Period, type Span, spanOf } from '../replay/when.ts'
+import { type Span, spanOf } from '../replay/when.ts'
 import type { Action } from './action.ts'
+import type { HistoryScope } from './clone-routine.ts'
 import { type HsmActivity, hsmActivityIn } from './hsm-activity.ts'
 import { type ActionList, listActions, type Selection } from './list-actions.ts'
 
@@ -15,14 +16,14 @@ export type Activity = ActionList &
 /** Lists the actions that `isWanted` selects. Fails if the period is empty. */
 export const activityIn = async (
   logs: Logs,
-  period: Period,
+  period: HistoryScope,
   isWanted: NonNullable<Selection['isWanted']>,
   watch?: WatchHsms,
 ): AsyncResult<Activity> => {
   const { actions: ofHsms, ...keys } = await hsmActivityIn(logs, watch)
   const span = spanOf(period, keys.index.moves)
   if (E.isLeft(span)) return span
-  const list = await listActions(logs, keys.index, { span: span.right, ofHsms, isWanted })
+  const list = await listActions(logs, keys.index, { span: span.right, ofHsms, isWanted, isWhole: period.isWhole })
   const [actions, secondLines] = [
     list.actions.filter((each) => !each.isSecondLine),
     list.actions.filter((each) => each.isSecondLine),

@@ -17,6 +17,7 @@ import type { BrokenLog } from '../replay/departures.ts'
 import { faultHistoryIn } from '../replay/fault-history.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { isTamperReport } from '../replay/notable-events.ts'
+import type { RemovedClones } from '../replay/restore-clones.ts'
 import type { Action } from './action.ts'
 
 type DeviceRecord = Required<Pick<Action, 'atMicros' | 'reference' | 'clusterId' | 'through' | 'hsmId'>>
@@ -29,6 +30,7 @@ export interface DeviceActions {
   readonly watch: WatchHsms
   readonly actionsIn: (
     logs: Logs,
+    clones: RemovedClones,
   ) => Promise<Readonly<{ actions: ReadonlyArray<Action>; broken: ReadonlyArray<BrokenLog> }>>
 }
 
@@ -61,12 +63,18 @@ const withInjectedFaults = async (logs: Logs, actions: ReadonlyArray<Action>): P
   return actions.map((each) => (each.what === TAMPERING ? { ...each, detail: each.detail + originOf(each) } : each))
 }
 
-const zeroization = (record: DeviceRecord, device: Device, isLogComplete: boolean): Action => {
+const zeroization = (
+  record: DeviceRecord,
+  device: Device,
+  isLogComplete: boolean,
+  isOfClone: boolean,
+): Action | undefined => {
   const { wasActive = false, removalMicros, tamperReport } = device
   if (tamperReport !== undefined || (wasActive && isLogComplete && removalMicros === undefined))
     return tampering(record)
   const zeroized = (cause: string): Action => actionOf(record, 'HSM zeroized', `${record.hsmId}, ${cause}`)
   if (removalMicros === undefined) return zeroized('for an unknown cause')
+  if (isOfClone && record.atMicros >= removalMicros) return undefined
   return record.atMicros < removalMicros
     ? zeroized('dated before its removal was ordered: either its case was opened, or a clock was wrong')
     : zeroized('after its removal was ordered')
@@ -147,10 +155,11 @@ export const deviceActions = (): DeviceActions => {
       if (event.type === 'HsmZeroized' && reference !== undefined)
         zeroized.set(hsmId, { atMicros, reference, clusterId: clusters.get(hsmId) ?? '', through: hsmId, hsmId })
     },
-    actionsIn: async (logs) => {
+    actionsIn: async (logs, clones) => {
       const { devices, actions, broken } = await followController(logs)
-      const ofHsms = [...zeroized].map(([hsmId, record]) =>
-        zeroization(record, devices.get(hsmId) ?? {}, broken.length === 0),
+      const ofHsms = [...zeroized].flatMap(
+        ([hsmId, record]) =>
+          zeroization(record, devices.get(hsmId) ?? {}, broken.length === 0, clones.has(hsmId)) ?? [],
       )
       // An HSM destroys its keys even if it cannot write its log.
       const unlogged = [...devices].flatMap(([hsmId, { tamperReport }]) =>

@@ -51,7 +51,7 @@ export const hsmActivityIn = async (logs: Logs, watch?: WatchHsms): Promise<HsmA
     devices.watch(...seen)
     watch?.(...seen)
   })
-  const ofDevices = await devices.actionsIn(logs)
+  const ofDevices = await devices.actionsIn(logs, index.removedClones)
   const keys = wholeKeys(index).map((whole) => ({ ...whole, ...namesOfKey(whole) }))
   const names = new Map<string, KeyNames>()
   for (const { kms, hsm, id, name } of keys) {

@@ -13,6 +13,7 @@ import {
 } from '../keys/hsm-key.ts'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { KeyIndex } from '../keys/key-index.ts'
+import type { Material } from '../keys/material.ts'
 import type { Reference } from '../keys/reference.ts'
 import { joinedAcrossHsms, type HsmActionRecord } from './across-hsms.ts'
 import type { Action } from './action.ts'
@@ -62,7 +63,14 @@ const describeArrival = (source: string, { record, before = record }: Partial<Ar
   return { detail, ...(targetUsers.length > 0 && { targetUsers }) }
 }
 
-const describe = (event: HsmKeyEvent, other: (handle: number) => string): Description => {
+/** An HSM does not record the source of a replicated key. `backup restore --key` has a clone with that key at the time. */
+const sourceAt = ({ removedClones }: KeyIndex, copies: Material, atMicros: number): string => {
+  const clones = copies.flatMap(({ clusterId }) => removedClones.get(clusterId) ?? [])
+  const source = clones.find(({ createdAt, since }) => createdAt <= atMicros && atMicros <= since)?.source
+  return source === undefined ? 'another cluster' : `${source.backupId}, through a temporary clone`
+}
+
+const describe = (event: HsmKeyEvent, other: (handle: number) => string, origin: () => string): Description => {
   switch (event._tag) {
     case 'Made': {
       const { how, through, record } = event
@@ -74,7 +82,7 @@ const describe = (event: HsmKeyEvent, other: (handle: number) => string): Descri
     case 'Kept':
       return { what: 'changed', detail: 'from a session key to a token key' }
     case 'Replicated':
-      return { what: 'replicated', ...describeArrival('another cluster', event) }
+      return { what: 'replicated', ...describeArrival(origin(), event) }
     case 'Restored':
       return { what: 'restored', ...describeArrival(event.backupId, event) }
     case 'Changed':
@@ -111,7 +119,8 @@ const identityOf = ({ event, reference }: HsmKeyStep): string => {
 }
 
 /** The actions on one key. The copies that other HSMs of the cluster receive are references of the action that brought the key. */
-const actionsOn = (index: KeyIndex, { clusterId, handle, steps, made }: HsmKey): ReadonlyArray<Action> => {
+const actionsOn = (index: KeyIndex, copy: HsmKey): ReadonlyArray<Action> => {
+  const { clusterId, handle, steps, made } = copy
   const records: HsmActionRecord[] = []
   const copies = new Map<Reference, Reference[]>()
   let ownCopies: Reference[] = []
@@ -126,7 +135,13 @@ const actionsOn = (index: KeyIndex, { clusterId, handle, steps, made }: HsmKey):
     isPresent = isArrival(event) || (isPresent && event._tag !== 'Deleted' && event._tag !== 'Zeroized')
     const isOriginLost =
       event._tag === 'Replicated' && step === steps[0] && made === undefined && index.broken.length > 0
-    const description = isOriginLost ? FIRST_COPY : describe(event, (each) => keyText(index, clusterId, each))
+    const origin = (): string =>
+      sourceAt(
+        index,
+        index.materialOf(copy).filter((each) => each !== copy),
+        atMicros,
+      )
+    const description = isOriginLost ? FIRST_COPY : describe(event, (each) => keyText(index, clusterId, each), origin)
     const key = handleText(handle)
     const action = {
       atMicros,

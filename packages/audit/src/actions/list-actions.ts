@@ -30,6 +30,7 @@ import { isWithin, type Span } from '../replay/when.ts'
 import { type Action, byTime, type Coverage } from './action.ts'
 import { awsActions } from './aws-actions.ts'
 import { OBJECT_CALLS } from './blind-spots.ts'
+import { isCloneRoutine } from './clone-routine.ts'
 import { countedActions } from './counted-actions.ts'
 import { isInSpan } from './in-span.ts'
 
@@ -38,6 +39,7 @@ export type ActionList = Coverage & Readonly<{ actions: ReadonlyArray<Action> }>
 
 export type Selection = Readonly<{
   span: Span
+  isWhole?: boolean | undefined
   /** The selected actions from the HSM logs. */
   ofHsms: ReadonlyArray<Action>
   /** Limits the list to this key. A KMS key in a key store also has keys in the HSMs. */
@@ -62,10 +64,11 @@ const bornMicrosOf = ({ materialOf }: KeyIndex, { kms, hsm }: WholeKey): number 
 
 /** Lists the selected actions of all sources. `index` has the keys of the HSMs and of KMS, and the moves of the Region's clock. */
 export const listActions = async (logs: Logs, index: KeyIndex, selection: Selection): Promise<ActionList> => {
-  const { span, ofHsms, key, isWanted = () => true } = selection
+  const { span, ofHsms, key, isWhole = false, isWanted = () => true } = selection
   const isOfKey = key === undefined ? () => true : keyFilter(key)
   const actions: Action[] = []
   const visit = (action: Action): void => {
+    if (!isWhole && isCloneRoutine(index, action)) return
     if (isOfKey(action) && isWanted(action) && isInSpan(span, action)) actions.push(action)
   }
   for (const action of ofHsms) visit(action)

@@ -6,10 +6,11 @@ import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withResetNote } from '../open/resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
-import type { Period, Span } from '../replay/when.ts'
+import type { Span } from '../replay/when.ts'
 import type { ActionTotal, Coverage } from './action.ts'
 import { activityIn } from './activity.ts'
 import { OBJECT_CALLS } from './blind-spots.ts'
+import type { HistoryScope } from './clone-routine.ts'
 import { type KeyNames, type NamedAction, namedAction } from './hsm-activity.ts'
 import { isHsmUser, namesOfPerson, personText } from './person.ts'
 import { totalsOf } from './totals.ts'
@@ -39,7 +40,7 @@ const unknownUser = (name: string, everybody: ReadonlyArray<string>, { broken }:
 }
 
 /** Like `userHistory`, on logs that are already open. */
-export const userHistoryIn = async (logs: Logs, name: string, period: Period): AsyncResult<UserHistory> => {
+export const userHistoryIn = async (logs: Logs, name: string, period: HistoryScope): AsyncResult<UserHistory> => {
   const wanted = name.trim().toLowerCase()
   const matches = new Map<string, boolean>([['', false]])
   const isMatch = (by: string): boolean => {
@@ -75,7 +76,7 @@ export const userHistoryIn = async (logs: Logs, name: string, period: Period): A
 export const userHistory = (
   instance: InstanceAddress,
   name: string,
-  period: Period = {},
+  period: HistoryScope = {},
   progress?: Progress,
 ): AsyncResult<UserHistory> =>
   withAllLogs(instance, (logs) => userHistoryIn(withProgress(logs, progress), name, period))

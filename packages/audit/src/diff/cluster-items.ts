@@ -15,6 +15,7 @@ import {
 import { userView } from '@hsmlab/protocol'
 import { hsmAlgorithm } from '../keys/algorithms.ts'
 import { hexOf, labelText } from '../keys/hsm-key.ts'
+import { shownClusters } from '../replay/restore-clones.ts'
 import { type FieldValue, type Item, tagFields } from './item.ts'
 
 /** `undefined` if there is no HSM. Lists are compared by their contents. */
@@ -115,7 +116,7 @@ export const clusterItems = (
   states: ReadonlyMap<string, HsmState>,
   skipped: ReadonlyArray<string> = [],
 ): ReadonlyArray<Item> =>
-  allClusters(plane).flatMap((cluster) => {
+  shownClusters(plane).flatMap((cluster) => {
     const { clusterId: within } = cluster
     const members = skipped.includes(within) ? [] : membersOf(cluster, states)
     const hsms = hsmsOf(cluster).map(({ hsmId, state, place }): Item => ({

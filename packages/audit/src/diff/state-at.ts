@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
-import { allClusters, type ControlPlane } from '@hsmlab/domain/cluster'
+import type { ControlPlane } from '@hsmlab/domain/cluster'
 import type { HsmState } from '@hsmlab/domain/hsm'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
@@ -8,6 +8,7 @@ import { stateLogs, withAllLogs } from '../open/with-logs.ts'
 import { type Disruptions, disruptionsAt } from '../replay/fault-history.ts'
 import type { HistoryPoint } from '../replay/history-point.ts'
 import { type History, replayAll } from '../replay/history.ts'
+import { shownClusters } from '../replay/restore-clones.ts'
 import { shareRecords } from '../timeline/shared-records.ts'
 import { type ClusterContents, clusterContents } from './cluster-contents.ts'
 import { hasContents, membersOf, unknownClusters } from './cluster-items.ts'
@@ -27,7 +28,7 @@ const membersByCluster = (
   plane: ControlPlane | undefined,
   states: ReadonlyMap<string, HsmState>,
 ): ReadonlyMap<string, ReadonlyArray<HsmState>> => {
-  if (plane !== undefined) return new Map(allClusters(plane).map((each) => [each.clusterId, membersOf(each, states)]))
+  if (plane !== undefined) return new Map(shownClusters(plane).map((each) => [each.clusterId, membersOf(each, states)]))
   const all = [...states.values()].filter(hasContents)
   const clusterOf = ({ identity }: HsmState): string => identity?.clusterId ?? ''
   return new Map(all.map(clusterOf).map((id) => [id, all.filter((state) => clusterOf(state) === id)]))

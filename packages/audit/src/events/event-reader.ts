@@ -15,7 +15,17 @@ import { type ListedEvent, listedEvent } from './listed-event.ts'
 import { type CursorItem, type LogCursor, logCursor } from './log-cursor.ts'
 import { hasMachineTime, type LogEntry } from './log-decoder.ts'
 import { mergeLogs, type PacedLog } from './merge-logs.ts'
-import { boundsOf, checkFilter, type EventFilter, isLogSelected, keyTest, namesKeysOf, typesIn } from './selection.ts'
+import { type RestoreSteps, restoreSteps } from './restore-steps.ts'
+import {
+  boundsOf,
+  checkFilter,
+  type EventFilter,
+  hidesRoutine,
+  isLogSelected,
+  keyTest,
+  namesKeysOf,
+  typesIn,
+} from './selection.ts'
 
 export interface EventOutput {
   readonly event: (event: ListedEvent) => void
@@ -49,6 +59,7 @@ type Overview = Readonly<{
   zones: Map<string, string>
   /** The periods in which more than one cluster existed, on the Region's clock. */
   overlaps: ReadonlyArray<Period>
+  restores: RestoreSteps
 }>
 
 const controllerOf = ({ sources }: Logs): LogSource | undefined => sources.find(({ log }) => log === 'controller')
@@ -57,12 +68,14 @@ const overviewOf = async (source: LogSource | undefined): Promise<Overview> => {
   const moves: TimeMove[] = []
   const zones = new Map<string, string>()
   const overlaps: Period[] = []
+  const restores = restoreSteps()
   let [isDecoded, clusters] = [true, 0]
   const read =
     source &&
     (await readDecoded(source, decodeControlFact, (_position, fact) => {
       if (E.isLeft(fact)) return (isDecoded = false)
       const { at: atMicros, event } = fact.right
+      restores.watch(fact.right)
       if (event.type === 'TimeMoved') moves.push({ atMicros, aheadMicros: event.aheadMicros })
       if (event.type === 'HsmCreationStarted') zones.set(event.hsmId, event.availabilityZone)
       if (event.type === 'HsmReplacementStarted') zones.set(event.replacementId, zones.get(event.hsmId) ?? '')
@@ -78,6 +91,7 @@ const overviewOf = async (source: LogSource | undefined): Promise<Overview> => {
     moves,
     zones,
     overlaps,
+    restores,
   }
 }
 
@@ -140,10 +154,12 @@ export const eventReader = async (
     cursors.set(log, cursor)
     const [lines, isOnMachine] = [EVENT_LINES.get(logKindOf(log)), hasMachineTime(log)]
     const inRegion = (at: number): number => (isOnMachine ? momentAtMachineTime(overview.moves, at).regionMicros : at)
+    const hidesSteps = hidesRoutine(filter) && !(isOfHsms(log) && filter.logs?.includes(log))
     const emit = ({ entry, isNew }: CursorItem): void => {
       const line = isNew ? lines?.get(entry.event.type) : undefined
-      if (line === undefined) return void names.apply(entry)
-      const event = listedEvent(entry, line, names, inRegion)
+      const { isStep, remark } = overview.restores.roleOf(entry, inRegion(entry.at), key !== undefined)
+      if (line === undefined || (isStep && hidesSteps)) return void names.apply(entry)
+      const event = listedEvent(entry, line, names, inRegion, remark)
       if (isListed(event)) output.event(hasSeveralClusters(event) ? { ...event, hasSeveralClusters: true } : event)
     }
     return {

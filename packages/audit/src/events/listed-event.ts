@@ -20,6 +20,7 @@ export const listedEvent = (
   { describe }: EventLine,
   names: KeyNames,
   inRegion: LineContext['inRegion'],
+  remark?: string,
 ): ListedEvent => {
   const { log, position, at, event, reference, clusterId, zone, by } = entry
   const keys = new Map(names.apply(entry).map((key) => [key, names.named(key, clusterId)]))
@@ -29,7 +30,8 @@ export const listedEvent = (
     keys.set(key, named)
     return namedKeyText(named)
   }
-  const description = describe(event, { keyText, inRegion, at, by, replaced: entry.sightings?.[0]?.replaced })
+  const plain = describe(event, { keyText, inRegion, at, by, replaced: entry.sightings?.[0]?.replaced })
+  const description = remark === undefined ? plain : { ...plain, text: plain.text + remark }
   const [atMicros, type] = [inRegion(at), event.type]
   return { log, position, atMicros, type, description, keys: [...keys.values()], reference, clusterId, zone, by }
 }

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { byTime } from '../actions/action.ts'
+import { isCloneRoutine } from '../actions/clone-routine.ts'
 import { hsmKeyActions, keyText } from '../actions/hsm-key-actions.ts'
 import type { ActionList } from '../actions/list-actions.ts'
 import { totalsOf } from '../actions/totals.ts'
@@ -34,7 +35,7 @@ export const buildKeyHistory = async (
   { actions, ...coverage }: ActionList,
   dependants: ReadonlyArray<HistoryDependant>,
 ): Promise<KeyHistory> => ({
-  keys: describedKeys(index, key),
+  keys: describedKeys(index, key, actions),
   custody: (await custodyIn(logs, index, [key]))(key),
   ...span,
   lines: actions,
@@ -50,6 +51,8 @@ export const hsmKeyHistoryIn = async (logs: Logs, name: string): AsyncResult<Key
   const coverage = { usesCountedSinceMicros: null, gaps: [], broken: index.broken, ...clockOf(index.moves) }
   const key = findKey(index, name)
   if (E.isLeft(key)) return key
-  const actions = hsmKeyActions(index, key.right.hsm).toSorted(byTime)
+  const actions = hsmKeyActions(index, key.right.hsm)
+    .filter((action) => !isCloneRoutine(index, action))
+    .toSorted(byTime)
   return E.right(await buildKeyHistory(logs, index, key.right, {}, { actions, ...coverage }, []))
 }

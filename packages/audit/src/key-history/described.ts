@@ -1,6 +1,8 @@
 import { keyStateOf, type KmsState } from '@hsmlab/aws-kms'
 import { handleText } from '@hsmlab/domain'
 import { sharedWith } from '@hsmlab/domain/hsm'
+import type { Action } from '../actions/action.ts'
+import { isCloneCopy } from '../actions/clone-routine.ts'
 import { hsmAlgorithm } from '../keys/algorithms.ts'
 import type { WholeKey } from '../keys/find-key.ts'
 import { hexOf, type HsmKey, labelOf } from '../keys/hsm-key.ts'
@@ -51,8 +53,16 @@ const describedKmsKey = (state: KmsState, { key, aliases, deletedAtMicros }: Kms
   ...(deletedAtMicros !== undefined && { deletedAtMicros }),
 })
 
-/** The current state of each part of a key. The KMS key comes first. */
-export const describedKeys = (index: KeyIndex, { kms, hsm }: WholeKey): KeyHistory['keys'] => [
+/** The current state of each part of a key. The KMS key comes first. The copy in a removed clone is listed only if one of `actions` concerns it. */
+export const describedKeys = (
+  index: KeyIndex,
+  { kms, hsm }: WholeKey,
+  actions: ReadonlyArray<Action>,
+): KeyHistory['keys'] => [
   ...(kms === undefined ? [] : [describedKmsKey(index.kms, kms)]),
-  ...hsm.map((key) => describedHsmKey(index, key)),
+  ...hsm
+    .filter(
+      (key, at) => at === 0 || !isCloneCopy(index, key) || actions.some(({ clusterId }) => clusterId === key.clusterId),
+    )
+    .map((key) => describedHsmKey(index, key)),
 ]

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { HistoryScope } from '../actions/clone-routine.ts'
 import { hsmKeyActions } from '../actions/hsm-key-actions.ts'
 import { keyApprovals } from '../actions/key-approvals.ts'
 import { listActions } from '../actions/list-actions.ts'
@@ -12,7 +13,7 @@ import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { resetsOf, withResetNote } from '../open/resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
-import { type Period, spanOf } from '../replay/when.ts'
+import { spanOf } from '../replay/when.ts'
 import { buildKeyHistory } from './build-key-history.ts'
 import type { KeyHistory } from './history.ts'
 
@@ -41,7 +42,7 @@ const withSessionOriginals = ({ hsmKey }: KeyIndex, parts: FoundKey['hsm']): Fou
 }
 
 /** Like `keyHistory`, on logs that are already open. */
-export const keyHistoryIn = async (logs: Logs, name: string, period: Period): AsyncResult<KeyHistory> => {
+export const keyHistoryIn = async (logs: Logs, name: string, period: HistoryScope): AsyncResult<KeyHistory> => {
   const approvals = keyApprovals()
   const index = await keyIndexIn(logs, undefined, approvals.watch)
   const span = spanOf(period, index.moves)
@@ -51,7 +52,12 @@ export const keyHistoryIn = async (logs: Logs, name: string, period: Period): As
   const { askedDependant, ...key } = asked.right
   const hsm = withSessionOriginals(index, key.hsm)
   const ofHsms = [...hsmKeyActions(index, hsm), ...approvals.actions()]
-  const found = await listActions(logs, index, { span: span.right, ofHsms, key: { ...key, hsm } })
+  const found = await listActions(logs, index, {
+    span: span.right,
+    ofHsms,
+    isWhole: period.isWhole,
+    key: { ...key, hsm },
+  })
   const list = { ...found, blindSpots: [...(found.blindSpots ?? []), ...approvals.blindSpots(key.hsm)] }
   const arn = key.kms?.key.arn
   const { dependants, broken } =
@@ -75,6 +81,6 @@ export const keyHistoryIn = async (logs: Logs, name: string, period: Period): As
 export const keyHistory = (
   instance: InstanceAddress,
   name: string,
-  period: Period = {},
+  period: HistoryScope = {},
   progress?: Progress,
 ): AsyncResult<KeyHistory> => withAllLogs(instance, (logs) => keyHistoryIn(withProgress(logs, progress), name, period))

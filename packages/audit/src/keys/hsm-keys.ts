@@ -7,6 +7,7 @@ import { scanLog } from '../logs/scan-log.ts'
 import { type BrokenLog, departuresIn, isCurrent } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { type Moment, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
+import { type RemovedClones, removedClonesIn } from '../replay/restore-clones.ts'
 import { type HsmKey, type HsmKeyStep, identityOfRecord, type KeyCreation } from './hsm-key.ts'
 import { hsmFollower, type KeysByHandle, type Sightings } from './hsm-key-sightings.ts'
 import { type KeyVersions, keyVersions, type ReplicaChange } from './key-versions.ts'
@@ -96,6 +97,7 @@ const finished = (drafts: ReadonlyArray<KeyDraft>, hasAllHsms: boolean): Readonl
 export type HsmKeys = Readonly<{
   keys: ReadonlyArray<HsmKey>
   clusterOf: ReadonlyMap<string, string>
+  removedClones: RemovedClones
   /** The keys in each backup, by its id. */
   backedUp: ReadonlyMap<string, KeysByHandle>
   broken: ReadonlyArray<BrokenLog>
@@ -199,5 +201,8 @@ export const hsmKeysIn = async (
     }
   }
   const hasAllHsms = !broken.some(isCurrent) && logs.sources.every(({ log }) => !AvailabilityZoneCodec.is(log))
-  return { keys: finished(keys, hasAllHsms), clusterOf, backedUp, broken }
+  const removedClones = departures.size === 0 ? new Map() : await removedClonesIn(logs, end?.regionMicros)
+  // The first copy of a key gives it its name.
+  keys.sort((a, b) => Number(removedClones.has(a.clusterId)) - Number(removedClones.has(b.clusterId)))
+  return { keys: finished(keys, hasAllHsms), clusterOf, removedClones, backedUp, broken }
 }

@@ -17,6 +17,7 @@ export type KeyIndex = Readonly<{
   hsmKey: (clusterId: string, handle: number) => HsmKey | undefined
   materialOf: (key: HsmKey) => Material
   backedUp: HsmKeys['backedUp']
+  removedClones: HsmKeys['removedClones']
   /** The KMS key that uses this HSM key as its key material. */
   kmsKeyOf: (key: HsmKey) => KmsKeyHistory | undefined
   /** The id of each HSM's cluster. */
@@ -55,6 +56,7 @@ export const keyIndexIn = async (logs: Logs, end?: Moment, watch?: WatchHsms): P
     hsmKey,
     materialOf: materialsOf(hsms.keys, hsmKey),
     backedUp: hsms.backedUp,
+    removedClones: hsms.removedClones,
     kmsKeyOf,
     clusterOf: hsms.clusterOf,
     moves,

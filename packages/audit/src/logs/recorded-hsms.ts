@@ -10,6 +10,7 @@ export type RecordedHsm = Readonly<{
   identityKey?: string
   /** The length of its log at its last backup. */
   backedUpLength?: number
+  wasActive?: true
   /** Why the HSM is degraded. */
   degradation?: string | undefined
 }>
@@ -26,6 +27,7 @@ const apply = (hsms: Map<string, RecordedHsm>, event: ControlEvent): void => {
   if (event.type === 'HsmCreationStarted') change(event.hsmId, { zone: event.availabilityZone })
   if (event.type === 'HsmReplacementStarted') change(event.replacementId, { zone: hsms.get(event.hsmId)?.zone })
   if (event.type === 'HsmProvisioned') change(event.hsmId, { identityKey: event.identityKey })
+  if (event.type === 'HsmCreated') change(event.hsmId, { wasActive: true })
   if (event.type === 'BackupTaken') change(event.hsmId, { backedUpLength: event.position })
   if (event.type === 'HsmDegraded') change(event.hsmId, { degradation: event.reason })
   if (event.type === 'HsmRecovered') change(event.hsmId, { degradation: undefined })

@@ -70,7 +70,7 @@ const bundleIn = async (
   period: Period,
   progress?: Progress,
 ): AsyncResult<BundledHistory> => {
-  const history = await keyHistory(dataDirectory, name, period, progress)
+  const history = await keyHistory(dataDirectory, name, { ...period, isWhole: true }, progress)
   if (E.isLeft(history)) return history
   const { usesCountedSinceMicros, gaps, broken, resets } = history.right
   const bundle = await bundleHistory(dataDirectory, history.right, progress)

@@ -18,7 +18,7 @@ export type EvidenceItem = Readonly<{ state: EvidenceState; text: string; isOfFo
 
 type Results = Omit<AuditReport, 'sound'> & Partial<Pick<AuditReport, 'sound'>>
 
-export const STATE_TEXTS: Readonly<Record<EvidenceState, string>> = {
+const STATE_TEXTS: Readonly<Record<EvidenceState, string>> = {
   intact: 'complete and unaltered',
   lost: 'NOT INTACT',
   unchecked: 'NOT CHECKED',
@@ -66,7 +66,22 @@ export const hsmProblems = (report: Results, hsmId: string): ReadonlyArray<Evide
       ...itemsOf(isLossRecorded ? 'lost' : 'damaged', [damage]).map((item) => ({ ...item, isOfFormerHsm })),
       ...itemsOf('unchecked', [unread]),
     ]),
+    ...(isSinkRead(report) ? own : []).flatMap(
+      ({ uncollected, uncollectedSince: since }): ReadonlyArray<EvidenceItem> => {
+        const text = `The audit sink had not collected its last ${countText(uncollected, 'audit record')} before its ${since}. Its own log has the events: hsmlab events --all --log ${hsmId}`
+        // A crash can always take the HSM's last batch with it.
+        return since === undefined ? [] : [{ state: 'lost', text, isOfFormerHsm: since === 'replacement' }]
+      },
+    ),
   ]
+}
+
+/** The result for one HSM in a few words. An HSM whose newest records the sink still lacks is not called complete. */
+export const hsmStateText = (report: Results, hsmId: string): string => {
+  const state = worstState(hsmProblems(report, hsmId))
+  const { uncollected = 0, isOfRemovedClone } = report.hsmLogs.find((each) => each.hsmId === hsmId) ?? {}
+  const lag = `unaltered, with ${countText(uncollected, 'newer record')} not collected`
+  return `${state === 'intact' && uncollected > 0 ? lag : STATE_TEXTS[state]}${isOfRemovedClone ? ' (temporary clone of a restore)' : ''}`
 }
 
 const hsmItems = (report: Results): ReadonlyArray<EvidenceItem> => {
@@ -77,7 +92,9 @@ const hsmItems = (report: Results): ReadonlyArray<EvidenceItem> => {
     if (kept === undefined && problems.length === 0) return []
     const state = worstState(problems)
     const counts = kept === undefined ? '' : `${kept.records} records, ${kept.signedUpTo} of them under its signature: `
-    const text = [`${hsmId}  ${counts}${STATE_TEXTS[state]}`, ...problems.map((each) => each.text)].join('\n  ')
+    const text = [`${hsmId}  ${counts}${hsmStateText(report, hsmId)}`, ...problems.map((each) => each.text)].join(
+      '\n  ',
+    )
     return { state, text, isOfFormerHsm: problems.length > 0 && problems.every((each) => each.isOfFormerHsm) }
   })
 }
@@ -234,9 +251,7 @@ export const checkedTexts = ({
     `Checked: the logs of ${countText(hsmLogs.length, 'HSM')} (${countText(sum('records'), 'event')}), against the controller's history and the audit sink's signed records.`,
     ...(sum('uncollected') === 0
       ? []
-      : [
-          `Not compared: ${countText(sum('uncollected'), 'audit record')} that the audit sink has not collected. It never gets those of a deleted HSM.`,
-        ]),
+      : [`Not compared: ${countText(sum('uncollected'), 'audit record')} that the audit sink has not collected.`]),
     ...(repairs.length === 0
       ? []
       : ['The audit log was rebuilt from the HSMs, so it cannot reveal an earlier rollback of their logs.']),

@@ -37,6 +37,7 @@ export const collectAudit = async (
 
 /** The heads are read first: the log only grows, so the records that are read afterwards reach every head. */
 const runningAudit = async (control: ControlClient, progress?: Progress): AsyncResult<KeptAudit> => {
+  const askedAtMicros = Date.now() * 1000
   const signed = await control.call('auditHeads', { fresh: true })
   if (E.isLeft(signed)) return signed
   const records = await collectAudit(control, {}, progress)
@@ -44,7 +45,7 @@ const runningAudit = async (control: ControlClient, progress?: Progress): AsyncR
   const repairs = await control.call('auditRepairs', {})
   if (E.isLeft(repairs)) return repairs
   const { heads, forked = [] } = signed.right
-  return E.right({ records: records.right, heads, forked, repairs: repairs.right.repairs })
+  return E.right({ records: records.right, heads, forked, repairs: repairs.right.repairs, askedAtMicros })
 }
 
 /** Reads the whole audit log from the running instance, or from disk if the instance is stopped. */

@@ -23,6 +23,8 @@ export type KeptAudit = Readonly<{
   /** HSMs whose log does not continue the history that they signed before. */
   forked: ReadonlyArray<HsmId>
   repairs: ReadonlyArray<AuditRepair>
+  /** The machine's time at which a running sink was asked. It may have collected later records since. */
+  askedAtMicros?: number
 }>
 
 const HINT =

@@ -10,6 +10,7 @@ import { readDecoded } from '../logs/scan-log.ts'
 import { isDamage } from '../problem.ts'
 import { type BrokenLog, departuresIn } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
+import { removedClonesIn } from '../replay/restore-clones.ts'
 import { type DerivedAudit, derivedAudit } from './derived-audit.ts'
 import type { CheckedAudit } from './kept-audit.ts'
 
@@ -21,6 +22,9 @@ export type HsmLogVerdict = Readonly<{
   wraps: number
   /** The number of audit records in this log that the audit sink has not collected. */
   uncollected: number
+  /** Set if the sink will not get those records, because the HSM has served clients and was then deleted, or replaced after a failure. */
+  uncollectedSince?: 'deletion' | 'replacement'
+  isOfRemovedClone?: true
   damage?: string
   /** Why the log cannot be read at the moment. */
   unread?: string
@@ -85,11 +89,12 @@ export const verifyHsmLogs = async (
   const { hostLosses = E.right([]) } = logs
   const hasLostData = (service: string): boolean =>
     E.isRight(hostLosses) && hostLosses.right.some((loss) => loss.service === service)
+  const clones = departures.size === 0 ? undefined : await removedClonesIn(logs)
   const verdicts: HsmLogVerdict[] = []
   for (const hsmId of logs.sources.map(({ log }) => log).filter(HsmIdCodec.is)) {
-    const { problem: mismatch, ...counts } = derived.resultOf(hsmId)
+    const { problem: mismatch, isOverdue, ...counts } = derived.resultOf(hsmId)
     const problem = broken.findLast(({ log }) => log === hsmId) ?? mismatch ?? identityProblem(hsmId, recorded, audit)
-    const { zone, degradation } = recorded.hsms.get(hsmId) ?? {}
+    const { zone, degradation, wasActive = false } = recorded.hsms.get(hsmId) ?? {}
     const hasLeft = departures.has(hsmId)
     const isReplacedForIt = hasLeft && problem !== undefined && explainsLoss(hsmId, degradation, problem)
     const isLossRecorded = isReplacedForIt || hasLostData(zone === undefined ? 'controller' : serviceOf(zone))
@@ -98,7 +103,17 @@ export const verifyHsmLogs = async (
       (isDamage(problem) || (isLossRecorded && problem.code === 'MacKeyMissing')
         ? { damage: problem.message, ...(isLossRecorded && { isLossRecorded }) }
         : { unread: problem.message })
-    verdicts.push({ hsmId, ...counts, ...result, ...(hasLeft && { hasLeft }) })
+    // Release 0.9.0 could delete a restore's clone before the sink knew its HSM. That fails the check only if a key was exported there.
+    const isLoss = hasLeft && wasActive && isOverdue && (clones?.has(hsmId) !== true || counts.wraps > 0)
+    const uncollectedSince = departures.get(hsmId)?.replacedBy === undefined ? 'deletion' : 'replacement'
+    verdicts.push({
+      hsmId,
+      ...counts,
+      ...result,
+      ...(hasLeft && { hasLeft }),
+      ...(isLoss && { uncollectedSince }),
+      ...(clones?.has(hsmId) && { isOfRemovedClone: true }),
+    })
   }
   return verdicts.sort((a, b) => a.hsmId.localeCompare(b.hsmId))
 }

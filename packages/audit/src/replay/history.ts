@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { controllerFold } from '@hsmlab/controller'
 import { LANE_SIZE } from '@hsmlab/domain'
-import { allClusters, cidrOf, type ControlPlane, hsmsOf, servingHsmIds, stateOf } from '@hsmlab/domain/cluster'
+import { cidrOf, type ControlPlane, hsmsOf, isClone, servingHsmIds, stateOf } from '@hsmlab/domain/cluster'
 import { type HsmState, isLocked } from '@hsmlab/domain/hsm'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import type { FoldEnd, StateFold } from '@hsmlab/event-store'
@@ -12,6 +12,7 @@ import { type BrokenLog, withDepartures, withWitnesses } from './departures.ts'
 import { foldLog, hsmFold } from './fold.ts'
 import { hasRegionTime, momentOf, type HistoryPoint } from './history-point.ts'
 import type { Moment } from './moment.ts'
+import { type RemovedClones, removedClonesOf, shownClusters } from './restore-clones.ts'
 
 const byText = (a: string, b: string): number => (a < b ? -1 : 1)
 
@@ -51,11 +52,12 @@ export const replayedHsm = (hsmId: string, records: number, state: HsmState) => 
 export type ReplayedHsm = ReturnType<typeof replayedHsm>
 
 const replayedClusters = (plane: ControlPlane) =>
-  allClusters(plane).map((cluster) => ({
+  shownClusters(plane).map((cluster) => ({
     clusterId: cluster.clusterId,
     state: stateOf(cluster),
     hsmType: cluster.hsmType,
     mode: cluster.mode,
+    ...(isClone(cluster) && cluster.source && { restoringBackupId: cluster.source.backupId }),
     subnets: cluster.subnets.map((subnet) => ({
       subnetId: subnet.subnetId,
       availabilityZone: subnet.availabilityZone,
@@ -108,6 +110,7 @@ export const replayAll = async (
   const hsms: ReplayedHsm[] = []
   const services: Record<string, object> = {}
   const broken: BrokenLog[] = []
+  let clones: RemovedClones = new Map()
   for (const source of logs.sources) {
     const { log } = source
     /** If the log has no records yet, its owner did not exist at that time. */
@@ -125,6 +128,7 @@ export const replayAll = async (
     else if (log === 'controller')
       await replay(controllerFold, (plane) => {
         clusters.push(...replayedClusters(plane))
+        clones = removedClonesOf(plane)
         visit.plane?.(plane)
       })
     else
@@ -133,7 +137,12 @@ export const replayAll = async (
         visit.hsm?.(log, state)
       })
   }
-  return { clusters, hsms, ...services, broken: withWitnesses(logs, await withDepartures(logs, broken)) }
+  return {
+    clusters,
+    hsms: hsms.filter(({ hsmId }) => !clones.has(hsmId)),
+    ...services,
+    broken: withWitnesses(logs, await withDepartures(logs, broken)),
+  }
 }
 
 /** The log named in `place` is replayed up to that position. The other logs are replayed up to the time of that position. */

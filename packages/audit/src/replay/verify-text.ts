@@ -19,8 +19,12 @@ const verdictText = (verdict: ReplayVerdict): string => {
   }
 }
 
+/** The intact log of a restore's temporary clone is only in the JSON. */
+const isShown = (verdict: ReplayVerdict): boolean => !('isOfRemovedClone' in verdict)
+
 /** The result of `replay --verify` for all logs together, in one line. */
-export const replaySummary = ({ compared, logs, evidence }: ReplayReport): string => {
+export const replaySummary = ({ compared, logs: all, evidence }: ReplayReport): string => {
+  const logs = all.filter(isShown)
   const count = (state: ReplayVerdict['state']): number => logs.filter((verdict) => verdict.state === state).length
   const [different, broken, gone] = [count('different'), count('broken'), count('gone')]
   const unchecked = logs.filter(({ state, log }) => state === 'unchecked' && log.startsWith('hsm-')).length
@@ -44,7 +48,7 @@ export const replaySummary = ({ compared, logs, evidence }: ReplayReport): strin
 /** One line for each log, then the summary. */
 export const replayReportText = (report: ReplayReport): string =>
   [
-    ...report.logs.map(verdictText),
+    ...report.logs.filter(isShown).map(verdictText),
     ...(report.readFromFolder ?? []).map(readFromFolderText),
     ...(report.evidence?.lines ?? []),
     ...(report.evidence?.state === 'lost'

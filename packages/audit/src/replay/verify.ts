@@ -6,6 +6,7 @@ import type { Logs, LogSource } from '../logs/log-source.ts'
 import { hasStopped } from '../problem.ts'
 import { type BrokenLog, isCurrent, withDepartures } from './departures.ts'
 import { foldLog, kindOf } from './fold.ts'
+import { removedClonesIn } from './restore-clones.ts'
 
 /** The state that the replay of one log gave: its length in bytes, and its SHA-256 in hex. */
 export type ReplayedState = Readonly<{ log: string; records: number; stateBytes: number; digest: string }>
@@ -17,7 +18,7 @@ export type ReplayedState = Readonly<{ log: string; records: number; stateBytes:
  * - `broken`: the log cannot be replayed. `gone`: like `broken`, but the HSM has left the cluster.
  */
 export type ReplayVerdict =
-  | (ReplayedState & Readonly<{ state: 'same' | 'unchecked' }>)
+  | (ReplayedState & Readonly<{ state: 'same' | 'unchecked'; isOfRemovedClone?: true }>)
   | (ReplayedState & Readonly<{ state: 'different'; differsAt: number }>)
   | (BrokenLog & Readonly<{ state: 'broken' | 'gone' }>)
 
@@ -58,7 +59,9 @@ const withGone = async (logs: Logs, checked: ReadonlyArray<ReplayVerdict>): Prom
     logs,
     checked.flatMap((verdict) => (verdict.state === 'broken' ? [verdict] : [])),
   )
+  const clones = await removedClonesIn(logs)
   return checked.map((verdict) => {
+    if (verdict.state === 'unchecked' && clones.has(verdict.log)) return { ...verdict, isOfRemovedClone: true }
     const known = broken.find(({ log }) => log === verdict.log)
     return known === undefined || isCurrent(known) ? verdict : { ...known, state: 'gone' }
   })

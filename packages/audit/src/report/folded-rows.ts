@@ -110,7 +110,7 @@ export const keyRows = ({ activity, custodyOf }: AuditPeriod): Readonly<{ count:
     ...groupedBy(activity, [...activity.actions, ...activity.secondLines].sort(byTime), ({ keyNames }) => keyNames?.id),
   ].map(([id, actions]) => (): Row => {
     const whole = id === ALL_SESSION_KEYS ? undefined : wholes.get(id)
-    const keys = whole === undefined ? [] : describedKeys(activity.index, whole)
+    const keys = whole === undefined ? [] : describedKeys(activity.index, whole, actions)
     const facts = keys.map((key) => keySummary(key).join(': '))
     const view = { empty: '', what: whatOf(keys), columns: clusterColumns(actions) }
     const custody = whole && custodyTable({ keys, custody: custodyOf(whole) })
@@ -126,7 +126,10 @@ const personKind = ({ index }: Activity, by: string, actions: ReadonlyArray<Acti
   if (by === '') return 'hsmlab itself, or nobody was logged in'
   const clusters = new Set(actions.flatMap(({ clusterId }) => clusterId ?? []))
   if (clusters.size > 0)
-    return new Set(index.clusterOf.values()).size > 1 ? `HSM user in ${[...clusters].join(', ')}` : 'HSM user'
+    return new Set([...index.clusterOf.values()].filter((id) => clusters.has(id) || !index.removedClones.has(id)))
+      .size > 1
+      ? `HSM user in ${[...clusters].join(', ')}`
+      : 'HSM user'
   return by.startsWith('arn:') ? 'AWS principal' : 'AWS service'
 }
 

@@ -2,14 +2,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { html, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
 import type { CheckpointResult } from '../provable/signer.ts'
-import {
-  auditReportText,
-  checkedTexts,
-  evidenceItems,
-  hsmProblems,
-  STATE_TEXTS,
-  worstState,
-} from '../records/evidence-items.ts'
+import { auditReportText, checkedTexts, evidenceItems, hsmProblems, hsmStateText } from '../records/evidence-items.ts'
 import { lackTexts } from './action-tables.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
 import { notes, table } from './markup.ts'
@@ -58,7 +51,7 @@ const logRow = ({ records, verified }: AuditPeriod, { name: hsmId, published }: 
   const own = records.flatMap(({ record }) => (record.hsmId === hsmId ? record.sequence : [])).sort((a, b) => a - b)
   const problems = hsmProblems(verified, hsmId)
   const details = problems.map(({ text }) => html`<br />${text}`)
-  const state = STATE_TEXTS[worstState(problems)]
+  const state = hsmStateText(verified, hsmId)
   return html`<tr>
     <td class="short">${hsmId}</td>
     <td data-label="Records">${own.length === 0 ? 'none' : `${own.length}: ${own[0]} to ${own.at(-1)}`}</td>

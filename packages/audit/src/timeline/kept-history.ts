@@ -11,7 +11,8 @@ import { keptLogs } from '../logs/kept-logs.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type History, historyIn } from '../replay/history.ts'
 import { momentAtMachineTime, momentAtRegionTime, type TimeMove, timeMovesIn } from '../replay/moment.ts'
-import { type NotableEvent, notableEventIn, hsmNotableEvent } from '../replay/notable-events.ts'
+import { type NotableChange, type NotableEvent, notableEventIn, hsmNotableEvent } from '../replay/notable-events.ts'
+import { type RemovedClones, removedClonesIn } from '../replay/restore-clones.ts'
 import { eventLine, type LineEvent } from './event-line.ts'
 import { type HsmLogReader, hsmLogReader, type ReadingSizes } from './hsm-log-reader.ts'
 import type { FoldedHsm } from './hsm-timeline.ts'
@@ -64,6 +65,12 @@ const isOfRegion = (log: LogName): boolean => !HsmIdCodec.is(log) && foldsToStat
 /** The logs that a moment is built from, in addition to the HSM logs. */
 const REGION_VIEW_LOGS: ReadonlySet<LogName> = new Set<LogName>(['controller', 'kms'])
 
+/** Whether the event only tells that a removed clone came or went. */
+const isOfRemovedClone = (clones: RemovedClones, what: NotableChange): boolean =>
+  'hsmId' in what
+    ? clones.has(what.hsmId) && ['HsmCreated', 'HsmZeroized', 'HsmDeleted'].includes(what._tag)
+    : 'clusterId' in what && what._tag !== 'KmsKeyChanged' && clones.has(what.clusterId)
+
 export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): KeptHistory => {
   const region = keptLogs(env, call, isOfRegion)
   const readers = new Map<HsmId, HsmLogReader>()
@@ -74,6 +81,7 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): Kept
   /** Logs whose records turned out to have changed while their older records were read. */
   const lost = new Set<LogName>()
   let kmsKeys: ReadonlyArray<KmsKeyHistory> = []
+  let clones: RemovedClones = new Map()
   let moves: ReadonlyArray<TimeMove> = []
   /** The result of `events`, and the events of `line` that it was built from. */
   let merged: Readonly<Record<'base' | 'all', ReadonlyArray<LineEvent>>> | undefined
@@ -109,6 +117,7 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): Kept
       ])
       for (const log of new Set([...grown, ...changed])) {
         if (log === 'controller') moves = await timeMovesIn(region.logs())
+        if (log === 'controller') clones = await removedClonesIn(region.logs())
         if (log === 'kms') kmsKeys = (await kmsKeysIn(region.logs())).keys
         if (REGION_VIEW_LOGS.has(log)) merged = undefined
       }
@@ -167,7 +176,15 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): Kept
     },
     events: () => {
       const base = line.all()
-      if (merged?.base !== base) merged = { base, all: withKmsEvents(base, kmsKeys, moves) }
+      if (merged?.base !== base)
+        merged = {
+          base,
+          all: withKmsEvents(
+            base.filter(({ what }) => !isOfRemovedClone(clones, what)),
+            kmsKeys,
+            moves,
+          ),
+        }
       return merged.all
     },
     keyLife: (handle) =>

@@ -3,12 +3,14 @@ import { join } from 'node:path'
 import test from 'ava'
 import { checkEvidence } from '../../src/records/check-evidence.ts'
 import { auditReportText } from '../../src/records/evidence-items.ts'
+import { checkedAudit } from '../../src/records/kept-audit.ts'
+import { verifyHsmLogs } from '../../src/records/verify-hsm-logs.ts'
 import { verifyAudit } from '../../src/records/verify.ts'
 import { verifyReplay } from '../../src/replay.ts'
 import { auditChainOf, dataFolder, put, signed } from '../support/data-folder.ts'
 import { FIRST } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
-import { control, generate, step, use, wrap } from '../support/script.ts'
+import { control, generate, logsOf, step, timeOf, use, wrap } from '../support/script.ts'
 
 const KEYS = [generate(1, 'cards'), generate(2, 'kek')]
 const { records, head } = auditChainOf([...KEYS, wrap(1, 2)])
@@ -28,6 +30,13 @@ const moveZone = (root: string) => put(root, 'keys/elsewhere', 'hsm-node-us-east
 for (const [title, script, state, text, change] of [
   ['all logs', WHOLE, 'intact', /Checked: the logs of 2 HSMs/],
   ['an audit sink that lags', [...WHOLE, wrap(2, 1)], 'intact', /Not compared: \d+ audit records/],
+  ['a deleted HSM whose records the sink has', left('Deleted.'), 'intact', /Checked/],
+  [
+    'a deleted HSM whose records the sink lacks',
+    [...left('Deleted.'), wrap(2, 1)],
+    'lost',
+    /last 2 audit records before its deletion/,
+  ],
   ['a counted wrap', [...WHOLE, use(2, { operation: 'wrap' })], 'intact', /Checked/],
   ['a counted wrap that no HSM has', [...WHOLE, use(2, { operation: 'wrap', count: 2 })], 'damaged', /2 wrapped keys/],
   [
@@ -73,3 +82,15 @@ for (const [title, script, state, text, change] of [
     for (const output of [summary.lines.join('\n'), auditReportText(report)]) t.regex(output, text)
   })
 }
+
+test('an HSM is not called complete while the sink lags, and later records are no loss', async (t) => {
+  const lagging = right(await verifyAudit(await dataFolder(t, [...WHOLE, wrap(2, 1)], records)))
+  t.regex(auditReportText(lagging), /^hsm-a+ .*: unaltered, with 2 newer records not collected$/m)
+
+  const script = [...WHOLE, wrap(2, 1), control('HsmDeleted', { hsmId: FIRST })]
+  const audit = right(await checkedAudit(await dataFolder(t, script, records)))
+  const lossAt = async (askedAtMicros: number) =>
+    (await verifyHsmLogs(logsOf(script.filter((each) => each !== SIGNED)), { ...audit, askedAtMicros }))[0]
+      ?.uncollectedSince
+  t.deepEqual([await lossAt(timeOf(WHOLE.length - 1)), await lossAt(timeOf(WHOLE.length))], [undefined, 'deletion'])
+})

@@ -34,7 +34,9 @@ const running = (t: ExecutionContext, handlers: Handlers = {}, root = temporaryF
 
 test('the audit log of a running instance is read with its heads and forks, and a selection has only its records', async (t) => {
   const root = await running(t)
-  t.deepEqual(await keptAudit(root), E.right({ records, heads, forked: [SECOND], repairs: [] }))
+  const { askedAtMicros, ...kept } = right(await keptAudit(root))
+  t.deepEqual(kept, { records, heads, forked: [SECOND], repairs: [] })
+  t.is(typeof askedAtMicros, 'number')
   t.deepEqual(right(await auditRecords(root, { hsmId: FIRST, from: 2 })), records.slice(2))
   t.deepEqual(right(await auditRecords(root, { hsmId: SECOND })), [])
 })

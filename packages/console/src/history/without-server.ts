@@ -1,6 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { byTime, hsmActivityIn, hsmKeyHistoryIn, keptLogs, type Logs, namedAction } from '@hsmlab/audit/replay'
+import {
+  byTime,
+  hsmActivityIn,
+  hsmKeyHistoryIn,
+  isCloneRoutine,
+  keptLogs,
+  type Logs,
+  namedAction,
+} from '@hsmlab/audit/replay'
 import type { Call } from '../operator/http-calls.ts'
 import type { Answers } from './questions.ts'
 
@@ -27,7 +35,7 @@ export const keyHistoryOf = async (call: Call, name: string, period: Period): Pr
 export const allActionsOf = async (call: Call, period: Period): Promise<Answers['allActions']> => {
   const activity = await hsmActivityIn(await logsOf(call))
   const lines = activity.actions
-    .filter((action) => !action.isSecondLine && isIn(period)(action))
+    .filter((action) => !action.isSecondLine && !isCloneRoutine(activity.index, action) && isIn(period)(action))
     .sort(byTime)
     .map((action) => namedAction(activity, action))
   return { lines, usesCountedSinceMicros: null, gaps: [], broken: activity.index.broken }

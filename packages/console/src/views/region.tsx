@@ -59,7 +59,8 @@ const Zone = ({
 )
 
 const Cluster = ({ cluster, call }: Readonly<{ cluster: DrawnCluster; call: Call }>): JSX.Element => {
-  const { clusterId, state, hsmType, mode, zones, hsms } = cluster
+  const { clusterId, state, hsmType, mode, restoringBackupId, zones, hsms } = cluster
+  const clone = restoringBackupId === undefined ? '' : `, clone of a restore of ${restoringBackupId}`
   const top = Math.max(1, ...hsms.flatMap(({ hsmId }) => secondsOf(hsmId).map(({ calls }) => calls)))
   const stores = storesOf(clusterId)
   const hasStore = stores.some(({ connection }) => connection === 'CONNECTED')
@@ -71,7 +72,7 @@ const Cluster = ({ cluster, call }: Readonly<{ cluster: DrawnCluster; call: Call
             <b>Client proxy</b> <span class="f">gives each call to an HSM that answers</span>
           </span>
           <span>
-            <span class="m">{clusterId}</span> <span class="f">{`${state}, ${hsmType}, ${mode}`}</span>
+            <span class="m">{clusterId}</span> <span class="f">{`${state}, ${hsmType}, ${mode}${clone}`}</span>
           </span>
         </div>
         <Why subject="figures" word="proxy" />

@@ -54,7 +54,7 @@ export const auditResult = (report: AuditReport, before: Items): CheckResult => 
   const found =
     former === 0
       ? `the logs of ${hsms} HSMs are complete and unaltered`
-      : `the audit sink's records of ${hsms} HSMs are unaltered; ${former} of them left the cluster with a damaged log`
+      : `the audit sink's records of ${hsms} HSMs are unaltered; ${former} of them left the cluster with a damaged log or uncollected records`
   return { holds: true, found }
 }
 

@@ -27,6 +27,11 @@ export type HistoryOptions = Period & Readonly<{ all?: true; csv?: true; json?: 
 export const exitOfHistory = ({ broken }: Pick<KeyHistory, 'broken'>): ExitCode =>
   broken.some(failsView) ? EXIT.differs : EXIT.done
 
+const scopeOf = (options: HistoryOptions) => ({
+  ...options,
+  isWhole: options.all ?? options.csv ?? options.json ?? false,
+})
+
 type ExitResult = Promise<E.Either<Problem, ExitCode>>
 
 const printed = async (
@@ -64,7 +69,7 @@ export const auditKey = async (
   options: HistoryOptions,
   io: HsmlabIo,
 ): ExitResult => {
-  const history = await whileReading(io.errors, (progress) => keyHistory(instance, name, options, progress))
+  const history = await whileReading(io.errors, (progress) => keyHistory(instance, name, scopeOf(options), progress))
   return E.isLeft(history) ? history : printed(history.right, options, io)
 }
 
@@ -75,7 +80,7 @@ export const auditUser = async (
   options: HistoryOptions,
   io: HsmlabIo,
 ): ExitResult => {
-  const history = await whileReading(io.errors, (progress) => userHistory(instance, name, options, progress))
+  const history = await whileReading(io.errors, (progress) => userHistory(instance, name, scopeOf(options), progress))
   return E.isLeft(history) ? history : printed(history.right, options, io)
 }
 

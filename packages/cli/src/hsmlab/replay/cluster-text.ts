@@ -73,7 +73,7 @@ const contentsSections = (contents: ClusterContents): ReadonlyArray<string> => {
 }
 
 const headingLines = (
-  { clusterId, state, hsmType, mode, hsms }: ReplayedCluster,
+  { clusterId, state, hsmType, mode, hsms, restoringBackupId }: ReplayedCluster,
   history: History,
 ): ReadonlyArray<string> => {
   const rows = hsms.map(({ hsmId, availabilityZone, eniIp, state: hsmState }) => {
@@ -81,7 +81,8 @@ const headingLines = (
     const remark = log === undefined ? 'not compared' : log.phase === 'ZEROIZED' ? 'zeroized' : ''
     return [availabilityZone, log ? pointText(hsmId, log.records) : hsmId, eniIp, hsmState, remark]
   })
-  return [`${clusterId}  ${state}  ${hsmType}  ${mode}`, ...(rows.length === 0 ? [] : [textTable(rows, '  ')])]
+  const clone = restoringBackupId === undefined ? '' : `  clone of a restore of ${restoringBackupId}`
+  return [`${clusterId}  ${state}  ${hsmType}  ${mode}${clone}`, ...(rows.length === 0 ? [] : [textTable(rows, '  ')])]
 }
 
 /** A cluster with its HSMs, its merged users and keys, and the differences between the HSMs. `contents` is missing if it is unknown. */
