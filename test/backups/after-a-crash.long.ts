@@ -44,8 +44,8 @@ test.serial(
     const { KeyId = '' } = (await kms.createKey({ Origin: 'AWS_CLOUDHSM', CustomKeyStoreId })).KeyMetadata!
     const { CiphertextBlob } = await kms.encrypt({ KeyId, Plaintext })
     await isRefused(
-      `restore ${other} --replace --yes`,
-      new RegExp(`keys of its own: .*${KeyId}[^]*restore ${backupId} --replace`),
+      `restore ${other} --key none`,
+      new RegExp(`keys of its own: .*${KeyId}[^]*restore ${backupId} --replace[^]*has no key`),
     )
     await isRefused(`restore ${backupId} --replace`, /Nothing was changed/)
     t.is((await clusterIds()).length, 2)

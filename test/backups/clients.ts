@@ -56,7 +56,7 @@ export const USER1_VARIABLES = { CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.
 /** The SubjectPublicKeyInfo of a P-256 key up to its point (RFC 5480). */
 const SPKI_PREFIX = '3059301306072a8648ce3d020106082a8648ce3d030107034200'
 const POINT_DIGITS = 130
-const CREDENTIALS = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
+export const CREDENTIALS = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
 
 /** All commands of `hsmlab backup` share one process, which saves a start of Node for each. */
 export const clientsOf = (

@@ -5,8 +5,9 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
+import { KMS } from '@aws-sdk/client-kms'
 import { NODE } from '@hsmlab/ports/programs'
-import { type Arguments, bin, type Owner, startInstance } from '../support/instance.ts'
+import { ADMIN, type Arguments, bin, type Owner, startInstance } from '../support/instance.ts'
 import { type CommandResult, killGroup, launch } from '../support/run.ts'
 import { until } from '../support/until.ts'
 import {
@@ -17,6 +18,7 @@ import {
   type Clients,
   clientsOf,
   configureClients,
+  CREDENTIALS,
   deletePair,
   encrypt,
   generatePair,
@@ -190,6 +192,35 @@ export const interruptBySignal = async (t: Owner, mode: RestoreMode, signalCase:
   return 'repeated'
 }
 
+/** Makes the calls that the warnings of a restore ask for. */
+const followHints = async ({ instance, clients }: Fixture, { stderr }: CommandResult): Promise<void> => {
+  const [, ResourceId, keys] = /untag-resource --resource-id (\S+) --tag-key-list (.*?) --region/.exec(stderr) ?? []
+  if (keys !== undefined) await callCloudHsm(clients, 'UntagResource', { ResourceId, TagKeyList: keys.split(' ') })
+  const CustomKeyStoreId = /kms connect-custom-key-store --custom-key-store-id (\S+)/.exec(stderr)?.[1]
+  if (CustomKeyStoreId === undefined) return
+  const change = 'user change-password --username kmsuser --role crypto-user --password newPassword1'
+  succeeded(await instance.cloudhsmCli(ADMIN, ...change.split(' ')))
+  const kms = new KMS({ endpoint: clients.endpoint, region: 'us-east-1', credentials: CREDENTIALS })
+  await kms.updateCustomKeyStore({ CustomKeyStoreId, KeyStorePassword: 'newPassword1' })
+  await kms.connectCustomKeyStore({ CustomKeyStoreId })
+  await until(
+    () => kms.describeCustomKeyStores({ CustomKeyStoreId }),
+    ({ CustomKeyStores }) => CustomKeyStores?.[0]?.ConnectionState === 'CONNECTED',
+  )
+}
+
+/** Failed housekeeping leaves backups, tags or a clone, and says so. The next restore removes a clone. */
+const finishAfterWarnings = async (fixture: Fixture, result: CommandResult): Promise<string> => {
+  const warnings = jsonOf<Readonly<{ warnings: ReadonlyArray<string> }>>(result).warnings.join()
+  await followHints(fixture, result)
+  if (/The clone \S+ remains/.test(warnings)) succeeded(await fixture.clients.backup(...fixture.args))
+  const cloneId = /backups of the clone (\S+) remain/.exec(warnings)?.[1]
+  for (const { BackupId } of (await readyBackups(fixture.clients)).filter(({ ClusterId }) => ClusterId === cloneId))
+    await callCloudHsm(fixture.clients, 'DeleteBackup', { BackupId })
+  await assertSucceeded(fixture, result)
+  return 'finished'
+}
+
 /**
  * Restores under `hsmlab chaos aws FAULT`. A failed restore must have cleaned up, unless its message asks to run it again. Returns the
  * outcome, or throws if the state is wrong.
@@ -200,14 +231,14 @@ export const interruptByFault = async (t: Owner, mode: RestoreMode, fault: Argum
   succeeded(await instance.hsmlab('chaos', 'aws', ...fault))
   const result = await clients.backup(...args)
   succeeded(await instance.hsmlab('chaos', 'heal'))
-  if (result.status === 0) return assertSucceeded(fixture, result).then(() => 'finished')
+  if (result.status === 0) return finishAfterWarnings(fixture, result)
+  await followHints(fixture, result)
   assert.equal(result.status, 1, result.text)
   const { message } = (JSON.parse(result.stdout.toString()) as Readonly<{ error: Error }>).error
   try {
     if (/\bagain\b/.test(message))
       return await assertSucceeded(fixture, await clients.backup(...args)).then(() => 'repeated')
-    // A replicated key stays if the removal of the clone fails at first.
-    await assertSettled(fixture, /^key replicate /m.test(result.stderr))
+    await assertSettled(fixture, false)
     return 'undone'
   } catch (cause) {
     throw new Error(`${String(cause)}\nThe restore had printed: ${result.text}`, { cause })

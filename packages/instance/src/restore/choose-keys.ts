@@ -25,6 +25,12 @@ const withOtherHalf = (keys: ReadonlyArray<Item>, key: Item): ReadonlyArray<Item
 const isBackingKeyOf = ({ name = '', fields }: Item, keyId: string): boolean =>
   fields['owner'] === 'kmsuser' && name.endsWith(`:key/${keyId}`)
 
+/** The certificates of a backup with one of these labels or references. `key replicate` does not take them. */
+export const certificatesIn = (saved: ReadonlyArray<Item>, names: ReadonlyArray<string>): ReadonlyArray<Item> =>
+  saved.filter(
+    ({ id, name = '', fields }) => fields['class'] === 'certificate' && (names.includes(name) || names.includes(id)),
+  )
+
 /** The key of a backup with this label, key reference or KMS key id, or both halves of its pair. Throws if there is none, or several. */
 export const chooseKeys = (saved: ReadonlyArray<Item>, backupId: string, name: string): ReadonlyArray<Item> => {
   const keys = saved.filter(({ material }) => material !== undefined)
@@ -36,6 +42,12 @@ export const chooseKeys = (saved: ReadonlyArray<Item>, backupId: string, name: s
     referenced.length > 0 ? referenced : keys.filter((key) => key.name === name || isBackingKeyOf(key, name))
   const [first] = matches
   if (first === undefined) {
+    const [certificate] = certificatesIn(saved, [name])
+    if (certificate !== undefined)
+      throw new RestoreFailure(
+        'NoKey',
+        `${keyName(certificate)} is a certificate, and --key restores only keys. Import it again, or use --replace.`,
+      )
     const message = `${backupId} has no key with the label or reference "${visible(name)}". To see its keys that can return: hsmlab backup show ${backupId}\nTo find the backups that have a key: hsmlab audit key LABEL`
     throw new RestoreFailure('NoKey', message)
   }

@@ -10,7 +10,8 @@ import {
   RESTORE_TAG,
   type Subnet,
 } from '@hsmlab/domain/cluster'
-import { callAws, orFail, RestoreFailure, type Session, waitFor } from './session.ts'
+import { awsCommand } from '@hsmlab/user-files'
+import { callAws, failureOf, orFail, RestoreFailure, type Session, waitFor } from './session.ts'
 
 type AwsHsm = Readonly<{ HsmId: string; AvailabilityZone: string; EniIp: string; State: string; StateMessage?: string }>
 
@@ -22,6 +23,22 @@ export type AwsCluster = Readonly<{
   Hsms: ReadonlyArray<AwsHsm>
   TagList?: ReadonlyArray<Readonly<{ Key: string; Value: string }>>
 }>
+
+/** `zones` has the last letter of the zone of each HSM that the clone gets. `connects`: the key store was connected. */
+export const TAGS = {
+  replaces: 'hsmlab:replaces',
+  zones: 'hsmlab:zones',
+  connects: 'hsmlab:connects-key-store',
+  final: 'hsmlab:final',
+} as const
+
+export const RESTORE_TAGS: ReadonlyArray<string> = [RESTORE_TAG, ...Object.values(TAGS)]
+
+/** The command that makes a clone an ordinary cluster. */
+export const untagCommand = (clusterId: ClusterId, region: string): string =>
+  awsCommand(
+    `cloudhsmv2 untag-resource --resource-id ${clusterId} --tag-key-list ${RESTORE_TAGS.join(' ')} --region ${region}`,
+  )
 
 export const tagList = (tags: Readonly<Record<string, string>>): AwsCluster['TagList'] =>
   Object.entries(tags).map(([Key, Value]) => ({ Key, Value }))
@@ -85,7 +102,9 @@ export const createClone = async (
   const { hsmType, mode } =
     plane.clusters[backup.clusterId]?.backups.find((each) => each.backupId === backup.backupId) ?? {}
   const inherited = Object.fromEntries(
-    (purpose === 'replace' ? (original?.tags ?? []) : []).map(({ key, value }) => [key, value]),
+    (purpose === 'replace' ? (original?.tags ?? []) : []).flatMap(({ key, value }) =>
+      RESTORE_TAGS.includes(key) ? [] : [[key, value]],
+    ),
   )
   const input = {
     SourceBackupId: backup.backupId,
@@ -136,6 +155,26 @@ export const backupsOf = async (session: Session, clusterId: ClusterId): Promise
   return Backups.map(({ BackupId }) => BackupId)
 }
 
+/** Waits until the audit sink has the records of the cluster's HSMs that answer. It cannot fetch those of a deleted HSM. */
+export const untilAudited = async (session: Session, clusterId: string | undefined): Promise<void> => {
+  const { control } = session
+  const { clusters } = orFail(await control.call('status', {}))
+  const hsms = clusters.find((each) => each.clusterId === clusterId)?.hsms ?? []
+  await waitFor(session, async () => {
+    const refreshed = await control.call('auditHeads', { fresh: true })
+    const taken = E.isLeft(refreshed) ? refreshed : await control.call('sinkPositions', {})
+    if (E.isLeft(taken))
+      throw new RestoreFailure(
+        'AuditSinkAway',
+        'The audit sink does not answer, and would lose the last records of a deleted HSM. Start it first. See: hsmlab status',
+      )
+    const behind = hsms.find(
+      ({ hsmId, position = 0 }) => (taken.right.positions.find((each) => each.hsmId === hsmId)?.length ?? 0) < position,
+    )
+    return behind === undefined ? taken : E.left(`the audit sink lacks records of ${behind.hsmId}`)
+  })
+}
+
 /** Deletes a cluster, from any state. Its backups go before the cluster does, so that an interrupted deletion can be found again. */
 export const deleteCluster = async (
   session: Session,
@@ -146,12 +185,19 @@ export const deleteCluster = async (
   if (State === 'DELETED') return
   // One after the other, so that the last HSM has all keys when it is backed up.
   for (const { HsmId, State: state } of Hsms) {
-    if (state !== 'DELETE_IN_PROGRESS')
+    if (state !== 'DELETE_IN_PROGRESS') {
+      await untilAudited(session, ClusterId)
       await callAws(session, 'DeleteHsm', { ClusterId, HsmId }, `${HsmId}, of ${ClusterId}`)
+    }
     await untilCluster(session, ClusterId, (cluster) => cluster.Hsms.every((hsm) => hsm.HsmId !== HsmId))
   }
-  for (const BackupId of backups === 'delete' ? await backupsOf(session, ClusterId) : [])
-    await callAws(session, 'DeleteBackup', { BackupId }, `${BackupId}, of ${ClusterId}`)
+  const kept =
+    backups === 'delete' &&
+    (await failureOf(async () => {
+      for (const BackupId of await backupsOf(session, ClusterId))
+        await callAws(session, 'DeleteBackup', { BackupId }, `${BackupId}, of ${ClusterId}`)
+    }))
+  if (kept) session.warn(`The backups of the clone ${ClusterId} remain. ${kept.message}\nSee: hsmlab backup list`)
   await callAws(session, 'DeleteCluster', { ClusterId }, ClusterId)
   await untilCluster(session, ClusterId, isSettled)
 }

@@ -1,13 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { clientConfigurationPath, clientFiles, connectToInstance, type Environment } from '@hsmlab/adapter-node/local'
+import type { Environment } from '@hsmlab/adapter-node/local'
 import type { BackupComparison } from '@hsmlab/audit'
-import { configurationOf, unnamedCluster } from '@hsmlab/client'
+import { unnamedCluster } from '@hsmlab/client'
 import { type ClusterId, type Username, UsernameCodec } from '@hsmlab/domain'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { Role } from '@hsmlab/protocol'
-import { CLIENT_METHODS, type ClientMethods, type LocalClient } from '@hsmlab/protocol/local'
+import type { ClientMethods, LocalClient } from '@hsmlab/protocol/local'
 import { HSM_CA_FILE } from '../switches/change-settings.ts'
 import { describe } from './clusters.ts'
+import { userIn } from './preconditions.ts'
 import { orFail, RestoreFailure, type Session, waitFor } from './session.ts'
 
 export type Login = Readonly<{ username: Username; role: Role; password: string }>
@@ -33,14 +34,27 @@ export const loginOf = (environment: Environment, side: Side): Login | undefined
 export const checkLogin = (
   { environment }: Session,
   { saved, now }: BackupComparison,
-  { username, role }: Login,
+  [{ username, role }, running]: readonly [backup: Login, running: Login],
+  wayOut = '',
 ): void => {
-  const [before, after] = [saved, now].map((items) => items?.find(({ kind, id }) => kind === 'user' && id === username))
+  const [before, after] = [saved, now].map((items) => userIn(items, username))
   if (saved !== undefined && before?.fields['role'] !== role)
     throw new RestoreFailure(
       'LoginFailed',
       `The backup has no ${role} ${username}. Give one of its users in ${PIN.backup}, and a current one in ${PIN.running}.`,
     )
+  const current = userIn(now, running.username)
+  for (const [user, where] of [
+    [before, 'the backup'],
+    [current, 'the cluster'],
+  ] as const) {
+    const { mfa = false, locked } = user?.fields ?? {}
+    if (mfa !== false || locked === true)
+      throw new RestoreFailure(
+        'LoginFailed',
+        `In ${where}, ${user?.id} ${locked === true ? 'is locked' : 'needs a second factor'}. Give another user of the backup in ${PIN.backup}, or of the cluster in ${PIN.running}. ${wayOut}`.trimEnd(),
+      )
+  }
   if (
     before !== undefined &&
     after !== undefined &&
@@ -63,10 +77,7 @@ const configure = async (
   { call }: Client,
   clusters: ReadonlyArray<readonly [ClusterId, number]>,
 ): Promise<void> => {
-  const named = session.environment['CLOUDHSM_CONFIG_FILENAME'] || undefined
-  const own = await configurationOf(clientFiles(session.folder, named), 'cli')
-  const { client_cert_path, client_key_path } =
-    own?.clusters.find(({ cluster }) => cluster.client_cert_path)?.cluster ?? {}
+  const { path, client_cert_path, client_key_path } = await session.cliSettings()
   const { type, cluster } = unnamedCluster(HSM_CA_FILE)
   const ca = orFail(await session.control.call('customerCa', { clusterId: clusters[0]?.[0] ?? '' })).certificate
   const settings = {
@@ -85,7 +96,7 @@ const configure = async (
   orFail(
     await call('configure', {
       settings: JSON.stringify(settings),
-      path: named ?? clientConfigurationPath(session.folder, 'cli'),
+      path,
     }),
   )
 }
@@ -99,7 +110,7 @@ export const withLogins = async <A>(
   const sizes = new Map<ClusterId, number>()
   for (const { clusterId } of logins)
     sizes.set(clusterId, (await describe(session, clusterId)).Hsms.filter(({ State }) => State === 'ACTIVE').length)
-  const client = orFail(await connectToInstance(session.folder, ({ clientSocket }) => clientSocket, CLIENT_METHODS))
+  const client = orFail(await session.connect())
   try {
     await configure(session, client, [...sizes])
     for (const { clusterId, side, login } of logins) {

@@ -1,10 +1,15 @@
 import { randomBytes } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
+import type { BackupComparison } from '@hsmlab/audit'
 import type { ClusterId, Username } from '@hsmlab/domain'
+import { hsmsOf } from '@hsmlab/domain/cluster'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { awsCommand } from '@hsmlab/user-files'
 import { publishedLoginProblem, READY_MADE } from '../ready-made/facts.ts'
-import { type ClusterLogin, loginOf, pinsHint, type Side, withLogins } from './hsm-login.ts'
-import { callAws, orFail, RestoreFailure, type Session, waitFor } from './session.ts'
+import { checkLogin, type ClusterLogin, type Login, loginOf, pinsHint, type Side, withLogins } from './hsm-login.ts'
+import { checkKeyStoreMove, userIn } from './preconditions.ts'
+import { callAws, failureOf, orFail, RestoreFailure, type Session, waitFor } from './session.ts'
 
 export type KeyStore = Readonly<{
   CustomKeyStoreId: string
@@ -16,7 +21,7 @@ export type KeyStore = Readonly<{
 const KMS_USER = { username: 'kmsuser' as Username, role: 'crypto-user' } as const
 const PASSWORD_BYTES = 16
 
-export const READY_MADE_ADMIN = {
+const READY_MADE_ADMIN = {
   ...READY_MADE.admin,
   username: READY_MADE.admin.username as Username,
   role: 'admin',
@@ -53,6 +58,36 @@ export const adminOf = async (
   if (publishedLoginProblem(clusters, clusterId, 'admin', 'The restore') === undefined)
     return { clusterId, side, login: READY_MADE_ADMIN }
   throw new RestoreFailure('LoginMissing', `${WHY_ADMIN} ${pinsHint('admin', 'ADMIN')}`)
+}
+
+/** Checks the logins and policies that the move of a connected key store needs, and its return if the original `canReturn`. */
+export const checkAdmins = async (
+  session: Session,
+  comparison: BackupComparison,
+  store: KeyStore,
+  canReturn: boolean,
+): Promise<void> => {
+  const { original, saved, now } = comparison
+  const wayOut = `Disconnect the key store first: ${awsCommand(`kms disconnect-custom-key-store --custom-key-store-id ${store.CustomKeyStoreId}`)}`
+  checkKeyStoreMove(saved, 'the backup', original?.hsmType, wayOut)
+  if (canReturn) checkKeyStoreMove(now, original?.clusterId ?? '', original?.hsmType, wayOut)
+  const adminOn = (side: Side): Login => {
+    const given = loginOf(session.environment, side)
+    return given?.role === 'admin' ? given : READY_MADE_ADMIN
+  }
+  const login = adminOn('backup')
+  checkLogin(session, canReturn ? comparison : { ...comparison, now: undefined }, [login, adminOn('running')], wayOut)
+  if (original === undefined || hsmsOf(original).length === 0) return
+  const [before, after] = [saved, now].map((items) => userIn(items, login.username))
+  // The original can verify the backup's password, if that has not changed.
+  const isSame =
+    after?.passwordTimes?.[0] === before?.passwordTimes?.[0] &&
+    after?.fields['mfa'] === false &&
+    after.fields['locked'] === false
+  const tryLogin = async (side: Side) =>
+    withLogins(session, [await adminOf(session, original.clusterId, side)], async () => undefined)
+  if (canReturn) await tryLogin('running')
+  if (isSame && !(canReturn && isDeepStrictEqual(login, adminOn('running')))) await tryLogin('backup')
 }
 
 /** KMS changes the password at each connection, so the one that it knows may not be valid on another cluster. */
@@ -93,4 +128,45 @@ export const moveStore = async (
       'KeyStoreFailed',
       `ConnectCustomKeyStore failed: ${after?.ConnectionErrorCode ?? after?.ConnectionState}.`,
     )
+}
+
+/** The commands that connect a key store after it has moved. */
+export const connectLines = (storeId: string): ReadonlyArray<string> => [
+  'KMS may not know the password that kmsuser has there. As an admin, set one, and connect:',
+  '  cloudhsm-cli user change-password --username kmsuser --role crypto-user --password "${NEW_PASSWORD:?}"',
+  `  ${awsCommand(`kms update-custom-key-store --custom-key-store-id ${storeId} --key-store-password "\${NEW_PASSWORD:?}"`)}`,
+  `  ${awsCommand(`kms connect-custom-key-store --custom-key-store-id ${storeId}`)}`,
+]
+
+/**
+ * Moves the key store of either cluster to `to`, where it must end up because `from` will be deleted. A store that cannot be connected
+ * there moves without a connection, with a warning.
+ */
+export const settleStore = async (
+  session: Session,
+  [from, to]: readonly [ClusterId | undefined, ClusterId],
+  side: Side,
+  wasConnected: boolean,
+): Promise<void> => {
+  const move = async (connects: boolean): Promise<KeyStore | undefined> => {
+    const store = await storeOf(session, [from, to])
+    if (store === undefined) return undefined
+    // A FAILED store takes a new password only after it was disconnected.
+    if (!connects && store.CloudHsmClusterId === to && store.ConnectionState === 'FAILED')
+      await callAws(
+        session,
+        'DisconnectCustomKeyStore',
+        { CustomKeyStoreId: store.CustomKeyStoreId },
+        store.CustomKeyStoreId,
+      )
+    await moveStore(session, store, to, side, connects)
+    return storeOf(session, [to])
+  }
+  const failure = await failureOf(() => move(wasConnected))
+  const store = failure && (await move(false))
+  if (store === undefined || !wasConnected || store.ConnectionState === 'CONNECTED') return
+  const id = store.CustomKeyStoreId
+  session.warn(
+    [`The key store ${id} uses ${to}, but is not connected. ${failure?.message}`, ...connectLines(id)].join('\n'),
+  )
 }

@@ -1,39 +1,64 @@
 /** Ends the restores that have failed or were killed. Programs may have used a clone meanwhile, so none is removed with keys of its own. */
 import * as E from 'fp-ts/lib/Either.js'
-import { compareBackup, controlPlaneOf, isLiving } from '@hsmlab/audit'
-import { allClusters, type Cluster, hsmsOf, isClone, RESTORE_TAG, servingHsmIds } from '@hsmlab/domain/cluster'
-import type { Problem } from '@hsmlab/protocol/local'
-import { awsCommand } from '@hsmlab/user-files'
-import { keyName } from './choose-keys.ts'
+import { activeClusters, type BackupComparison, isLiving } from '@hsmlab/audit'
+import type { ClusterId } from '@hsmlab/domain'
 import {
-  checkOriginal,
-  commitReplacement,
-  finishReplacement,
-  type Replacement,
-  TAGS,
-  undoClone,
-} from './replace-cluster.ts'
-import { type OpenSession, orFail, problemOf, RestoreFailure, type RestoreRequest } from './session.ts'
+  allClusters,
+  type Cluster,
+  type ControlPlane,
+  hsmsOf,
+  isClone,
+  RESTORE_TAG,
+  servingHsmIds,
+} from '@hsmlab/domain/cluster'
+import { keyName } from './choose-keys.ts'
+import { TAGS, untagCommand } from './clusters.ts'
+import { checkOriginal } from './preconditions.ts'
+import { commitReplacement, type Consent, undoClone } from './replace-cluster.ts'
+import { failureOf, orFail, RestoreFailure, type RestorePorts, type RestoreRequest, sessionOf } from './session.ts'
 
-const RUN_AGAIN = 'Remove the cause, and run the same command again'
 const NAMED_MAX = 5
+const IN_USE = 'CloneInUse'
 
 const tagOf = ({ tags }: Cluster, name: string): string | undefined => tags.find(({ key }) => key === name)?.value
 const backupOf = ({ source }: Cluster): string => source?.backupId ?? ''
 const isFinal = (clone: Cluster): boolean => tagOf(clone, TAGS.final) !== undefined
 const isReplacement = (clone: Cluster): boolean => tagOf(clone, RESTORE_TAG) === 'replace'
+const originalOf = (plane: ControlPlane, clone: Cluster): Cluster | undefined =>
+  plane.clusters[tagOf(clone, TAGS.replaces) as ClusterId]
 const finishHint = (clone: Cluster): string => `To finish it: hsmlab backup restore ${backupOf(clone)} --replace`
+const keepHint = ({ clusterId, region }: Cluster): string =>
+  `To keep it as an ordinary cluster: ${untagCommand(clusterId, region)}`
 
-const clonesOf = async ({ instance }: RestoreRequest) => {
-  const plane = orFail(await controlPlaneOf(instance))
-  return { plane, clones: allClusters(plane).filter((cluster) => isClone(cluster) && isLiving(cluster)) }
+const clonesIn = (plane: ControlPlane): ReadonlyArray<Cluster> =>
+  allClusters(plane).filter((cluster) => isClone(cluster) && isLiving(cluster))
+
+/** Whether `latest` still means the clone's backup. The backups of the HSMs that the restore has deleted do not count. */
+const isLatest = (plane: ControlPlane, clone: Cluster): boolean => {
+  const original = originalOf(plane, clone)
+  const newest = original?.backups.findLast(
+    ({ state, copy, takenAt, hsmId }) =>
+      state === 'READY' &&
+      copy === undefined &&
+      (takenAt <= clone.createdAt || (original.hsms[hsmId]?.state ?? 'DELETE_IN_PROGRESS') !== 'DELETE_IN_PROGRESS'),
+  )
+  return newest?.backupId === backupOf(clone)
+}
+
+/** Whether a request asks for the replacement that has created the clone. */
+const isRepeated = ({ backup, key, clusterId }: RestoreRequest, plane: ControlPlane, clone: Cluster): boolean => {
+  const originalId = tagOf(clone, TAGS.replaces)
+  if (!isReplacement(clone) || key !== undefined || (clusterId ?? originalId) !== originalId) return false
+  if (backup !== 'latest') return backup === backupOf(clone)
+  const isClear = clusterId !== undefined || activeClusters(plane).every((each) => each.clusterId === originalId)
+  return isClear && isLatest(plane, clone)
 }
 
 /** Why the removal of a clone would or could lose keys. */
-const lossOf = async ({ instance }: RestoreRequest, clone: Cluster): Promise<string | undefined> => {
+const lossOf = async ({ compare }: RestorePorts, clone: Cluster): Promise<string | undefined> => {
   const { clusterId } = clone
   if (servingHsmIds(clone).length === 0) return undefined
-  const compared = await compareBackup(instance, backupOf(clone), clusterId)
+  const compared = await compare(backupOf(clone), clusterId)
   const { saved, now } = E.isRight(compared) ? compared.right : {}
   if (saved === undefined || now === undefined) return `The clone ${clusterId} cannot be compared with its backup.`
   const old = new Set(saved.map(({ id }) => id))
@@ -42,71 +67,102 @@ const lossOf = async ({ instance }: RestoreRequest, clone: Cluster): Promise<str
   return own.length === 0 ? undefined : `The clone ${clusterId} has got keys of its own: ${names}.`
 }
 
-const remove = (request: RestoreRequest, open: OpenSession, clone: Cluster, note: string): Promise<void> => {
-  const notes = [note]
-  return undoClone({ ...open(clone), signal: undefined }, clone.clusterId, async () => {
-    const loss = await lossOf(request, clone)
-    if (loss === undefined) return notes.splice(0).forEach((text) => request.onNote?.(text))
-    const untag = `cloudhsmv2 untag-resource --resource-id ${clone.clusterId} --tag-key-list ${RESTORE_TAG} --region ${clone.region}`
-    const hints = [
-      ...(isReplacement(clone) ? [finishHint(clone)] : []),
-      `To keep it as a second cluster: ${awsCommand(untag)}`,
-    ]
-    throw new RestoreFailure('CloneInUse', [`${loss} It is not removed.`, ...hints].join('\n'))
-  })
+/** Removes a clone. Resolves to what remains, and what to do about it. */
+const remove = async (
+  request: RestoreRequest,
+  ports: RestorePorts,
+  clone: Cluster,
+  note?: string,
+): Promise<string | undefined> => {
+  const notes = note === undefined ? [] : [note]
+  const failure = await failureOf(() =>
+    undoClone({ ...sessionOf(request, ports, clone), signal: undefined }, clone.clusterId, async () => {
+      const loss = await lossOf(ports, clone)
+      if (loss !== undefined) throw new RestoreFailure(IN_USE, loss)
+      for (const text of notes.splice(0)) request.onNote?.(text)
+    }),
+  )
+  if (failure === undefined) return undefined
+  if (failure.code !== IN_USE)
+    return `The clone ${clone.clusterId} remains: ${failure.message}\nRemove the cause. A restore will then try again to remove the clone.`
+  return [
+    `${failure.message} It is not removed.`,
+    ...(isReplacement(clone) ? [finishHint(clone)] : []),
+    keepHint(clone),
+  ].join('\n')
 }
 
-/** Removes the clones that a killed process has left, or finishes the replacement that `request` repeats and returns its result. */
-export const resume = async (
+/** `resumed`: the replacement that the request repeats, now past its point of no return. `inUseId`: a clone that has replaced its original. */
+export type EarlierRestores = Readonly<{ resumed?: readonly [Cluster, Consent]; inUseId?: ClusterId }>
+
+const takeOver = async (
   request: RestoreRequest,
-  open: OpenSession,
-): Promise<(Replacement & Readonly<{ backupId: string }>) | undefined> => {
-  const { plane, clones } = await clonesOf(request)
-  for (const clone of clones) {
-    const [{ clusterId }, backupId] = [clone, backupOf(clone)]
-    const isRepeated =
-      isReplacement(clone) && request.key === undefined && [backupId, 'latest'].includes(request.backup)
-    const loss = isRepeated && !isFinal(clone) ? await lossOf(request, clone) : undefined
-    if (!isFinal(clone) && loss === undefined) {
-      await remove(request, open, clone, `An earlier restore has left the clone ${clusterId}. Removing it.`)
-      continue
+  ports: RestorePorts,
+  plane: ControlPlane,
+  clone: Cluster,
+): Promise<Consent> => {
+  const [backupId, original, session] = [backupOf(clone), originalOf(plane, clone), sessionOf(request, ports, clone)]
+  const hasHsms = original !== undefined && hsmsOf(original).length > 0
+  if (!isFinal(clone)) await checkOriginal(session, original?.clusterId)
+  const compared = orFail(await ports.compare(backupId, hasHsms ? original.clusterId : clone.clusterId))
+  // Programs may have changed the original since the first confirmation.
+  const confirmed: BackupComparison = hasHsms
+    ? orFail((await request.confirm?.(compared)) ?? E.right(compared))
+    : { ...compared, original: undefined, now: undefined }
+  if (!isFinal(clone)) await commitReplacement(session, confirmed, clone.clusterId)
+  return { ...confirmed, backupId }
+}
+
+/** Removes the clones that earlier restores have left, or continues the one that `request` repeats. A clone that stays is a warning. */
+export const endEarlierRestores = async (request: RestoreRequest, ports: RestorePorts): Promise<EarlierRestores> => {
+  const plane = orFail(await ports.plane())
+  let inUseId: ClusterId | undefined
+  for (const clone of clonesIn(plane)) {
+    const original = originalOf(plane, clone)
+    const isOriginalGone = original === undefined || !isLiving(original)
+    const isSame = isRepeated(request, plane, clone)
+    const state = `An earlier restore of ${backupOf(clone)} is unfinished.`
+    const cause = isFinal(clone) ? 'It is past its point of no return.' : isSame && (await lossOf(ports, clone))
+    if (isSame && cause) {
+      request.onNote?.(`${state} ${cause} This command continues it.`)
+      return { resumed: [clone, await takeOver(request, ports, plane, clone)] }
     }
-    const state = `An earlier restore of ${backupId} is unfinished.\n${loss ?? 'It is past its point of no return.'}`
-    if (!isRepeated) throw new RestoreFailure('RestoreUnfinished', `${state}\n${finishHint(clone)}`)
-    request.onNote?.(`${state.replace('\n', ' ')} This command continues it.`)
-    // Programs may have changed the original since the first confirmation.
-    const original = allClusters(plane).find((each) => each.clusterId === tagOf(clone, TAGS.replaces))
-    if (!isFinal(clone)) await checkOriginal(open(clone), original?.clusterId)
-    if (request.confirm !== undefined && original !== undefined && hsmsOf(original).length > 0)
-      orFail(await request.confirm(orFail(await compareBackup(request.instance, backupId, original.clusterId))))
-    const finish = isFinal(clone) ? finishReplacement : commitReplacement
-    return { backupId, ...(await finish({ ...open(clone), signal: undefined }, plane, clusterId)) }
+    if (!isFinal(clone)) {
+      const left = await remove(
+        request,
+        ports,
+        clone,
+        `An earlier restore has left the clone ${clone.clusterId}. Removing it.`,
+      )
+      if (left !== undefined) request.onWarning?.(left)
+    } else if (isOriginalGone) {
+      inUseId = clone.clusterId
+      request.onWarning?.(`${state} ${clone.clusterId} has replaced the original.\n${keepHint(clone)}`)
+    } else
+      throw new RestoreFailure(
+        'RestoreUnfinished',
+        [`${state} ${cause}`, finishHint(clone), keepHint(clone)].join('\n'),
+      )
   }
-  return undefined
+  return inUseId === undefined ? {} : { inUseId }
 }
 
-/** Removes the clone of a failed restore, and says which state is left. */
-export const cleanUp = async (
+/** Ends the clone that this restore has created beside those of `before`. Resolves to a text about it, and whether it `remains`. */
+export const endOwnClone = async (
   request: RestoreRequest,
-  open: OpenSession,
-  { code, message }: Problem,
-): Promise<Problem> => {
-  try {
-    const [clone] = (await clonesOf(request)).clones
-    if (clone === undefined) return { code, message }
-    if (isFinal(clone))
-      return {
-        code,
-        message: `${message}\n${clone.clusterId} has begun to replace the original. ${RUN_AGAIN} to finish.`,
-      }
-    await remove(request, open, clone, `Removing the clone ${clone.clusterId}.`)
-    return { code, message: `${message}\nThe clone is removed, and the original stays in use.` }
-  } catch (error) {
-    const failure = problemOf(error)
-    const left =
-      failure.code === 'CloneInUse'
-        ? failure.message
-        : `A clone may be left: ${failure.message}\n${RUN_AGAIN} to clean up.`
-    return { code: 'NotCleanedUp', message: `${message}\n${left}` }
+  ports: RestorePorts,
+  before: ControlPlane,
+  isUndo: boolean,
+): Promise<Readonly<{ text: string; remains: boolean }> | undefined> => {
+  const plane = await ports.plane()
+  if (E.isLeft(plane))
+    return { text: `A clone may be left: ${plane.left.message}\nThe next restore removes it.`, remains: true }
+  const clone = clonesIn(plane.right).find(({ clusterId }) => before.clusters[clusterId] === undefined)
+  if (clone === undefined) return undefined
+  if (isFinal(clone)) {
+    const text = `${clone.clusterId} has begun to replace the original. Remove the cause, and run the same command again to finish.`
+    return { text, remains: false }
   }
+  const left = await remove(request, ports, clone, isUndo ? `Removing the clone ${clone.clusterId}.` : undefined)
+  return { text: left ?? 'The clone is removed, and the original stays in use.', remains: left !== undefined }
 }

@@ -5,9 +5,10 @@
  * `undoClone` gives the key store back to the original, and deletes the clone. After it, `finishReplacement` deletes the original. Both
  * read the current state before each change, so they can be repeated.
  */
-import { activeClusters, type BackupComparison } from '@hsmlab/audit'
+import * as E from 'fp-ts/lib/Either.js'
+import { activeClusters, type BackupComparison, type Change, type Item } from '@hsmlab/audit'
 import { type ClusterId, KEY_STORE_NEEDS } from '@hsmlab/domain'
-import { type ControlPlane, hsmsOf, RESTORE_TAG } from '@hsmlab/domain/cluster'
+import { hsmsOf } from '@hsmlab/domain/cluster'
 import {
   addHsms,
   type AwsCluster,
@@ -16,29 +17,37 @@ import {
   deleteCluster,
   describe,
   freeHsms,
+  RESTORE_TAGS,
   subnetsOf,
   tagList,
+  TAGS,
+  untagCommand,
+  untilAudited,
 } from './clusters.ts'
-import { checkLogin, loginOf, withLogins } from './hsm-login.ts'
-import { adminOf, moveStore, READY_MADE_ADMIN, storeOf } from './key-store.ts'
-import { callAws, orFail, RestoreFailure, type Session } from './session.ts'
+import { withLogins } from './hsm-login.ts'
+import { adminOf, checkAdmins, moveStore, settleStore, storeOf } from './key-store.ts'
+import { checkUnchanged, lateChanges, missingIn } from './late-changes.ts'
+import { checkOriginal, checkProxies, checkTags } from './preconditions.ts'
+import { callAws, failureOf, orFail, type Session } from './session.ts'
 
-/** `zones` has the last letter of the zone of each HSM that the clone gets. `connects`: the key store was connected. */
-export const TAGS = {
-  replaces: 'hsmlab:replaces',
-  zones: 'hsmlab:zones',
-  connects: 'hsmlab:connects-key-store',
-  final: 'hsmlab:final',
-} as const
-
-/** `finalBackupId` has the last state of the replaced cluster. `tools`: the clients whose settings were changed. */
+/**
+ * `finalBackupId` is the last backup of the replaced cluster. `tools`: the clients whose settings were changed. `lateChanges` happened
+ * after the last comparison, and are undone. `finalBackupLacks` leads from the last state of all its HSMs to that backup. Each list is
+ * missing if it could not be checked.
+ */
 export type Replacement = Readonly<{
+  backupId: string
   clusterId: string
   replacedClusterId: string | undefined
   finalBackupId: string | undefined
   keyStore: Readonly<{ storeId: string; state: string }> | undefined
   tools: ReadonlyArray<string>
+  lateChanges?: ReadonlyArray<Change>
+  finalBackupLacks?: ReadonlyArray<Change>
 }>
+
+/** What the user has agreed to replace. Without `now`, nothing is known to be confirmed. */
+export type Consent = Pick<BackupComparison, 'saved' | 'now' | 'plane'> & Readonly<{ backupId: string }>
 
 const progressOf = ({ TagList = [], SubnetMapping }: AwsCluster) => {
   const tag = (key: string): string | undefined => TagList.find(({ Key }) => Key === key)?.Value
@@ -62,34 +71,50 @@ export const undoClone = async (
 ): Promise<void> => {
   await checkUnused()
   const { originalId, connects } = progressOf(await describe(session, cloneId))
-  const store = originalId && (await storeOf(session, [originalId, cloneId]))
-  if (store) await moveStore(session, store, originalId, 'running', connects)
-  // KMS could create keys in the clone until the store had moved.
-  if (store && store.CloudHsmClusterId === cloneId) await checkUnused()
+  if (originalId !== undefined) {
+    const hadStore = (await storeOf(session, [cloneId])) !== undefined
+    await settleStore(session, [cloneId, originalId], 'running', connects)
+    // KMS could create keys in the clone until the store had moved.
+    if (hadStore) await checkUnused()
+  }
   await deleteCluster(session, cloneId, 'delete')
 }
 
-/** Passes the point of no return, and takes the remaining steps. */
-export const commitReplacement = async (
+/** Compares the last state of the deleted original with the confirmed one, and with its final backup. */
+const lastChangesOf = async (
   session: Session,
-  plane: ControlPlane,
-  cloneId: ClusterId,
-): Promise<Replacement> => {
-  await setTag(session, cloneId, TAGS.final)
-  return finishReplacement({ ...session, signal: undefined }, plane, cloneId)
+  { saved, now = saved ?? [] }: Consent,
+  [originalId, cloneId, finalBackupId]: readonly [ClusterId, ClusterId, string | undefined],
+  hasStore: boolean,
+): Promise<Pick<Replacement, 'lateChanges' | 'finalBackupLacks'>> => {
+  const last = await session.lastContents(originalId, cloneId)
+  if (E.isLeft(last)) {
+    session.warn(`The last changes of ${originalId} could not be checked, and may be lost. ${last.left.message}`)
+    return {}
+  }
+  if (last.right.length === 0) return { lateChanges: [], finalBackupLacks: [] }
+  const compared = finalBackupId === undefined ? undefined : await session.compare(finalBackupId, cloneId)
+  const final: ReadonlyArray<Item> | undefined = compared && E.isRight(compared) ? compared.right.saved : undefined
+  if (final === undefined)
+    session.warn(`The final backup of ${originalId} could not be checked, and may lack keys or users.`)
+  return {
+    lateChanges: lateChanges(now, last.right, saved, hasStore),
+    ...(final && { finalBackupLacks: missingIn(final, last.right, hasStore) }),
+  }
 }
 
-/** Takes the steps after the point of no return. */
+/** Takes the steps after the point of no return. `onResult` is called before the tags are removed. */
 export const finishReplacement = async (
   session: Session,
-  plane: ControlPlane,
+  consent: Consent,
   clusterId: ClusterId,
+  onResult: (result: Replacement) => void,
 ): Promise<Replacement> => {
   const clone = await describe(session, clusterId)
   const { originalId, zones, connects } = progressOf(clone)
   const store = await storeOf(session, [originalId, clusterId])
   if (store !== undefined)
-    await moveStore(session, store, clusterId, 'backup', connects || store.ConnectionState === 'CONNECTED')
+    await settleStore(session, [originalId, clusterId], 'backup', connects || store.ConnectionState === 'CONNECTED')
   let tools: ReadonlyArray<string> = []
   if (originalId !== undefined) {
     const addressed = ({ ClusterId, Hsms }: AwsCluster) => ({
@@ -97,7 +122,7 @@ export const finishReplacement = async (
       addresses: Hsms.map(({ EniIp }) => EniIp),
     })
     // Clients without settings use the oldest cluster, which would be another one than the clone.
-    const [oldest, next] = activeClusters(plane)
+    const [oldest, next] = activeClusters(consent.plane)
     const isDefault = oldest?.clusterId === originalId && next !== undefined
     const succession = { from: addressed(await describe(session, originalId)), to: addressed(clone), isDefault }
     tools = orFail(await session.control.call('followCluster', succession), 'The change of the client settings').tools
@@ -107,13 +132,39 @@ export const finishReplacement = async (
   await addHsms(session, clusterId, zones)
   const [finalBackupId] = originalId === undefined ? [] : await backupsOf(session, originalId)
   const moved = store && (await storeOf(session, [clusterId]))
-  const tags = { ResourceId: clusterId, TagKeyList: [RESTORE_TAG, ...Object.values(TAGS)] }
-  await callAws(session, 'UntagResource', tags, clusterId).catch(async (error: unknown) => {
-    // If only the response was lost, no later run could report the result.
-    if (progressOf(await describe(session, clusterId)).zones.length > 0) throw error
-  })
-  const keyStore = moved && { storeId: moved.CustomKeyStoreId, state: moved.ConnectionState }
-  return { clusterId, replacedClusterId: originalId, finalBackupId, keyStore, tools }
+  const result = {
+    backupId: consent.backupId,
+    clusterId,
+    replacedClusterId: originalId,
+    finalBackupId,
+    keyStore: moved && { storeId: moved.CustomKeyStoreId, state: moved.ConnectionState },
+    tools,
+    ...(originalId &&
+      (await lastChangesOf(session, consent, [originalId, clusterId, finalBackupId], store !== undefined))),
+  }
+  onResult(result)
+  const tags = { ResourceId: clusterId, TagKeyList: RESTORE_TAGS }
+  const failure = await failureOf(() => callAws(session, 'UntagResource', tags, clusterId))
+  if (failure !== undefined)
+    session.warn(
+      `${clusterId} still has the tags of a restore. ${failure.message}\nRemove them: ${untagCommand(clusterId, session.region)}`,
+    )
+  return result
+}
+
+/** Checks the original for the last time, and passes the point of no return. */
+export const commitReplacement = async (
+  session: Session,
+  confirmed: BackupComparison,
+  cloneId: ClusterId,
+): Promise<void> => {
+  const originalId = confirmed.original?.clusterId
+  const store = await storeOf(session, [originalId, cloneId])
+  await checkProxies(session)
+  await untilAudited(session, originalId)
+  await checkOriginal(session, originalId)
+  await checkUnchanged(session, confirmed, store !== undefined)
+  await setTag(session, cloneId, TAGS.final)
 }
 
 /** The zones of the original's HSMs, each zone once before any is repeated. A cluster without HSMs gets one in each zone. */
@@ -126,26 +177,21 @@ const zonesOf = (comparison: BackupComparison, zonesMin: number): ReadonlyArray<
   return [...distinct, ...used.filter((zone, index) => used.indexOf(zone) < index)]
 }
 
-/** An HSM that does not answer cannot be backed up, and its newest keys would be lost for good. */
-export const checkOriginal = async ({ control }: Session, clusterId: string | undefined): Promise<void> => {
-  const { clusters } = orFail(await control.call('status', {}))
-  const hsm = clusters
-    .find((each) => each.clusterId === clusterId)
-    ?.hsms.find(({ state, digest }) => state !== 'ACTIVE' || digest === undefined)
-  if (hsm === undefined) return
-  const cause = `${hsm.hsmId} ${hsm.digest === undefined ? 'does not answer' : `is ${hsm.state}`}, so the final backup of ${clusterId} could lack keys.`
-  throw new RestoreFailure('ClusterUnhealthy', `${cause} Heal or delete that HSM first. See: hsmlab status`)
-}
-
-/** Checks everything, calls `confirm`, and replaces the original. After a failure, the caller undoes the clone unless it is final. */
-export const replaceCluster = async (
+/**
+ * Checks everything, calls `confirm`, and takes a clone to its point of no return. Resolves to the clone and the confirmed comparison.
+ * After a failure, the caller undoes the clone.
+ */
+export const prepareReplacement = async (
   session: Session,
   comparison: BackupComparison,
-  confirm: () => Promise<void>,
-): Promise<Replacement> => {
-  const { original, plane } = comparison
+  confirm: () => Promise<BackupComparison>,
+): Promise<readonly [ClusterId, BackupComparison]> => {
+  const { original } = comparison
   const originalId = original?.clusterId
   await checkOriginal(session, originalId)
+  await checkProxies(session)
+  await untilAudited(session, originalId)
+  checkTags(comparison, RESTORE_TAGS)
   const before = await storeOf(session, [originalId])
   const zonesMin = before === undefined ? 1 : KEY_STORE_NEEDS.zones
   const zones = zonesOf(comparison, zonesMin)
@@ -153,17 +199,9 @@ export const replaceCluster = async (
   const free = await freeHsms(session, comparison, Math.max(zonesMin, zones.length - hsms.length))
   // KMS accepts only a cluster with HSMs in two zones.
   const canReturn = new Set(hsms.map(({ place }) => place.availabilityZone)).size >= KEY_STORE_NEEDS.zones
-  if (before !== undefined && before.ConnectionState !== 'DISCONNECTED') {
-    const login = loginOf(session.environment, 'backup')
-    checkLogin(
-      session,
-      canReturn ? comparison : { ...comparison, now: undefined },
-      login?.role === 'admin' ? login : READY_MADE_ADMIN,
-    )
-    if (originalId !== undefined && canReturn)
-      await withLogins(session, [await adminOf(session, originalId, 'running')], async () => undefined)
-  }
-  await confirm()
+  if (before !== undefined && before.ConnectionState !== 'DISCONNECTED')
+    await checkAdmins(session, comparison, before, canReturn)
+  const confirmed = await confirm()
 
   const tags = {
     ...(originalId && { [TAGS.replaces]: originalId }),
@@ -177,6 +215,11 @@ export const replaceCluster = async (
   if (connects && !canReturn)
     await withLogins(session, [await adminOf(session, cloneId, 'backup')], async () => undefined)
   if (connects) await setTag(session, cloneId, TAGS.connects)
-  if (store !== undefined && canReturn) await moveStore(session, store, cloneId, 'backup', connects)
-  return commitReplacement(session, plane, cloneId)
+  if (store !== undefined && canReturn) {
+    // A restore that will stop anyway should not interrupt KMS.
+    await checkUnchanged(session, confirmed, true)
+    await moveStore(session, store, cloneId, 'backup', connects)
+  }
+  await commitReplacement(session, confirmed, cloneId)
+  return [cloneId, confirmed]
 }

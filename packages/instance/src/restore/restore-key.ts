@@ -1,9 +1,10 @@
 import { type BackupComparison, isLiving, type Item, namesIn } from '@hsmlab/audit'
 import type { ClusterId, KeyHandle, Username } from '@hsmlab/domain'
-import { chooseKeys, keyName } from './choose-keys.ts'
-import { addHsms, createClone, deleteCluster, freeHsms } from './clusters.ts'
+import { certificatesIn, chooseKeys, keyName } from './choose-keys.ts'
+import { addHsms, createClone, freeHsms, untilAudited } from './clusters.ts'
 import { checkLogin, type Client, type Login, loginOf, pinsHint, withLogins } from './hsm-login.ts'
-import { orFail, RestoreFailure, type Session, stopIfInterrupted } from './session.ts'
+import { checkRoom, enforcesMtls, refuse } from './preconditions.ts'
+import { orFail, type RestoreRequest, type Session, stopIfInterrupted } from './session.ts'
 
 /** `sharedWith`: the shares that have returned. `droppedShares`: those of deleted users. `namesakes`: other keys with its label. */
 export type RestoredKey = Readonly<{
@@ -20,21 +21,22 @@ export type RestoredKey = Readonly<{
   namesakes: ReadonlyArray<string>
 }>
 
-export type KeyRestore = Readonly<{ backupId: string; clusterId: string; keys: ReadonlyArray<RestoredKey> }>
-
-const refuse = (code: string, message: string): never => {
-  throw new RestoreFailure(code, message)
-}
+/** `certificates` have a label of these keys in the backup, and are not in the cluster. They stay behind. */
+export type KeyRestore = Readonly<{
+  backupId: string
+  clusterId: string
+  keys: ReadonlyArray<RestoredKey>
+  certificates: ReadonlyArray<Readonly<{ reference: string; label: string }>>
+}>
 
 /** Applies the rules of `key replicate` before anything changes. */
-const planKeys = (
-  { backup, saved = [], now = [] }: BackupComparison,
-  name: string,
-  login: Login,
-): ReadonlyArray<RestoredKey> => {
+const planKeys = (comparison: BackupComparison, name: string, login: Login): ReadonlyArray<RestoredKey> => {
+  const { backup, saved = [], now = [] } = comparison
   const isUser = (username: string): boolean =>
     now.some(({ id, fields }) => id === username && fields['role'] === 'crypto-user')
   const chosen = chooseKeys(saved, backup.backupId, name)
+  const missing = chosen.filter((key) => !now.some(({ id }) => id === key.id))
+  if (missing.length > 0) checkRoom(comparison, missing)
   return chosen.map((key: Item) => {
     const [owner, shares] = [String(key.fields['owner']), namesIn(key.fields['shared-users'])]
     const current = now.find(({ id }) => id === key.id)
@@ -54,6 +56,11 @@ const planKeys = (
       refuse(
         'NotOwner',
         `${keyName(key)} is shared with the deleted user ${droppedShares.join(', ')}, and only its owner can end that share. ${pinsHint('crypto-user', owner)}`,
+      )
+    if (droppedShares.length > 0 && Number(key.fields['manage-quorum'] ?? 0) > 1)
+      refuse(
+        'QuorumNeeded',
+        `${keyName(key)} is shared with the deleted user ${droppedShares.join(', ')}, and only a quorum can end that share. Create that crypto user again, or use --replace.`,
       )
     return {
       reference: key.id,
@@ -92,14 +99,14 @@ const replicate = async (
 }
 
 /**
- * Brings a key back through a clone with one HSM. If no log has the backup's content, the clone's own log has it, which `compareAgain` reads.
- * The caller removes the clone after a failure.
+ * Brings a key back through a clone with one HSM. If no log has the backup's content, the clone's own log has it, which is read then.
+ * The caller removes the clone.
  */
 export const restoreKey = async (
   session: Session,
   comparison: BackupComparison,
   name: string,
-  compareAgain: () => Promise<BackupComparison>,
+  confirm: RestoreRequest['confirmKeys'],
 ): Promise<KeyRestore> => {
   const {
     backup: { backupId },
@@ -122,27 +129,60 @@ export const restoreKey = async (
   const hsm = hsms.find(({ digest }) => digest !== undefined)
   if (hsm === undefined || comparison.now === undefined)
     return refuse('NoCluster', `No HSM of ${clusterId} answers. See: hsmlab status`)
-  const planned = comparison.saved && planKeys(comparison, name, source)
-  if (planned?.every(({ isRestored }) => !isRestored)) return { backupId, clusterId, keys: planned }
+  const plan = (compared: BackupComparison): KeyRestore => {
+    const { saved = [], now = [] } = compared
+    const keys = planKeys(compared, name, source)
+    const certificates = certificatesIn(
+      saved,
+      keys.map(({ label }) => label),
+    )
+      .filter((certificate) => !now.some(({ id }) => id === certificate.id))
+      .map(({ id, name: label = '' }) => ({ reference: id, label }))
+    return { backupId, clusterId, keys, certificates }
+  }
+  const ask = async ({ effects, unchecked }: BackupComparison, { keys }: KeyRestore): Promise<void> => {
+    const access = (effects?.access ?? []).filter((each) =>
+      keys.some(
+        ({ reference, isRestored, droppedShares }) =>
+          isRestored &&
+          'key' in each &&
+          each.key === reference &&
+          !(each.kind === 'share' && droppedShares.includes(each.user)),
+      ),
+    )
+    if (confirm !== undefined && access.length + unchecked.length > 0) orFail(await confirm(access, unchecked))
+  }
+  let planned = comparison.saved && plan(comparison)
+  if (planned?.keys.every(({ isRestored }) => !isRestored)) return planned
   const silent = hsms.find(({ state, digest }) => state !== 'CREATE_IN_PROGRESS' && digest === undefined)
   if (silent !== undefined)
     refuse(
       'ClusterUnhealthy',
       `${silent.hsmId} does not answer, and key replicate needs every HSM. Heal or delete that HSM first. See: hsmlab status`,
     )
-  checkLogin(session, comparison, source)
+  checkLogin(session, comparison, [source, destination])
+  if (enforcesMtls(comparison.saved) && (await session.cliSettings()).client_cert_path === undefined)
+    refuse(
+      'LoginMissing',
+      'The backup enforces mutual TLS. Give a client certificate of its time: configure-cli --client-cert-hsm-tls-file FILE --client-key-hsm-tls-file FILE',
+    )
   await freeHsms(session, comparison, 1)
+  await untilAudited(session, undefined)
   const running = { clusterId, side: 'running', login: destination } as const
   await withLogins(session, [running], async () => undefined)
+  if (planned !== undefined) await ask(comparison, planned)
 
   const clone = await createClone(session, comparison, 'key')
   await addHsms(session, clone, [hsm.availabilityZone])
-  const keys = planned ?? planKeys(await compareAgain(), name, source)
+  if (planned === undefined) {
+    const compared = orFail(await session.compare(backupId, clusterId))
+    await ask(compared, (planned = plan(compared)))
+  }
+  const { keys } = planned
   await withLogins(session, [{ clusterId: clone, side: 'backup', login: source }, running], async (client) => {
     stopIfInterrupted(session)
     for (const key of keys.filter(({ isRestored }) => isRestored))
       await replicate(session, client, clone, clusterId, key)
   })
-  await deleteCluster({ ...session, signal: undefined }, clone, 'delete')
-  return { backupId, clusterId, keys }
+  return planned
 }

@@ -1,16 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlClient, Environment, InstanceAddress } from '@hsmlab/adapter-node/local'
-import type { BackupComparison } from '@hsmlab/audit'
-import type { AccountRegion } from '@hsmlab/domain/cluster'
-import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { ControlClient, Environment } from '@hsmlab/adapter-node/local'
+import type { BackupComparison, Item, ReturningAccess } from '@hsmlab/audit'
+import type { ClusterId } from '@hsmlab/domain'
+import type { AccountRegion, ControlPlane } from '@hsmlab/domain/cluster'
+import type { AsyncResult, ClientMethods, LocalClient, Problem } from '@hsmlab/protocol/local'
 import type { AwsApiClient, AwsServiceName } from '../ready-made/aws-api-client.ts'
 
 /** A change that a restore has made. `name` is that of AWS's operation or command. */
 export type RestoreStep = Readonly<{ name: string; detail: string }>
 
 export type RestoreRequest = Readonly<{
-  instance: InstanceAddress
   /** A backup's id, or `latest`. */
   backup: string
   clusterId?: string | undefined
@@ -19,26 +19,56 @@ export type RestoreRequest = Readonly<{
   /** Has the logins of `cloudhsm-cli`, and the AWS credentials for an instance with IAM. */
   environment: Environment
   signal?: AbortSignal | undefined
-  /** Asked after the checks, before the first change of a replacement. */
-  confirm?: (comparison: BackupComparison) => AsyncResult<void>
+  /** Asked after the checks, before the first change of a replacement. Resolves to the comparison that the user has confirmed. */
+  confirm?: (comparison: BackupComparison) => AsyncResult<BackupComparison>
+  /** Asked before a key returns with less protection than it last had, or if that is `unchecked`. */
+  confirmKeys?: (access: ReadonlyArray<ReturningAccess>, unchecked: ReadonlyArray<string>) => AsyncResult<void>
   onStep?: (step: RestoreStep) => void
   /** Gets a sentence when the restore turns to cleaning up. */
   onNote?: (text: string) => void
+  /** Gets a failure that does not change the result, with what remains to be done. */
+  onWarning?: (text: string) => void
 }>
 
-/** The connections of one restore. Without `signal`, the work cannot be interrupted. */
+/** A restore's access to a running instance. */
+export type RestorePorts = Readonly<{
+  control: Pick<ControlClient, 'call'>
+  aws: (scope: AccountRegion) => Pick<AwsApiClient, 'ask'>
+  /** Opens a connection as `cloudhsm-cli` does. */
+  connect: () => AsyncResult<Pick<LocalClient<ClientMethods>, 'call' | 'close'>>
+  /** The settings file of `cloudhsm-cli`, and the client certificate that it names. */
+  cliSettings: () => Promise<
+    Readonly<{ path: string; client_cert_path?: string | undefined; client_key_path?: string | undefined }>
+  >
+  /** These three read the logs. */
+  plane: () => AsyncResult<ControlPlane>
+  compare: (backup: string, clusterId: string | undefined) => AsyncResult<BackupComparison>
+  lastContents: (clusterId: ClusterId, cloneId: ClusterId) => AsyncResult<ReadonlyArray<Item>>
+}>
+
+/** One restore in one account and Region. Without `signal`, the work cannot be interrupted. */
 export type Session = AccountRegion &
+  RestorePorts &
   Readonly<{
-    /** The folder with the instance's sockets. */
-    folder: string
-    control: ControlClient
-    api: AwsApiClient
     environment: Environment
     signal: AbortSignal | undefined
     onStep: (name: string, detail: string) => void
+    warn: (text: string) => void
   }>
 
-export type OpenSession = (scope: AccountRegion) => Session
+export const sessionOf = (
+  request: RestoreRequest,
+  ports: RestorePorts,
+  { account, region }: AccountRegion,
+): Session => ({
+  ...ports,
+  account,
+  region,
+  environment: request.environment,
+  signal: request.signal,
+  onStep: (name, detail) => request.onStep?.({ name, detail }),
+  warn: (text) => request.onWarning?.(text),
+})
 
 /** The steps of a restore throw this, so that one place cleans up after all of them. */
 export class RestoreFailure extends Error {
@@ -81,10 +111,16 @@ export const callAws = async <Output = unknown>(
 ): Promise<Output> => {
   stopIfInterrupted(session)
   const service: AwsServiceName = operation.includes('KeyStore') ? 'kms' : 'cloudhsm'
-  const output = orFail(await session.api.ask(service, operation, input), operation) as Output
+  const output = orFail(await session.aws(session).ask(service, operation, input), operation) as Output
   if (detail !== undefined) session.onStep(operation, typeof detail === 'string' ? detail : detail(output))
   return output
 }
+
+/** Runs a step that the result does not depend on, twice if needed. Resolves to its last failure. */
+export const failureOf = async (step: () => Promise<unknown>): Promise<Problem | undefined> =>
+  step()
+    .catch((error: unknown) => problemOf(error) && step())
+    .then(() => undefined, problemOf)
 
 /** Polls until `look` gives a Right. A Left says what is missing. */
 export const waitFor = async <A>(session: Session, look: () => Promise<E.Either<string, A>>): Promise<A> => {

@@ -18,7 +18,7 @@ import { commandResult, EXIT, type Outcome } from '../outcome.ts'
 import type { Common, Context } from '../program/context.ts'
 import { confirmed, refuse } from '../while-stopped.ts'
 import { writeText } from '../write-text.ts'
-import { changesTable, comparisonText, listText } from './backup-text.ts'
+import { accessText, changesTable, comparisonText, listText } from './backup-text.ts'
 import { restoredText } from './restored-text.ts'
 
 export type BackupOptions = Common & Readonly<{ cluster?: string; key?: string; replace?: true; yes?: true }>
@@ -116,20 +116,22 @@ export const restore = async (context: Context, name: string, options: BackupOpt
     stopping.abort()
     context.warn('The restore ends as soon as that is safe. Press Ctrl-C again to leave it unfinished.')
   })
-  const confirm = async (comparison: BackupComparison): AsyncResult<void> => {
+  const unchanged = (what: string): string => (steps.length === 0 ? 'Nothing was changed.' : what)
+  const confirm = async (comparison: BackupComparison): AsyncResult<BackupComparison> => {
     const { backup, original, effects } = comparison
     say(`${comparisonText(comparison, colour)}\n`)
     const question = original === undefined ? 'Create a cluster?' : `Replace ${original.clusterId}?`
-    const refusal = steps.length === 0 ? 'Nothing was changed.' : 'The cluster was not replaced.'
+    const refusal = unchanged('The cluster was not replaced.')
     const answer = await confirmed({ yes: options.yes === true, ask: io.ask }, { question, refusal, declined: refusal })
-    if (E.isLeft(answer) || options.yes === true) return answer
+    if (E.isLeft(answer) || options.yes === true) return E.map(() => comparison)(answer)
     const clusterId = original !== undefined && isLiving(original) ? original.clusterId : undefined
     const again = await compareBackup(context.instance(options), backup.backupId, clusterId)
     if (E.isLeft(again)) return again
-    if (isDeepStrictEqual(again.right.effects, effects)) return answer
+    if (isDeepStrictEqual(again.right.effects, effects)) return again
     say('\nThe cluster has changed since that comparison.\n')
     return confirm(again.right)
   }
+  const warnings: string[] = []
   const restored = await restoreBackup({
     instance: context.instance(options),
     backup: name,
@@ -138,15 +140,28 @@ export const restore = async (context: Context, name: string, options: BackupOpt
     environment: io.environment,
     signal: stopping.signal,
     confirm,
+    confirmKeys: async (access, unchecked) => {
+      const heading = `The key ${access.length === 0 ? 'may' : 'will'} return with less protection than it last had:`
+      warnings.push([heading, ...access.map(accessText), ...unchecked].join('\n  '))
+      context.warn(warnings.at(-1) ?? '')
+      const declined = unchanged('The key was not restored.')
+      const yes = options.yes === true || options.json === true || io.ask === undefined
+      return confirmed({ yes, ask: io.ask }, { question: 'Restore it?', refusal: declined, declined })
+    },
     onStep: (step) => {
       steps.push(step)
       say(`${colour.strong(step.name.padEnd(STEP_WIDTH))}${step.detail}`)
     },
     onNote: say,
+    onWarning: (text) => {
+      warnings.push(text)
+      context.warn(text)
+    },
+    onResult: (result) => say(steps.length === 0 ? restoredText(result) : `\n${restoredText(result)}\n`),
   })
   if (E.isRight(restored)) {
-    const text = `${steps.length === 0 ? '' : '\n'}${restoredText(restored.right)}`
-    return context.printOutcome(E.right(commandResult({ ...restored.right, steps }, text)), options)
+    const result = commandResult({ ...restored.right, steps, warnings }, '')
+    return options.json === true ? context.printOutcome(E.right(result), options) : undefined
   }
   context.fail(restored.left, options)
   if (restored.left.code === INTERRUPTED) context.end(E.right(EXIT.interrupted), options)

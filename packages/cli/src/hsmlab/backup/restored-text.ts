@@ -1,18 +1,12 @@
-import type { Restored } from '@hsmlab/instance'
-import { awsCommand } from '@hsmlab/user-files'
-import { quoted } from './backup-text.ts'
+import { connectLines, type Restored } from '@hsmlab/instance'
+import { changesTable, quoted } from './backup-text.ts'
 
-const connectLines = (storeId: string): ReadonlyArray<string> => [
-  'KMS may not know the password that kmsuser has in the backup. As an admin, set one, and connect:',
-  '  cloudhsm-cli user change-password --username kmsuser --role crypto-user --password "${NEW_PASSWORD:?}"',
-  `  ${awsCommand(`kms update-custom-key-store --custom-key-store-id ${storeId} --key-store-password "\${NEW_PASSWORD:?}"`)}`,
-  `  ${awsCommand(`kms connect-custom-key-store --custom-key-store-id ${storeId}`)}`,
-]
+const LATE = { added: 'Created', removed: 'Deleted', changed: 'Changed' } as const
 
 const resultLines = (restored: Restored): ReadonlyArray<string> => {
   const { clusterId, backupId } = restored
   if ('keys' in restored) {
-    return restored.keys.flatMap(
+    const keys = restored.keys.flatMap(
       ({ reference, label, class: kind, owner, isRestored, currentLabel, sharedWith, droppedShares, namesakes }) => [
         `The ${kind.replace('-', ' ')} ${quoted(label)} (${reference}) is ${isRestored ? `back in ${clusterId}` : `in ${clusterId} already, and was not changed`}.`,
         ...(currentLabel === undefined ? [] : [`  Its label is now ${quoted(currentLabel)}.`]),
@@ -27,8 +21,22 @@ const resultLines = (restored: Restored): ReadonlyArray<string> => {
           : []),
       ],
     )
+    const certificates = restored.certificates.map(
+      ({ reference, label }) =>
+        `The certificate ${quoted(label)} (${reference}) stays behind. Import it again, or use --replace.`,
+    )
+    return [...keys, ...certificates]
   }
-  const { replacedClusterId, finalBackupId, keyStore } = restored
+  const { replacedClusterId, finalBackupId, keyStore, lateChanges = [], finalBackupLacks = [] } = restored
+  const late = (['added', 'removed', 'changed'] as const).flatMap((kind) => {
+    const changes = lateChanges.filter(({ change }) => change === kind)
+    return changes.length === 0
+      ? []
+      : [
+          `${LATE[kind]} in ${replacedClusterId} after the last comparison, and ${kind === 'added' ? 'lost' : 'undone'}:`,
+          changesTable(changes),
+        ]
+  })
   const replaced =
     replacedClusterId === undefined
       ? ''
@@ -37,9 +45,13 @@ const resultLines = (restored: Restored): ReadonlyArray<string> => {
     `${clusterId} has the state of ${backupId}.${replaced}`,
     ...(keyStore === undefined ? [] : [`The key store ${keyStore.storeId} has moved, and is ${keyStore.state}.`]),
     ...(keyStore?.state === 'DISCONNECTED' ? connectLines(keyStore.storeId) : []),
+    ...late,
     ...(finalBackupId === undefined
       ? []
       : [`The way back: hsmlab backup restore ${finalBackupId} --replace --cluster ${clusterId}`]),
+    ...(finalBackupLacks.length === 0
+      ? []
+      : ['That backup comes from one HSM, and lacks:', changesTable(finalBackupLacks)]),
   ]
 }
 
