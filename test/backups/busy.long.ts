@@ -49,6 +49,6 @@ for (const mode of ['in one process', 'over NATS']) {
       )
       t.is((await clusterIds()).length, 1, output.slice(start))
     }
-    t.deepEqual([...exits].toSorted(), [0, 1])
+    t.deepEqual(exits, new Set([0, 1]))
   })
 }

@@ -87,6 +87,7 @@ for (const [title, { request, instance: options }] of Object.entries(SETUPS)) {
           assertNothingLost(instance, acknowledged, [attempt])
           if (!isKilled && !isTidy())
             assert.match(said, /remains|may be left|not removed|again to finish|still has the tags/)
+          if (isTidy()) assert.doesNotMatch(said, /not removed/)
           if (attempt.problem !== undefined && isTidy()) assert.equal(instance.usedId, 'original')
           // After its last change, the same command would be a new restore.
           const isDone = isTidy() && (attempt.result !== undefined || instance.usedId !== 'original')

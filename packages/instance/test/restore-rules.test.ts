@@ -18,7 +18,7 @@ const tagged = (count: number) => (instance: ScriptedInstance) =>
   (instance.original.tags = Array.from({ length: count }, (_, i) => ({ key: `tag${i}`, value: '' })))
 const setting = (values: object) => (instance: ScriptedInstance) => Object.assign(instance.settings, values)
 const silence = (instance: ScriptedInstance) => instance.silentHsms.add(Object.keys(instance.original.hsms)[1] ?? '')
-const sharedKey = (fields: Item['fields'] = {}): Item => keyItem('deleted', 2, { 'shared-users': ['gone'], ...fields })
+const sharedKey = (fields = {}): Item => keyItem('deleted', 2, { 'shared-users': ['gone'], ...fields })
 const inBackup = (...saved: Item[]): Options => ({ saved, now: [] })
 
 const REFUSALS: ReadonlyArray<Case> = [
@@ -158,6 +158,11 @@ test('a replacement is undone if an HSM, a proxy or a log of the original fails 
     ['ServiceAway', setting({ silent: 1 })],
     [
       'ClusterChanged',
+      (instance: ScriptedInstance) =>
+        (instance.comparison = { effects: { access: [{ kind: 'signing-key' }] } as never }),
+    ],
+    [
+      'ClusterChanged',
       (instance: ScriptedInstance) => (instance.comparison = { unchecked: ['The log cannot be read.'] }),
     ],
   ] as const) {
@@ -293,6 +298,7 @@ test('the restore of a key asks about the protections that this key loses, and n
     asked.push(access) === 1 ? E.left({ code: 'NotConfirmed', message: '' }) : E.right(undefined)
   const access = [
     ...own,
+    { ...entry('share', DELETED.id, 'admin'), isAsBefore: true },
     entry('extractable', KEPT.id),
     entry('share', DELETED.id, 'gone'),
     { kind: 'user', user: 'bob' },

@@ -5,9 +5,10 @@ import {
   emptyControlPlane,
   evolveControl,
   isClone,
+  PROGRESS_TAGS,
 } from '@hsmlab/domain/cluster'
 import type { HsmEvent } from '@hsmlab/domain/hsm'
-import { FINAL_TAG, isRemovedClone } from '../replay/restore-clones.ts'
+import { isRemovedClone } from '../replay/restore-clones.ts'
 import type { LogEntry } from './log-decoder.ts'
 
 /** The automatic steps by which a cluster gets and loses its HSMs. Failures, and the commands of users, are not among them. */
@@ -48,8 +49,9 @@ export const restoreSteps = (): RestoreSteps => {
       const restore = restores.get(clone.clusterId)
       if (restore?.toMicros !== Infinity) return
       restore.clone = clone
-      restore.replaces ??= clone.tags.find(({ key }) => key === 'hsmlab:replaces')?.value
-      if (clone.tags.some(({ key }) => key === FINAL_TAG)) restore.finalMicros = Math.min(restore.finalMicros, at)
+      restore.replaces ??= clone.tags.find(({ key }) => key === PROGRESS_TAGS.replaces)?.value
+      if (clone.tags.some(({ key }) => key === PROGRESS_TAGS.final))
+        restore.finalMicros = Math.min(restore.finalMicros, at)
       if (clone.phase === 'DELETED' || !isClone(clone)) restore.toMicros = at
     },
     roleOf: ({ event, clusterId, sightings }, atMicros, isOfKey) => {

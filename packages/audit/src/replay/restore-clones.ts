@@ -12,18 +12,17 @@ import {
   emptyControlPlane,
   evolveControl,
   isClone,
+  PROGRESS_TAGS,
 } from '@hsmlab/domain/cluster'
 import type { Logs } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'
 
-/** A replacement with this tag has passed its point of no return, so programs may have used it. */
-export const FINAL_TAG = 'hsmlab:final'
-
+/** A replacement that has passed its point of no return does not count, because programs may have used it. */
 export const isRemovedClone = (cluster: Cluster): boolean =>
   cluster.phase === 'DELETED' &&
   cluster.source !== undefined &&
   isClone(cluster) &&
-  cluster.tags.every(({ key }) => key !== FINAL_TAG)
+  cluster.tags.every(({ key }) => key !== PROGRESS_TAGS.final)
 
 export const shownClusters = (plane: ControlPlane): ReadonlyArray<Cluster> =>
   allClusters(plane).filter((cluster) => !isRemovedClone(cluster))

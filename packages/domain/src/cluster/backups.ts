@@ -56,6 +56,14 @@ export const lineageOf = ({ clusterId, source }: Pick<Cluster, 'clusterId' | 'so
 /** A cluster has this tag from its creation by `hsmlab backup restore` until it has replaced the original. */
 export const RESTORE_TAG = 'hsmlab:restore'
 
+/** A replacement keeps its progress in these tags. `zones` has the last letter of the zone of each HSM that the clone gets. `connects`: the key store was connected. */
+export const PROGRESS_TAGS = {
+  replaces: 'hsmlab:replaces',
+  zones: 'hsmlab:zones',
+  connects: 'hsmlab:connects-key-store',
+  final: 'hsmlab:final',
+} as const
+
 export const isClone = ({ tags }: Cluster): boolean => tags.some(({ key }) => key === RESTORE_TAG)
 
 /** Clones share keys and handles, so a lane must be unique among all clones. Otherwise their new keys could get the same handle. */

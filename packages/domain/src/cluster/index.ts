@@ -9,6 +9,7 @@ export {
   foreignBackups,
   isClone,
   lineageOf,
+  PROGRESS_TAGS,
   RESTORE_TAG,
   neededBackups,
   newestBackup,

@@ -7,6 +7,7 @@ import {
   defaultVpc,
   homeZonesOf,
   hsmsOf,
+  PROGRESS_TAGS,
   RESTORE_TAG,
   type Subnet,
 } from '@hsmlab/domain/cluster'
@@ -24,15 +25,7 @@ export type AwsCluster = Readonly<{
   TagList?: ReadonlyArray<Readonly<{ Key: string; Value: string }>>
 }>
 
-/** `zones` has the last letter of the zone of each HSM that the clone gets. `connects`: the key store was connected. */
-export const TAGS = {
-  replaces: 'hsmlab:replaces',
-  zones: 'hsmlab:zones',
-  connects: 'hsmlab:connects-key-store',
-  final: 'hsmlab:final',
-} as const
-
-export const RESTORE_TAGS: ReadonlyArray<string> = [RESTORE_TAG, ...Object.values(TAGS)]
+export const RESTORE_TAGS: ReadonlyArray<string> = [RESTORE_TAG, ...Object.values(PROGRESS_TAGS)]
 
 /** The command that makes a clone an ordinary cluster. */
 export const untagCommand = (clusterId: ClusterId, region: string): string =>

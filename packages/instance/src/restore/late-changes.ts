@@ -38,7 +38,7 @@ export const checkUnchanged = async (
 ): Promise<void> => {
   const { backup, original, saved } = confirmed
   if (original === undefined || original.phase.startsWith('DELETE')) return
-  const { now, unchecked } = orFail(await session.compare(backup.backupId, original.clusterId))
+  const { now, effects, unchecked } = orFail(await session.compare(backup.backupId, original.clusterId))
   const unknown = unchecked.find((text) => !confirmed.unchecked.includes(text))
   if (unknown !== undefined)
     throw new RestoreFailure(
@@ -46,12 +46,17 @@ export const checkUnchanged = async (
       `${original.clusterId} cannot be compared again. ${unknown} See: hsmlab status`,
     )
   const changes = lateChanges(confirmed.now ?? [], now ?? [], saved, hasStore)
-  if (changes.length === 0) return
+  // A replaced signing key or trust anchor changes no item.
+  const known = new Set(confirmed.effects?.access.map((each) => JSON.stringify(each)))
+  const isLooser = effects?.access.some(
+    (each) => /^(?:signing-key|policy)$/.test(each.kind) && !known.has(JSON.stringify(each)),
+  )
+  if (changes.length === 0 && isLooser !== true) return
   const lines = changes
     .slice(0, NAMED_MAX)
     .map(({ change, kind, id, name }) => `  ${change}: ${kind} ${id}${name === undefined ? '' : ` "${visible(name)}"`}`)
   const more = changes.length > NAMED_MAX ? [`  and ${changes.length - NAMED_MAX} more`] : []
-  const cause = `${original.clusterId} has changed since the comparison, and the replacement would undo that:`
+  const cause = `${original.clusterId} has changed since the comparison, and the replacement would undo that${changes.length === 0 ? '.' : ':'}`
   throw new RestoreFailure(
     'ClusterChanged',
     [cause, ...lines, ...more, 'Stop the programs that change it, and run the command again.'].join('\n'),

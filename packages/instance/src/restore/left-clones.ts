@@ -7,12 +7,13 @@ import {
   type Cluster,
   type ControlPlane,
   hsmsOf,
+  PROGRESS_TAGS,
   isClone,
   RESTORE_TAG,
   servingHsmIds,
 } from '@hsmlab/domain/cluster'
 import { keyName } from './choose-keys.ts'
-import { TAGS, untagCommand } from './clusters.ts'
+import { untagCommand } from './clusters.ts'
 import { checkOriginal } from './preconditions.ts'
 import { commitReplacement, type Consent, undoClone } from './replace-cluster.ts'
 import { failureOf, orFail, RestoreFailure, type RestorePorts, type RestoreRequest, sessionOf } from './session.ts'
@@ -22,10 +23,10 @@ const IN_USE = 'CloneInUse'
 
 const tagOf = ({ tags }: Cluster, name: string): string | undefined => tags.find(({ key }) => key === name)?.value
 const backupOf = ({ source }: Cluster): string => source?.backupId ?? ''
-const isFinal = (clone: Cluster): boolean => tagOf(clone, TAGS.final) !== undefined
+const isFinal = (clone: Cluster): boolean => tagOf(clone, PROGRESS_TAGS.final) !== undefined
 const isReplacement = (clone: Cluster): boolean => tagOf(clone, RESTORE_TAG) === 'replace'
 const originalOf = (plane: ControlPlane, clone: Cluster): Cluster | undefined =>
-  plane.clusters[tagOf(clone, TAGS.replaces) as ClusterId]
+  plane.clusters[tagOf(clone, PROGRESS_TAGS.replaces) as ClusterId]
 const finishHint = (clone: Cluster): string => `To finish it: hsmlab backup restore ${backupOf(clone)} --replace`
 const keepHint = ({ clusterId, region }: Cluster): string =>
   `To keep it as an ordinary cluster: ${untagCommand(clusterId, region)}`
@@ -47,7 +48,7 @@ const isLatest = (plane: ControlPlane, clone: Cluster): boolean => {
 
 /** Whether a request asks for the replacement that has created the clone. */
 const isRepeated = ({ backup, key, clusterId }: RestoreRequest, plane: ControlPlane, clone: Cluster): boolean => {
-  const originalId = tagOf(clone, TAGS.replaces)
+  const originalId = tagOf(clone, PROGRESS_TAGS.replaces)
   if (!isReplacement(clone) || key !== undefined || (clusterId ?? originalId) !== originalId) return false
   if (backup !== 'latest') return backup === backupOf(clone)
   const isClear = clusterId !== undefined || activeClusters(plane).every((each) => each.clusterId === originalId)
@@ -77,7 +78,8 @@ const remove = async (
   const notes = note === undefined ? [] : [note]
   const failure = await failureOf(() =>
     undoClone({ ...sessionOf(request, ports, clone), signal: undefined }, clone.clusterId, async () => {
-      const loss = await lossOf(ports, clone)
+      // A failed attempt may have deleted the clone's HSMs.
+      const loss = await lossOf(ports, orFail(await ports.plane()).clusters[clone.clusterId] ?? clone)
       if (loss !== undefined) throw new RestoreFailure(IN_USE, loss)
       for (const text of notes.splice(0)) request.onNote?.(text)
     }),

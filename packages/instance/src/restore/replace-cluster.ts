@@ -8,7 +8,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { activeClusters, type BackupComparison, type Change, type Item } from '@hsmlab/audit'
 import { type ClusterId, KEY_STORE_NEEDS } from '@hsmlab/domain'
-import { hsmsOf } from '@hsmlab/domain/cluster'
+import { hsmsOf, PROGRESS_TAGS } from '@hsmlab/domain/cluster'
 import {
   addHsms,
   type AwsCluster,
@@ -20,7 +20,6 @@ import {
   RESTORE_TAGS,
   subnetsOf,
   tagList,
-  TAGS,
   untagCommand,
   untilAudited,
 } from './clusters.ts'
@@ -52,11 +51,11 @@ export type Consent = Pick<BackupComparison, 'saved' | 'now' | 'plane'> & Readon
 const progressOf = ({ TagList = [], SubnetMapping }: AwsCluster) => {
   const tag = (key: string): string | undefined => TagList.find(({ Key }) => Key === key)?.Value
   const zoneOf = (letter: string): string => Object.keys(SubnetMapping).find((zone) => zone.endsWith(letter)) ?? letter
-  const originalId = tag(TAGS.replaces) as ClusterId | undefined
+  const originalId = tag(PROGRESS_TAGS.replaces) as ClusterId | undefined
   return {
     originalId,
-    zones: tag(TAGS.zones)?.split(' ').map(zoneOf) ?? [],
-    connects: tag(TAGS.connects) !== undefined,
+    zones: tag(PROGRESS_TAGS.zones)?.split(' ').map(zoneOf) ?? [],
+    connects: tag(PROGRESS_TAGS.connects) !== undefined,
   }
 }
 
@@ -164,7 +163,7 @@ export const commitReplacement = async (
   await untilAudited(session, originalId)
   await checkOriginal(session, originalId)
   await checkUnchanged(session, confirmed, store !== undefined)
-  await setTag(session, cloneId, TAGS.final)
+  await setTag(session, cloneId, PROGRESS_TAGS.final)
 }
 
 /** The zones of the original's HSMs, each zone once before any is repeated. A cluster without HSMs gets one in each zone. */
@@ -204,8 +203,8 @@ export const prepareReplacement = async (
   const confirmed = await confirm()
 
   const tags = {
-    ...(originalId && { [TAGS.replaces]: originalId }),
-    [TAGS.zones]: zones.map((zone) => zone.slice(-1)).join(' '),
+    ...(originalId && { [PROGRESS_TAGS.replaces]: originalId }),
+    [PROGRESS_TAGS.zones]: zones.map((zone) => zone.slice(-1)).join(' '),
   }
   const cloneId = await createClone(session, comparison, 'replace', tags)
   // The other HSMs follow when the original has freed its share of the quota.
@@ -214,7 +213,7 @@ export const prepareReplacement = async (
   const connects = store !== undefined && store.ConnectionState !== 'DISCONNECTED'
   if (connects && !canReturn)
     await withLogins(session, [await adminOf(session, cloneId, 'backup')], async () => undefined)
-  if (connects) await setTag(session, cloneId, TAGS.connects)
+  if (connects) await setTag(session, cloneId, PROGRESS_TAGS.connects)
   if (store !== undefined && canReturn) {
     // A restore that will stop anyway should not interrupt KMS.
     await checkUnchanged(session, confirmed, true)

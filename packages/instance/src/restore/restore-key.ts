@@ -147,7 +147,7 @@ export const restoreKey = async (
           isRestored &&
           'key' in each &&
           each.key === reference &&
-          !(each.kind === 'share' && droppedShares.includes(each.user)),
+          !(each.kind === 'share' && (each.isAsBefore === true || droppedShares.includes(each.user))),
       ),
     )
     if (confirm !== undefined && access.length + unchecked.length > 0) orFail(await confirm(access, unchecked))

@@ -1,12 +1,12 @@
 /** An instance for restores, in memory: clusters with their content, backups and one key store. A script can disturb each call. */
 import * as E from 'fp-ts/lib/Either.js'
-import { type BackupComparison, changesBetween, type Item } from '@hsmlab/audit'
+import { changesBetween, type FieldValue, type Item } from '@hsmlab/audit'
 import type { RestorePorts } from '../../src/restore/session.ts'
 
 export const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 const SCOPE = { account: '000000000000', region: 'us-east-1' }
 
-type Fields = Item['fields']
+type Fields = Readonly<Record<string, FieldValue>>
 export const keyItem = (name: string, number: number, fields: Fields = {}): Item => ({
   kind: 'key',
   id: `0x${number.toString(16).padStart(16, '0')}`,
@@ -52,7 +52,28 @@ type Cluster = {
   items: ReadonlyArray<Item>
   source?: { backupId: string }
 }
-type Input = Readonly<Record<string, never>>
+type TextMember =
+  | 'SourceBackupId'
+  | 'ClusterId'
+  | 'AvailabilityZone'
+  | 'HsmId'
+  | 'BackupId'
+  | 'ResourceId'
+  | 'CloudHsmClusterId'
+  | 'clusterId'
+  | 'destinationClusterId'
+  | 'username'
+  | 'name'
+/** The members of all calls. */
+type Input = Readonly<
+  Record<TextMember, string> & {
+    Filters: { clusterIds: [string] }
+    TagList: Array<{ Key: string; Value: string }>
+    TagKeyList: string[]
+    to: { clusterId: string }
+    handle: number
+  }
+>
 
 /** Runs one call. `effect` changes the instance, and returns the response. */
 export type Script = (name: string, effect: () => E.Either<object, unknown>) => Promise<E.Either<object, unknown>>
@@ -76,7 +97,7 @@ export const scriptedInstance = (saved: ReadonlyArray<Item>, now: ReadonlyArray<
     /** Only the other HSMs have these items, so the last backup of a cluster lacks them. */
     notOnLastHsm: [] as string[],
     /** The members that replace those of a comparison, and of `backupSettings`, `clientSettings` and `cliSettings`. */
-    comparison: {} as Partial<BackupComparison>,
+    comparison: {} as object,
     settings: { clustersMax: 4, hsmsMax: 6, silent: 0, path: 'cli.cfg' } as Record<string, unknown>,
     script: (async (_name, effect) => effect()) as Script,
   }
@@ -183,7 +204,7 @@ export const scriptedInstance = (saved: ReadonlyArray<Item>, now: ReadonlyArray<
     DeleteCluster: ({ ClusterId }) => Object.assign(at(ClusterId), { phase: 'DELETED' }),
     TagResource: ({ ResourceId, TagList }) => [at(ResourceId).tags.push(...tagsOf(TagList))],
     UntagResource: ({ ResourceId, TagKeyList }) =>
-      (at(ResourceId).tags = at(ResourceId).tags.filter(({ key }) => !(TagKeyList as string[]).includes(key))),
+      (at(ResourceId).tags = at(ResourceId).tags.filter(({ key }) => !TagKeyList.includes(key))),
     DisconnectCustomKeyStore: () => changeStore(['CONNECTED', 'FAILED'], { ConnectionState: 'DISCONNECTED' }),
     ConnectCustomKeyStore: () =>
       changeStore(['DISCONNECTED'], { ConnectionState: world.settings['connectsAs'] ?? 'CONNECTED' }),
@@ -226,7 +247,7 @@ export const scriptedInstance = (saved: ReadonlyArray<Item>, now: ReadonlyArray<
       const own = living().filter(({ tags }) => tags.every(({ key }) => key !== 'hsmlab:restore'))
       const cluster = plane.clusters[clusterId ?? own[0]?.clusterId ?? 'original'] as Cluster
       const backup = name === 'latest' ? cluster.backups.at(-1) : backupOf(name)
-      if (backup === undefined) return 'no such backup'
+      if (backup === undefined || (clusterId && cluster.phase !== 'ACTIVE')) return 'no such backup or cluster'
       const effects = { access: [], changes: changesBetween(cluster.items, backup.items) }
       const contents = { saved: backup.items, now: cluster.items, effects, unchecked: [] }
       return { backup: { ...backup, ...SCOPE }, plane, original: cluster, ...contents, ...world.comparison }

@@ -10,8 +10,12 @@ import {
   userItem,
 } from './scripted-restore.ts'
 
-export const BASE = [policyItem(), userItem('admin', 'admin'), userItem('user1'), userItem('kmsuser')]
-export const [KEPT, DELETED, LATER] = [keyItem('kept', 1), keyItem('deleted', 2), keyItem('later', 3)]
+const BASE: ReadonlyArray<Item> = [policyItem(), userItem('admin', 'admin'), userItem('user1'), userItem('kmsuser')]
+export const [KEPT, DELETED, LATER]: readonly [Item, Item, Item] = [
+  keyItem('kept', 1),
+  keyItem('deleted', 2),
+  keyItem('later', 3),
+]
 export const USER1 = { CLOUDHSM_ROLE: 'crypto-user', CLOUDHSM_PIN: 'user1:secret' }
 
 /** After the backup, one key was deleted and one generated. `saved` and `now` replace or add items. */
