@@ -37,7 +37,7 @@ import { recordedCalls } from './journey.ts'
 type RestoreMode = '--key' | '--replace'
 
 /** The signal is sent when the restore has printed `step` for the `nth` time. `usesLatest`: the backup is named `latest`. */
-type SignalCase = Readonly<{ signal: 'SIGINT' | 'SIGKILL'; step: string; nth: number; usesLatest?: boolean }>
+type SignalCase = Readonly<{ signal: 'SIGINT' | 'SIGHUP' | 'SIGKILL'; step: string; nth: number; usesLatest?: boolean }>
 
 type Fixture = Awaited<ReturnType<typeof prepare>>
 
@@ -180,7 +180,7 @@ export const interruptBySignal = async (t: Owner, mode: RestoreMode, signalCase:
   const fixture = await prepare(t, mode, signalCase.usesLatest)
   const result = await runUntilSignal(t, fixture, signalCase)
   if (result.status === 0) return assertSucceeded(fixture, result).then(() => 'finished')
-  if (signalCase.signal === 'SIGINT') {
+  if (signalCase.signal !== 'SIGKILL') {
     // Node restores the default action of a signal while it exits.
     if (result.status === null) return assertSucceeded(fixture, { ...result, status: 0 }).then(() => 'finished')
     assert.equal(result.status, EXIT_INTERRUPTED, result.text)

@@ -11,22 +11,37 @@ const ask = async (question: string): Promise<string | undefined> => {
   return answer._tag === 'line' ? answer.text : undefined
 }
 
+const command = process.argv.slice(2, 4).join(' ')
+const disturbsInstance = /^(bench|learn|chaos run|backup restore)( |$)/.test(command)
 /** An instance, or a run that disturbs one. Both must clean up when their terminal closes, and must then exit. */
-const mustCleanUp = /^(up|join|bench|learn|chaos run)( |$)/.test(process.argv.slice(2, 4).join(' '))
+const mustCleanUp = disturbsInstance || /^(up|join)( |$)/.test(command)
 
 /** At its exit, Node restores the mode of its terminal, and aborts if that is gone. The signal's default action skips that. */
 const endByHangUp = (): void => {
   if (hasTerminal) process.on('exit', () => process.removeAllListeners('SIGHUP').kill(process.pid, 'SIGHUP'))
 }
 
+const stopHandlers: Array<() => void> = []
+let isStopping = false
+
+/** A terminal or a pipe that closes gives several errors and signals, and a second stop would cut the first one short. */
+const stopOnce = (): void => {
+  if (isStopping) return
+  isStopping = true
+  for (const run of stopHandlers) run()
+}
+
+/** A run whose output nobody gets stops as after Ctrl-C. */
+const onOutputLost = (code: number): void => {
+  if (!disturbsInstance || stopHandlers.length === 0) process.exit(code)
+  process.on('exit', () => (process.exitCode ||= code))
+  stopOnce()
+}
+
 const onStopSignal = (run: () => void): void => {
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGBREAK']) process.on(name, run)
-  // A terminal that closes may send its signal twice, and a second stop signal would cut the stop short.
-  if (mustCleanUp)
-    process
-      .once('SIGHUP', run)
-      .once('SIGHUP', endByHangUp)
-      .on('SIGHUP', () => undefined)
+  stopHandlers.push(run)
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGBREAK']) process.on(name, run).on(name, () => (isStopping = true))
+  if (mustCleanUp) process.on('SIGHUP', stopOnce).once('SIGHUP', endByHangUp)
   // Windows has no signal by which a parent asks its child to stop.
   process.on('message', (message) => message === 'stop' && run())
   process.channel?.unref()
@@ -47,7 +62,7 @@ const main = async (args: ReadonlyArray<string>): Promise<number> => {
   const hostForRun = needsHost ? launchPrivateHost() : undefined
   try {
     const { runHsmlab } = await import('./hsmlab/program/run.ts')
-    endOnBrokenPipe(process.stdout)
+    endOnBrokenPipe(process.stdout, onOutputLost)
     // The process must outlive a message that its full disk or its closed terminal does not take.
     if (mustCleanUp) process.stderr.on('error', () => undefined)
     return await runHsmlab(args, {
