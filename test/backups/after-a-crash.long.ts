@@ -17,29 +17,28 @@ const crashed = async (t: ExecutionContext, action: string, nth: string) => {
   const commands = commandsOn(t, instance)
   await commands.kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext })
   const [other, backupId] = [await commands.succeeds('create'), await commands.succeeds('create')]
+  const store = async () => (await commands.kms.describeCustomKeyStores({})).CustomKeyStores![0]!
+  const { CustomKeyStoreId } = await store()
+  const laterArn = (await commands.kms.createKey({ Origin: 'AWS_CLOUDHSM', CustomKeyStoreId })).KeyMetadata?.Arn
   await instance.hsmlab('chaos', 'aws', action, '--nth', nth, '--hang', '--after')
   const args = [bin('hsmlab'), 'backup', 'restore', backupId, '--replace', '--yes']
   const child = launch(NODE, args, { env: { ...instance.env, ...USER1_VARIABLES } })
   t.teardown(() => killGroup(child))
   for await (const line of createInterface(child.stdout)) if (line.startsWith('UpdateCustomKeyStore')) break
-  const store = async () => (await commands.kms.describeCustomKeyStores({})).CustomKeyStores![0]!
-  const { CustomKeyStoreId } = await until(store, ({ ConnectionState }) => ConnectionState === 'CONNECTED')
+  await until(store, ({ ConnectionState }) => ConnectionState === 'CONNECTED')
   const tags = async () => JSON.stringify((await commands.hsm.describeClusters({})).Clusters)
   await until(tags, (text) => text.includes('hsmlab:final') === action.endsWith('TagResource'))
   child.kill('SIGKILL')
   await once(child, 'exit')
   await instance.hsmlab('chaos', 'heal')
-  return { ...commands, instance, other, backupId, CustomKeyStoreId }
+  return { ...commands, instance, other, backupId, CustomKeyStoreId, laterArn }
 }
 
 test.serial(
   'a clone in which KMS has created a key is never removed, and the same command finishes with it',
   async (t) => {
-    const { kms, instance, succeeds, isRefused, clusterIds, other, backupId, CustomKeyStoreId } = await crashed(
-      t,
-      'kms:ConnectCustomKeyStore',
-      '1',
-    )
+    const { kms, instance, laterArn, succeeds, isRefused, clusterIds, other, backupId, CustomKeyStoreId } =
+      await crashed(t, 'kms:ConnectCustomKeyStore', '1')
     t.regex((await instance.hsmlab('status')).text, new RegExp(`unfinished restore of ${backupId}`))
     const { KeyId = '' } = (await kms.createKey({ Origin: 'AWS_CLOUDHSM', CustomKeyStoreId })).KeyMetadata!
     const { CiphertextBlob } = await kms.encrypt({ KeyId, Plaintext })
@@ -47,6 +46,8 @@ test.serial(
       `restore ${other} --key none`,
       new RegExp(`keys of its own: .*${KeyId}[^]*restore ${backupId} --replace[^]*has no key`),
     )
+    const { kmsKeysStopping } = JSON.parse(await succeeds(`show ${backupId} --json`)) as Record<string, unknown>
+    t.like(kmsKeysStopping, [{ arn: laterArn }])
     await isRefused(`restore ${backupId} --replace`, /Nothing was changed/)
     t.is((await clusterIds()).length, 2)
     await succeeds(`restore ${backupId} --replace --yes`)

@@ -1,8 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
 import { foldOf } from '@hsmlab/aws-kit'
-import { KMS } from '@hsmlab/aws-kms'
-import { type Cluster, type ControlPlane, hsmsOf, newestBackup, servingHsmIds } from '@hsmlab/domain/cluster'
+import { KMS, type KmsState } from '@hsmlab/aws-kms'
+import {
+  allClusters,
+  type Cluster,
+  type ControlPlane,
+  hsmsOf,
+  newestBackup,
+  PROGRESS_TAGS,
+  servingHsmIds,
+} from '@hsmlab/domain/cluster'
 import { copyHsmState, type HsmState } from '@hsmlab/domain/hsm'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { clusterContents } from '../diff/cluster-contents.ts'
@@ -35,6 +43,14 @@ export type BackupComparison = Readonly<{
   unchecked: ReadonlyArray<string>
 }>
 
+/** The cluster that has the key store of `original`. An unfinished replacement may have moved it to its clone. */
+const storeClusterOf = (plane: ControlPlane, original: Cluster | undefined, kms: KmsState): string | undefined =>
+  allClusters(plane).find(
+    ({ clusterId, tags }) =>
+      tags.some(({ key, value }) => key === PROGRESS_TAGS.replaces && value === original?.clusterId) &&
+      [...kms.stores.values()].some((store) => store.clusterId === clusterId),
+  )?.clusterId ?? original?.clusterId
+
 /** Like `compareBackup`, on logs that are already open. */
 export const compareIn = async (
   logs: Logs,
@@ -60,7 +76,7 @@ export const compareIn = async (
     if (digest === undefined || contents.has(digest)) return
     if (digest === digestOf.get(backupId) || digest === last?.digest) contents.set(digest, copyHsmState(state))
   }
-  const lastStates: LastStates = { keys: new Map(), users: new Map() }
+  const lastStates: LastStates = { keys: new Map(), users: new Map(), deletedAt: new Map() }
   const broken = await replayHsms(
     logs,
     onBackup,
@@ -79,6 +95,7 @@ export const compareIn = async (
   const kmsLog = logs.sources.find(({ log }) => log === KMS.name)
   const kms = kmsLog && (await foldLog(foldOf(KMS), kmsLog))
   const kmsState = kms !== undefined && E.isRight(kms) ? kms.right.state : undefined
+  const stores = kmsState ?? KMS.empty()
   const unread = [...hsmIds.filter((hsmId) => !states.has(hsmId)), ...(kmsState === undefined ? ['KMS'] : [])]
   const unchecked = [
     ...(catalogue.right.unchecked === undefined
@@ -105,7 +122,7 @@ export const compareIn = async (
     hsmsDisagree: clusterContents('', members).differences.some(
       ({ difference, fields }) => difference !== 'different' || Object.keys(fields).join() !== 'failed-logins',
     ),
-    effects: saved && now && restoreEffects(now, saved, access, kmsState ?? KMS.empty(), original?.clusterId),
+    effects: saved && now && restoreEffects(now, saved, access, stores, storeClusterOf(plane, original, stores)),
     unchecked,
   })
 }

@@ -34,7 +34,7 @@ export const kmsKeysBackedBy = (
     .map(({ arn }) => ({ arn, aliases: aliases.get(arn) ?? '' }))
 }
 
-/** The effects of replacing a cluster that has the items `now` by one that has those of a backup. */
+/** The effects of replacing a cluster that has the items `now` by one that has those of a backup. `clusterId` has its key store. */
 export const restoreEffects = (
   now: ReadonlyArray<Item>,
   backup: ReadonlyArray<Item>,

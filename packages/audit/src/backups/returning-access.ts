@@ -2,7 +2,7 @@
  * Compares the protections in a backup with those of a cluster. A key or a user that the cluster lacks is compared with its last state: in
  * that cluster, or else in the newest related cluster that had it, because an earlier replacement may have dropped it without a deletion.
  */
-import { handleText, HsmIdCodec } from '@hsmlab/domain'
+import { handleText, HsmIdCodec, type Username } from '@hsmlab/domain'
 import { allClusters, type Cluster, type ControlPlane, isClone, lineageOf } from '@hsmlab/domain/cluster'
 import {
   convergedKey,
@@ -31,16 +31,21 @@ export type ReturningAccess =
   | (OfKey & LooserSetting & Readonly<{ kind: 'attribute' }>)
   | (LooserSetting & Readonly<{ kind: 'policy' }>)
 
-/** The last state of each key and user that a cluster ever had, by the cluster's id and the handle or username. */
+/** The last state of each key and user that a cluster ever had, and the time of each user's last deletion. The keys are the cluster's id and the handle or username. */
 export type LastStates = Readonly<{
   keys: Map<string, KeyRecord | undefined>
   users: Map<string, UserRecord & Readonly<{ at: number }>>
+  deletedAt: Map<string, number>
 }>
 
 const changeTime = ({ changedAt = 0 }: UserRecord): number => changedAt
 
 /** Call it after each fact of each HSM, in any order of the HSMs. An HSM that has missed a change does not hide it. */
-export const noteLastStates = ({ keys, users }: LastStates, state: HsmState, { at, event }: HsmFact): void => {
+export const noteLastStates = (
+  { keys, users, deletedAt }: LastStates,
+  state: HsmState,
+  { at, event }: HsmFact,
+): void => {
   const clusterId = state.identity?.clusterId
   const records =
     event.type === 'KeyPairGenerated'
@@ -53,6 +58,8 @@ export const noteLastStates = ({ keys, users }: LastStates, state: HsmState, { a
     keys.set(id, convergedKey([keys.get(id) ?? key, key]))
   }
   const name = event.type === 'UserReplicated' ? event.user.username : 'username' in event ? event.username : ''
+  if (event.type === 'UserDeleted')
+    deletedAt.set(`${clusterId} ${name}`, Math.max(event.changedAt ?? 0, deletedAt.get(`${clusterId} ${name}`) ?? 0))
   const [[user], known] = [accountsOf([state], name), users.get(`${clusterId} ${name}`)]
   if (user !== undefined && (known === undefined || (changeTime(user) - changeTime(known) || at - known.at) >= 0))
     users.set(`${clusterId} ${name}`, { ...user, at })
@@ -94,6 +101,13 @@ export const returningAccess = (
     return kinds.map((kind) => ({ kind, user }))
   })
 
+  /** Whether the name now belongs to another account than in the backup. */
+  const isNamesake = (user: Username): boolean =>
+    hasAccount(now, user) &&
+    related.some(
+      ({ clusterId }) =>
+        (lastStates.deletedAt.get(`${clusterId} ${user}`) ?? 0) > (saved.users.get(user)?.changedAt ?? 0),
+    )
   const current = new Map(mergedKeys(now).map((record) => [record.handle, record]))
   const keys = [...saved.keys].flatMap(([handle, record]): ReadonlyArray<ReturningAccess> => {
     const ofKey = { key: handleText(handle), label: labelText(record.mutable.CKA_LABEL) }
@@ -102,7 +116,7 @@ export const returningAccess = (
       const isAsBefore = last !== undefined && sharedWith(last).includes(user)
       // A share outlives its user.
       if (saved.users.get(user)?.role !== 'crypto-user' || (isAsBefore && current.has(handle))) return []
-      return [{ kind: 'share', user, ...ofKey, ...(isAsBefore && { isAsBefore }) }]
+      return [{ kind: 'share', user, ...ofKey, ...(isAsBefore && !isNamesake(user) && { isAsBefore }) }]
     })
     const attributes = looserKey(last ?? record, record).map((each): ReturningAccess =>
       each.name === 'extractable' ? { kind: 'extractable', ...ofKey } : { kind: 'attribute', ...ofKey, ...each },

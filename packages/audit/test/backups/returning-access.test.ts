@@ -84,6 +84,25 @@ test('a share is named if it was revoked, or if its key returns', async (t) => {
   t.deepEqual(await access([...shared, ...onBoth('UserDeleted', user('bob')), ...backUp(), ...revoke]), [])
 })
 
+test('the share of a returning key is new access for a user who has taken the name since', async (t) => {
+  const account = (type: string, changedAt: number) => onBoth(type, { ...user('bob'), changedAt })
+  const again = [...account('UserDeleted', 2), ...account('UserCreated', 3)]
+  const between = (before: Script, after: Script) =>
+    access([
+      ...account('UserCreated', 1),
+      ...before,
+      generate(1, 'k'),
+      ...share(1, 'k', true, 2),
+      ...backUp(),
+      ...DELETE_KEY,
+      ...after,
+    ])
+  t.deepEqual(await between([], again), ['password bob', 'share bob'])
+  t.deepEqual(await between(again, []), ['share bob as before'])
+  t.deepEqual(await between([], account('UserDeleted', 2)), ['user bob', 'share bob as before'])
+  t.deepEqual(await between([], account('PasswordChanged', 2)), ['password bob', 'share bob as before'])
+})
+
 const bob = (type: string, more: object = {}): Script => onBoth(type, { ...user('bob'), ...more })
 const password = (changedAt: number, mfa?: boolean): Script =>
   bob('PasswordChanged', { changedAt, ...(mfa !== undefined && { signer: { publicKey: 'AAAA', mfa } }) })
