@@ -316,3 +316,40 @@ test('the restore of a key asks about the protections that this key loses, and n
   await tryRestore(usualInstance(), { ...KEY, confirmKeys })
   t.deepEqual(asked, [own, own])
 })
+
+test("only the clone of a replacement gets the original's tags", async (t) => {
+  for (const [request, expected] of [
+    [{}, ['tag0']],
+    [KEY, ['hsmlab:restore']],
+  ] as const) {
+    const instance = usualInstance()
+    tagged(1)(instance)
+    await tryRestore(instance, request)
+    t.deepEqual(
+      Object.values(instance.clusters)[1]?.tags.map(({ key }) => key),
+      [...expected],
+    )
+  }
+})
+
+test('clients without settings follow only if they used the original, and would otherwise use another cluster', async (t) => {
+  const wasDefault = async (otherCreatedAt?: number) => {
+    const instance = usualInstance({ store: '' })
+    if (otherCreatedAt !== undefined) instance.addCluster('other', [], { createdAt: otherCreatedAt })
+    await tryRestore(instance, { clusterId: 'original' })
+    return instance.wasDefault
+  }
+  t.deepEqual([await wasDefault(), await wasDefault(0), await wasDefault(99)], [false, false, true])
+})
+
+test('a full cluster that has the key already is no refusal', async (t) => {
+  const instance = usualInstance({ now: many(16_700, (i) => keyItem(`k${i}`, i)) })
+  t.like(await tryRestore(instance, { key: 'kept' }), { result: { keys: [{ isRestored: false }] } })
+})
+
+test('the backup of a deleted cluster becomes a new cluster without a second comparison', async (t) => {
+  const instance = usualInstance({ hsms: 0, store: '' })
+  instance.original.phase = 'DELETED'
+  t.like(await tryRestore(instance), { result: { backupId: instance.backupId }, warnings: [] })
+  t.false(instance.changes.includes('DeleteCluster'))
+})

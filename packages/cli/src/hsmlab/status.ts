@@ -107,7 +107,7 @@ const clusterText = (cluster: ClusterStatus, status: InstanceStatus, colour: Col
   })
   const table = narrowTable([HEADER.map(colour.faint), ...rows], '  ')
   const summary = hsms.length === 0 ? [] : [`  ${agreement(cluster, colour)}`]
-  const restoring = `  This is the clone of an unfinished restore of ${cluster.restoringBackupId}, which may have moved or disconnected the key store. If "hsmlab backup restore" no longer runs, run it again.`
+  const restoring = `  This is the clone of an unfinished restore of ${cluster.restoringBackupId}, which may have moved or disconnected the key store. If it no longer runs, repeat "hsmlab backup restore ${cluster.restoringBackupId}" with its --replace or --key.`
   const warnings = cluster.restoringBackupId === undefined ? [] : [colour.bad(wrapped(restoring))]
   return [
     title,

@@ -168,6 +168,17 @@ export const untilAudited = async (session: Session, clusterId: string | undefin
   })
 }
 
+/** Deletes HSMs one after the other, so that the last HSM of a cluster has all keys when it is backed up. */
+export const deleteHsms = async (session: Session, ClusterId: ClusterId, hsms: AwsCluster['Hsms']): Promise<void> => {
+  for (const { HsmId, State } of hsms) {
+    if (State !== 'DELETE_IN_PROGRESS') {
+      await untilAudited(session, ClusterId)
+      await callAws(session, 'DeleteHsm', { ClusterId, HsmId }, `${HsmId}, of ${ClusterId}`)
+    }
+    await untilCluster(session, ClusterId, (cluster) => cluster.Hsms.every((hsm) => hsm.HsmId !== HsmId))
+  }
+}
+
 /** Deletes a cluster, from any state. Its backups go before the cluster does, so that an interrupted deletion can be found again. */
 export const deleteCluster = async (
   session: Session,
@@ -176,14 +187,7 @@ export const deleteCluster = async (
 ): Promise<void> => {
   const { State, Hsms } = await untilCluster(session, ClusterId, isSettled)
   if (State === 'DELETED') return
-  // One after the other, so that the last HSM has all keys when it is backed up.
-  for (const { HsmId, State: state } of Hsms) {
-    if (state !== 'DELETE_IN_PROGRESS') {
-      await untilAudited(session, ClusterId)
-      await callAws(session, 'DeleteHsm', { ClusterId, HsmId }, `${HsmId}, of ${ClusterId}`)
-    }
-    await untilCluster(session, ClusterId, (cluster) => cluster.Hsms.every((hsm) => hsm.HsmId !== HsmId))
-  }
+  await deleteHsms(session, ClusterId, Hsms)
   const kept =
     backups === 'delete' &&
     (await failureOf(async () => {

@@ -47,11 +47,7 @@ export const storeOf = (
   })
 
 /** The admin of the variables, or else the ready-made one. Its password is checked without a login, which could lock it. */
-export const adminOf = async (
-  { environment, control }: Session,
-  clusterId: ClusterId,
-  side: Side,
-): Promise<ClusterLogin> => {
+const adminOf = async ({ environment, control }: Session, clusterId: ClusterId, side: Side): Promise<ClusterLogin> => {
   const login = loginOf(environment, side)
   if (login?.role === 'admin') return { clusterId, side, login }
   const { clusters } = orFail(await control.call('readyMadeLogins', {}))
@@ -59,6 +55,13 @@ export const adminOf = async (
     return { clusterId, side, login: READY_MADE_ADMIN }
   throw new RestoreFailure('LoginMissing', `${WHY_ADMIN} ${pinsHint('admin', 'ADMIN')}`)
 }
+
+/** Tries the admin's login on a cluster, once. */
+export const tryAdmin = async (session: Session, clusterId: ClusterId, side: Side): Promise<void> =>
+  withLogins(session, [await adminOf(session, clusterId, side)], async () => undefined)
+
+export const disconnectHint = ({ CustomKeyStoreId }: KeyStore): string =>
+  `Disconnect the key store first: ${awsCommand(`kms disconnect-custom-key-store --custom-key-store-id ${CustomKeyStoreId}`)}`
 
 /** Checks the logins and policies that the move of a connected key store needs, and its return if the original `canReturn`. */
 export const checkAdmins = async (
@@ -68,7 +71,7 @@ export const checkAdmins = async (
   canReturn: boolean,
 ): Promise<void> => {
   const { original, saved, now } = comparison
-  const wayOut = `Disconnect the key store first: ${awsCommand(`kms disconnect-custom-key-store --custom-key-store-id ${store.CustomKeyStoreId}`)}`
+  const wayOut = disconnectHint(store)
   checkKeyStoreMove(saved, 'the backup', original?.hsmType, wayOut)
   if (canReturn) checkKeyStoreMove(now, original?.clusterId ?? '', original?.hsmType, wayOut)
   const adminOn = (side: Side): Login => {
@@ -84,8 +87,7 @@ export const checkAdmins = async (
     after?.passwordTimes?.[0] === before?.passwordTimes?.[0] &&
     after?.fields['mfa'] === false &&
     after.fields['locked'] === false
-  const tryLogin = async (side: Side) =>
-    withLogins(session, [await adminOf(session, original.clusterId, side)], async () => undefined)
+  const tryLogin = (side: Side) => tryAdmin(session, original.clusterId, side)
   if (canReturn) await tryLogin('running')
   if (isSame && !(canReturn && isDeepStrictEqual(login, adminOn('running')))) await tryLogin('backup')
 }
@@ -166,7 +168,7 @@ export const settleStore = async (
   const store = failure && (await move(false))
   if (store === undefined || !wasConnected || store.ConnectionState === 'CONNECTED') return
   const id = store.CustomKeyStoreId
-  session.warn(
-    [`The key store ${id} uses ${to}, but is not connected. ${failure?.message}`, ...connectLines(id)].join('\n'),
-  )
+  // The hint of a failed login is for a restore, which does not connect a disconnected store.
+  const cause = failure?.code.startsWith('Login') ? 'No admin could log in.' : failure?.message
+  session.warn([`The key store ${id} uses ${to}, but is not connected. ${cause}`, ...connectLines(id)].join('\n'))
 }

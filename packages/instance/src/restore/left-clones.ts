@@ -1,7 +1,7 @@
 /** Ends the restores that have failed or were killed. Programs may have used a clone meanwhile, so none is removed with keys of its own. */
 import * as E from 'fp-ts/lib/Either.js'
 import { activeClusters, type BackupComparison, isLiving } from '@hsmlab/audit'
-import type { ClusterId } from '@hsmlab/domain'
+import { type ClusterId, KEY_STORE_NEEDS } from '@hsmlab/domain'
 import {
   allClusters,
   type Cluster,
@@ -13,10 +13,19 @@ import {
   servingHsmIds,
 } from '@hsmlab/domain/cluster'
 import { keyName } from './choose-keys.ts'
-import { untagCommand } from './clusters.ts'
+import { deleteHsms, describe, untagCommand } from './clusters.ts'
+import { disconnectHint, storeOf, tryAdmin } from './key-store.ts'
 import { checkOriginal } from './preconditions.ts'
 import { commitReplacement, type Consent, undoClone } from './replace-cluster.ts'
-import { failureOf, orFail, RestoreFailure, type RestorePorts, type RestoreRequest, sessionOf } from './session.ts'
+import {
+  failureOf,
+  orFail,
+  problemOf,
+  RestoreFailure,
+  type RestorePorts,
+  type RestoreRequest,
+  sessionOf,
+} from './session.ts'
 
 const NAMED_MAX = 5
 const IN_USE = 'CloneInUse'
@@ -94,6 +103,28 @@ const remove = async (
   ].join('\n')
 }
 
+/**
+ * Leaves a key store that works with a clone where it is, if no admin could connect it to the original. Resolves to the reason. The clone
+ * keeps the HSMs that KMS needs, so that the quota has room for the restore of a key. A replacement needs that admin anyway, and fails.
+ */
+const keepForStore = async (
+  request: RestoreRequest,
+  ports: RestorePorts,
+  clone: Cluster,
+  originalId: ClusterId,
+): Promise<string | undefined> => {
+  const [session, { clusterId }] = [sessionOf(request, ports, clone), clone]
+  const store = await storeOf(session, [clusterId])
+  if (store?.ConnectionState !== 'CONNECTED') return undefined
+  const failure = await tryAdmin(session, originalId, 'running').then(() => undefined, problemOf)
+  if (failure?.code.startsWith('Login') !== true) return undefined
+  const text = `The key store ${store.CustomKeyStoreId} still uses the clone ${clusterId} of an unfinished restore, and cannot return to ${originalId}. ${failure.message}`
+  if (request.key === undefined)
+    throw new RestoreFailure(failure.code, `${text}\nWithout an admin: ${disconnectHint(store)}`)
+  await deleteHsms(session, clusterId, (await describe(session, clusterId)).Hsms.slice(KEY_STORE_NEEDS.zones))
+  return `${text}\nThe next restore with that login returns the key store, and removes the clone.`
+}
+
 /** `resumed`: the replacement that the request repeats, now past its point of no return. `inUseId`: a clone that has replaced its original. */
 export type EarlierRestores = Readonly<{ resumed?: readonly [Cluster, Consent]; inUseId?: ClusterId }>
 
@@ -130,12 +161,9 @@ export const endEarlierRestores = async (request: RestoreRequest, ports: Restore
       return { resumed: [clone, await takeOver(request, ports, plane, clone)] }
     }
     if (!isFinal(clone)) {
-      const left = await remove(
-        request,
-        ports,
-        clone,
-        `An earlier restore has left the clone ${clone.clusterId}. Removing it.`,
-      )
+      const left =
+        (isOriginalGone ? undefined : await keepForStore(request, ports, clone, original.clusterId)) ??
+        (await remove(request, ports, clone, `An earlier restore has left the clone ${clone.clusterId}. Removing it.`))
       if (left !== undefined) request.onWarning?.(left)
     } else if (isOriginalGone) {
       inUseId = clone.clusterId

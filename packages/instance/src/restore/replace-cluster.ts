@@ -23,8 +23,7 @@ import {
   untagCommand,
   untilAudited,
 } from './clusters.ts'
-import { withLogins } from './hsm-login.ts'
-import { adminOf, checkAdmins, moveStore, settleStore, storeOf } from './key-store.ts'
+import { checkAdmins, moveStore, settleStore, storeOf, tryAdmin } from './key-store.ts'
 import { checkUnchanged, lateChanges, missingIn } from './late-changes.ts'
 import { checkOriginal, checkProxies, checkTags } from './preconditions.ts'
 import { callAws, failureOf, orFail, type Session } from './session.ts'
@@ -211,8 +210,7 @@ export const prepareReplacement = async (
   await addHsms(session, cloneId, zones.slice(0, free))
   const store = await storeOf(session, [originalId])
   const connects = store !== undefined && store.ConnectionState !== 'DISCONNECTED'
-  if (connects && !canReturn)
-    await withLogins(session, [await adminOf(session, cloneId, 'backup')], async () => undefined)
+  if (connects && !canReturn) await tryAdmin(session, cloneId, 'backup')
   if (connects) await setTag(session, cloneId, PROGRESS_TAGS.connects)
   if (store !== undefined && canReturn) {
     // A restore that will stop anyway should not interrupt KMS.

@@ -47,6 +47,11 @@ const planKeys = (comparison: BackupComparison, name: string, login: Login): Rea
         'OwnerDeleted',
         `The owner ${owner} of ${keyName(key)} was deleted. Create that crypto user again, or use --replace.`,
       )
+    if (droppedShares.length > 0 && Number(key.fields['manage-quorum'] ?? 0) > 1)
+      refuse(
+        'QuorumNeeded',
+        `${keyName(key)} is shared with the deleted user ${droppedShares.join(', ')}, and only a quorum can end that share. Create that crypto user again, or use --replace.`,
+      )
     if (isRestored && login.username !== owner && login.role !== 'admin')
       refuse(
         'NotOwner',
@@ -56,11 +61,6 @@ const planKeys = (comparison: BackupComparison, name: string, login: Login): Rea
       refuse(
         'NotOwner',
         `${keyName(key)} is shared with the deleted user ${droppedShares.join(', ')}, and only its owner can end that share. ${pinsHint('crypto-user', owner)}`,
-      )
-    if (droppedShares.length > 0 && Number(key.fields['manage-quorum'] ?? 0) > 1)
-      refuse(
-        'QuorumNeeded',
-        `${keyName(key)} is shared with the deleted user ${droppedShares.join(', ')}, and only a quorum can end that share. Create that crypto user again, or use --replace.`,
       )
     return {
       reference: key.id,

@@ -72,6 +72,7 @@ type Input = Readonly<
     TagKeyList: string[]
     to: { clusterId: string }
     handle: number
+    isDefault: boolean
   }
 >
 
@@ -88,6 +89,8 @@ export const scriptedInstance = (saved: ReadonlyArray<Item>, now: ReadonlyArray<
     store: undefined as { CustomKeyStoreId: string; CloudHsmClusterId: string; ConnectionState: string } | undefined,
     /** The cluster that the clients' settings name. */
     usedId: 'original',
+    /** Whether clients without settings were told to follow too. */
+    wasDefault: false,
     /** The changes, and the logins, in their order. */
     changes: [] as string[],
     logins: [] as string[],
@@ -228,7 +231,10 @@ export const scriptedInstance = (saved: ReadonlyArray<Item>, now: ReadonlyArray<
         logins: [{ username: 'admin', state: world.settings['admin'] ?? 'holds' }],
       })),
     }),
-    followCluster: ({ to: { clusterId } }) => ({ tools: (world.usedId = clusterId) && ['cli'] }),
+    followCluster: ({ to: { clusterId }, isDefault }) => {
+      Object.assign(world, { usedId: clusterId, wasDefault: isDefault })
+      return { tools: ['cli'] }
+    },
 
     configure: () => ({}),
     hsmInfo: ({ clusterId }) => ({ hsms: Object.keys(at(clusterId).hsms) }),

@@ -40,7 +40,7 @@ const resultLines = (restored: Restored): ReadonlyArray<string> => {
   const replaced =
     replacedClusterId === undefined
       ? ''
-      : ` ${replacedClusterId} is deleted. Restart the programs that used it, and give the new id to clients with settings of their own.`
+      : ` ${replacedClusterId} is deleted. Restart the programs that used it, and give the new id to clients with settings of their own. The new security group has only the default rules.`
   return [
     `${clusterId} has the state of ${backupId}.${replaced}`,
     ...(keyStore === undefined ? [] : [`The key store ${keyStore.storeId} has moved, and is ${keyStore.state}.`]),
