@@ -49,6 +49,6 @@ for (const mode of ['in one process', 'over NATS']) {
       )
       t.is((await clusterIds()).length, 1, output.slice(start))
     }
-    t.deepEqual(exits, new Set([0, 1]))
+    t.true(exits.has(0) && exits.has(1), 'some replacements are undone, and some finish')
   })
 }

@@ -66,7 +66,7 @@ test.serial('the steps of an exercise are marked as done after clicks and comman
     return step('See that signing continues').getByRole('img', { name: 'done' }).isVisible()
   }, Boolean)
   await step('Take a zone away').getByText('kill-az us-east-1a', { exact: true }).waitFor()
-  await makeKey(t, instance, 'away')
+  await makeKey(t, instance, 'away-1')
   await step('Make a key while the zone is gone').getByText('Key away').waitFor()
   await zone.getByRole('button', { name: /^Heal/ }).click()
   await page.getByText('6 of 6 steps done.').waitFor()

@@ -196,7 +196,11 @@ export const runFaultCase = async (
   t: ExecutionContext,
   { hsms, fault, args, prepare, lost, isUnchecked = false }: FaultCase,
 ): Promise<void> => {
-  if (args === NATS && requireTool(t, 'nats-server') === undefined) return
+  if (args === NATS) {
+    const binary = requireTool(t, 'nats-server')
+    if (binary === undefined) return
+    process.env['HSMLAB_NATS_SERVER'] = binary
+  }
   const lab = await livedIn(t, hsms, args)
   const target = await prepare(lab)
   const printed = await lab.chaos(`${fault} ${target}`)
