@@ -9,7 +9,8 @@ const EVENT_RECORDS_MAX = 500
 
 /** The API of an audit sink in this process. `reader` reads its stored records. */
 export const auditHandlers = (
-  sink: Pick<AuditSink, 'onRecords' | 'refresh' | 'state' | 'signedHeads' | 'repairs' | 'lost'>,
+  sink: Pick<AuditSink, 'onRecords' | 'refresh' | 'state' | 'signedHeads' | 'repairs' | 'lost'> &
+    Readonly<{ isStopped?: () => boolean }>,
   reader: AuditReader,
 ): AuditHandle => ({
   audit: async ({ follow, ...range }, { emit, onGone }) => {
@@ -53,6 +54,6 @@ export const auditHandlers = (
     const forked = [...sink.state.logs.values()].flatMap(({ hsmId, forkedAt }) => (forkedAt === undefined ? [] : hsmId))
     return E.right({ heads: sink.signedHeads(), forked })
   },
-  sinkPositions: async () => E.right({ positions: sinkPositions(sink.state) }),
+  sinkPositions: async () => E.right({ positions: sinkPositions(sink.state), isStopped: sink.isStopped?.() === true }),
   auditRepairs: async () => E.right({ repairs: sink.repairs(), lost: sink.lost() }),
 })

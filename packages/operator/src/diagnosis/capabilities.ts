@@ -57,7 +57,10 @@ const throughClusters = ({ services, hsms }: Evidence, observation: Observation,
   const resultOf = ({ hsmId }: KnownHsm): string | undefined => probes.find(({ target }) => target === hsmId)?.result
   const isServing = (hsm: KnownHsm): boolean => (descriptionOf(services, hsm)?.condition ?? 'serving') === 'serving'
   // A cluster in another VPC is not meant for this client.
-  const allowed = hsms.filter((hsm) => isActivated(hsm) && resultOf(hsm) !== 'blocked')
+  const usable = hsms.filter((hsm) => isActivated(hsm) && resultOf(hsm) !== 'blocked')
+  // Programs use the clone of a restore only after it has replaced their cluster.
+  const own = usable.filter(({ isOfClone }) => isOfClone !== true)
+  const allowed = own.length === 0 ? usable : own
   const cases = [...new Set(allowed.map(({ clusterId }) => clusterId))].map((clusterId): Case => {
     const serving = allowed.filter((hsm) => hsm.clusterId === clusterId && isServing(hsm))
     const answering = serving.filter((hsm) => resultOf(hsm) === 'answered')

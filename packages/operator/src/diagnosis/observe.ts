@@ -63,10 +63,15 @@ const ownFacts = async (apis: Partial<ServiceApis>): CallResult<Partial<Observat
     const listed = await controller.clusters()
     if (E.isLeft(listed)) return listed
     const { clusters, problems } = listed.right
-    const expectedHsms = clusters.flatMap(({ clusterId, hsms }) =>
+    const expectedHsms = clusters.flatMap(({ clusterId, hsms, restoringBackupId }) =>
       hsms
         .filter(({ state }) => state === 'ACTIVE' || state === 'DEGRADED')
-        .map(({ hsmId, availabilityZone }) => ({ hsmId, availabilityZone, clusterId })),
+        .map(({ hsmId, availabilityZone }) => ({
+          hsmId,
+          availabilityZone,
+          clusterId,
+          ...(restoringBackupId !== undefined && { isOfClone: true }),
+        })),
     )
     const isStopped = problems.some(({ kind }) => kind === 'damaged')
     return E.right({ ...failingLogsOf(problems), ...(!isStopped && { expectedHsms }) })

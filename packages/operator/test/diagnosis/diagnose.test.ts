@@ -155,6 +155,16 @@ test('the limit of a capability names the affected cluster', (t) => {
   })
 })
 
+test('the clone of a restore limits no capability, unless it is the only cluster', (t) => {
+  const verdictIf = (isClone: (at: number) => boolean) => {
+    const expectedHsms = HSMS.map((hsm, at) =>
+      isClone(at) ? ({ ...hsm, clusterId: 'two', isOfClone: true } as ExpectedHsm) : hsm,
+    )
+    return after({ fails: / hsm-a$/, facts: { controller: { expectedHsms } } }).capabilities[0]?.verdict
+  }
+  t.deepEqual([verdictIf((at) => at === 0), verdictIf(() => true)], ['yes', 'yes'])
+})
+
 test('an HSM is not blamed while its node moves to another NATS server, but afterwards it is', (t) => {
   const world = { fails: / (nats|hsm)-a$/ }
   t.deepEqual(summaries(after({}, world)), ['NATS server nats-a does not answer'])

@@ -3,12 +3,15 @@ import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec } from '@hsmlab/domai
 import { struct } from '@hsmlab/event-sourcing'
 import { HsmDescription } from '../control/commands.ts'
 
-/** An HSM that should be running. */
-export const ExpectedHsm = t.strict({
-  hsmId: HsmIdCodec,
-  availabilityZone: AvailabilityZoneCodec,
-  clusterId: ClusterIdCodec,
-})
+/** An HSM that should be running. `isOfClone`: its cluster belongs to a restore that has not ended. */
+export const ExpectedHsm = struct(
+  {
+    hsmId: HsmIdCodec,
+    availabilityZone: AvailabilityZoneCodec,
+    clusterId: ClusterIdCodec,
+  },
+  { isOfClone: t.boolean },
+)
 export type ExpectedHsm = t.TypeOf<typeof ExpectedHsm>
 
 /**

@@ -27,7 +27,10 @@ export type BackupCheck = t.TypeOf<typeof BackupCheck>
 
 export const EVIDENCE_METHODS = {
   /** A later cut of an intact log includes its position. The audit sink does not ask the HSMs first. */
-  sinkPositions: { params: t.strict({}), result: t.strict({ positions: t.readonlyArray(SinkPosition) }) },
+  sinkPositions: {
+    params: t.strict({}),
+    result: struct({ positions: t.readonlyArray(SinkPosition) }, { isStopped: t.boolean }),
+  },
   /** Reads every backup that can still be restored. */
   verifyBackups: { params: t.strict({}), result: BackupCheck },
 } as const
