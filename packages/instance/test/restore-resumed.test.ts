@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { ScriptedInstance } from './support/scripted-restore.ts'
+import { keyItem, type ScriptedInstance, userItem } from './support/scripted-restore.ts'
 import { before, denying, tryRestore, usualInstance } from './support/try-restore.ts'
 
 /** What the next command does with a replacement that was killed. */
@@ -61,7 +61,7 @@ test('without an admin, a clone is removed once its key store is disconnected', 
 test('a clone with a key of its own does not replace an original whose HSM is silent', async (t) => {
   const instance = await killedAfterMove()
   const clone = instance.living()[1] ?? instance.original
-  clone.items = [...clone.items, { kind: 'key', id: '0x9', material: 'own', fields: {} }]
+  clone.items = [...clone.items, keyItem('own', 9)]
   instance.silentHsms.add(Object.keys(instance.original.hsms)[0] ?? '')
   const { problem, named } = await tryRestore(instance)
   t.deepEqual([problem?.code, named, instance.changes], ['ClusterUnhealthy', [], []])
@@ -69,6 +69,44 @@ test('a clone with a key of its own does not replace an original whose HSM is si
 
 test('a replacement whose original is deleted already does not delete it again', async (t) => {
   const instance = await killedBefore('lastContents')
-  t.like(await tryRestore(instance), { result: { replacedClusterId: 'original' } })
+  t.like(await tryRestore(instance), {
+    result: { replacedClusterId: 'original', lateChangesSince: 'backup' },
+    warnings: [],
+  })
   t.deepEqual(instance.changes, ['followCluster', 'UntagResource'])
+})
+
+test('a resumed replacement names what programs have changed in the new cluster, and the next one undoes that', async (t) => {
+  const instance = await killedBefore('lastContents')
+  const [clone = instance.original] = instance.living()
+  clone.items = [...clone.items, userItem('bob')]
+  const { result, warnings } = await tryRestore(instance)
+  t.like(result, { keptChanges: [{ change: 'added', id: 'bob' }] })
+  t.regex(warnings.join(), /differs from backup-.*run the command again/)
+  t.like(await tryRestore(instance), { result: { lateChangesSince: 'comparison' }, warnings: [] })
+  t.false(instance.living()[0]?.items.some(({ id }) => id === 'bob'))
+})
+
+test('a resumed replacement says if the new cluster cannot be compared', async (t) => {
+  const instance = await killedBefore('lastContents')
+  const { warnings } = await tryRestore(
+    instance,
+    {},
+    before('lastContents', () => (instance.comparison = { now: undefined })),
+  )
+  t.regex(warnings.join(), /could not be compared with backup-/)
+})
+
+test('a clone with a user of its own stays, and clients that have selected a removed clone return', async (t) => {
+  const instance = await killedBefore('TagResource')
+  instance.settings['hsmsMax'] = 7
+  const clone = instance.living()[1] ?? instance.original
+  const { items } = clone
+  Object.assign(instance, { usedId: clone.clusterId })
+  clone.items = [...items, userItem('bob')]
+  t.regex((await tryRestore(instance, KEY)).warnings.join(), /keys or users of its own: bob\./)
+  t.is(instance.usedId, clone.clusterId)
+  clone.items = items
+  await tryRestore(instance, KEY)
+  t.deepEqual([instance.usedId, instance.living()], ['original', [instance.original]])
 })

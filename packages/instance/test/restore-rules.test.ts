@@ -37,6 +37,7 @@ const REFUSALS: ReadonlyArray<Case> = [
   [/client proxy does not answer/, {}, {}, setting({ silent: 1 })],
   [/final backup of original could lack keys/, {}, {}, silence],
   [/key replicate needs every HSM/, {}, KEY, silence],
+  [/sink cannot store records/, {}, KEY, setting({ isSinkStopped: true })],
   [/--hsm-quota 4/, {}, KEY, setting({ hsmsMax: 3 })],
   [/No HSM of original answers/, { hsms: 0 }, KEY],
   [/No cluster with HSMs/, {}, KEY, (instance) => (instance.original.phase = 'DELETED')],
@@ -44,7 +45,7 @@ const REFUSALS: ReadonlyArray<Case> = [
   [/The backup has no admin user1/, {}, { ...KEY, environment: { ...USER1, CLOUDHSM_ROLE: 'admin' } }],
   [/In the backup, user1 is locked/, inBackup(userItem('user1', 'crypto-user', { locked: true })), KEY],
   [/owner gone .* was deleted/, inBackup(keyItem('deleted', 2, { owner: 'gone' })), KEY],
-  [/Only its owner kmsuser/, inBackup(keyItem('deleted', 2, { owner: 'kmsuser' })), KEY],
+  [/Only its owner kmsuser .*CLOUDHSM_ROLE=admin/, inBackup(keyItem('deleted', 2, { owner: 'kmsuser' })), KEY],
   [/only its owner can end/, inBackup(sharedKey()), { ...KEY, environment: ADMIN }],
   [/only a quorum can end/, inBackup(sharedKey({ 'manage-quorum': 2 })), KEY],
   [/Give a client certificate/, inBackup(policyItem({ 'mtls-enforcement': 'cluster' })), KEY],
@@ -90,7 +91,7 @@ test('a restore just inside each limit succeeds', async (t) => {
       { environment: { ...ADMIN, DESTINATION_CLOUDHSM_PIN: 'admin:new' } },
     ],
     [/keys/, { now: many(16_663, (i) => keyItem(`k${i}`, i)) }, KEY],
-    [/mTLS/, inBackup(policyItem({ 'mtls-enforcement': 'cluster' })), KEY, setting({ client_cert_path: 'a.crt' })],
+    [/mTLS/, inBackup(policyItem({ 'mtls-enforcement': 'cluster' })), KEY, setting({ isCliTrusted: true })],
     [/admin/, {}, { ...KEY, environment: ADMIN }],
   ]
   for (const [name, options, request, change] of cases) {
@@ -352,4 +353,23 @@ test('the backup of a deleted cluster becomes a new cluster without a second com
   instance.original.phase = 'DELETED'
   t.like(await tryRestore(instance), { result: { backupId: instance.backupId }, warnings: [] })
   t.false(instance.changes.includes('DeleteCluster'))
+})
+
+test('a replacement warns before its question if the backup would reject the client certificate', async (t) => {
+  for (const isCliTrusted of [false, true]) {
+    const instance = usualInstance({ ...inBackup(policyItem({ 'mtls-enforcement': 'cluster' })), store: '' })
+    setting({ isCliTrusted })(instance)
+    const { warnings } = await tryRestore(instance, { confirm: async () => E.left({ code: 'No', message: '' }) })
+    t.is(/will not be able to connect/.test(warnings.join()), !isCliTrusted)
+  }
+})
+
+test('a restore waits for an audit sink that is reopening its log', async (t) => {
+  const instance = usualInstance()
+  setting({ isSinkStopped: true })(instance)
+  const reopen = () => {
+    t.deepEqual(instance.changes, [])
+    setting({ isSinkStopped: false })(instance)
+  }
+  t.is((await tryRestore(instance, {}, before('sinkPositions', reopen, 3))).problem, undefined)
 })

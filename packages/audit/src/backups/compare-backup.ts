@@ -11,7 +11,7 @@ import {
   PROGRESS_TAGS,
   servingHsmIds,
 } from '@hsmlab/domain/cluster'
-import { copyHsmState, type HsmState } from '@hsmlab/domain/hsm'
+import { copyHsmState, type HsmState, mtlsPolicyOf } from '@hsmlab/domain/hsm'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { clusterContents } from '../diff/cluster-contents.ts'
 import { membersOf } from '../diff/cluster-items.ts'
@@ -35,6 +35,8 @@ export type BackupComparison = Readonly<{
   /** The items of the backup and of the cluster. They are missing if their logs cannot be read. */
   saved: ReadonlyArray<Item> | undefined
   now: ReadonlyArray<Item> | undefined
+  /** The mTLS trust anchors of the backup, in PEM. */
+  trustAnchors: ReadonlyArray<string>
   /** A cluster without HSMs has the content of this backup. */
   lastBackupId: string | undefined
   hsmsDisagree: boolean
@@ -118,6 +120,7 @@ export const compareIn = async (
     original,
     saved,
     now,
+    trustAnchors: content === undefined ? [] : mtlsPolicyOf(content).anchors.map(({ certificate }) => certificate),
     lastBackupId: last?.backupId,
     hsmsDisagree: clusterContents('', members).differences.some(
       ({ difference, fields }) => difference !== 'different' || Object.keys(fields).join() !== 'failed-logins',

@@ -2,6 +2,7 @@
  * All that protects a key, a user or a cluster, with the direction that loosens it. The tables follow the records that the HSMs store. A new
  * member of a record fails the type check until it has a rule, or is listed as one that protects nothing.
  */
+import { type Cluster, clusterGroup, type ControlPlane, type GroupRule } from '@hsmlab/domain/cluster'
 import {
   fromTemplateText,
   type HsmState,
@@ -113,3 +114,18 @@ export const looserCluster = table<Policies>({
         .map(({ reference }) => ({ name: 'mtls-trust-anchor', to: reference })),
   }),
 })
+
+/** A new cluster gets a security group with the default rules. The result has both sets of rules, if they differ. */
+export const resetGroup = ({ networks }: ControlPlane, cluster: Cluster): ReadonlyArray<LooserSetting> => {
+  const ruleText = ({ isEgress, protocol, fromPort, toPort, peer }: GroupRule): string =>
+    [
+      protocol === '-1' ? 'all' : protocol,
+      ...(fromPort === undefined ? [] : [`${fromPort}-${toPort}`]),
+      isEgress ? 'to' : 'from',
+      peer === cluster.securityGroup ? 'its members' : peer,
+    ].join(' ')
+  const initial = clusterGroup(cluster)
+  const textOf = ({ rules }: typeof initial): string => rules.map(ruleText).sort().join(', ') || 'none'
+  const [from, to] = [textOf(networks?.groups[cluster.securityGroup] ?? initial), textOf(initial)]
+  return from === to ? [] : [{ name: 'security-group', from, to }]
+}

@@ -18,7 +18,14 @@ import {
 import { accountsOf, mergedKeys } from '../diff/cluster-items.ts'
 import { labelText } from '../keys/hsm-key.ts'
 import { isLiving } from './choose-backup.ts'
-import { type LooserAccount, looserCluster, looserKey, type LooserSetting, looserUser } from './protections.ts'
+import {
+  type LooserAccount,
+  looserCluster,
+  looserKey,
+  type LooserSetting,
+  looserUser,
+  resetGroup,
+} from './protections.ts'
 
 /** `key` is a key reference. */
 type OfKey = Readonly<{ key: string; label: string }>
@@ -91,7 +98,10 @@ export const returningAccess = (
   }
 
   const policiesOf = (hsm: HsmState) => ({ quorum: quorumPolicyOf(hsm), mtls: mtlsPolicyOf(hsm) })
-  const policies = now.flatMap((hsm) => looserCluster(policiesOf(hsm), policiesOf(saved)))
+  const policies = [
+    ...now.flatMap((hsm) => looserCluster(policiesOf(hsm), policiesOf(saved))),
+    ...resetGroup(plane, original),
+  ]
 
   const users = [...saved.users].flatMap(([user, account]): ReadonlyArray<ReturningAccess> => {
     const exists = hasAccount(now, user)

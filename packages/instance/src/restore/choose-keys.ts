@@ -5,7 +5,7 @@ import { RestoreFailure } from './session.ts'
 const OTHER_HALF: Readonly<Record<string, string>> = { 'private-key': 'public-key', 'public-key': 'private-key' }
 const NAMED_MAX = 10
 
-export const keyName = ({ id, name = '' }: Item): string => `"${visible(name)}" (${id})`
+export const keyName = ({ id, name = '' }: Pick<Item, 'id' | 'name'>): string => `"${visible(name)}" (${id})`
 
 const distance = (a: Item, b: Item): number => Math.abs(Number(a.id) - Number(b.id))
 

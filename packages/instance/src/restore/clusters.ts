@@ -148,19 +148,24 @@ export const backupsOf = async (session: Session, clusterId: ClusterId): Promise
   return Backups.map(({ BackupId }) => BackupId)
 }
 
+/** The sink reopens its log a second after a failed write. With the growing intervals, this many polls take longer than that. */
+const STOPPED_POLLS_MAX = 7
+
 /** Waits until the audit sink has the records of the cluster's HSMs that answer. It cannot fetch those of a deleted HSM. */
 export const untilAudited = async (session: Session, clusterId: string | undefined): Promise<void> => {
   const { control } = session
   const { clusters } = orFail(await control.call('status', {}))
   const hsms = clusters.find((each) => each.clusterId === clusterId)?.hsms ?? []
+  let stoppedPolls = 0
   await waitFor(session, async () => {
     const refreshed = await control.call('auditHeads', { fresh: true })
     const taken = E.isLeft(refreshed) ? refreshed : await control.call('sinkPositions', {})
-    if (E.isLeft(taken))
+    if (E.isLeft(taken) || (taken.right.isStopped === true && (stoppedPolls += 1) > STOPPED_POLLS_MAX))
       throw new RestoreFailure(
         'AuditSinkAway',
-        'The audit sink does not answer, and would lose the last records of a deleted HSM. Start it first. See: hsmlab status',
+        `The audit sink ${E.isLeft(taken) ? 'does not answer' : 'cannot store records'}, and would lose the last records of a deleted HSM. Heal it first. See: hsmlab status`,
       )
+    if (taken.right.isStopped === true) return E.left('the audit sink cannot store records')
     const behind = hsms.find(
       ({ hsmId, position = 0 }) => (taken.right.positions.find((each) => each.hsmId === hsmId)?.length ?? 0) < position,
     )

@@ -63,7 +63,7 @@ export const checkLogin = (
   )
     throw new RestoreFailure(
       'PasswordChanged',
-      `The password of ${username} has changed since the backup. ${pinsHint(role, username)}`,
+      `The password of ${username} has changed since the backup. Set ${PIN.backup}=${username}:PASSWORD with the password at the time of the backup, and ${PIN.running} with the current one.`,
     )
 }
 

@@ -1,4 +1,4 @@
-/** Ends the restores that have failed or were killed. Programs may have used a clone meanwhile, so none is removed with keys of its own. */
+/** Ends the restores that have failed or were killed. Programs may have used a clone meanwhile, so none is removed with keys or users of its own. */
 import * as E from 'fp-ts/lib/Either.js'
 import { activeClusters, type BackupComparison, isLiving } from '@hsmlab/audit'
 import { type ClusterId, KEY_STORE_NEEDS } from '@hsmlab/domain'
@@ -15,6 +15,7 @@ import {
 import { keyName } from './choose-keys.ts'
 import { deleteHsms, describe, untagCommand } from './clusters.ts'
 import { disconnectHint, storeOf, tryAdmin } from './key-store.ts'
+import { lateChanges } from './late-changes.ts'
 import { checkOriginal } from './preconditions.ts'
 import { commitReplacement, type Consent, undoClone } from './replace-cluster.ts'
 import {
@@ -64,17 +65,18 @@ const isRepeated = ({ backup, key, clusterId }: RestoreRequest, plane: ControlPl
   return isClear && isLatest(plane, clone)
 }
 
-/** Why the removal of a clone would or could lose keys. */
+/** Why the removal of a clone would or could lose keys, certificates or users. */
 const lossOf = async ({ compare }: RestorePorts, clone: Cluster): Promise<string | undefined> => {
   const { clusterId } = clone
   if (servingHsmIds(clone).length === 0) return undefined
   const compared = await compare(backupOf(clone), clusterId)
   const { saved, now } = E.isRight(compared) ? compared.right : {}
   if (saved === undefined || now === undefined) return `The clone ${clusterId} cannot be compared with its backup.`
-  const old = new Set(saved.map(({ id }) => id))
-  const own = now.filter(({ id, material }) => material !== undefined && !old.has(id))
-  const names = `${own.slice(0, NAMED_MAX).map(keyName).join(', ')}${own.length > NAMED_MAX ? ', and more' : ''}`
-  return own.length === 0 ? undefined : `The clone ${clusterId} has got keys of its own: ${names}.`
+  const own = lateChanges(saved, now, undefined, true).filter(({ change }) => change === 'added')
+  const names = own.slice(0, NAMED_MAX).map((each) => (each.kind === 'key' ? keyName(each) : each.id))
+  const what = own.every(({ kind }) => kind === 'key') ? 'keys' : 'keys or users'
+  const more = own.length > NAMED_MAX ? ', and more' : ''
+  return own.length === 0 ? undefined : `The clone ${clusterId} has got ${what} of its own: ${names.join(', ')}${more}.`
 }
 
 /** Removes a clone. Resolves to what remains, and what to do about it. */
@@ -143,7 +145,7 @@ const takeOver = async (
     ? orFail((await request.confirm?.(compared)) ?? E.right(compared))
     : { ...compared, original: undefined, now: undefined }
   if (!isFinal(clone)) await commitReplacement(session, confirmed, clone.clusterId)
-  return { ...confirmed, backupId }
+  return { ...confirmed, backupId, isResumed: true }
 }
 
 /** Removes the clones that earlier restores have left, or continues the one that `request` repeats. A clone that stays is a warning. */

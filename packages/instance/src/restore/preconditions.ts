@@ -15,7 +15,16 @@ const policyOf = (items: Items, name: string): unknown => items?.find(({ kind })
 export const userIn = (items: Items, username: string): Item | undefined =>
   items?.find(({ kind, id }) => kind === 'user' && id === username)
 
-export const enforcesMtls = (items: Items): boolean => (policyOf(items, 'mtls-enforcement') ?? 'none') !== 'none'
+const enforcesMtls = (items: Items): boolean => (policyOf(items, 'mtls-enforcement') ?? 'none') !== 'none'
+
+/** Why a cluster from the backup would reject `cloudhsm-cli`, and the way out. */
+export const certificateProblem = async (
+  session: Session,
+  { saved, trustAnchors }: BackupComparison,
+): Promise<string | undefined> =>
+  !enforcesMtls(saved) || (await session.isCliTrusted(trustAnchors))
+    ? undefined
+    : 'The backup enforces mutual TLS. Give a client certificate that one of its trust anchors has signed: configure-cli --client-cert-hsm-tls-file FILE --client-key-hsm-tls-file FILE'
 
 /** An HSM that does not answer cannot be backed up, and its newest keys would be lost for good. */
 export const checkOriginal = async ({ control }: Session, clusterId: string | undefined): Promise<void> => {

@@ -25,13 +25,14 @@ import {
 } from './clusters.ts'
 import { checkAdmins, moveStore, settleStore, storeOf, tryAdmin } from './key-store.ts'
 import { checkUnchanged, lateChanges, missingIn } from './late-changes.ts'
-import { checkOriginal, checkProxies, checkTags } from './preconditions.ts'
+import { certificateProblem, checkOriginal, checkProxies, checkTags } from './preconditions.ts'
 import { callAws, failureOf, orFail, type Session } from './session.ts'
 
 /**
  * `finalBackupId` is the last backup of the replaced cluster. `tools`: the clients whose settings were changed. `lateChanges` happened
  * after the last comparison, and are undone. `finalBackupLacks` leads from the last state of all its HSMs to that backup. Each list is
- * missing if it could not be checked.
+ * missing if it could not be checked. After a crash, `lateChanges` may be all changes since the backup (`lateChangesSince`), and programs
+ * may have made the `keptChanges` in the new cluster.
  */
 export type Replacement = Readonly<{
   backupId: string
@@ -41,11 +42,14 @@ export type Replacement = Readonly<{
   keyStore: Readonly<{ storeId: string; state: string }> | undefined
   tools: ReadonlyArray<string>
   lateChanges?: ReadonlyArray<Change>
+  lateChangesSince?: 'comparison' | 'backup'
   finalBackupLacks?: ReadonlyArray<Change>
+  keptChanges?: ReadonlyArray<Change>
 }>
 
 /** What the user has agreed to replace. Without `now`, nothing is known to be confirmed. */
-export type Consent = Pick<BackupComparison, 'saved' | 'now' | 'plane'> & Readonly<{ backupId: string }>
+export type Consent = Pick<BackupComparison, 'saved' | 'now' | 'plane'> &
+  Readonly<{ backupId: string; isResumed?: true }>
 
 const progressOf = ({ TagList = [], SubnetMapping }: AwsCluster) => {
   const tag = (key: string): string | undefined => TagList.find(({ Key }) => Key === key)?.Value
@@ -58,22 +62,34 @@ const progressOf = ({ TagList = [], SubnetMapping }: AwsCluster) => {
   }
 }
 
+const addressed = ({ ClusterId, Hsms }: AwsCluster) => ({
+  clusterId: ClusterId,
+  addresses: Hsms.map(({ EniIp }) => EniIp),
+})
+
 const setTag = (session: Session, ResourceId: ClusterId, key: string): Promise<unknown> =>
   callAws(session, 'TagResource', { ResourceId, TagList: tagList({ [key]: 'true' }) }, `${ResourceId}, ${key}`)
 
-/** Takes back everything that a restore has done before its point of no return. `checkUnused` throws if the clone has keys of its own. */
+/** Takes back everything that a restore has done before its point of no return. `checkUnused` throws if the clone has keys or users of its own. */
 export const undoClone = async (
   session: Session,
   cloneId: ClusterId,
   checkUnused: () => Promise<void>,
 ): Promise<void> => {
   await checkUnused()
-  const { originalId, connects } = progressOf(await describe(session, cloneId))
+  const clone = await describe(session, cloneId)
+  const { originalId, connects } = progressOf(clone)
   if (originalId !== undefined) {
     const hadStore = (await storeOf(session, [cloneId])) !== undefined
     await settleStore(session, [cloneId, originalId], 'running', connects)
     // KMS could create keys in the clone until the store had moved.
     if (hadStore) await checkUnused()
+    // Settings name the clone only if a user has selected it, so a proxy that is down does not stop the undo.
+    void (await session.control.call('followCluster', {
+      from: addressed(clone),
+      to: addressed(await describe(session, originalId)),
+      isDefault: false,
+    }))
   }
   await deleteCluster(session, cloneId, 'delete')
 }
@@ -81,10 +97,10 @@ export const undoClone = async (
 /** Compares the last state of the deleted original with the confirmed one, and with its final backup. */
 const lastChangesOf = async (
   session: Session,
-  { saved, now = saved ?? [] }: Consent,
+  { saved, now }: Consent,
   [originalId, cloneId, finalBackupId]: readonly [ClusterId, ClusterId, string | undefined],
   hasStore: boolean,
-): Promise<Pick<Replacement, 'lateChanges' | 'finalBackupLacks'>> => {
+): Promise<Pick<Replacement, 'lateChanges' | 'lateChangesSince' | 'finalBackupLacks'>> => {
   const last = await session.lastContents(originalId, cloneId)
   if (E.isLeft(last)) {
     session.warn(`The last changes of ${originalId} could not be checked, and may be lost. ${last.left.message}`)
@@ -96,9 +112,29 @@ const lastChangesOf = async (
   if (final === undefined)
     session.warn(`The final backup of ${originalId} could not be checked, and may lack keys or users.`)
   return {
-    lateChanges: lateChanges(now, last.right, saved, hasStore),
+    lateChanges: lateChanges(now ?? saved ?? [], last.right, saved, hasStore),
+    lateChangesSince: now === undefined ? 'backup' : 'comparison',
     ...(final && { finalBackupLacks: missingIn(final, last.right, hasStore) }),
   }
+}
+
+/** The changes in the new cluster since its creation. It may have been in use for long before its replacement is resumed. */
+const keptChangesOf = async (
+  session: Session,
+  backupId: string,
+  cloneId: ClusterId,
+  hasStore: boolean,
+): Promise<Pick<Replacement, 'keptChanges'>> => {
+  const compared = await session.compare(backupId, cloneId)
+  const { saved, now } = E.isRight(compared) ? compared.right : {}
+  const keptChanges = saved && now && lateChanges(saved, now, undefined, hasStore)
+  if (keptChanges === undefined)
+    session.warn(`${cloneId} could not be compared with ${backupId}, and may have changed since the restore began.`)
+  else if (keptChanges.length > 0)
+    session.warn(
+      `${cloneId} has changed since the restore began, and differs from ${backupId}. To undo that too, run the command again.`,
+    )
+  return keptChanges === undefined ? {} : { keptChanges }
 }
 
 /** Takes the steps after the point of no return. `onResult` is called before the tags are removed. */
@@ -115,10 +151,6 @@ export const finishReplacement = async (
     await settleStore(session, [originalId, clusterId], 'backup', connects || store.ConnectionState === 'CONNECTED')
   let tools: ReadonlyArray<string> = []
   if (originalId !== undefined) {
-    const addressed = ({ ClusterId, Hsms }: AwsCluster) => ({
-      clusterId: ClusterId,
-      addresses: Hsms.map(({ EniIp }) => EniIp),
-    })
     // Clients without settings use the oldest cluster, which would be another one than the clone.
     const [oldest, next] = activeClusters(consent.plane)
     const isDefault = oldest?.clusterId === originalId && next !== undefined
@@ -139,6 +171,7 @@ export const finishReplacement = async (
     tools,
     ...(originalId &&
       (await lastChangesOf(session, consent, [originalId, clusterId, finalBackupId], store !== undefined))),
+    ...(consent.isResumed && (await keptChangesOf(session, consent.backupId, clusterId, store !== undefined))),
   }
   onResult(result)
   const tags = { ResourceId: clusterId, TagKeyList: RESTORE_TAGS }
@@ -199,6 +232,9 @@ export const prepareReplacement = async (
   const canReturn = new Set(hsms.map(({ place }) => place.availabilityZone)).size >= KEY_STORE_NEEDS.zones
   if (before !== undefined && before.ConnectionState !== 'DISCONNECTED')
     await checkAdmins(session, comparison, before, canReturn)
+  const rejection = await certificateProblem(session, comparison)
+  if (rejection !== undefined)
+    session.warn(`cloudhsm-cli will not be able to connect after the replacement. ${rejection}`)
   const confirmed = await confirm()
 
   const tags = {

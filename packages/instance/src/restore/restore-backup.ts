@@ -1,4 +1,6 @@
+import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { nodeCertificateVerifier } from '@hsmlab/adapter-node'
 import {
   clientConfigurationPath,
   clientFiles,
@@ -8,8 +10,10 @@ import {
   type InstanceAddress,
   isOfContainers,
   isRemote,
+  namedPath,
   NOT_RUNNING,
   readInstanceFile,
+  readPemFile,
   withControl,
   withStandInFolder,
 } from '@hsmlab/adapter-node/local'
@@ -45,15 +49,27 @@ const portsOf = async (
     )
   const key = hasIam ? { accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) } : undefined
   const named = environment['CLOUDHSM_CONFIG_FILENAME'] || undefined
+  const cliSettings: RestorePorts['cliSettings'] = async () => {
+    const own = await configurationOf(clientFiles(folder, named), 'cli')
+    const { client_cert_path, client_key_path } =
+      own?.clusters.find(({ cluster }) => cluster.client_cert_path)?.cluster ?? {}
+    return { path: named ?? clientConfigurationPath(folder, 'cli'), client_cert_path, client_key_path }
+  }
   return {
     control,
     aws: ({ account, region }) => awsApiClient({ endpoint, account, region, userAgent: 'hsmlab-backup' }, key),
     connect: () => connectToInstance(folder, ({ clientSocket }) => clientSocket, CLIENT_METHODS),
-    cliSettings: async () => {
-      const own = await configurationOf(clientFiles(folder, named), 'cli')
-      const { client_cert_path, client_key_path } =
-        own?.clusters.find(({ cluster }) => cluster.client_cert_path)?.cluster ?? {}
-      return { path: named ?? clientConfigurationPath(folder, 'cli'), client_cert_path, client_key_path }
+    cliSettings,
+    isCliTrusted: async (anchors) => {
+      const { path, client_cert_path: file } = await cliSettings()
+      const pem = file === undefined ? undefined : await readPemFile(namedPath(file, dirname(path)), 'certificate')
+      // The validity dates depend on the instance's clock, and are left to the login.
+      const isSignedBy = (anchor: string): boolean => {
+        if (pem === undefined || E.isLeft(pem)) return false
+        const result = nodeCertificateVerifier.verifyClient(pem.right, anchor, Date.now() * 1000)
+        return E.isRight(result) || ['CertificateExpired', 'CertificateNotYetValid'].includes(result.left._tag)
+      }
+      return anchors.some(isSignedBy)
     },
     plane: () => controlPlaneOf(instance),
     compare: (backup, clusterId) => compareBackup(instance, backup, clusterId),

@@ -3,7 +3,7 @@ import type { ClusterId, KeyHandle, Username } from '@hsmlab/domain'
 import { certificatesIn, chooseKeys, keyName } from './choose-keys.ts'
 import { addHsms, createClone, freeHsms, untilAudited } from './clusters.ts'
 import { checkLogin, type Client, type Login, loginOf, pinsHint, withLogins } from './hsm-login.ts'
-import { checkRoom, enforcesMtls, refuse } from './preconditions.ts'
+import { certificateProblem, checkRoom, refuse } from './preconditions.ts'
 import { orFail, type RestoreRequest, type Session, stopIfInterrupted } from './session.ts'
 
 /** `sharedWith`: the shares that have returned. `droppedShares`: those of deleted users. `namesakes`: other keys with its label. */
@@ -52,11 +52,10 @@ const planKeys = (comparison: BackupComparison, name: string, login: Login): Rea
         'QuorumNeeded',
         `${keyName(key)} is shared with the deleted user ${droppedShares.join(', ')}, and only a quorum can end that share. Create that crypto user again, or use --replace.`,
       )
+    // Only KMS knows the password of kmsuser.
+    const ownerHint = owner === 'kmsuser' ? pinsHint('admin', 'ADMIN') : pinsHint('crypto-user', owner)
     if (isRestored && login.username !== owner && login.role !== 'admin')
-      refuse(
-        'NotOwner',
-        `Only its owner ${owner} or an admin may replicate ${keyName(key)}. ${pinsHint('crypto-user', owner)}`,
-      )
+      refuse('NotOwner', `Only its owner ${owner} or an admin may replicate ${keyName(key)}. ${ownerHint}`)
     if (droppedShares.length > 0 && login.username !== owner)
       refuse(
         'NotOwner',
@@ -85,10 +84,7 @@ const replicate = async (
   clusterId: ClusterId,
   key: RestoredKey,
 ): Promise<void> => {
-  const [handle, name] = [
-    Number(key.reference) as KeyHandle,
-    keyName({ kind: 'key', id: key.reference, name: key.label, fields: {} }),
-  ]
+  const [handle, name] = [Number(key.reference) as KeyHandle, keyName({ id: key.reference, name: key.label })]
   for (const user of key.droppedShares) {
     const change = { share: { username: user as Username, shared: false } }
     orFail(await call('changeKey', { clusterId: clone, handle, change }), 'key unshare')
@@ -161,15 +157,14 @@ export const restoreKey = async (
       `${silent.hsmId} does not answer, and key replicate needs every HSM. Heal or delete that HSM first. See: hsmlab status`,
     )
   checkLogin(session, comparison, [source, destination])
-  if (enforcesMtls(comparison.saved) && (await session.cliSettings()).client_cert_path === undefined)
-    refuse(
-      'LoginMissing',
-      'The backup enforces mutual TLS. Give a client certificate of its time: configure-cli --client-cert-hsm-tls-file FILE --client-key-hsm-tls-file FILE',
-    )
+  const rejection = await certificateProblem(session, comparison)
+  if (rejection !== undefined)
+    refuse('LoginMissing', `${rejection}\nThe cluster must trust it too. If no certificate suits both, use --replace.`)
   await freeHsms(session, comparison, 1)
-  await untilAudited(session, undefined)
   const running = { clusterId, side: 'running', login: destination } as const
   await withLogins(session, [running], async () => undefined)
+  // The records of that login show whether the sink can store any.
+  await untilAudited(session, clusterId)
   if (planned !== undefined) await ask(comparison, planned)
 
   const clone = await createClone(session, comparison, 'key')

@@ -40,6 +40,8 @@ export type RestorePorts = Readonly<{
   cliSettings: () => Promise<
     Readonly<{ path: string; client_cert_path?: string | undefined; client_key_path?: string | undefined }>
   >
+  /** Whether one of these trust anchors has signed that certificate. */
+  isCliTrusted: (anchors: ReadonlyArray<string>) => Promise<boolean>
   /** These three read the logs. */
   plane: () => AsyncResult<ControlPlane>
   compare: (backup: string, clusterId: string | undefined) => AsyncResult<BackupComparison>

@@ -223,6 +223,7 @@ export const scriptedInstance = (saved: ReadonlyArray<Item>, now: ReadonlyArray<
     clientSettings: () => world.settings,
     auditHeads: () => [(collectedAt = tick)],
     sinkPositions: () => ({
+      isStopped: world.settings['isSinkStopped'],
       positions: living().flatMap(({ hsms }) => Object.keys(hsms).map((hsmId) => ({ hsmId, length: collectedAt }))),
     }),
     readyMadeLogins: () => ({
@@ -270,6 +271,7 @@ export const scriptedInstance = (saved: ReadonlyArray<Item>, now: ReadonlyArray<
     aws: () => ({ ask: (_service: string, operation: string, input: object) => call(operation, input) }),
     connect: async () => E.right({ call, close: () => undefined }),
     cliSettings: async () => world.settings,
+    isCliTrusted: async () => world.settings['isCliTrusted'] === true,
     plane: () => call('plane'),
     compare: (name: string, clusterId: string) => call('compare', { name, clusterId }),
     lastContents: (clusterId: string) => call('lastContents', { clusterId }),

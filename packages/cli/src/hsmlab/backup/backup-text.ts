@@ -63,6 +63,8 @@ export const accessText = (access: ReturningAccess): string => {
     case 'attribute':
       return `The key ${quoted(access.label)} (${access.key}) is less protected. ${verbatim(visible(fieldText(access)))}`
     case 'policy':
+      if (access.name === 'security-group')
+        return `The new security group has the default rules (${access.to}), instead of yours (${access.from}).`
       return access.name === 'mtls-trust-anchor'
         ? `The mTLS trust anchor ${access.to} is trusted again.`
         : `The cluster is less protected. ${fieldText(access)}`

@@ -114,12 +114,16 @@ export const restore = async (context: Context, name: string, options: BackupOpt
       process.exit(EXIT.interrupted)
     }
     stopping.abort()
-    context.warn('The restore ends as soon as that is safe. Press Ctrl-C again to leave it unfinished.')
+    context.warn('The restore ends as soon as that is safe. Ctrl-C now would leave it unfinished.')
   })
   const unchanged = (what: string): string => (steps.length === 0 ? 'Nothing was changed.' : what)
   const confirm = async (comparison: BackupComparison): AsyncResult<BackupComparison> => {
     const { backup, original, effects } = comparison
-    say(`${comparisonText(comparison, colour)}\n`)
+    const text = `${comparisonText(comparison, colour)}\n`
+    say(text)
+    const isHidden = options.json !== true && !io.output.isTTY
+    // The question is on the terminal, also if the output goes to a file.
+    if (isHidden && options.yes !== true && io.ask !== undefined) writeText(io.errors, `${text}\n`)
     const question = original === undefined ? 'Create a cluster?' : `Replace ${original.clusterId}?`
     const refusal = unchanged('The cluster was not replaced.')
     const answer = await confirmed({ yes: options.yes === true, ask: io.ask }, { question, refusal, declined: refusal })
@@ -145,7 +149,7 @@ export const restore = async (context: Context, name: string, options: BackupOpt
       warnings.push([heading, ...access.map(accessText), ...unchecked].join('\n  '))
       context.warn(warnings.at(-1) ?? '')
       const declined = unchanged('The key was not restored.')
-      const yes = options.yes === true || options.json === true || io.ask === undefined
+      const yes = options.yes === true || io.ask === undefined
       return confirmed({ yes, ask: io.ask }, { question: 'Restore it?', refusal: declined, declined })
     },
     onStep: (step) => {

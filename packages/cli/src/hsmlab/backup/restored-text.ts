@@ -27,22 +27,31 @@ const resultLines = (restored: Restored): ReadonlyArray<string> => {
     )
     return [...keys, ...certificates]
   }
-  const { replacedClusterId, finalBackupId, keyStore, lateChanges = [], finalBackupLacks = [] } = restored
+  const {
+    replacedClusterId,
+    finalBackupId,
+    keyStore,
+    lateChanges = [],
+    finalBackupLacks = [],
+    keptChanges = [],
+  } = restored
+  const since = restored.lateChangesSince === 'backup' ? 'since the backup' : 'after the last comparison'
   const late = (['added', 'removed', 'changed'] as const).flatMap((kind) => {
     const changes = lateChanges.filter(({ change }) => change === kind)
     return changes.length === 0
       ? []
       : [
-          `${LATE[kind]} in ${replacedClusterId} after the last comparison, and ${kind === 'added' ? 'lost' : 'undone'}:`,
+          `${LATE[kind]} in ${replacedClusterId} ${since}, and ${kind === 'added' ? 'lost' : 'undone'}:`,
           changesTable(changes),
         ]
   })
   const replaced =
     replacedClusterId === undefined
       ? ''
-      : ` ${replacedClusterId} is deleted. Restart the programs that used it, and give the new id to clients with settings of their own. The new security group has only the default rules.`
+      : ` ${replacedClusterId} is deleted. Restart the programs that used it, and give the new id to clients with settings of their own.`
   return [
-    `${clusterId} has the state of ${backupId}.${replaced}`,
+    `${clusterId} ${keptChanges.length === 0 ? 'has the state of' : 'was created from'} ${backupId}.${replaced}`,
+    ...(keptChanges.length === 0 ? [] : ['It keeps these later changes:', changesTable(keptChanges)]),
     ...(keyStore === undefined ? [] : [`The key store ${keyStore.storeId} has moved, and is ${keyStore.state}.`]),
     ...(keyStore?.state === 'DISCONNECTED' ? connectLines(keyStore.storeId) : []),
     ...late,

@@ -9,7 +9,7 @@ import { setHintFilter } from '../write-text.ts'
 import { type HintTarget, mayStartOwnInstance, nameInstance, takesData } from './name-instance.ts'
 
 /** The standard output of these commands consists of stored records. */
-const PRINT_RECORDS = ['logs', 'events', 'show', 'tail']
+const PRINT_RECORDS = ['hsmlab logs', 'hsmlab events', 'audit show', 'audit tail']
 
 /** Whether HSMLAB_DATA may have been set for this one command. After `hsmlab env`, the shell has the folder's socket too. */
 const dependsOnVariable = (folder: string, environment: Environment): boolean =>
@@ -47,7 +47,7 @@ export const directHints = (context: Context, program: Command, command: Command
     return target === undefined ? text : nameInstance(text, program, target)
   }
   setHintFilter(context.io.errors, filter)
-  if (!PRINT_RECORDS.includes(command.name())) setHintFilter(context.io.output, filter)
+  if (!PRINT_RECORDS.includes(`${command.parent?.name()} ${command.name()}`)) setHintFilter(context.io.output, filter)
 }
 
 /** Adds the typed `--data` to the hint for an unknown command, whose options are not parsed. */
