@@ -71,7 +71,7 @@ test.serial(
     const [originalId] = await clusterIds()
     await generate('later')
     await isRefused(`restore ${other} --replace --yes`, new RegExp(`To finish it: .* ${backupId} --replace`))
-    t.regex((await backup(`restore ${backupId} --replace`)).text, /Would be lost\n.*"later"[^]*Add --yes/)
+    t.regex((await backup(`restore ${backupId} --replace`)).text, /Would be lost\n[^]*"later"[^]*Add --yes/)
     t.is((await clusterIds()).length, 2)
     await succeeds(`restore ${backupId} --replace --yes`)
     await isRefused(`restore ${other} --replace --cluster ${originalId}`, new RegExp(`${originalId} is deleted`))
