@@ -92,6 +92,7 @@ test('a restore just inside each limit succeeds', async (t) => {
     ],
     [/keys/, { now: many(16_663, (i) => keyItem(`k${i}`, i)) }, KEY],
     [/mTLS/, inBackup(policyItem({ 'mtls-enforcement': 'cluster' })), KEY, setting({ isCliTrusted: true })],
+    [/key quorum/, inBackup(sharedKey({ 'manage-quorum': 1 })), KEY],
     [/admin/, {}, { ...KEY, environment: ADMIN }],
   ]
   for (const [name, options, request, change] of cases) {
@@ -372,4 +373,16 @@ test('a restore waits for an audit sink that is reopening its log', async (t) =>
     setting({ isSinkStopped: false })(instance)
   }
   t.is((await tryRestore(instance, {}, before('sinkPositions', reopen, 3))).problem, undefined)
+})
+
+test('a key of a backup whose content is unknown is checked on the clone, before it is replicated', async (t) => {
+  const instance = usualInstance()
+  instance.comparison = { saved: undefined }
+  const confirmKeys = async () => E.left({ code: 'NotConfirmed', message: '' })
+  const reveal = () => (instance.comparison = { unchecked: ['A log cannot be read.'] })
+  const { problem } = await tryRestore(instance, { ...KEY, confirmKeys }, before('CreateHsm', reveal))
+  t.deepEqual(
+    [problem?.code, instance.original.items.includes(DELETED), instance.living().length],
+    ['NotConfirmed', false, 1],
+  )
 })
