@@ -11,6 +11,8 @@ export type RecordedHsm = Readonly<{
   /** The length of its log at its last backup. */
   backedUpLength?: number
   wasActive?: true
+  /** It is the first HSM of a cluster, and was never part of the initialized cluster. No client can have used it. */
+  isUninitialized?: boolean
   /** Why the HSM is degraded. */
   degradation?: string | undefined
 }>
@@ -22,11 +24,18 @@ export type RecordedHsms = Readonly<{
   problem: Problem | undefined
 }>
 
-const apply = (hsms: Map<string, RecordedHsm>, event: ControlEvent): void => {
+/** `firstHsms`: by cluster, the HSM whose certificate request is the current one. */
+const apply = (hsms: Map<string, RecordedHsm>, firstHsms: Map<string, string>, event: ControlEvent): void => {
   const change = (hsmId: string, facts: RecordedHsm): void => void hsms.set(hsmId, { ...hsms.get(hsmId), ...facts })
   if (event.type === 'HsmCreationStarted') change(event.hsmId, { zone: event.availabilityZone })
   if (event.type === 'HsmReplacementStarted') change(event.replacementId, { zone: hsms.get(event.hsmId)?.zone })
   if (event.type === 'HsmProvisioned') change(event.hsmId, { identityKey: event.identityKey })
+  if (event.type === 'HsmProvisioned' && event.certificates !== undefined) {
+    firstHsms.set(event.clusterId, event.hsmId)
+    change(event.hsmId, { isUninitialized: true })
+  }
+  const first = event.type === 'ClusterInitialized' ? firstHsms.get(event.clusterId) : undefined
+  if (first !== undefined) change(first, { isUninitialized: false })
   if (event.type === 'HsmCreated') change(event.hsmId, { wasActive: true })
   if (event.type === 'BackupTaken') change(event.hsmId, { backedUpLength: event.position })
   if (event.type === 'HsmDegraded') change(event.hsmId, { degradation: event.reason })
@@ -35,12 +44,12 @@ const apply = (hsms: Map<string, RecordedHsm>, event: ControlEvent): void => {
 
 /** Every HSM whose creation the controller has ever started. `length`: see `LogSource`. */
 export const recordedHsms = async ({ sources }: Logs, length?: number): Promise<RecordedHsms> => {
-  const hsms = new Map<string, RecordedHsm>()
+  const [hsms, firstHsms] = [new Map<string, RecordedHsm>(), new Map<string, string>()]
   const controller = sources.find(({ log }) => log === 'controller')
   let isDecoded = true
   const read = await controller?.read(length, (_position, payload) => {
     const fact = decodeControlFact(payload)
-    if (E.isRight(fact)) apply(hsms, fact.right.event)
+    if (E.isRight(fact)) apply(hsms, firstHsms, fact.right.event)
     return (isDecoded = E.isRight(fact))
   })
   const problem = read !== undefined && E.isLeft(read) ? read.left : undefined

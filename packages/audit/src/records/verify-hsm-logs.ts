@@ -94,7 +94,7 @@ export const verifyHsmLogs = async (
   for (const hsmId of logs.sources.map(({ log }) => log).filter(HsmIdCodec.is)) {
     const { problem: mismatch, isOverdue, ...counts } = derived.resultOf(hsmId)
     const problem = broken.findLast(({ log }) => log === hsmId) ?? mismatch ?? identityProblem(hsmId, recorded, audit)
-    const { zone, degradation, wasActive = false } = recorded.hsms.get(hsmId) ?? {}
+    const { zone, degradation, wasActive = false, isUninitialized = false } = recorded.hsms.get(hsmId) ?? {}
     const hasLeft = departures.has(hsmId)
     const isReplacedForIt = hasLeft && problem !== undefined && explainsLoss(hsmId, degradation, problem)
     const isLossRecorded = isReplacedForIt || hasLostData(zone === undefined ? 'controller' : serviceOf(zone))
@@ -103,8 +103,9 @@ export const verifyHsmLogs = async (
       (isDamage(problem) || (isLossRecorded && problem.code === 'MacKeyMissing')
         ? { damage: problem.message, ...(isLossRecorded && { isLossRecorded }) }
         : { unread: problem.message })
+    const couldServe = wasActive && !isUninitialized
     // Release 0.9.0 could delete a restore's clone before the sink knew its HSM. That fails the check only if a key was exported there.
-    const isLoss = hasLeft && wasActive && isOverdue && (clones?.has(hsmId) !== true || counts.wraps > 0)
+    const isLoss = hasLeft && couldServe && isOverdue && (clones?.has(hsmId) !== true || counts.wraps > 0)
     const uncollectedSince = departures.get(hsmId)?.replacedBy === undefined ? 'deletion' : 'replacement'
     verdicts.push({
       hsmId,

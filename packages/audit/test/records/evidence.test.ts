@@ -10,16 +10,30 @@ import { verifyReplay } from '../../src/replay.ts'
 import { auditChainOf, dataFolder, put, signed } from '../support/data-folder.ts'
 import { FIRST } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
-import { control, generate, logsOf, step, timeOf, use, wrap } from '../support/script.ts'
+import { control, generate, logsOf, type Script, step, timeOf, use, wrap } from '../support/script.ts'
 
 const KEYS = [generate(1, 'cards'), generate(2, 'kek')]
 const { records, head } = auditChainOf([...KEYS, wrap(1, 2)])
 const SIGNED = step('audit-sink', 'AuditHeadSigned', signed(head))
-const provisioned = (identityKey: string) => control('HsmProvisioned', { hsmId: FIRST, serialNumber: '1', identityKey })
+const provisioned = (identityKey: string, more = {}) =>
+  control('HsmProvisioned', { hsmId: FIRST, serialNumber: '1', identityKey, ...more })
 const WHOLE = [...KEYS, wrap(1, 2), SIGNED, provisioned(signed(head).identityKey)]
 const left = (reason: string) => [
   ...WHOLE,
   control('HsmDegraded', { hsmId: FIRST, reason }),
+  control('HsmDeleted', { hsmId: FIRST }),
+]
+const certificates = {
+  clusterCsr: '',
+  hsmCertificate: '',
+  awsHardwareCertificate: '',
+  manufacturerHardwareCertificate: '',
+}
+const deletedFirst = (...before: Script) => [
+  ...WHOLE,
+  provisioned(signed(head).identityKey, { certificates }),
+  ...before,
+  wrap(2, 1),
   control('HsmDeleted', { hsmId: FIRST }),
 ]
 const BACKUP = { hsmId: FIRST, backupId: 'backup-aaaaaaaaaaa', size: 1, digest: 'AAAA', position: 1, deletesAt: 1 }
@@ -36,6 +50,13 @@ for (const [title, script, state, text, change] of [
     [...left('Deleted.'), wrap(2, 1)],
     'lost',
     /last 2 audit records before its deletion/,
+  ],
+  ['a first HSM that was deleted before the initialization', deletedFirst(), 'intact', /Checked/],
+  [
+    'a first HSM that was deleted after the initialization',
+    deletedFirst(control('ClusterInitialized')),
+    'lost',
+    /before its deletion/,
   ],
   ['a counted wrap', [...WHOLE, use(2, { operation: 'wrap' })], 'intact', /Checked/],
   ['a counted wrap that no HSM has', [...WHOLE, use(2, { operation: 'wrap', count: 2 })], 'damaged', /2 wrapped keys/],
