@@ -28,6 +28,11 @@ test('events, replay, the log file and the report tell the same history of fault
   const { hsmId } = (await hsmsOf(instance))[0]!
   await agreement(instance, 3)
   await succeeds(t, instance, 'chaos', 'tamper', hsmId)
+  // The HSM is replaced at once, so its last record can reach the audit sink only through the feed.
+  await until(
+    async () => JSON.parse((await instance.hsmlab('audit', 'verify', '--json')).stdout),
+    ({ hsmLogs }) => hsmLogs.some((log) => log.hsmId === hsmId && log.hasLeft && log.uncollected === 0),
+  )
   await succeeds(t, instance, 'chaos', 'feed-down')
   const lines = await linesOf(t, instance)
   const logged = (await instance.hsmlab('logs', '-n', '1000')).text
