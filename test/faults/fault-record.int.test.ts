@@ -30,7 +30,7 @@ test('events, replay, the log file and the report tell the same history of fault
   await succeeds(t, instance, 'chaos', 'tamper', hsmId)
   // The HSM is replaced at once, so its last record can reach the audit sink only through the feed.
   await until(
-    async () => JSON.parse((await instance.hsmlab('audit', 'verify', '--json')).stdout),
+    () => instance.asked<{ hsmLogs: { hsmId: string; hasLeft?: true; uncollected: number }[] }>('audit', 'verify'),
     ({ hsmLogs }) => hsmLogs.some((log) => log.hsmId === hsmId && log.hasLeft && log.uncollected === 0),
   )
   await succeeds(t, instance, 'chaos', 'feed-down')
