@@ -92,10 +92,16 @@ test('on a terminal, the commands of the history break no word, lose none, and k
   t.regex(events, /^[\d:.]{12} {2}OUTAGE {6}began: /m)
   t.regex(events, /us-east-1b {2}"orders" unshared from bob, replicated from peer HSM/)
   t.regex(events, /us-east-1a {2}"orders" deleted by user1$/m)
-  // While the clone exists, each event names its cluster.
-  const sentences = events.replaceAll(/\n +/g, ' ')
-  const clusters = [...sentences.matchAll(/"orders" (?:restored|replicated).*, and shared with bob, in (cluster-\w+)/g)]
-  t.deepEqual([clusters.length, new Set(clusters.map(([, id]) => id)).size], [4, 2])
+  // While the clone exists, each event names its cluster. Only --all shows the clone's own events.
+  const copiesAndClusters = (text: string) => {
+    const copies = text
+      .replaceAll(/\n +/g, ' ')
+      .matchAll(/"orders" (?:restored|replicated).* with bob,.* in (cluster-\w+)/g)
+    const clusters = [...copies].map(([, id]) => id)
+    return [clusters.length, new Set(clusters).size]
+  }
+  t.deepEqual(copiesAndClusters(events), [3, 1])
+  t.deepEqual(copiesAndClusters(await screen('events --all --key orders')), [4, 2])
   t.regex(await screen('events -n 1', 140), /hsm-\w+:\d+ +[A-Z]\w+ {2}|controller:\d+ +[A-Z]\w+ {2}/)
   t.regex(await screen('events --type FAULT --log FAULT --tail 1'), /^.*\n.*FAULT .* healed by a command\n$/)
   t.regex(await screen('events --log hsm-node-us-east-1b --since @1700000000'), /us-east-1b {2}"orders"/)
