@@ -8,9 +8,9 @@ export type LoopDisk = Readonly<{
   path: string
   /**
    * Simulates a power loss: discards unsynced data, and remounts the file system. Kill all writers first, because a sync during the
-   * shutdown may falsely report success.
+   * shutdown may falsely report success. The remount waits for `readers`, because an open file prevents it.
    */
-  cutPower: () => Promise<void>
+  cutPower: (readers: Promise<unknown>) => Promise<void>
 }>
 
 /** EXT4_IOC_SHUTDOWN, an _IOR('X', 125, __u32), with NOLOGFLUSH: stops all writes, including the journal's. */
@@ -54,8 +54,9 @@ export const loopDisk = async (
   t.teardown(() => unmount('-l'))
   return {
     path,
-    cutPower: async () => {
+    cutPower: async (readers) => {
       await execute(toolOf(t, 'perl'), ['-e', SHUTDOWN, path])
+      await readers
       await unmount()
       await mount()
     },

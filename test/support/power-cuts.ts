@@ -64,9 +64,8 @@ export const cutPowerAgainAndAgain = async (
     // Checks that the cut really discards unsynced data.
     const unsynced = join(disk.path, 'unsynced')
     await writeFile(unsynced, 'gone')
-    await disk.cutPower()
+    await disk.cutPower(Promise.all(clients))
     t.not(await readFile(unsynced, 'utf8').catch(() => ''), 'gone')
-    await Promise.all(clients)
 
     const again = await up(t, home)
     await agreement(home, 3)
