@@ -1,7 +1,6 @@
-import * as E from 'fp-ts/lib/Either.js'
+import type * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
-import { fromBase64, parseJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
-import { type ReadFailure, sameBytes } from '@hsmlab/event-store'
+import type { ReadFailure } from '@hsmlab/event-store'
 import {
   dropCounter,
   type HasBus,
@@ -10,15 +9,14 @@ import {
   type HasLogger,
   type HasRandom,
   inTime,
-  subject,
   type Unsubscribe,
 } from '@hsmlab/ports'
-import { ClusterMemberships, Membership, subjects } from '@hsmlab/protocol'
 import type { AuditGap, AuditRange, AuditRepair, AuditStream, SignedAuditHead } from '@hsmlab/protocol/local'
-import { type FollowedHsm, type FollowerDeps, HsmFollower, REQUEST_MILLIS } from './hsm-follower.ts'
+import { type FollowerDeps, HsmFollower } from './hsm-follower.ts'
 import { missingRanges, readRecords } from './read-records.ts'
 import { type RecordsListener, sinkLog, type SinkLogOptions } from './sink-log.ts'
 import type { AuditSinkState } from './state.ts'
+import { watchMembers } from './watch-members.ts'
 
 /** The owner of the audit sink's log. */
 export const AUDIT_LOG_IDENTITY = 'audit-sink'
@@ -29,7 +27,7 @@ type SinkOptions = SinkLogOptions &
   Readonly<{
     /** The raw Ed25519 public key that verifies memberships. */
     controllerKey: Uint8Array
-    /** The interval between polls for new HSMs, gaps and signed heads. */
+    /** The interval between polls for gaps and signed heads. */
     periodMillis: number
     /** True if the log has just been rebuilt from a damaged one. The missing records are refetched from the HSMs. */
     wasRepaired: boolean
@@ -68,28 +66,6 @@ const REFRESH_MILLIS_MAX = 5000
 /** A flush waits this long for a service that was silent, because that service may be back. */
 const SILENT_MILLIS_MAX = 100
 
-/** The members of all memberships in the reply that the controller has signed. Invalid ones are ignored: anybody can send a reply. */
-const membersIn = (
-  { engine }: HasCryptoEngine,
-  controllerKey: Uint8Array,
-  reply: Uint8Array,
-): ReadonlyArray<FollowedHsm> => {
-  const decoded = ClusterMemberships.decode(parseJsonBytes(reply))
-  if (E.isLeft(decoded)) return []
-  return decoded.right.memberships.flatMap(({ document, signature }) => {
-    if (!engine.ed25519.verify(controllerKey, utf8Bytes(document), fromBase64(signature))) return []
-    const membership = Membership.decode(parseJson(document))
-    if (E.isLeft(membership)) return []
-    const { clusterId, members } = membership.right
-    return members.map(({ hsmId, availabilityZone, identityKey }) => ({
-      hsmId,
-      clusterId,
-      availabilityZone,
-      identityKey: fromBase64(identityKey),
-    }))
-  })
-}
-
 /** The phase after a repair, in which the sink refetches records. It ends with `finish`, or after a timeout. */
 const startRecovery = ({ clock }: HasClock, wasRepaired: boolean) => {
   let isActive = wasRepaired
@@ -108,16 +84,14 @@ const startRecovery = ({ clock }: HasClock, wasRepaired: boolean) => {
  * It detects a gap by position and requests the missing records. If an HSM contradicts a history that it has signed, it records the fork.
  */
 export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink => {
-  const { bus, clock, logger } = env
+  const { clock, logger } = env
   const { state, catalogue } = options.folded
   const log = sinkLog(logger, options)
   const drops = dropCounter(logger, 'a log run or head was dropped: no HSM signed it', {})
   const recovery = startRecovery(env, options.wasRepaired)
   const followers = new Map<HsmId, HsmFollower>()
-  let lastMemberships: Uint8Array = new Uint8Array(0)
   let gaps = 0
   let readersWaiting = 0
-  let isControllerSilent = false
   let closed = false
   const deps: FollowerDeps = {
     env,
@@ -129,30 +103,24 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
     onGap: () => void (gaps += 1),
   }
 
-  const followNewMembers = async (): Promise<void> => {
-    const reply = await bus.request(subject(subjects.memberships), new Uint8Array(0), REQUEST_MILLIS)()
-    isControllerSilent = E.isLeft(reply)
-    if (closed || E.isLeft(reply) || sameBytes(reply.right, lastMemberships)) return
-    lastMemberships = reply.right
-    for (const hsm of membersIn(env, options.controllerKey, reply.right)) {
-      if (!followers.has(hsm.hsmId)) followers.set(hsm.hsmId, new HsmFollower(deps, hsm))
-    }
-  }
+  const members = watchMembers(env, {
+    ...options,
+    onMember: (hsm) => void followers.set(hsm.hsmId, new HsmFollower(deps, hsm)),
+  })
 
   const poll = async (): Promise<void> => {
-    await followNewMembers()
     let behind = 0
     const polls = [...followers.values()].map((follower) => follower.poll(() => void (behind += 1)))
     await Promise.all(polls)
     if (polls.length > 0 && behind === 0) recovery.finish()
     if (!closed) cancelPoll = clock.after(options.periodMillis, () => void poll())
   }
-  let cancelPoll = clock.after(0, () => void poll())
+  let cancelPoll = clock.after(0, () => void members.refresh().then(poll))
 
   const refreshAll = async (silentMillisMax: number): Promise<void> => {
     const reply = (work: Promise<void>, isSilent: boolean): Promise<void> =>
       isSilent ? inTime(clock, silentMillisMax, work) : work
-    await reply(followNewMembers(), isControllerSilent)
+    await reply(members.refresh(), members.isSilent())
     if (!closed) await Promise.all([...followers.values()].map((each) => reply(each.refresh(), each.isSilent())))
   }
   const forReader = async (silentMillisMax: number): Promise<void> => {
@@ -182,6 +150,7 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
     close: async () => {
       closed = true
       cancelPoll()
+      members.close()
       recovery.cancelTimeout()
       recovery.finish()
       await log.snapshots.finish()

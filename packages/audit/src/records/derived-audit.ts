@@ -25,7 +25,7 @@ type Chain = {
 export interface DerivedAudit {
   /** Receives the facts of each HSM's log in order. */
   readonly watch: (hsmId: string, fact: HsmFact) => void
-  /** `records` counts the facts, and `uncollected` their audit records that the sink lacks. `isOverdue`: the first of those existed when the sink was asked. */
+  /** `records` counts the facts, and `uncollected` their audit records that the sink lacks. `isOverdue`: the log had already ended when the sink was asked. */
   readonly resultOf: (hsmId: string) => Readonly<{
     records: number
     wraps: number
@@ -63,7 +63,7 @@ export const derivedAudit = ({
       for (const record of records)
         if (chain.head.length < chain.signedUpTo)
           chain.head = chainAuditRecord(chain.head, record, HASHES.primitives.sha256).head
-      if (cursor.sequence > chain.collected) chain.isOverdue ??= fact.at < askedAtMicros
+      if (cursor.sequence > chain.collected) chain.isOverdue = fact.at < askedAtMicros
       chain.cursor = cursor
       chain.records += 1
       if (fact.event.type === 'KeyWrapped') chain.wraps += 1

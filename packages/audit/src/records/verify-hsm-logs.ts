@@ -89,6 +89,8 @@ export const verifyHsmLogs = async (
   const { hostLosses = E.right([]) } = logs
   const hasLostData = (service: string): boolean =>
     E.isRight(hostLosses) && hostLosses.right.some((loss) => loss.service === service)
+  // The log of an HSM that left after the cut lacks its last facts.
+  const leftBeforeCut = departures.size === 0 ? departures : await departuresIn(logs)
   const clones = departures.size === 0 ? undefined : await removedClonesIn(logs)
   const verdicts: HsmLogVerdict[] = []
   for (const hsmId of logs.sources.map(({ log }) => log).filter(HsmIdCodec.is)) {
@@ -105,7 +107,8 @@ export const verifyHsmLogs = async (
         : { unread: problem.message })
     const couldServe = wasActive && !isUninitialized
     // Release 0.9.0 could delete a restore's clone before the sink knew its HSM. That fails the check only if a key was exported there.
-    const isLoss = hasLeft && couldServe && isOverdue && (clones?.has(hsmId) !== true || counts.wraps > 0)
+    const isLoss =
+      leftBeforeCut.has(hsmId) && couldServe && isOverdue && (clones?.has(hsmId) !== true || counts.wraps > 0)
     const uncollectedSince = departures.get(hsmId)?.replacedBy === undefined ? 'deletion' : 'replacement'
     verdicts.push({
       hsmId,

@@ -114,4 +114,9 @@ test('an HSM is not called complete while the sink lags, and later records are n
     (await verifyHsmLogs(logsOf(script.filter((each) => each !== SIGNED)), { ...audit, askedAtMicros }))[0]
       ?.uncollectedSince
   t.deepEqual([await lossAt(timeOf(WHOLE.length - 1)), await lossAt(timeOf(WHOLE.length))], [undefined, 'deletion'])
+
+  const deletedDuringCheck = [...WHOLE, wrap(2, 1), step(FIRST, 'HsmZeroized'), control('HsmDeleted', { hsmId: FIRST })]
+  const logs = logsOf(deletedDuringCheck.filter((each) => each !== SIGNED))
+  const [verdict] = await verifyHsmLogs(logs, { ...audit, askedAtMicros: timeOf(WHOLE.length) })
+  t.like(verdict, { hasLeft: true, uncollectedSince: undefined })
 })
