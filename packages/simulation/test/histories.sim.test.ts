@@ -9,7 +9,10 @@ import type { Plan } from '../src/history/steps.ts'
 /** `hsmlab simulate` is for long runs. */
 const SEEDS = Array.from({ length: 7 }, (_, index) => SEED + index)
 
-for (const seed of SEEDS) {
+/** Valid histories that are easy to accuse: a key from a closing step, both keys of a pair, and a single HSM without the controller. */
+const RARE_SEEDS = [147_828_895, 147_829_285, 147_830_388]
+
+for (const seed of [...SEEDS, ...RARE_SEEDS]) {
   test(`a cluster keeps its promises through the history of seed ${seed}`, async (t) => {
     const { violations, journal } = await runHistory(ground, planHistory(seed))
     t.deepEqual(violations, [], `hsmlab simulate --seed ${seed} --runs 1`)

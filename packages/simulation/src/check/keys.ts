@@ -105,7 +105,8 @@ export const checkKeptKeys = ({ records }: Journal): ReadonlyArray<Violation> =>
   return records.flatMap(
     ({ step: { id, operation }, process, invokedAt, returnedAt = Infinity, outcome }): ReadonlyArray<Violation> => {
       if (operation.type !== 'sign' && operation.type !== 'crypt') return []
-      const use = `${process} ${operation.key}`
+      // The two operations use different keys of a pair.
+      const use = `${process} ${operation.key} ${operation.type}`
       const usedAt = firstUses.get(use) ?? Infinity
       if (outcome._tag === 'ok') firstUses.set(use, Math.min(usedAt, returnedAt))
       const isRefused = outcome._tag === 'failed' && outcome.message.includes('availability requirements')

@@ -59,6 +59,8 @@ export const runOutage = async (
   start: (operation: Operation) => WorkRecord,
 ): Promise<ReadonlyArray<Violation>> => {
   const { world } = cluster
+  // The availability check refuses a single HSM's keys, with or without the controller.
+  if (placementsOf(cluster).length < 2) return []
   applyFault(cluster, CONTROLLER_FAULTS[controller])
   applyFault(cluster, { type: 'kill-audit', millis })
   for (const restart of restarts)

@@ -268,6 +268,8 @@ export const beginHistory = async (
         closing.every(({ outcome }) => outcome._tag !== 'pending'),
       )
       if (!isClosed) return [livenessViolation(cluster, journal)]
+      // A closing step that unwraps a key has created one.
+      if (closing.some(({ step }) => journal.keys.has(step.id))) await letKeysConverge(cluster, syncPeriodMillis)
       const audited = await letAuditComplete(cluster)
       stopSampling()
       return await drive(world, checkHistory(cluster, executed, journal, { samples, audited, addresses }))
