@@ -120,3 +120,20 @@ test('an HSM is not called complete while the sink lags, and later records are n
   const [verdict] = await verifyHsmLogs(logs, { ...audit, askedAtMicros: timeOf(WHOLE.length) })
   t.like(verdict, { hasLeft: true, uncollectedSince: undefined })
 })
+
+test('an HSM that leaves after the cut of the logs is no loss', async (t) => {
+  const script = [...WHOLE, wrap(2, 1), control('HsmDeleted', { hsmId: FIRST })]
+  const audit = right(await checkedAudit(await dataFolder(t, script, records)))
+  const unsigned = script.filter((each) => each !== SIGNED)
+  const [whole, cut] = [logsOf(unsigned), logsOf(unsigned.slice(0, -1))]
+  const controllerAtCut = cut.sources.find(({ log }) => log === 'controller')
+  const sources = whole.sources.map((source): typeof source => ({
+    ...source,
+    read: async (length, visit) =>
+      source.log === 'controller' && length === undefined && controllerAtCut !== undefined
+        ? controllerAtCut.read(length, visit)
+        : source.read(length, visit),
+  }))
+  const [verdict] = await verifyHsmLogs({ ...whole, sources }, audit)
+  t.like(verdict, { hasLeft: true, uncollected: 2, uncollectedSince: undefined })
+})
