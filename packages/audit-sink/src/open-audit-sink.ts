@@ -116,7 +116,8 @@ export const openAuditSink = async (
   const { clock, logger } = env
   const listeners = new Set<Listener>()
   let [isClosed, isStopped] = [false, false]
-  let cancel = (): void => undefined
+  /** The next attempt to reopen the log, while its delay runs. */
+  let pending: Readonly<{ attempt: number; cancel: () => void }> | undefined
   let reopening: Promise<void> = Promise.resolve()
   let stopped = (): void => undefined
 
@@ -132,11 +133,15 @@ export const openAuditSink = async (
     })
   }
 
+  const retryNow = (): void => {
+    if (pending === undefined) return
+    pending.cancel()
+    reopening = reopen(pending.attempt + 1)
+    pending = undefined
+  }
+
   const retry = (attempt: number): void => {
-    const pause = Math.min(RETRY_MILLIS * 2 ** attempt, RETRY_MILLIS_MAX)
-    cancel = clock.after(pause, () => {
-      reopening = reopen(attempt + 1)
-    })
+    pending = { attempt, cancel: clock.after(Math.min(RETRY_MILLIS * 2 ** attempt, RETRY_MILLIS_MAX), retryNow) }
   }
 
   const reopen = async (attempt: number): Promise<void> => {
@@ -197,7 +202,13 @@ export const openAuditSink = async (
       return () => void listeners.delete(listener)
     },
     signedHeads: () => sink.signedHeads(),
-    refresh: () => sink.refresh(),
+    // The disk may work again long before the delay ends, and the caller must not hear of a fault that is over.
+    refresh: async () => {
+      await reopening
+      retryNow()
+      await reopening
+      await sink.refresh()
+    },
     flush: () => sink.flush(),
     repairs: () => sink.repairs(),
     lost: () => sink.lost(),
@@ -206,7 +217,7 @@ export const openAuditSink = async (
     dropped: () => sink.dropped(),
     close: async () => {
       isClosed = true
-      cancel()
+      pending?.cancel()
       await repairing
       await reopening
       await sink.close()

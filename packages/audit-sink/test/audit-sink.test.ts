@@ -140,6 +140,26 @@ test('a sink resumes without loss after its disk was full', async (t) => {
   await audit.close()
 })
 
+test('a refresh reopens the log at once after a long time with a full disk', async (t) => {
+  const cluster = await realCluster()
+  let isFull = false
+  const disk = interfering(memoryDisk(), () => (isFull ? { _tag: 'StoreFull' } : undefined))
+  const audit = await sinkOf(cluster, disk)
+  await cluster.clock.advance(1000)
+  isFull = true
+  await cluster.loggedIn()
+  await cluster.clock.advance(40_000)
+  await cluster.settled(audit.sink.refresh())
+  t.true(audit.sink.isStopped())
+  isFull = false
+  const healedAt = cluster.clock.monotonicMillis()
+  await cluster.settled(Promise.all([audit.sink.refresh(), audit.sink.refresh()]))
+  t.false(audit.sink.isStopped())
+  t.true(cluster.clock.monotonicMillis() - healedAt < 1000)
+  t.true((await recordsOf(audit)).some(({ record }) => record.opcode === 'CN_LOGIN'))
+  await audit.close()
+})
+
 test('runs that no HSM signed are dropped, and change nothing', async (t) => {
   const cluster = await realCluster()
   const audit = await sinkOf(cluster)

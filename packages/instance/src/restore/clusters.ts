@@ -148,7 +148,7 @@ export const backupsOf = async (session: Session, clusterId: ClusterId): Promise
   return Backups.map(({ BackupId }) => BackupId)
 }
 
-/** The sink reopens its log a second after a failed write. With the growing intervals, this many polls take longer than that. */
+/** Each poll makes a stopped sink try to reopen its log. A fault that outlasts this many polls is reported. */
 const STOPPED_POLLS_MAX = 7
 
 /** Waits until the audit sink has the records of the cluster's HSMs that answer. It cannot fetch those of a deleted HSM. */
