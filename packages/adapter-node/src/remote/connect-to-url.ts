@@ -52,7 +52,7 @@ const endWhenSilent = (request: http.ClientRequest): void => {
   request.on('close', () => clearInterval(counting))
 }
 
-/** Each call is one HTTP request. The server may keep a request open after its response: see `whileConnected`. */
+/** Each call is one HTTP request. The server may keep a request open after its response: see `lastsWhileConnected`. */
 const clientOf = ({ url, token }: RemoteAccess, version: string, agent: http.Agent): Control => {
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
   const lost = {

@@ -15,6 +15,7 @@ import {
   type ControlMethods,
   HEARTBEAT_MILLIS,
   LOCAL_LINE_SIZE_MAX,
+  type LocalMethods,
   type LocalHandlers,
   serveLocal,
   VERSION_HEADER,
@@ -79,8 +80,13 @@ const plain = (status: number, body: string, headers: HttpResponse['headers'] = 
 /** The last line of a response is a result or an error; events come before it. */
 const isEvent = (line: string): boolean => /^\{"id":\d+,"event":/.test(line)
 
+const METHODS: LocalMethods = CONTROL_METHODS
+const Named = t.type({ method: t.string })
+const WhileConnected = t.type({ params: t.type({ whileConnected: t.literal(true) }) })
+
 /** The effect of such a request lasts as long as its connection, which stays open after the result. */
-const Lasting = t.type({ params: t.type({ whileConnected: t.literal(true) }) })
+const lasts = (request: unknown): boolean =>
+  WhileConnected.is(request) || (Named.is(request) && METHODS[request.method]?.lastsWhileConnected === true)
 
 /**
  * Serves the console page, the HTTP API under `/v1/`, and the methods of the control socket at `CALL_PATH`. A request to that route is one
@@ -93,7 +99,7 @@ export const openConsole = ({ handlers, token, version, clock, peerAt, ca, file 
   const answerCall = async (incoming: HttpIncoming): Promise<HttpResponse> => {
     const { body } = await readWhole(incoming, LOCAL_LINE_SIZE_MAX)
     if (body.length > LOCAL_LINE_SIZE_MAX) return plain(413, `A request has at most ${LOCAL_LINE_SIZE_MAX} bytes.\n`)
-    const isLasting = Lasting.is(parseJson(utf8Text(body)))
+    const isLasting = lasts(parseJson(utf8Text(body)))
     const beat = (): void => {
       stream.beat()
       stopBeating = clock.after(HEARTBEAT_MILLIS, beat)

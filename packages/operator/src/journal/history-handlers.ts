@@ -22,7 +22,10 @@ export const historyHandlers = (clock: Clock, journal: Journal): Handlers => {
       return E.right(journal.history())
     },
     dockerFaultInjected: async ({ fault, agoMillis }, { onGone }) => {
-      const [id, fromMicros] = [`d${(lastId += 1)}`, before(agoMillis)]
+      // A scenario can outlive an operator, and must not end a newer fault with the id of an older one.
+      const earlier = journal.history().faults.findLast(({ source }) => source === 'docker')
+      lastId = Math.max(lastId, Number(earlier?.id.slice(1) ?? 0)) + 1
+      const [id, fromMicros] = [`d${lastId}`, before(agoMillis)]
       const end = !isLasting(fault) && { toMicros: clock.wallMicros() }
       journal.record({ type: 'FaultInjected', id, fault, source: 'docker', fromMicros, ...end }, fromMicros)
       if (isLasting(fault)) {

@@ -2,7 +2,7 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import type { HttpIncoming, HttpResponse, Peer } from '@hsmlab/ports'
-import type { ControlMethods, LocalHandlers } from '@hsmlab/protocol/local'
+import type { ControlMethods, EventSink, LocalHandlers } from '@hsmlab/protocol/local'
 import { openConsole } from '../../src/console/console-handler.ts'
 
 const TOKEN = 'a'.repeat(32)
@@ -150,3 +150,27 @@ test('a streaming call ends when its reader disconnects or the instance stops', 
   await new Promise(setImmediate)
   t.is(gone, 2)
 })
+
+for (const [method, params] of [
+  ['lockRestore', {}],
+  ['dockerFaultInjected', { fault: { fault: 'feed-down' }, agoMillis: 0 }],
+  ['chaosInject', { fault: { fault: 'feed-down' }, whileConnected: true }],
+] as const) {
+  test(`the effect of ${method} outlasts its result, and ends with the connection`, async (t) => {
+    let isGone = false
+    const { handler } = open({
+      [method]: async (_params: unknown, { onGone }: EventSink<never>) => {
+        onGone(() => (isGone = true))
+        return E.left({ code: 'Done', message: '' })
+      },
+    })
+    const { body } = await handler({ ...asked(method), body: bodyOf(JSON.stringify({ id: 1, method, params })) })
+    const lines = (body as AsyncIterable<Uint8Array>)[Symbol.asyncIterator]()
+    t.regex(utf8Text((await lines.next()).value as Uint8Array) ?? '', /"Done"/)
+    const more = lines.next()
+    await new Promise((resolve) => setImmediate(resolve))
+    t.false(isGone)
+    await Promise.all([lines.return?.(), more])
+    t.true(isGone)
+  })
+}

@@ -24,4 +24,8 @@ test("a fault through Docker has the caller's times, and ends with its connectio
       [undefined, now],
     ],
   )
+  const next = historyHandlers(clock, journal)
+  t.like(await next.dockerFaultInjected({ fault: { fault: 'feed-down' }, agoMillis: 0 }, events), {
+    right: { id: 'd4' },
+  })
 })

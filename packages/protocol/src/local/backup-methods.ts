@@ -25,7 +25,7 @@ export type ClusterSuccession = t.TypeOf<typeof ClusterSuccession>
 
 export const RESTORE_METHODS = {
   /** Fails while another connection has the lock. The lock ends with its connection. */
-  lockRestore: { params: Nothing, result: Nothing },
+  lockRestore: { lastsWhileConnected: true, params: Nothing, result: Nothing },
   /** Changes the client settings in the data folder, and returns the tools whose files have changed. */
   followCluster: { params: ClusterSuccession, result: t.strict({ tools: t.readonlyArray(t.string) }) },
 } as const

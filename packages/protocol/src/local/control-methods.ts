@@ -307,7 +307,11 @@ export const CONTROL_METHODS = {
    * Records a fault that the caller has injected through Docker, `agoMillis` before this call. A lasting fault ends with
    * `dockerFaultHealed`, or with this connection.
    */
-  dockerFaultInjected: { params: t.strict({ fault: Fault, agoMillis: t.number }), result: t.strict({ id: t.string }) },
+  dockerFaultInjected: {
+    lastsWhileConnected: true,
+    params: t.strict({ fault: Fault, agoMillis: t.number }),
+    result: t.strict({ id: t.string }),
+  },
   dockerFaultHealed: { params: t.strict({ id: t.string, agoMillis: t.number }), result: Nothing },
   /** The services that `kill-service` and `restart-service` can stop on this instance. */
   stoppableServices: { params: Nothing, result: t.strict({ services: t.readonlyArray(t.string) }) },

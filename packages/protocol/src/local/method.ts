@@ -9,6 +9,8 @@ export type LocalMethod = Readonly<{
   result: t.Mixed
   /** The request does not wait for earlier requests of its connection, and later ones do not wait for it. */
   isImmediate?: true
+  /** The effect lasts as long as the connection. Over HTTP, the request therefore stays open after its result. */
+  lastsWhileConnected?: true
 }>
 export type LocalMethods = Readonly<Record<string, LocalMethod>>
 
