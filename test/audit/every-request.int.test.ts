@@ -9,7 +9,7 @@ import type { Instance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
-import { QUIET_CASES, REQUEST_CASES } from './request-cases.ts'
+import { QUIET_CASES, REQUEST_CASES, UNAVAILABLE_CASES } from './request-cases.ts'
 import { type Driver, prepareKeys, prepareTokens, runCases, withCli, withDriver } from './request-drivers.ts'
 
 const shared = shareInstance(test, { permanent: true })
@@ -21,13 +21,18 @@ const linesOf = async ({ data }: Instance): Promise<AllActions['lines']> => {
 }
 
 /** Runs the cases of one client, and compares all new lines of the audit with theirs. */
-const check = async (t: ExecutionContext, client: keyof typeof QUIET_CASES, makeCalls: Driver): Promise<void> => {
+const check = async (
+  t: ExecutionContext,
+  client: keyof typeof QUIET_CASES,
+  makeCalls: Driver,
+  tables = [QUIET_CASES, ...Object.values(REQUEST_CASES)],
+): Promise<void> => {
   const instance = await shared()
-  const cases = [QUIET_CASES, ...Object.values(REQUEST_CASES)].flatMap((each) => each[client] ?? [])
+  const cases = tables.flatMap((each) => each[client] ?? [])
   const before = new Set((await linesOf(instance)).map(({ reference }) => reference))
   await runCases(t, instance, makeCalls, cases)
   const shown = (await linesOf(instance))
-    .filter(({ reference, kind }) => !before.has(reference) && kind !== 'login')
+    .filter(({ reference, kind, through }) => !before.has(reference) && kind !== 'login' && through !== 'controller')
     .flatMap(({ by, kind, what, keyNames, count }) =>
       Array.from({ length: count }, () => `${by}: ${kind} ${what}${keyNames ? `: ${keyNames.name}` : ''}`),
     )
@@ -84,4 +89,13 @@ test.serial('every request through Java gives the lines of its class, and no oth
   const instance = await shared()
   t.is((await instance.configure('configure-jce', '--enable-clear-key-extraction-in-software')).status, 0)
   await check(t, 'java', withDriver(toolOf(t, 'java'), ['-cp', jar, join(root, 'test/audit/Requests.java')]))
+})
+
+test.serial('a request that the key availability check refuses has its line, through each client', async (t) => {
+  const python = requireTool(t, 'pytest with PyKCS11')
+  if (python === undefined) return
+  const instance = await shared()
+  for (const zone of ['us-east-1a', 'us-east-1c']) t.is((await instance.hsmlab('chaos', 'kill-az', zone)).status, 0)
+  await check(t, 'cli', withCli, [UNAVAILABLE_CASES])
+  await check(t, 'pkcs11', withDriver(python, [join(root, 'test/audit/requests.py')]), [UNAVAILABLE_CASES])
 })

@@ -118,6 +118,8 @@ export const REQUEST_CASES: Readonly<Record<OfInterest, Cases>> = {
       ['bob', `key share ${key('of-cli')} ${user('user1')}`, 'refusal share: of-cli'],
       ['bob', `key unshare ${key('of-cli')} ${user('bob')}`, 'refusal unshare: of-cli'],
       ['bob', `key set-attribute ${key('of-cli')} --name id --value 0x02`, 'refusal change: of-cli'],
+      ['alice', `key set-attribute ${key('sealed')} --name extractable --value true`, 'refusal change: sealed'],
+      ['alice', `key share ${key('sealed')} --username admin --role admin`, 'refusal share: sealed'],
     ],
     pkcs11: [['alice', 'change sealed', 'refusal change: sealed']],
   },
@@ -217,6 +219,33 @@ export const REQUEST_CASES: Readonly<Record<OfInterest, Cases>> = {
       ],
     ],
   },
+}
+
+/** With one HSM left, the key availability check refuses these calls. */
+export const UNAVAILABLE_CASES: Cases = {
+  cli: [
+    ['alice', `key share ${key('open')} ${user('user1')}`, 'refusal share: open'],
+    ['alice', `key unshare ${key('open')} ${user('bob')}`, 'refusal unshare: open'],
+    ['alice', `key set-attribute ${key('open')} --name id --value 0x03`, 'refusal change: open'],
+    ['alice', `key delete ${key('open')}`, 'refusal delete: open'],
+    ['alice', wrap('open'), 'refusal export: open'],
+    ['alice', `key replicate ${key('open')} ${CLONE}`, 'refusal replicate: open'],
+    [
+      'alice',
+      `${QUORUM} generate --service key-usage --token none.token ${key('open')}`,
+      'refusal request a quorum token: open',
+    ],
+    [
+      'alice',
+      'crypto sign ecdsa --key-filter attr.label=private --hash-function sha256 --data AAAA',
+      'refusal sign: private',
+    ],
+  ],
+  pkcs11: [
+    ['alice', 'change open', 'refusal change: open'],
+    ['alice', 'delete open', 'refusal delete: open'],
+    ['alice', 'wrap open', 'refusal export: open'],
+  ],
 }
 
 /** Calls that make only requests of no interest. */

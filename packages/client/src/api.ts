@@ -47,6 +47,8 @@ export type KeyWindow = Readonly<{
   keysOnly?: boolean
   /** With one HSM left, a search that finds a token key fails the availability check, as in CloudHSM CLI and the JCE provider. */
   checksAvailability?: boolean
+  /** Receives the handle if exactly one key matches, also if that check then fails. */
+  onOnlyMatch?: (handle: KeyHandle) => void
 }>
 /** `total` counts all matches, also those outside the window. */
 export type FoundKeys = Readonly<{ keys: ReadonlyArray<ClusterKey>; total: number }>

@@ -138,6 +138,8 @@ export const findKeysIn = async (
   const union = allMatches.right.map(({ handles }) => handles).reduce(merged, [])
   const handles = deletedKeys.size === 0 ? union : union.filter((handle) => !isDeleted(handle))
 
+  if (handles[0] !== undefined && handles.length === 1) window.onOnlyMatch?.(handles[0])
+
   const { skip = 0, limit = handles.length } = window
   const wanted = handles.slice(skip, skip + limit)
   const keys: ClusterKey[] = []

@@ -10,6 +10,7 @@ import type { Application, ClientResult, ClusterKey } from '../api.ts'
 import { keyChangeRequest } from '../application/record-requests.ts'
 import type { AuditedRequest } from '../use-counter.ts'
 import { type Applications, applicationCaller, nothing } from './client-socket.ts'
+import { recordRefusedSearch } from './record-refused-search.ts'
 
 type KeyMethod =
   | 'generateKey'
@@ -104,14 +105,21 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
           privateKey: await withCoverage(application, created.right.privateKey),
         })
       }),
-    findKeys: async ({ clusterId, filter, skip, limit, needsCryptoUser = false }, { emit }) => {
-      const found = await ask(clusterId, async ({ findKeysIn, loggedIn }) => {
-        const role = loggedIn()?.role
+    findKeys: async ({ clusterId, filter, skip, limit, needsCryptoUser = false, purpose }, { emit }) => {
+      const found = await ask(clusterId, async (application) => {
+        const role = application.loggedIn()?.role
         const isAllowed = needsCryptoUser ? role === 'crypto-user' : role !== undefined
-        if (!isAllowed && applications.strictness().refuses('cli-login'))
-          return refusedBy('cli-login', role === undefined ? NO_LOGIN : NO_CRYPTO_USER)
+        let handle: number | undefined
         // CloudHSM CLI does not show certificates.
-        return findKeysIn(filter, { skip, limit, keysOnly: true, checksAvailability: true })
+        const window = { skip, limit, keysOnly: true, checksAvailability: true }
+        const answer =
+          !isAllowed && applications.strictness().refuses('cli-login')
+            ? refusedBy('cli-login', role === undefined ? NO_LOGIN : NO_CRYPTO_USER)
+            : await application.findKeysIn(filter, { ...window, onOnlyMatch: (match) => (handle = match) })
+        const ofCommand = purpose?.refusal === undefined ? undefined : rejection('CKR_FUNCTION_FAILED', purpose.refusal)
+        const refusal = ofCommand ?? (E.isLeft(answer) ? answer.left : undefined)
+        if (purpose !== undefined && refusal !== undefined) recordRefusedSearch(application, purpose, handle, refusal)
+        return answer
       })
       if (E.isLeft(found)) return found
       const { keys, total } = found.right
@@ -122,14 +130,19 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
     },
     destroyKey: async ({ clusterId, handle }) => nothing(await ask(clusterId, ({ destroyKey }) => destroyKey(handle))),
     changeKey: async ({ clusterId, handle, change }) => {
+      const keyToChange = () =>
+        ask(clusterId, async (application) => {
+          const key = await application.getKey(handle)
+          return E.isLeft(key) ? refuseRequest(keyChangeRequest(handle, change), key.left)(application) : key
+        })
       if ('share' in change && change.share.shared && applications.strictness().isChecked()) {
-        const key = await ask(clusterId, ({ getKey }) => getKey(handle))
+        const key = await keyToChange()
         if (E.isLeft(key)) return key
         if (refusesShares([...key.right.sharedWith, change.share.username]))
           return ask(clusterId, refuseRequest(keyChangeRequest(handle, change), byRule('share-limit', TOO_MANY_SHARES)))
       }
       if ('attributes' in change && change.attributes.CKA_DERIVE === true && applications.strictness().isChecked()) {
-        const key = await ask(clusterId, ({ getKey }) => getKey(handle))
+        const key = await keyToChange()
         if (E.isLeft(key)) return key
         if (
           key.right.attributes.CKA_CLASS === 'CKO_PUBLIC_KEY' &&

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec, struct } from '@hsmlab/event-sourcing'
+import { Base64Codec, oneOf, struct } from '@hsmlab/event-sourcing'
 import { ClusterIdCodec, KeyHandleCodec, UsernameCodec } from '@hsmlab/domain'
 import { KeyQuorum, KeyTemplate } from '@hsmlab/domain/hsm'
 import { KeyChangeCodec, KeyFilter } from '../session/key-bodies.ts'
@@ -11,6 +11,30 @@ import { QUORUM_METHODS, SignedChallenges } from './quorum-methods.ts'
 
 /** Keys in one event of `findKeys`: 200 RSA-4096 keys are about half of the longest line. */
 export const KEYS_PER_EVENT_MAX = 200
+
+/**
+ * The request for which a command searches its key. If the search is refused, the audit records a refusal of that request. `refusal` is
+ * the reason if the command has already refused it.
+ */
+const SearchPurpose = struct(
+  {
+    operation: oneOf(
+      'change',
+      'share',
+      'unshare',
+      'delete',
+      'export',
+      'replicate',
+      'request a quorum token',
+      'sign',
+      'verify',
+      'wrap',
+      'unwrap',
+    ),
+  },
+  { subject: t.string, refusal: t.string },
+)
+export type SearchPurpose = t.TypeOf<typeof SearchPurpose>
 
 const agreedFlag = t.union([t.boolean, inconsistent])
 
@@ -116,7 +140,7 @@ export const CLIENT_METHODS = {
   findKeys: {
     params: t.intersection([
       params({ filter: KeyFilter, skip: t.number, limit: t.number }),
-      t.exact(t.partial({ needsCryptoUser: t.boolean })),
+      t.exact(t.partial({ needsCryptoUser: t.boolean, purpose: SearchPurpose })),
     ]),
     event: t.strict({ keys: t.readonlyArray(LocalKey) }),
     result: t.strict({ total: t.number }),

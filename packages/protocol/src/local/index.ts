@@ -11,7 +11,14 @@ export {
 } from './aws-methods.ts'
 export { fingerprintOf, hasFingerprint } from './ciphertext-fingerprint.ts'
 export { CLI_CALLS, CLI_CHANGES, CLI_PREFIX, isCliCall } from './cli-calls.ts'
-export { CLIENT_METHODS, type ClientMethods, KEYS_PER_EVENT_MAX, LocalKey, LocalUser } from './client-methods.ts'
+export {
+  CLIENT_METHODS,
+  type ClientMethods,
+  KEYS_PER_EVENT_MAX,
+  LocalKey,
+  LocalUser,
+  type SearchPurpose,
+} from './client-methods.ts'
 export { LocalAnchor } from './mtls-methods.ts'
 export { LocalToken } from './quorum-methods.ts'
 export { type AuditDamage, auditDamageText, AuditGap, auditGapText, AuditRepair } from './audit-repair.ts'

@@ -22,7 +22,7 @@ const sign =
   async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
     const called = await call(args)
     if (E.isLeft(called)) return called
-    const key = await selectKey(context, args, 'key-filter')
+    const key = await selectKey(context, args, { operation: 'sign' }, 'key-filter')
     if (E.isLeft(key)) return key
     const { message, ...how } = called.right
     const { handle } = key.right.key
@@ -43,7 +43,7 @@ const verify =
     if (E.isLeft(called)) return called
     const signature = await bytesGiven(args, 'signature')
     if (E.isLeft(signature)) return signature
-    const key = await selectKey(context, args, 'key-filter')
+    const key = await selectKey(context, args, { operation: 'verify' }, 'key-filter')
     if (E.isLeft(key)) return key
     const { message, ...how } = called.right
     const answer = await askForCode(context, 'verify', {

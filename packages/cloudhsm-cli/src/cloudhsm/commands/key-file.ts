@@ -98,7 +98,7 @@ const generateFile = async (context: CommandContext, args: CliArguments): Promis
   if (args['all'] === true) {
     return encoding === KSP ? writeAllKeys(context, path) : E.left(`--all works only with --encoding ${KSP}`)
   }
-  const key = await selectKey(context, args)
+  const key = await selectKey(context, args, undefined)
   if (E.isLeft(key)) return key
   const isInFolder = encoding === KSP && (await isFolder(path))
   const file = isInFolder ? join(path, handleText(key.right.key.handle)) : path

@@ -67,7 +67,7 @@ const unwrap =
     if (E.isLeft(users)) return users
     const wrapped = await wrappedKey(method, args)
     if (E.isLeft(wrapped)) return wrapped
-    const unwrapping = await selectKey(context, args)
+    const unwrapping = await selectKey(context, args, { operation: 'unwrap' })
     if (E.isLeft(unwrapping)) return unwrapping
     const approved = await handInApproval(context, args)
     if (E.isLeft(approved)) return approved

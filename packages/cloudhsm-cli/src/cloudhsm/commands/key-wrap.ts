@@ -25,9 +25,9 @@ const wrap =
   async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
     const wanted = mechanism(args)
     if (E.isLeft(wanted)) return wanted
-    const payload = await selectKey(context, args, 'payload-filter')
+    const payload = await selectKey(context, args, { operation: 'export' }, 'payload-filter')
     if (E.isLeft(payload)) return payload
-    const wrapping = await selectKey(context, args, 'wrapping-filter')
+    const wrapping = await selectKey(context, args, { operation: 'wrap' }, 'wrapping-filter')
     if (E.isLeft(wrapping)) return wrapping
     const { handle } = payload.right.key
     const { handle: wrappingHandle } = wrapping.right.key

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyChange } from '@hsmlab/domain/hsm'
 import { KeyChangeCodec } from '@hsmlab/protocol'
+import type { SearchPurpose } from '@hsmlab/protocol/local'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
 import type { CliArguments } from '../../syntax/syntax.ts'
 import { countOf, textOf, textsOf } from '../../syntax/given.ts'
@@ -14,7 +15,7 @@ import { keyFileCommands } from './key-file.ts'
 import { keyGenerateCommands } from './key-generate.ts'
 import { keyUnwrapCommands } from './key-unwrap.ts'
 import { keyWrapCommands } from './key-wrap.ts'
-import { findKeys, selectKey } from './select-key.ts'
+import { findKeys, refuseOnKey, selectKey } from './select-key.ts'
 import { userArguments } from './user-arguments.ts'
 
 const ITEMS_DEFAULT = 10
@@ -45,11 +46,12 @@ const list = async (context: CommandContext, args: CliArguments): Promise<Comman
 const change = async (
   context: CommandContext,
   args: CliArguments,
+  purpose: SearchPurpose,
   wanted: E.Either<string, KeyChange>,
   message: string,
 ): Promise<CommandResult> => {
-  if (E.isLeft(wanted)) return wanted
-  const key = await selectKey(context, args)
+  if (E.isLeft(wanted)) return refuseOnKey(context, args, purpose, wanted.left)
+  const key = await selectKey(context, args, purpose)
   if (E.isLeft(key)) return key
   const approved = await handInApproval(context, args)
   if (E.isLeft(approved)) return approved
@@ -80,7 +82,16 @@ const shareCommand = (verb: 'share' | 'unshare'): CliCommand => ({
   summary: verb === 'share' ? 'Share a key with another crypto user' : 'Stop sharing a key with a crypto user',
   needsLogin: true,
   options: [CLUSTER_ID, FILTER, USERNAME, ROLE, APPROVAL],
-  run: (context, args) => change(context, args, shareChange(args, verb === 'share'), `Key ${verb}d successfully`),
+  run: (context, args) => {
+    const subject = `${verb === 'share' ? 'with' : 'from'} ${textOf(args, 'username') ?? ''}`
+    return change(
+      context,
+      args,
+      { operation: verb, subject },
+      shareChange(args, verb === 'share'),
+      `Key ${verb}d successfully`,
+    )
+  },
 })
 
 export const keyCommands: ReadonlyArray<CliCommand> = [
@@ -90,7 +101,7 @@ export const keyCommands: ReadonlyArray<CliCommand> = [
     needsLogin: true,
     options: [CLUSTER_ID, FILTER],
     run: async (context, args) => {
-      const key = await selectKey(context, args)
+      const key = await selectKey(context, args, { operation: 'delete' })
       if (E.isLeft(key)) return key
       const deleted = await ask(context, 'destroyKey', { handle: key.right.key.handle })
       return E.isLeft(deleted) ? deleted : E.right({ message: 'Key deleted successfully' })
@@ -117,7 +128,14 @@ export const keyCommands: ReadonlyArray<CliCommand> = [
       { name: 'value', value: 'KEY_ATTRIBUTE_VALUE', summary: 'The new value', required: true, many: 'some' },
       APPROVAL,
     ],
-    run: (context, args) => change(context, args, attributeChange(args), 'Attribute set successfully'),
+    run: (context, args) =>
+      change(
+        context,
+        args,
+        { operation: 'change', subject: textOf(args, 'name') ?? '' },
+        attributeChange(args),
+        'Attribute set successfully',
+      ),
   },
   shareCommand('share'),
   shareCommand('unshare'),

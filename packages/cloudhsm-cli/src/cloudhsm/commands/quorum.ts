@@ -46,7 +46,9 @@ const generate = async (context: CommandContext, args: CliArguments): Promise<Co
   const wanted = decodedOf(args, 'service', QuorumService, 'one that is to be approved')
   if (E.isLeft(wanted)) return wanted
   const isForKey = isKeyService(wanted.right)
-  const key = isForKey ? await selectKey(context, args) : undefined
+  const key = isForKey
+    ? await selectKey(context, args, { operation: 'request a quorum token', subject: `for ${wanted.right}` })
+    : undefined
   if (key !== undefined && E.isLeft(key)) return key
   const handle = key?.right.key.handle ?? 0
   const issued = await ask(context, 'issueToken', { service: wanted.right, key: handle })

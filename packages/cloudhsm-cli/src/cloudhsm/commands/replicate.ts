@@ -6,7 +6,7 @@ import { decodedOf } from '../../syntax/given.ts'
 import { keySummary, keyView } from '../key/view.ts'
 import { FILTER, ROLE, USERNAME } from '../options.ts'
 import { ask } from './ask.ts'
-import { findKeys, selectKey } from './select-key.ts'
+import { findKeys, refuseOnKey, selectKey } from './select-key.ts'
 import { userArguments } from './user-arguments.ts'
 import { userView } from './user-view.ts'
 
@@ -41,10 +41,11 @@ const replicateKey = async (context: CommandContext, args: CliArguments): Promis
   const clusters = clustersOf(context, args)
   if (E.isLeft(clusters)) return clusters
   const { destinationClusterId, source, there } = clusters.right
-  const selected = await selectKey(source, args)
+  const purpose = { operation: 'replicate' } as const
+  const selected = await selectKey(source, args, purpose)
   if (E.isLeft(selected)) return selected
   if (selected.right.coverage !== 'full') {
-    return E.left('The selected key is not synchronized throughout the cluster')
+    return refuseOnKey(source, args, purpose, 'The selected key is not synchronized throughout the cluster')
   }
   const { handle } = selected.right.key
   const done = await ask(source, 'replicateKey', { handle, destinationClusterId })

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyFilter } from '@hsmlab/protocol'
+import type { SearchPurpose } from '@hsmlab/protocol/local'
 import type { CommandContext } from '../command.ts'
 import type { CliArguments } from '../../syntax/syntax.ts'
 import { textsOf } from '../../syntax/given.ts'
@@ -15,25 +16,41 @@ export const findKeys = async (
   filter: KeyFilter,
   skip: number,
   limit: number,
+  purpose?: SearchPurpose,
 ): Promise<E.Either<string, KeyPage>> => {
   const keys: LocalKeyView[] = []
-  const answer = await ask(context, 'findKeys', { filter, skip, limit }, (event) => keys.push(...event.keys))
+  const answer = await ask(context, 'findKeys', { filter, skip, limit, ...(purpose && { purpose }) }, (event) =>
+    keys.push(...event.keys),
+  )
   return E.isLeft(answer) ? answer : E.right({ keys, total: answer.right.total })
 }
 
-/** The one key that the filter of this option selects. */
+/** The one key that the filter of this option selects. Only a command that reads no secret and changes nothing has no `purpose`. */
 export const selectKey = async (
   context: CommandContext,
   args: CliArguments,
+  purpose: SearchPurpose | undefined,
   option = 'filter',
 ): Promise<E.Either<string, LocalKeyView>> => {
   const filter = filterOf(textsOf(args, option))
   if (E.isLeft(filter)) return filter
-  const found = await findKeys(context, filter.right, 0, 1)
+  const found = await findKeys(context, filter.right, 0, 1, purpose)
   if (E.isLeft(found)) return found
   const { keys, total } = found.right
   const [key] = keys
   if (key === undefined) return E.left('Key selection criteria matched no key.')
   if (total === 1) return E.right(key)
   return E.left(`Key selection criteria matched ${total} keys. Refine selection criteria to select a single key.`)
+}
+
+/** Refuses a command by a rule of its own, and lets the audit know. */
+export const refuseOnKey = async (
+  context: CommandContext,
+  args: CliArguments,
+  purpose: SearchPurpose,
+  refusal: string,
+): Promise<E.Either<string, never>> => {
+  // The command's own reason comes first, whatever the search finds.
+  void (await selectKey(context, args, { ...purpose, refusal }))
+  return E.left(refusal)
 }
