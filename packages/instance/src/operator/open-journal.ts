@@ -21,7 +21,7 @@ export type JournalOptions = Readonly<{
 /** Opens the operator's log in the background. A folder of an earlier version gets it now. */
 export const openJournal = (
   { root, logger, logs = levelFolders, lastSeenMicros }: JournalOptions,
-  isReset: boolean,
+  run: Readonly<{ isReset: boolean; isApart: boolean }>,
 ): StoredJournal => {
   const { operatorLog, operatorLogMarker } = instancePaths(root)
   const env = { clock: systemClock, logger }
@@ -35,5 +35,5 @@ export const openJournal = (
     if (create && E.isRight(opened)) await writeFile(operatorLogMarker, '', { mode: 0o600 }).catch(() => undefined)
     return opened
   }
-  return storedJournal({ ...env, open, isReset, lastSeenMicros })
+  return storedJournal({ ...env, ...run, open, lastSeenMicros })
 }

@@ -126,7 +126,9 @@ const openOperator = async (
   isReset = false,
 ): Promise<Operator> => {
   const { runMode, apis, services, dataDirectory, file, hosts, composeVariables: variables } = options
-  const journal = openJournal(options, isReset)
+  // Containers go on without their operator.
+  const isApart = runMode === 'compose'
+  const journal = openJournal(options, { isReset, isApart })
   const recordFault: Journal['record'] = (event, atMicros) => {
     journal.record(event, atMicros)
     if ('fault' in event) monitor.noteFault(event.fault)
@@ -149,6 +151,7 @@ const openOperator = async (
     faults: chaos.active,
     journal,
     isOneProcess: runMode === 'embedded',
+    isApart: isApart || options.lastSeenMicros !== undefined,
     requestCount: options.requestCount,
   })
   const handlers = controlHandlers({
@@ -208,8 +211,7 @@ const openOperator = async (
     stopEndingFaults?.()
     monitor.close()
     chaos.close()
-    // Containers go on without their operator.
-    if (isStop) recordStop(systemClock, journal, runMode !== 'compose')
+    if (isStop) recordStop(systemClock, journal, !isApart)
     return journal.close()
   }
   return { handlers, chaos, close }

@@ -46,6 +46,8 @@ type MonitorDeps = Readonly<{
   journal?: Journal
   /** The services of one process cannot lose each other by themselves, so they need rounds only after a start, a fault or a request. */
   isOneProcess: boolean
+  /** The services may have run, and failed, before this operator started. */
+  isApart?: boolean
   /** The number of requests so far that may have changed something. */
   requestCount?: (() => number) | undefined
 }>
@@ -105,7 +107,7 @@ const collect = async (
 
 export const startMonitor = (deps: MonitorDeps): Monitor => {
   const { clock, isOneProcess, journal = memoryJournal(clock), requestCount } = deps
-  const outages = outageRecorder(journal)
+  const outages = outageRecorder(journal, deps.isApart === true ? clock.wallMicros() : undefined)
   let known: LastKnown = { hsms: [] }
   let latest: Round | undefined
   let [started, running, isClosed] = [0, 0, false]

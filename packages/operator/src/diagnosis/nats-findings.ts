@@ -48,7 +48,8 @@ export const serverFindings = (servers: ReadonlyArray<ServerView>): ReadonlyArra
     if (reachedBy.length === 0)
       return [{ components, state: 'silent', cause: cause('does not answer', ' any service.') }]
     if (reachedBy.length > 1 || missedBy.length < 3) return []
-    return [{ components, state: 'cut-off', cause: cause('is cut off', `: only ${andList(reachedBy)} reaches it.`) }]
+    const cutOff = cause('is cut off', `: only ${andList(reachedBy)} reaches it.`)
+    return [{ components, state: 'cut-off', cause: { ...cutOff, mayBeRestart: true } }]
   })
 }
 

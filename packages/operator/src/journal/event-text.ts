@@ -1,10 +1,19 @@
 import { isoTime } from '@hsmlab/event-sourcing'
-import { affectedText, faultArguments, type FaultEnd, type FaultSource, SOURCE_LABELS } from '@hsmlab/protocol/local'
+import {
+  affectedText,
+  faultArguments,
+  type FaultEnd,
+  type FaultSource,
+  type RecordedOutage,
+  SOURCE_LABELS,
+} from '@hsmlab/protocol/local'
 import type { OperatorEvent } from './events.ts'
 
-const seconds = (micros: number): string => `${Number((micros / 1e6).toFixed(1))} s`
+/** Formats a duration in microseconds. */
+export const secondsText = (micros: number): string => `${Number((micros / 1e6).toFixed(1))} s`
 
-const endText = (end: FaultEnd, source: FaultSource | undefined): string => {
+/** How a fault ended. `source` is that of its heal, or `docker` for a fault that the operator cannot end. */
+export const faultEndText = (end: FaultEnd, source: FaultSource | undefined): string => {
   switch (end) {
     case 'healed':
       return source === undefined ? 'healed' : `healed by ${SOURCE_LABELS[source]}`
@@ -12,15 +21,24 @@ const endText = (end: FaultEnd, source: FaultSource | undefined): string => {
       return 'expired'
     case 'abandoned':
       return source === 'docker'
-        ? 'its scenario has ended without a successful heal'
+        ? 'end unknown: its scenario disconnected before it reported a heal'
         : 'healed when its source disconnected'
     case 'reset':
       return 'ended by a reset'
     case 'stopped':
       return 'ended when hsmlab stopped'
     case 'restarted':
-      return 'ended by this start of the operator, or earlier'
+      return source === 'docker'
+        ? 'end unknown: the operator started again before it heard of a heal'
+        : 'ended by this start of the operator, or earlier'
   }
+}
+
+/** The calls that an outage affected, and the other outages that may have caused that. */
+export const effectsText = ({ affected, sharedWith }: Pick<RecordedOutage, 'affected' | 'sharedWith'>): string => {
+  if (affected.length === 0 || sharedWith?.length === 0) return affectedText(affected)
+  const others = sharedWith?.map((summary) => `"${summary}"`).join(' and ') ?? 'any other outage of that time'
+  return `Together with ${others}: ${affectedText(affected).replace(/^./, (first) => first.toLowerCase())}`
 }
 
 /** One plain line for an event. `timeText` gets microseconds on the machine's clock. */
@@ -31,25 +49,28 @@ export const operatorEventText = (event: OperatorEvent, timeText: (micros: numbe
     case 'OperatorStarted':
       return event.isStartUnknown
         ? `operator started after an unrecorded stop; not observed since some time after ${timeText(event.fromMicros)}`
-        : `operator started; not observed for ${seconds(event.toMicros - event.fromMicros)}, since ${timeText(event.fromMicros)}`
+        : `operator started; not observed for ${secondsText(event.toMicros - event.fromMicros)}, since ${timeText(event.fromMicros)}`
     case 'OperatorStopped':
       return 'operator stopped; not observed from here on'
     case 'OperatorStalled':
-      return `operator was paused or stalled; not observed for ${seconds(event.toMicros - event.fromMicros)}, until ${timeText(event.toMicros)}`
+      return `operator was paused or stalled; not observed for ${secondsText(event.toMicros - event.fromMicros)}, until ${timeText(event.toMicros)}`
     case 'FaultInjected': {
-      const duration = event.forMillis === undefined ? '' : ` for ${seconds(event.forMillis * 1000)}`
+      const duration = event.forMillis === undefined ? '' : ` for ${secondsText(event.forMillis * 1000)}`
       return `fault ${event.id}: ${faultArguments(event.fault)}, injected by ${SOURCE_LABELS[event.source]}${duration}`
     }
     case 'FaultEnded':
-      return `fault ${event.id}: ${faultArguments(event.fault)}, ${endText(event.end, event.source)}`
+      return `fault ${event.id}: ${faultArguments(event.fault)}, ${faultEndText(event.end, event.source)}`
     case 'OutageBegan':
     case 'OutageChanged': {
       const what = event.isIntermittent ? 'is intermittent' : event.type === 'OutageBegan' ? 'began' : 'changed'
-      return `outage ${what}: ${event.summary}. ${affectedText(event.affected)}`
+      const verb = 'isStartUnknown' in event && event.isStartUnknown ? 'found, start not observed' : what
+      return `outage ${verb}: ${event.summary}. ${effectsText(event)}`
     }
     case 'OutageEnded':
       if (event.isUnobserved) return `outage is not observed further, because the operator stopped: ${event.summary}`
-      return `outage ended after ${seconds(event.toMicros - event.fromMicros)}: ${event.summary}`
+      if (event.isEndUnknown) return `outage is over, end not observed: ${event.summary}`
+      if (event.isStartUnknown) return `outage ended after an unknown time: ${event.summary}`
+      return `outage ended after ${secondsText(event.toMicros - event.fromMicros)}: ${event.summary}`
     case 'RecordLost':
       return 'damaged record removed by a repair'
     case 'RecordsLost': {

@@ -1,16 +1,24 @@
 import * as t from 'io-ts'
 import { type EventOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
-import { FaultEnd, FaultSource, OUTAGE_MEMBERS, StoredFault } from '@hsmlab/protocol/local'
+import {
+  FaultEnd,
+  FaultSource,
+  OUTAGE_MEMBERS,
+  OUTAGE_OPTIONS,
+  StoredFault,
+  UNKNOWN_TIMES,
+} from '@hsmlab/protocol/local'
 
 const FAULT = { id: t.string, fault: StoredFault }
-const INTERMITTENT = { isIntermittent: t.literal(true) }
+/** Whether the services can run without their operator, as containers do. */
+const APART = { isApart: t.boolean }
 
 /** Times are microseconds on the machine's clock. A record is never older than the one before it, so events carry their own times. */
 const EVENTS = {
   /** The first record of a log. */
-  ObservationBegan: t.strict({}),
+  ObservationBegan: struct({}, APART),
   /** `fromMicros`: the end of the previous run. With `isStartUnknown`, that run was last known to be alive then. */
-  OperatorStarted: struct({ fromMicros: t.number, toMicros: t.number }, { isStartUnknown: t.literal(true) }),
+  OperatorStarted: struct({ fromMicros: t.number, toMicros: t.number }, { isStartUnknown: t.literal(true), ...APART }),
   OperatorStopped: t.strict({}),
   /** The operator's process did not run in this period, although it had not ended. */
   OperatorStalled: t.strict({ fromMicros: t.number, toMicros: t.number }),
@@ -23,13 +31,16 @@ const EVENTS = {
   /** `source`: who healed it. */
   FaultEnded: struct({ ...FAULT, end: FaultEnd, toMicros: t.number }, { source: FaultSource }),
 
-  OutageBegan: struct({ ...OUTAGE_MEMBERS, fromMicros: t.number, earliestMicros: t.number }, INTERMITTENT),
+  OutageBegan: struct(
+    { ...OUTAGE_MEMBERS, fromMicros: t.number, earliestMicros: t.number },
+    { ...OUTAGE_OPTIONS, isStartUnknown: UNKNOWN_TIMES.isStartUnknown },
+  ),
   /** The first component has another cause, or other calls are affected. */
-  OutageChanged: struct({ ...OUTAGE_MEMBERS, fromMicros: t.number }, INTERMITTENT),
+  OutageChanged: struct({ ...OUTAGE_MEMBERS, fromMicros: t.number }, OUTAGE_OPTIONS),
   /** `isUnobserved`: the observation ended then or earlier, and the outage may have gone on. */
   OutageEnded: struct(
     { components: OUTAGE_MEMBERS.components, summary: t.string, fromMicros: t.number, toMicros: t.number },
-    { isUnobserved: t.literal(true) },
+    { isUnobserved: t.literal(true), ...UNKNOWN_TIMES },
   ),
 
   /** Replaces a damaged record, so that later records keep their positions. */

@@ -1,4 +1,4 @@
-export { operatorEventText } from './event-text.ts'
+export { effectsText, faultEndText, operatorEventText, secondsText } from './event-text.ts'
 export { type OperatorEvent, operatorFacts } from './events.ts'
 export { operatorMacKey } from './open-operator-log.ts'
-export { journalFold, type JournalState } from './state.ts'
+export { journalFold, keyOf, type JournalState } from './state.ts'

@@ -6,6 +6,8 @@
  * 1. A cause that rests on a timeout needs a second round. It is then dated by the first one.
  * 2. An outage ends only when its first component is seen to work. A cause that another outage hides has not ended.
  * 3. An outage that keeps returning or changing becomes intermittent. It then gets no records until it has been away for a while.
+ * 4. A component that has just started looks paused or cut off. Such a cause counts only if it outlasts the start.
+ * 5. A beginning or an end that is first seen after a time without observation has an unknown time.
  */
 
 import type { Diagnosis, OutageCause, RecordedOutage } from '@hsmlab/protocol/local'
@@ -27,14 +29,18 @@ export interface OutageRecorder {
   readonly causesAt: (atMicros: number) => ReadonlyArray<OutageCause>
 }
 
-/** A difference from the log. `fromMicros` and `endMicros` are those of the round that found it first. */
+/** A difference from the log. The times are those of the round that found it first. It is recorded after `settledMicros`. */
 type Candidate = Readonly<{
   cause: OutageCause
+  settledMicros: number
+  isStartUnknown: boolean
   signature: string
   earliestMicros: number
   fromMicros: number
   endMicros: number
 }>
+
+type Effects = Required<Pick<RecordedOutage, 'affected' | 'sharedWith'>>
 
 /** The least time between the two rounds of rule 1. */
 export const CONFIRMATION_MILLIS = 500
@@ -42,6 +48,8 @@ export const CONFIRMATION_MILLIS = 500
 const DETECTION_MICROS = 3_000_000
 /** The time that services get to restore their links to an operator that was away. */
 const RELINK_MICROS = 5_000_000
+/** The time that the services get to connect to a component that has started again. */
+const STARTUP_MICROS = 5_000_000
 /** Each outage adds to the score of its components. At `SCORE_MAX`, their next outage is intermittent. */
 const SCORE_MAX = 12
 const SHORT_OUTAGE = { microsMax: 7_000_000, score: 3 }
@@ -52,12 +60,13 @@ const QUIET_MICROS = 70_000_000
 /** Causes with the same first component are one outage. */
 const joinedCauses = ({ causes }: Diagnosis): ReadonlyMap<string, OutageCause> => {
   const joined = new Map<string, OutageCause>()
-  for (const { components, summary, text } of causes) {
+  for (const { components, summary, text, mayBeRestart } of causes) {
     const first = joined.get(keyOf({ components }))
     joined.set(keyOf({ components }), {
       components: [...new Set([...(first?.components ?? []), ...components])],
       summary: first === undefined ? summary : `${first.summary}; ${summary}`,
       text: first === undefined ? text : `${first.text} ${text}`,
+      ...(mayBeRestart && { mayBeRestart }),
     })
   }
   return joined
@@ -74,9 +83,17 @@ const works = ({ services, natsServers, hsms }: Diagnosis, name: string): boolea
 const isCertain = ({ services }: Diagnosis, { components }: OutageCause): boolean =>
   services.some(({ name, state }) => components.includes(name) && (state === 'down' || state === 'paused'))
 
+/** A NATS server does not report that it is down. */
+const stoppedIn = ({ services, natsServers, hsms }: Diagnosis): ReadonlyArray<string> => [
+  ...services.flatMap(({ name, state }) => (state === 'down' ? name : [])),
+  ...natsServers.flatMap(({ name, state }) => (state === 'silent' ? name : [])),
+  ...hsms.flatMap(({ hsmId, state }) => (state === 'down' ? hsmId : [])),
+]
+
 const overlaps = (a: OutageCause, b: OutageCause): boolean => a.components.some((name) => b.components.includes(name))
 
-export const outageRecorder = (journal: Journal): OutageRecorder => {
+/** `resumedMicros`: the time of the operator's start, if the services may have run before it. */
+export const outageRecorder = (journal: Journal, resumedMicros = -Infinity): OutageRecorder => {
   let candidates = new Map<string, Candidate>()
   /** The causes of the latest round. */
   let current: ReadonlyArray<Pick<Candidate, 'cause' | 'earliestMicros'>> = []
@@ -84,7 +101,16 @@ export const outageRecorder = (journal: Journal): OutageRecorder => {
   const changes = new Map<string, number>()
   /** Since when each intermittent outage has been away. */
   const awaySince = new Map<string, number>()
-  let [previousMicros, trustedMicros, hasNewFault] = [0, 0, false]
+  /** When each component was first seen to run again. */
+  const startedAt = new Map<string, number>()
+  let previous: ObservedRound | undefined
+  let [trustedMicros, blindMicros, hasNewFault] = [0, resumedMicros, false]
+
+  /** Whether no round has seen the whole instance since the last time without observation. */
+  const isAfterBlindness = (): boolean => (previous?.startMicros ?? 0) < blindMicros + RELINK_MICROS
+
+  const workedBefore = (name: string): boolean =>
+    previous !== undefined && previous.startMicros >= blindMicros && works(previous.diagnosis, name)
 
   const openOutages = (): ReadonlyArray<RecordedOutage> => [...journal.history().openOutages]
 
@@ -94,7 +120,7 @@ export const outageRecorder = (journal: Journal): OutageRecorder => {
   }
 
   const end = (outage: RecordedOutage, toMicros: number): void => {
-    const { components, sinceMicros: fromMicros } = outage
+    const { components, sinceMicros: fromMicros, isStartUnknown } = outage
     const lengthOf = (period: RecordedOutage): number => (period.toMicros ?? toMicros) - period.fromMicros
     // The last cause is often a brief stage of the recovery.
     const [{ summary } = outage] = journal
@@ -104,7 +130,10 @@ export const outageRecorder = (journal: Journal): OutageRecorder => {
     const added = toMicros - fromMicros < SHORT_OUTAGE.microsMax ? SHORT_OUTAGE.score : 1
     for (const name of components) scores.set(name, { score: scoreOf(name, fromMicros) + added, atMicros: toMicros })
     for (const map of [changes, awaySince]) map.delete(keyOf({ components }))
-    journal.record({ type: 'OutageEnded', components, summary, fromMicros, toMicros }, toMicros)
+    // The operator has observed its own outage.
+    const isEndUnknown = isAfterBlindness() && fromMicros < blindMicros && keyOf(outage) !== 'operator'
+    const unknown = { ...(isStartUnknown && { isStartUnknown }), ...(isEndUnknown && { isEndUnknown }) }
+    journal.record({ type: 'OutageEnded', components, summary, fromMicros, toMicros, ...unknown }, toMicros)
   }
 
   const endRecovered = ({ diagnosis, endMicros }: ObservedRound, causes: ReadonlyMap<string, OutageCause>): void => {
@@ -124,27 +153,54 @@ export const outageRecorder = (journal: Journal): OutageRecorder => {
     hasNewFault &&= openOutages().some(({ isIntermittent }) => isIntermittent)
   }
 
-  const begin = ({ cause, fromMicros, earliestMicros }: Candidate, affected: RecordedOutage['affected']): void => {
+  const begin = (candidate: Candidate, effects: Effects): void => {
+    const {
+      cause: { mayBeRestart: _, ...cause },
+      fromMicros,
+      earliestMicros,
+      isStartUnknown,
+    } = candidate
     const isIntermittent = cause.components.some((name) => scoreOf(name, fromMicros) >= SCORE_MAX)
-    const members = { ...cause, affected, fromMicros, earliestMicros, ...(isIntermittent && { isIntermittent }) }
-    journal.record({ type: 'OutageBegan', ...members }, fromMicros)
+    const members = { ...cause, ...effects, fromMicros, earliestMicros, ...(isIntermittent && { isIntermittent }) }
+    journal.record({ type: 'OutageBegan', ...members, ...(isStartUnknown && { isStartUnknown }) }, fromMicros)
   }
 
-  const change = ({ cause, fromMicros }: Candidate, affected: RecordedOutage['affected']): void => {
+  const change = ({ cause: { mayBeRestart: _, ...cause }, fromMicros }: Candidate, effects: Effects): void => {
     const count = (changes.get(keyOf(cause)) ?? 0) + 1
     changes.set(keyOf(cause), count)
-    const members = { ...cause, affected, fromMicros, ...(count > CHANGES_MAX && ({ isIntermittent: true } as const)) }
+    const members = {
+      ...cause,
+      ...effects,
+      fromMicros,
+      ...(count > CHANGES_MAX && ({ isIntermittent: true } as const)),
+    }
     journal.record({ type: 'OutageChanged', ...members }, fromMicros)
   }
 
+  /** `first` is the same difference as an earlier round has found it. */
+  const candidateOf = (
+    { startMicros, endMicros, diagnosis }: ObservedRound,
+    cause: OutageCause,
+    found: Pick<Candidate, 'signature' | 'earliestMicros'>,
+    first: Candidate | undefined,
+  ): Candidate => {
+    const starts = isCertain(diagnosis, cause) ? [] : cause.components.flatMap((name) => startedAt.get(name) ?? [])
+    const settledMicros = Math.max(...starts) + STARTUP_MICROS
+    const isStartUnknown = isAfterBlindness() && !workedBefore(keyOf(cause))
+    if (first === undefined)
+      return { ...found, cause, fromMicros: startMicros, endMicros, settledMicros, isStartUnknown }
+    // Of a short restart, only the first round has seen the real cause.
+    return settledMicros > first.settledMicros || cause.mayBeRestart === true ? first : { ...first, cause }
+  }
+
   const recordDifferences = (round: ObservedRound, causes: ReadonlyMap<string, OutageCause>): void => {
-    const { startMicros, endMicros, diagnosis } = round
+    const { startMicros, diagnosis } = round
     const affected = diagnosis.capabilities.filter(({ verdict }) => verdict !== 'yes')
     const effects = (list: RecordedOutage['affected']): string =>
       list.map((each) => `${each.name} ${each.verdict}`).join()
     const [open, earlier] = [openOutages(), candidates]
     const hasNewCause = [...causes.keys()].some((key) => !open.some((outage) => keyOf(outage) === key))
-    const earliestMicros = Math.max(previousMicros, startMicros - DETECTION_MICROS)
+    const earliestMicros = Math.max(previous?.startMicros ?? 0, startMicros - DETECTION_MICROS)
     current = diagnosis.causes.map(
       (cause) => current.find((each) => each.cause.text === cause.text) ?? { cause, earliestMicros },
     )
@@ -159,18 +215,25 @@ export const outageRecorder = (journal: Journal): OutageRecorder => {
       const signature = recorded === undefined ? '' : describe(cause.summary, affected)
       if (recorded !== undefined && signature === describe(recorded.summary, recorded.affected)) continue
       const first = earlier.get(key)?.signature === signature ? earlier.get(key) : undefined
-      const candidate = { signature, earliestMicros, fromMicros: startMicros, endMicros, ...first, cause }
+      const candidate = candidateOf(round, cause, { signature, earliestMicros }, first)
       const isConfirmed =
-        startMicros - candidate.endMicros >= CONFIRMATION_MILLIS * 1000 ||
+        startMicros >= Math.max(candidate.endMicros + CONFIRMATION_MILLIS * 1000, candidate.settledMicros) ||
         (recorded === undefined && isCertain(diagnosis, cause))
+      const sharedWith = [...causes.values()].flatMap((other) => (other === cause ? [] : other.summary))
       if (!isConfirmed || startMicros < trustedMicros) candidates.set(key, candidate)
-      else (recorded === undefined ? begin : change)(candidate, affected)
+      else (recorded === undefined ? begin : change)(candidate, { affected, sharedWith })
     }
   }
 
   const noteStall = (toMicros: number): void => {
     candidates.clear()
     trustedMicros = toMicros + RELINK_MICROS
+    blindMicros = toMicros
+  }
+
+  const noteStarts = ({ startMicros, diagnosis }: ObservedRound): void => {
+    for (const name of previous === undefined ? [] : stoppedIn(previous.diagnosis)) startedAt.set(name, startMicros)
+    for (const name of stoppedIn(diagnosis)) startedAt.delete(name)
   }
 
   return {
@@ -178,9 +241,10 @@ export const outageRecorder = (journal: Journal): OutageRecorder => {
       const causes = joinedCauses(round.diagnosis)
       if (!causes.has('operator') && openOutages().some((outage) => keyOf(outage) === 'operator'))
         noteStall(round.endMicros)
+      noteStarts(round)
       endRecovered(round, causes)
       recordDifferences(round, causes)
-      previousMicros = round.startMicros
+      previous = round
     },
     noteFault: () => {
       scores.clear()

@@ -11,7 +11,10 @@ import { type OperatorEvent, operatorFacts } from './events.ts'
 
 type Loss = Extract<OperatorEvent, { type: 'RecordsLost' }>
 
-/** A `FaultHistory`, and the facts that the next start needs. `lastMicros`: when the operator last recorded an event, or 0. */
+/**
+ * A `FaultHistory`, and the facts that the next start needs. `lastMicros`: when the operator last recorded an event, or 0. `isApart` is
+ * that of the last start.
+ */
 export type JournalState = {
   readonly faults: RecordedFault[]
   readonly outages: RecordedOutage[]
@@ -22,6 +25,7 @@ export type JournalState = {
   readonly openOutages: RecordedOutage[]
   isRunning: boolean
   lastMicros: number
+  isApart?: boolean
 }
 
 const isActive = ({ endedMicros }: RecordedFault): boolean => endedMicros === undefined
@@ -56,10 +60,15 @@ const close = <A extends object>(open: A[], matches: (entry: A) => boolean, endi
 
 const endOutage = (
   { openOutages }: JournalState,
-  event: Pick<RecordedOutage, 'components'>,
+  event: Pick<RecordedOutage, 'components' | 'isEndUnknown'>,
   toMicros: number,
   end: RecordedOutage['end'] & string,
-): RecordedOutage | undefined => close(openOutages, (each) => keyOf(each) === keyOf(event), { toMicros, end })
+): RecordedOutage | undefined =>
+  close(openOutages, (each) => keyOf(each) === keyOf(event), {
+    toMicros,
+    end,
+    ...(event.isEndUnknown && { isEndUnknown: true }),
+  })
 
 const endObservation = (state: JournalState, toMicros: number): void => {
   for (const outage of state.openOutages.splice(0)) Object.assign(outage, { toMicros, end: 'unobserved' })
@@ -88,6 +97,7 @@ const addFault = (
 }
 
 const apply = (state: JournalState, { at, event }: Fact<OperatorEvent>): void => {
+  if ('isApart' in event && event.isApart !== undefined) state.isApart = event.isApart
   switch (event.type) {
     case 'ObservationBegan':
       state.isRunning = true
@@ -102,7 +112,7 @@ const apply = (state: JournalState, { at, event }: Fact<OperatorEvent>): void =>
       state.isRunning = false
       return endObservation(state, at)
     case 'OperatorStalled':
-      return void state.unobserved.push({ fromMicros: event.fromMicros, toMicros: event.toMicros })
+      return void state.unobserved.push({ fromMicros: event.fromMicros, toMicros: event.toMicros, isStall: true })
     case 'FaultInjected':
       return addFault(state, event)
     case 'FaultEnded': {
@@ -116,8 +126,14 @@ const apply = (state: JournalState, { at, event }: Fact<OperatorEvent>): void =>
     }
     case 'OutageChanged': {
       const { type: _, ...outage } = event
-      const { sinceMicros = event.fromMicros } = endOutage(state, event, event.fromMicros, 'changed') ?? {}
-      return addOutage(state, { ...outage, sinceMicros, earliestMicros: event.fromMicros })
+      const { sinceMicros = event.fromMicros, isStartUnknown } =
+        endOutage(state, event, event.fromMicros, 'changed') ?? {}
+      return addOutage(state, {
+        ...outage,
+        sinceMicros,
+        earliestMicros: event.fromMicros,
+        ...(isStartUnknown && { isStartUnknown }),
+      })
     }
     case 'OutageEnded':
       return void endOutage(state, event, event.toMicros, event.isUnobserved ? 'unobserved' : 'recovered')

@@ -36,6 +36,8 @@ export type JournalDeps = HasClock &
     isReset: boolean
     /** When the services lost the previous operator, on the machine's clock, if any of them knows. */
     lastSeenMicros?: number | undefined
+    /** The services start and stop by themselves, as containers do. */
+    isApart?: boolean
   }>
 
 type Event = Fact<OperatorEvent>
@@ -52,16 +54,31 @@ const UNWRITTEN = E.left({
 const { evolve } = journalFold(HISTORY_ENTRIES_MAX)
 
 /** The events that separate this run from the one in `stored`. */
-const startEvents = (stored: JournalState, toMicros: number, lastSeenMicros = 0): ReadonlyArray<OperatorEvent> => {
+const startEvents = (
+  stored: JournalState,
+  toMicros: number,
+  { lastSeenMicros = 0, ...deps }: JournalDeps,
+): ReadonlyArray<OperatorEvent> => {
   const { lastMicros, isRunning, activeFaults } = stored
-  if (lastMicros === 0) return [{ type: 'ObservationBegan' }]
+  const isApart = deps.isApart === true || lastSeenMicros > 0
+  if (lastMicros === 0) return [{ type: 'ObservationBegan', isApart }]
   const isSeen = isRunning && lastSeenMicros > lastMicros
   const fromMicros = Math.min(toMicros, isSeen ? lastSeenMicros : lastMicros)
   const isStartUnknown = isRunning && !isSeen
   return [
     ...unobservedEnds(stored, isStartUnknown ? toMicros : fromMicros),
-    { type: 'OperatorStarted', fromMicros, toMicros, ...(isStartUnknown && { isStartUnknown }) },
-    ...activeFaults.map(({ id, fault }) => ({ type: 'FaultEnded', id, fault, end: 'restarted', toMicros }) as const),
+    { type: 'OperatorStarted', fromMicros, toMicros, isApart, ...(isStartUnknown && { isStartUnknown }) },
+    ...activeFaults.map(
+      ({ id, fault, source }) =>
+        ({
+          type: 'FaultEnded',
+          id,
+          fault,
+          end: 'restarted',
+          toMicros,
+          ...(source === 'docker' && { source }),
+        }) as const,
+    ),
   ]
 }
 
@@ -74,7 +91,8 @@ const troubleProblem = ({ kind, cause }: LogTrouble): LogProblem => {
 }
 
 /** Returns at once, and opens the log in the background. */
-export const storedJournal = ({ clock, logger, open, isReset, lastSeenMicros }: JournalDeps): StoredJournal => {
+export const storedJournal = (deps: JournalDeps): StoredJournal => {
+  const { clock, logger, open, isReset } = deps
   const startMicros = clock.wallMicros()
   const inTurn = mutex()
   let opened: E.Either<OperatorLogFailure, OperatorLog> | undefined
@@ -92,7 +110,7 @@ export const storedJournal = ({ clock, logger, open, isReset, lastSeenMicros }: 
   const load = (log: OperatorLog): void => {
     isLoaded = true
     state = reviveState(JSON.parse(JSON.stringify(log.state())))
-    const first = isReset && state.lastMicros > 0 ? [] : startEvents(state, startMicros, lastSeenMicros)
+    const first = isReset && state.lastMicros > 0 ? [] : startEvents(state, startMicros, deps)
     first.filter(({ type }) => type !== 'ObservationBegan').forEach(print)
     queue = [...first.map((event) => ({ at: startMicros, event })), ...queue]
     for (const fact of queue) evolve(state, fact)

@@ -73,7 +73,7 @@ test('a clean stop ends the faults, and the time until the next start is not obs
     'OperatorStarted',
   ])
   t.like(second.history(), { faults: [{ end: 'stopped', endedMicros: fromMicros }] })
-  t.deepEqual(second.history().unobserved[1], { fromMicros, toMicros: clock.wallMicros() })
+  t.deepEqual(second.history().unobserved[1], { fromMicros, toMicros: clock.wallMicros(), isApart: false })
 })
 
 for (const hasWitness of [true, false]) {
@@ -92,11 +92,21 @@ for (const hasWitness of [true, false]) {
     await second.loaded()
     const { faults, outages, unobserved } = second.history()
     const beginning = hasWitness ? { fromMicros: killMicros } : { fromMicros: lastMicros, isStartUnknown: true }
-    t.deepEqual(unobserved[1], { ...beginning, toMicros: clock.wallMicros() })
+    t.deepEqual(unobserved[1], { ...beginning, toMicros: clock.wallMicros(), isApart: hasWitness })
     t.like([...faults, ...outages], [{ end: 'restarted' }, { end: 'unobserved' }])
     t.true((await stored(second)).includes('OutageEnded'))
   })
 }
+
+test("a start of the operator does not claim the end of Docker's faults", async (t) => {
+  const { clock, logger, start, inject } = machine()
+  const first = start()
+  inject(first, 'f1')
+  first.record({ type: 'FaultInjected', id: 'd1', fault: FAULT, source: 'docker', fromMicros: clock.wallMicros() })
+  await first.close()
+  await start().loaded()
+  t.regex(JSON.stringify(logger.lines), /f1: feed-down, ended by this start.*d1: feed-down, end unknown/)
+})
 
 test('a reset records only the faults that differ from those of its checkpoint', async (t) => {
   const { clock, start, inject } = machine()

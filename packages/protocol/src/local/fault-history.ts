@@ -17,7 +17,7 @@ export type FaultSource = t.TypeOf<typeof FaultSource>
 /**
  * - `abandoned`: the connection of its source was closed. A fault that was injected through Docker may then still have an effect.
  * - `stopped`: the instance stopped.
- * - `restarted`: the operator started again. The fault ended at this time or earlier.
+ * - `restarted`: the operator started again. The fault ended at this time or earlier, unless it was injected through Docker.
  */
 export const FaultEnd = oneOf('healed', 'expired', 'abandoned', 'reset', 'stopped', 'restarted')
 export type FaultEnd = t.TypeOf<typeof FaultEnd>
@@ -47,18 +47,30 @@ export const OUTAGE_MEMBERS = {
   affected: t.readonlyArray(Capability),
 }
 
+/** `sharedWith`: the summaries of the other outages behind `affected`. Release 0.9.0 did not record them. */
+export const OUTAGE_OPTIONS = { sharedWith: t.readonlyArray(t.string), isIntermittent: t.literal(true) }
+
+/** The outage may have begun, or has ended, at a time that the operator did not observe. */
+export const UNKNOWN_TIMES = { isStartUnknown: t.literal(true), isEndUnknown: t.literal(true) }
+
 /**
  * A period of an outage with one cause. The outage was first seen at `sinceMicros`, and this period at `fromMicros`. It began after
  * `earliestMicros`. `isIntermittent`: the outage came and went, or kept changing, and the single changes are not recorded.
  */
 const RecordedOutage = struct(
   { ...OUTAGE_MEMBERS, sinceMicros: t.number, fromMicros: t.number, earliestMicros: t.number },
-  { isIntermittent: t.literal(true), toMicros: t.number, end: oneOf('recovered', 'changed', 'unobserved') },
+  { ...OUTAGE_OPTIONS, ...UNKNOWN_TIMES, toMicros: t.number, end: oneOf('recovered', 'changed', 'unobserved') },
 )
 export type RecordedOutage = Readonly<t.TypeOf<typeof RecordedOutage>>
 
-/** A time without the operator. `isStartUnknown`: the operator stopped without a record, at `fromMicros` or later. */
-const UnobservedPeriod = struct({ fromMicros: t.number, toMicros: t.number }, { isStartUnknown: t.literal(true) })
+/**
+ * A time without the operator. `isStartUnknown`: the operator stopped without a record, at `fromMicros` or later. `isApart`: the services
+ * can run without their operator, which release 0.9.0 did not record. `isStall`: the operator's process was paused.
+ */
+const UnobservedPeriod = struct(
+  { fromMicros: t.number, toMicros: t.number },
+  { isStartUnknown: t.literal(true), isApart: t.boolean, isStall: t.literal(true) },
+)
 export type UnobservedPeriod = Readonly<t.TypeOf<typeof UnobservedPeriod>>
 
 /** The contents of the operator's log, in the order of their beginnings. Times are microseconds on the machine's clock. */

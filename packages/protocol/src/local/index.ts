@@ -61,6 +61,8 @@ export {
   injectorOf,
   OPERATOR_LOG,
   OUTAGE_MEMBERS,
+  OUTAGE_OPTIONS,
+  UNKNOWN_TIMES,
   type RecordedFault,
   type RecordedOutage,
   SOURCE_LABELS,
