@@ -11,6 +11,7 @@ import { keyHistoryIn } from '../src/key-history/key-history.ts'
 import { keyOfDependant } from '../src/keys/find-dependant.ts'
 import { bundledHistory } from '../src/provable/bundled-history.ts'
 import { actionTable } from '../src/report/action-tables.ts'
+import { regionClock } from '../src/replay/when.ts'
 import { actionsCsv } from '../src/report/actions-csv.ts'
 import { auditPage } from '../src/report/page.ts'
 import {
@@ -115,6 +116,8 @@ test('a label stays text in the report and in its CSV file', async (t) => {
         auditLost: [],
       },
       findings,
+      faultHistory: E.right(undefined),
+      clock: regionClock([]),
       logs: [],
       folder: '',
     }

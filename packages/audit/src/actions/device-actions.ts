@@ -13,6 +13,7 @@ import type { WatchHsms } from '../keys/hsm-keys.ts'
 import { referenceTo } from '../keys/reference.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'
+import { degradationText } from '../replay/degradation-text.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { faultHistoryIn } from '../replay/fault-history.ts'
 import { unreadableRecord } from '../replay/fold.ts'
@@ -92,7 +93,7 @@ const follow = (
     case 'HsmDegraded':
     case 'HsmCreationFailed':
       if (isTamperReport(event)) device.tamperReport = record
-      return actionOf(record, 'HSM degraded', `${hsmId}: ${event.reason}`)
+      return actionOf(record, 'HSM degraded', `${hsmId}: ${degradationText(event.reason)}`)
     case 'HsmRecovered':
       return actionOf(record, 'HSM recovered', `${hsmId} is ACTIVE again`)
     case 'HsmReplacementStarted':

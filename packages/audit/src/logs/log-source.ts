@@ -45,6 +45,8 @@ export type Logs = Readonly<{
   isRunning: boolean
   sources: ReadonlyArray<LogSource>
   readFromFolder?: ReadonlyArray<string>
+  /** Set for the stopped data of services that have their own volumes or hosts. */
+  isComposition?: boolean
   /** The logs of the controller and the audit sink, if they are unreadable. A missing or outdated HSM log may then go unnoticed. */
   unreadWitnesses?: ReadonlyArray<Problem & Readonly<{ log: LogName }>>
   /** The machine's time of the last repair of the audit sink's log. */

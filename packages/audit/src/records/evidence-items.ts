@@ -1,6 +1,7 @@
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import { countText } from '@hsmlab/event-sourcing'
 import { type FileDefect, type LogRepair, OPERATOR_LOG } from '@hsmlab/protocol/local'
+import { timeText } from '../format.ts'
 import { gapNotes } from '../gap-notes.ts'
 import { isUsesLog, SINK_LOG } from '../logs/log-identity.ts'
 import { readFromFolderText } from '../replay/broken-text.ts'
@@ -259,6 +260,11 @@ export const checkedTexts = ({
       ? [`Read only through the running services, and not from files: ${openFiles.unread.join(', ')}.`]
       : []),
     ...(operator === undefined ? [NO_FAULT_RECORD] : []),
+    ...(operator?.stoppedMicros === undefined
+      ? []
+      : [
+          `The record of faults and outages ends at ${timeText(operator.stoppedMicros)} (UTC), when the operator stopped.`,
+        ]),
     'If several logs were rolled back together, or one without its current file in heads, only a checkpoint that you have kept elsewhere can show it.',
   ]
 }

@@ -18,6 +18,7 @@ import { gapsOf, type KeyUse, readUsesOf } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { isDamage } from '../problem.ts'
+import { blindPeriods } from '../replay/blind-periods.ts'
 import { faultHistoryIn } from '../replay/fault-history.ts'
 import { foldLog } from '../replay/fold.ts'
 import type { RegionClock } from '../replay/when.ts'
@@ -34,8 +35,10 @@ export type LogVerdict = Readonly<{
   wraps?: number
   unread?: string
   losses?: ReadonlyArray<CallLoss>
-  /** The periods whose records an unclean stop may have lost before they were written. The log is still intact. */
+  /** The periods whose records an unclean stop may have lost, or that the operator has not observed. The log is still intact. */
   gaps?: ReadonlyArray<LogGap>
+  /** For the log of an operator that has stopped: the end of its observation. */
+  stoppedMicros?: number
 }>
 
 /**
@@ -92,12 +95,25 @@ const verifyUses = async (source: LogSource, { fromMachine }: RegionClock): Prom
   }
 }
 
-/** The operator's log records its own losses too. */
-const verifyOperator = async (logs: Logs, source: LogSource, { fromMachine }: RegionClock): Promise<LogVerdict> => {
+/** The operator's log records its own losses too, and the periods that it has not observed. */
+const verifyOperator = async (
+  logs: Logs,
+  source: LogSource,
+  { fromMachine }: RegionClock,
+  activeMicros: number,
+): Promise<LogVerdict> => {
   const [verdict, history] = [await verifyLog(source), await faultHistoryIn(logs)]
   if (E.isLeft(history)) return failed(verdict.records, history.left)
-  const losses = history.right?.losses.map((loss) => operatorEventText(loss, (micros) => isoTime(fromMachine(micros))))
-  return { ...(losses?.[0] !== undefined && { damage: losses.join('\n') }), ...verdict }
+  if (history.right === undefined) return verdict
+  const losses = history.right.losses.map((loss) => operatorEventText(loss, (micros) => isoTime(fromMachine(micros))))
+  const gaps = gapsOf(blindPeriods(history.right, logs, activeMicros), fromMachine)
+  const isStopped = !logs.isRunning && !history.right.isRunning
+  return {
+    ...(losses.length > 0 && { damage: losses.join('\n') }),
+    ...verdict,
+    ...(gaps.length > 0 && { gaps }),
+    ...(isStopped && { stoppedMicros: fromMachine(history.right.lastMicros) }),
+  }
 }
 
 /** The log of trails records the length that the event log has reached, and the event log's losses. */
@@ -120,11 +136,12 @@ const verifyEvents = async (events: LogSource, state: TrailState | undefined): P
 
 /**
  * Reads the logs of the region, the key uses and the operator, and checks their hash chains and MACs. `logRepairs` lists the logs that `hsmlab repair` has
- * replaced.
+ * replaced. `activeMicros` is the machine's time of the HSMs' latest audit record.
  */
 export const verifyRegion = async (
   logs: Logs,
   clock: RegionClock,
+  activeMicros = 0,
 ): Promise<Readonly<{ verdicts: RegionVerdicts; logRepairs: ReadonlyArray<LogRepair> }>> => {
   const sources = logs.sources.filter(({ absent }) => absent === undefined)
   const trails = sources.find(({ log }) => log === CLOUDTRAIL.name)
@@ -144,6 +161,6 @@ export const verifyRegion = async (
   for (const source of sources.filter(({ log }) => isUsesLog(log)))
     verdicts.push([source.log, await verifyUses(source, clock)])
   for (const source of sources.filter(({ log }) => log === OPERATOR_LOG))
-    verdicts.push([source.log, await verifyOperator(logs, source, clock)])
+    verdicts.push([source.log, await verifyOperator(logs, source, clock, activeMicros)])
   return { verdicts: Object.fromEntries(verdicts), logRepairs: state?.repairs ?? [] }
 }

@@ -79,7 +79,8 @@ export const verifyEvidence = async (
   if (E.isLeft(hostLosses)) return hostLosses
   const kept = E.isRight(audit) ? audit.right : NO_AUDIT
   const clock = regionClock(await timeMovesIn(logs))
-  const { verdicts: region, logRepairs } = await verifyRegion(logs, clock)
+  const activeMicros = kept.records.reduce((latest, { record }) => Math.max(latest, record.timeMicros), 0)
+  const { verdicts: region, logRepairs } = await verifyRegion(logs, clock, activeMicros)
   const unreached = logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : [{ log, ...absent }]))
   if (E.isLeft(audit) && !isDamage(audit.left)) unreached.push({ log: SINK_LOG, ...audit.left })
   const losses = lossesInRegion({ auditRepairs: kept.repairs, hostLosses: hostLosses.right }, clock)

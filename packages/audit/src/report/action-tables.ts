@@ -13,6 +13,8 @@ export type Table = Readonly<{
   title: string
   /** The text to show if there are no rows. */
   empty?: string
+  /** Where to find the rows that a page leaves out, if the CSV file lacks them. */
+  rest?: string
   columns: ReadonlyArray<string>
   rows: ReadonlyArray<ReadonlyArray<string>>
 }>

@@ -1,12 +1,13 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { html, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
+import { gapNotes } from '../gap-notes.ts'
 import type { CheckpointResult } from '../provable/signer.ts'
 import { auditReportText, checkedTexts, evidenceItems, hsmProblems, hsmStateText } from '../records/evidence-items.ts'
 import { lackTexts } from './action-tables.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
 import { notes, table } from './markup.ts'
-import type { AuditPeriod } from './period.ts'
+import { type AuditPeriod, unobservedIn } from './period.ts'
 
 /** The logs that contradict a stored checkpoint. This can reveal that an HSM's log and the audit sink's were rolled back together. */
 export const contradictions = (logs: AuditPeriod['logs']): ReadonlyArray<string> =>
@@ -34,15 +35,16 @@ const defectText = ({ logs, verified }: AuditPeriod): string => {
 export const logsVerdict = (period: AuditPeriod): Markup => {
   const { logs, activity, verified } = period
   const lack = activity.resets === undefined ? 'No record' : 'Apart from the history that resets discarded, no record'
-  if (areIntact(period))
+  const [unobserved, hasAllActions] = [gapNotes({ gaps: unobservedIn(period) }), areIntact(period)]
+  if (hasAllActions && unobserved.length === 0)
     return html`<section class="card verdict">
       <p class="held">The logs are intact. ${lack} is missing or altered.</p>
       <p class="faint">${checkedTexts(verified).join(' ')}</p>
     </section>`
   const unsigned = logs.flatMap(({ published }) => (E.isLeft(published) ? `NOT SIGNED: ${published.left.message}` : []))
   return html`<section class="card verdict">
-    <p class="broken">${defectText(period)} This report may lack actions.</p>
-    ${notes([...lackTexts(activity), ...unsigned])}
+    <p class="broken">${defectText(period)} This report may lack ${hasAllActions ? 'outages' : 'actions'}.</p>
+    ${notes([...lackTexts(activity), ...unobserved, ...unsigned])}
     <pre>${multiline(auditReportText(verified))}</pre>
   </section>`
 }

@@ -50,11 +50,11 @@ export const table = (
   rows: ReadonlyArray<Markup>,
   empty: string,
   count = rows.length,
+  rest = 'The CSV file has all of them.',
 ): Markup => {
   if (count === 0) return html`<section class="card"><p class="faint">${empty}</p></section>`
   const left = count - rows.length
-  const more =
-    left > 0 ? html`<p class="faint">${left} more rows are left out here. The CSV file has all of them.</p>` : NOTHING
+  const more = left > 0 ? html`<p class="faint">${left} more rows are left out here. ${rest}</p>` : NOTHING
   const head = columns.map((column) => html`<th>${column}</th>`)
   return html`<section class="card">
     <table>
@@ -93,7 +93,7 @@ const referenceCell = (text: string, label: string): Markup => {
 
 /** A table of texts under its title. */
 export const htmlTable = (
-  { title, empty = 'nothing', columns, rows }: Table,
+  { title, empty = 'nothing', columns, rows, rest }: Table,
   isNested = false,
   rowsMax = ROWS_MAX,
 ): Markup => {
@@ -106,7 +106,7 @@ export const htmlTable = (
       </tr>`,
   )
   const heading = isNested ? html`<h3>${title}</h3>` : html`<h2>${title}</h2>`
-  return html`${heading}${table(columns, listed, `There is ${empty}.`, rows.length)}`
+  return html`${heading}${table(columns, listed, `There is ${empty}.`, rows.length, rest)}`
 }
 
 export const notes = (texts: ReadonlyArray<string>): ReadonlyArray<Markup> =>

@@ -1,8 +1,10 @@
+import * as E from 'fp-ts/lib/Either.js'
 import { html, type Markup } from '@hsmlab/html-report'
 import { timeText } from '../format.ts'
 import { actionTable, clusterColumns, countedText, emptyText, timeNotes } from './action-tables.ts'
 import { activityChart } from './activity-chart.ts'
 import { countOf } from './counts.ts'
+import { disruptionTable } from './disruption-table.ts'
 import { findingDetails, findingsSection } from './findings-section.ts'
 import { keyRows, personRows } from './folded-rows.ts'
 import { howToCheck, logsTable, logsVerdict } from './logs-section.ts'
@@ -21,6 +23,14 @@ const deviceTable = ({ activity }: AuditPeriod): Markup => {
   const actions = activity.actions.filter(({ hsmId }) => hsmId !== undefined)
   const empty = emptyText(activity, false).replace('nothing', 'no tampering, zeroization, degradation or replacement')
   return htmlTable(actionTable('Devices', actions, { empty, hasOnePerson: true, columns: clusterColumns(actions) }))
+}
+
+const disruptionSection = (period: AuditPeriod): Markup => {
+  const table = disruptionTable(period)
+  return E.isRight(table)
+    ? htmlTable(table.right)
+    : html`<h2>Faults and outages</h2>
+        <p class="notice">${table.left}</p>`
 }
 
 const TOGGLE =
@@ -46,7 +56,7 @@ export const auditPage = (period: AuditPeriod, csv: CsvNames): string => {
     <h2>Activity</h2>
     ${activityChart(actions, fromMicros, toMicros)}
     <p class="faint">${countedText(activity)}</p>
-    ${deviceTable(period)}
+    ${disruptionSection(period)} ${deviceTable(period)}
     <h2>Keys</h2>
     <p class="controls">
       <button type="button" onclick="${TOGGLE}">Expand or fold all</button>

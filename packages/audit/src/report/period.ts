@@ -1,6 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
+import type { JournalState } from '@hsmlab/operator/journal'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { LogGap } from '../actions/action.ts'
 import { type Activity, activityIn } from '../actions/activity.ts'
 import type { FindingsReport } from '../findings/finding.ts'
 import { findings } from '../findings/findings.ts'
@@ -19,8 +21,8 @@ import { derivedAudit } from '../records/derived-audit.ts'
 import { evidenceItems } from '../records/evidence-items.ts'
 import type { CheckedAudit } from '../records/kept-audit.ts'
 import { type AuditReport, verifyEvidence } from '../records/verify.ts'
-import { momentAtMachineTime } from '../replay/moment.ts'
-import { isWithin, type Period, regionNow } from '../replay/when.ts'
+import { faultHistoryIn } from '../replay/fault-history.ts'
+import { isWithin, type Period, type RegionClock, regionClock, regionNow } from '../replay/when.ts'
 
 /** The content of an audit report. Times are microseconds since 1970, on the Region's clock. */
 export type AuditPeriod = Checkpoints &
@@ -35,9 +37,16 @@ export type AuditPeriod = Checkpoints &
     records: ReadonlyArray<AttributedRecord & Readonly<{ atMicros: number }>>
     /** The result of `hsmlab audit verify` for the whole logs. */
     verified: AuditReport
+    /** The operator's log, on the machine's clock. Right `undefined`: the data folder has none. */
+    faultHistory: E.Either<Problem, JournalState | undefined>
+    clock: RegionClock
     /** The findings at the end of the period, or why they could not be evaluated. */
     findings: E.Either<Problem, FindingsReport>
   }>
+
+/** The operator's gaps in the period of a report. */
+export const unobservedIn = ({ verified, fromMicros, toMicros }: AuditPeriod): ReadonlyArray<LogGap> =>
+  (verified.operator?.gaps ?? []).filter((gap) => gap.fromMicros < toMicros && gap.toMicros > fromMicros)
 
 /** The actions, the verdict and the findings come from one cut, and share one pass over the HSMs' logs. */
 const readPeriod = async (
@@ -46,7 +55,7 @@ const readPeriod = async (
   control: ControlClient | undefined,
   audit: CheckedAudit,
   period: Period,
-): AsyncResult<Pick<AuditPeriod, 'activity' | 'custodyOf' | 'verified' | 'findings'>> => {
+): AsyncResult<Pick<AuditPeriod, 'activity' | 'custodyOf' | 'verified' | 'findings' | 'faultHistory'>> => {
   const [derived, users, cutMicros] = [derivedAudit(audit), hsmUsers(), Date.now() * 1000]
   const watch: WatchHsms = (hsmId, fact, reference) => {
     derived.watch(hsmId, fact)
@@ -62,7 +71,8 @@ const readPeriod = async (
     ? findings(instance, { at: { _tag: 'time', atMicros: toMicros - 1 } }, { logs, control })
     : findings(instance, {}, { logs, control, indexed: { index, users, cutMicros } }))
   const custodyOf = await custodyIn(logs, index, keys)
-  return E.right({ activity: activity.right, custodyOf, verified: verified.right, findings: found })
+  const faultHistory = await faultHistoryIn(logs)
+  return E.right({ activity: activity.right, custodyOf, verified: verified.right, findings: found, faultHistory })
 }
 
 /** A report needs the audit sink's records. Without them, the error names all evidence that is damaged or out of reach. */
@@ -90,16 +100,16 @@ export const auditPeriod = async (
   if (E.isLeft(read)) return read
   const { activity } = read.right
   const { span, actions, index } = activity
-  const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
+  const clock = regionClock(index.moves)
   const records = attributedRecords(audit.records)
-    .map((each) => ({ ...each, atMicros: inRegion(each.record.timeMicros) }))
+    .map((each) => ({ ...each, atMicros: clock.fromMachine(each.record.timeMicros) }))
     .filter(({ atMicros }) => isWithin(span, atMicros))
   // Records that were written while the logs were read are not in the report, so its period must not include them.
   const lastMicros = actions.reduce(
     (end, { atMicros, isMinute, lastMicros = atMicros }) => Math.max(end, isMinute ? atMicros : lastMicros),
     records.at(-1)?.atMicros ?? 0,
   )
-  const { toMicros = Math.max(inRegion(cutMicros), lastMicros + 1) } = span
+  const { toMicros = Math.max(clock.fromMachine(cutMicros), lastMicros + 1) } = span
   const { fromMicros = Math.min(records[0]?.atMicros ?? toMicros, actions[0]?.atMicros ?? toMicros) } = span
-  return E.right({ fromMicros, toMicros, madeAtMicros: regionNow(index.moves), records, ...read.right, ...checkpoints })
+  return E.right({ fromMicros, toMicros, madeAtMicros: clock.nowMicros, clock, records, ...read.right, ...checkpoints })
 }

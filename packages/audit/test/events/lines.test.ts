@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
+import { SILENT } from '@hsmlab/controller'
 import { type Base64, isObject, utf8Bytes } from '@hsmlab/event-sourcing'
-import { lineTable } from '../../src/events/lines/line.ts'
+import { KEY_USE_LINES } from '../../src/events/lines/call-lines.ts'
+import { CONTROLLER_LINES } from '../../src/events/lines/controller-lines.ts'
+import { type AnyEvent, type LineTable, lineTable } from '../../src/events/lines/line.ts'
 import { listing } from '../support/listing.ts'
 import { FIRST, logs, memoryLog } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
@@ -43,6 +46,17 @@ for (const [log = '', file] of GOLDEN) {
     )
   })
 }
+
+test("a line names a program as the audit does, and does not blame an HSM for the controller's silence", (t) => {
+  const textOf = (table: LineTable, event: AnyEvent & Record<string, unknown>) =>
+    table.get(event.type)?.describe(event, { keyText: String, inRegion: Number }).text ?? ''
+  for (const type of ['KeyUsed', 'KeyNotFound', 'RequestMade']) {
+    t.regex(textOf(KEY_USE_LINES, { type, handle: 1, program: 'node', script: 'server.js' }), / in server\.js,/)
+    t.regex(textOf(KEY_USE_LINES, { type, handle: 1, program: 'pkcs11' }), / in unnamed program,/)
+  }
+  t.regex(textOf(CONTROLLER_LINES, { type: 'HsmDegraded', reason: SILENT }), /The controller cannot reach the HSM/)
+  t.regex(textOf(CONTROLLER_LINES, { type: 'HsmDegraded', reason: 'The disk is full.' }), /The disk is full/)
+})
 
 test('a line prints only its listed members, and the compiler refuses a missing line and bytes', (t) => {
   type Event = { type: 'Stored'; name: string; size?: number; seal: { id: string; key: Base64 } } | { type: 'Gone' }

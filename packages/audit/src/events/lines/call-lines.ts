@@ -1,6 +1,7 @@
 import type { TrailRecord } from '@hsmlab/aws-cloudtrail'
 import type { Miss, useFacts } from '@hsmlab/client-proxy/key-uses'
 import type { Base64 } from '@hsmlab/event-sourcing'
+import { programName } from '@hsmlab/protocol/local'
 import { keyArnsOf } from '../../actions/call-action.ts'
 import { callerOf } from '../../actions/caller.ts'
 import { hexOf, labelText } from '../../keys/hsm-key.ts'
@@ -32,7 +33,7 @@ const missLine = (miss: Miss, { keyText }: LineContext): Description => {
   const id = miss.id && `0x${hexOf(miss.id as Base64)}`
   const name = label === undefined ? `id ${id}` : `"${label}"`
   return {
-    text: `${handle === undefined ? name : keyText(handle)} not found by ${user} in ${program}, count ${count}`,
+    text: `${handle === undefined ? name : keyText(handle)} not found by ${user} in ${programName(miss)}, count ${count}`,
     data: { label, id, clusterId, user, program, script, operation, count },
   }
 }

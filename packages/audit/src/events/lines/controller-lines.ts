@@ -1,5 +1,6 @@
 import type { ControlEvent } from '@hsmlab/domain/cluster'
 import { spanText } from '../../format.ts'
+import { degradationText } from '../../replay/degradation-text.ts'
 import { type Description, lineTable } from './line.ts'
 
 export const timeMovedLine = ({ aheadMicros }: Readonly<{ aheadMicros: number }>): Description => ({
@@ -33,7 +34,10 @@ export const CONTROLLER_LINES = lineTable<ControlEvent>({
   HsmDeleted: '{hsmId} deleted',
   HsmDecommissioned: '{hsmId} decommissioned',
   HsmCreationFailed: 'creation of {hsmId} failed: {reason}',
-  HsmDegraded: '{hsmId} degraded: {reason}',
+  HsmDegraded: ({ hsmId, clusterId, reason }) => ({
+    text: `${hsmId} degraded: ${degradationText(reason)}`,
+    data: { hsmId, reason, clusterId },
+  }),
   HsmRecovered: '{hsmId} recovered',
   HsmReplacementStarted: ['replacement of {hsmId} by {replacementId} started', 'hsmType'],
   HsmInterfaceAssigned: '{hsmId} got the interface {eniId} at {eniIp}',

@@ -6,6 +6,8 @@
 import { handleText } from '@hsmlab/domain'
 import type { KeyRecord } from '@hsmlab/domain/hsm'
 import { type Base64, isObject, isoTime } from '@hsmlab/event-sourcing'
+import type { ProgramIdentity } from '@hsmlab/ports'
+import { programName } from '@hsmlab/protocol/local'
 
 /** The handle of an HSM's key, or the ARN of a KMS key. */
 export type KeyId = number | string
@@ -117,7 +119,9 @@ const compile = (line: Line<never>, shared: ReadonlyArray<string>): EventLine['d
     for (const [index, part] of parts.entries()) {
       const pieces = part.map((piece, at) => {
         if (at % 2 === 0) return piece
-        return piece === 'by' ? (context.by ?? '') : valueText(piece, copyMember(event, data, piece), context)
+        if (piece === 'by') return context.by ?? ''
+        const value = copyMember(event, data, piece)
+        return piece === 'program' ? programName(event as AnyEvent & ProgramIdentity) : valueText(piece, value, context)
       })
       if (index % 2 === 0 || pieces.every((piece, at) => at % 2 === 0 || piece !== '')) text += pieces.join('')
     }

@@ -20,6 +20,7 @@ import {
   resetNotes,
   timeText,
   usesAmong,
+  unobservedIn,
 } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
 import type { AsyncResult } from '@hsmlab/protocol/local'
@@ -104,6 +105,7 @@ export const auditReport = async (
   const counts = (['change', 'use', 'refusal'] as const).map((kind) => countText(countOf(actions, kind), kind))
   const broken = logs.filter(({ findings }) => findings.length > 0).map(({ name }) => name)
   const contradicted = contradictions(logs)
+  const gaps = [...activity.gaps, ...unobservedIn(period.right)]
   const text = [
     `Wrote ${page}: ${counts.join(', ')}`,
     `Wrote ${allCsv}: ${countText(actions.length, 'line')}`,
@@ -115,7 +117,7 @@ export const auditReport = async (
     ...evidenceItems(verified).flatMap((item) => (item.state === 'intact' ? [] : item.text)),
     ...(verified.sound || broken.length > 0 ? [] : ['See: hsmlab audit verify']),
     ...contradicted,
-    ...lackTexts(activity),
+    ...lackTexts({ ...activity, gaps }),
   ].join('\n')
   const exit = contradicted.length === 0 && verified.sound ? exitOfHistory(activity) : EXIT.differs
   const json = {
@@ -129,7 +131,7 @@ export const auditReport = async (
     actions: actions.length,
     sound: exit === EXIT.done,
     resets: activity.resets,
-    gaps: activity.gaps,
+    gaps,
   }
   return E.right(commandResult(json, text, exit))
 }
