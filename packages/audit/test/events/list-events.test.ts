@@ -75,6 +75,15 @@ test('an outage that was recorded after its start says so', async (t) => {
   )
 })
 
+test('a fault or a heal that was reported late has its real time', async (t) => {
+  const fault = { id: 'd1', fault: { fault: 'feed-down' }, source: 'docker' }
+  const { texts } = await list({ logs: ['operator'] }, [
+    S.step('operator', 'FaultInjected', fault, (at) => ({ fromMicros: at - 7e6 })),
+    S.step('operator', 'FaultEnded', { ...fault, end: 'healed' }, (at) => ({ toMicros: at - 2e6 })),
+  ])
+  t.regex(texts.join(), /injected by .* \(7\.0 s earlier\),.*healed by .* \(2\.0 s earlier\)$/)
+})
+
 test('a change of a user names who made it', async (t) => {
   const types = ['UserCreated', 'PasswordChanged', 'UserDeleted']
   const { texts } = await list(

@@ -37,7 +37,8 @@ export const faultEndText = (end: FaultEnd, source: FaultSource | undefined): st
 /** The calls that an outage affected, and the other outages that may have caused that. */
 export const effectsText = ({ affected, sharedWith }: Pick<RecordedOutage, 'affected' | 'sharedWith'>): string => {
   if (affected.length === 0 || sharedWith?.length === 0) return affectedText(affected)
-  const others = sharedWith?.map((summary) => `"${summary}"`).join(' and ') ?? 'any other outage of that time'
+  const others =
+    sharedWith === undefined ? 'any other outage of that time' : `the outage of ${sharedWith.join(' and ')}`
   return `Together with ${others}: ${affectedText(affected).replace(/^./, (first) => first.toLowerCase())}`
 }
 

@@ -219,7 +219,7 @@ export const outageRecorder = (journal: Journal, resumedMicros = -Infinity): Out
       const isConfirmed =
         startMicros >= Math.max(candidate.endMicros + CONFIRMATION_MILLIS * 1000, candidate.settledMicros) ||
         (recorded === undefined && isCertain(diagnosis, cause))
-      const sharedWith = [...causes.values()].flatMap((other) => (other === cause ? [] : other.summary))
+      const sharedWith = [...causes.keys()].filter((other) => other !== key)
       if (!isConfirmed || startMicros < trustedMicros) candidates.set(key, candidate)
       else (recorded === undefined ? begin : change)(candidate, { affected, sharedWith })
     }

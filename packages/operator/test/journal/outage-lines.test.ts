@@ -60,7 +60,7 @@ test('an outage names the others that its effects may come from, also if one rou
     rounds(2, down('audit-sink'), down('client-proxy'))
     t.true(
       lines.includes(
-        'outage began: audit-sink is down. Together with "client-proxy is down": calls that fail: use HSM keys.',
+        'outage began: audit-sink is down. Together with the outage of client-proxy: calls that fail: use HSM keys.',
       ),
     )
     t.is(lines.includes('outage began: client-proxy is down. Calls that fail: use HSM keys.'), !isAtOnce)

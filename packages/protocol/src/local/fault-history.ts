@@ -47,7 +47,7 @@ export const OUTAGE_MEMBERS = {
   affected: t.readonlyArray(Capability),
 }
 
-/** `sharedWith`: the summaries of the other outages behind `affected`. Release 0.9.0 did not record them. */
+/** `sharedWith`: the first components of the other outages behind `affected`. Release 0.9.0 did not record them. */
 export const OUTAGE_OPTIONS = { sharedWith: t.readonlyArray(t.string), isIntermittent: t.literal(true) }
 
 /** The outage may have begun, or has ended, at a time that the operator did not observe. */

@@ -4,10 +4,15 @@ import { type Description, type LineContext, lineTable } from './line.ts'
 
 const DELAY_MICROS_MIN = 500_000
 
-/** The log's times never go back, so an outage that was confirmed after another event has a later time than its start. */
+/** The log's times never go back. An outage is confirmed, and Docker's fault is reported, after other events that came later. */
 const delayText = (event: OperatorEvent, at: number): string => {
-  const micros = event.type === 'OutageBegan' || event.type === 'OutageChanged' ? at - event.fromMicros : 0
-  return micros < DELAY_MICROS_MIN ? '' : ` This was first seen ${(micros / 1e6).toFixed(1)} s earlier.`
+  const earlier = (micros: number, text: (span: string) => string): string =>
+    at - micros < DELAY_MICROS_MIN ? '' : text(`${((at - micros) / 1e6).toFixed(1)} s earlier`)
+  if (event.type === 'OutageBegan' || event.type === 'OutageChanged')
+    return earlier(event.fromMicros, (span) => ` This was first seen ${span}.`)
+  if (event.type === 'FaultInjected') return earlier(event.fromMicros, (span) => ` (${span})`)
+  const hasEnd = event.type === 'FaultEnded' || (event.type === 'OutageEnded' && event.isUnobserved !== true)
+  return hasEnd ? earlier(event.toMicros, (span) => ` (${span})`) : ''
 }
 
 /** The operator's events have no secrets, so all their members are printed. */
