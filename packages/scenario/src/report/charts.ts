@@ -142,17 +142,18 @@ type Calls = Pick<ClientReport, 'name' | 'series'>
 const failedIn = ({ errors }: Calls['series'][number]): number =>
   Object.values(errors).reduce((sum, count) => sum + count, 0)
 
-/** Calls per second, with the failed ones on top. */
+/** The calls that ended per second, with the failed ones on top. */
 export const callsChart = ({ name, series }: Calls, bucketMillis: number, frame: Frame): Markup => {
   const perSecond = (count: number): number => (count * 1000) / bucketMillis
-  const max = Math.max(1, ...series.map(({ calls }) => perSecond(calls)))
+  const max = Math.max(1, ...series.map(({ calls, answered = calls }) => perSecond(answered)))
   const scale = linear(max, CALLS_HEIGHT, (value) => `${Math.round(value)}/s`)
   const bars = series.map((bucket) => {
     const failed = failedIn(bucket)
+    const succeeded = (bucket.answered ?? bucket.calls) - failed
     return {
       at: bucket.at,
       parts: [
-        { style: 'good', value: perSecond(bucket.calls - failed), title: `${bucket.calls - failed} calls succeeded` },
+        { style: 'good', value: perSecond(succeeded), title: `${succeeded} calls succeeded` },
         { style: 'bad', value: perSecond(failed), title: `${failed} calls failed` },
       ],
     }

@@ -10,7 +10,7 @@ import { type Assertion, isAboutCalls } from '../file/assertions.ts'
 import { isAboutProgram, keyNamesOf } from '../file/uses.ts'
 import { isProgramFailure } from '../ports/events.ts'
 import type { KeyStatus } from '../load/ledger.ts'
-import { OK, reportedAt, type Sample } from '../load/samples.ts'
+import { inFlight, OK, reportedAt, type Sample } from '../load/samples.ts'
 import type { HsmContent } from '../ports/instance.ts'
 import { failuresOf, withStepOutput } from './failures.ts'
 import { hsmBuckets, hsmTotals } from './hsm-traffic.ts'
@@ -50,17 +50,18 @@ export const bucketsOf = (
   loadMillis: number,
   bucketMillis: number,
 ): ReadonlyArray<Bucket> => {
-  const indexOf = (sample: Sample): number => Math.floor(reportedAt(sample) / bucketMillis)
-  // A call that began during the load may fail after its end.
-  const length = samples.reduce(
-    (most, sample) => (sample.code === OK ? most : Math.max(most, indexOf(sample) + 1)),
-    Math.ceil(loadMillis / bucketMillis),
-  )
+  const indexOf = (time: number): number => Math.floor(time / bucketMillis)
+  const ends = samples.map((sample) => indexOf(inFlight(sample).to))
+  // A call that began during the load may end after it.
+  const length = ends.reduce((most, end) => Math.max(most, end + 1), Math.ceil(loadMillis / bucketMillis))
   const groups = Array.from({ length }, (): Sample[] => [])
-  for (const sample of samples) groups[indexOf(sample)]?.push(sample)
+  for (const sample of samples) groups[indexOf(reportedAt(sample))]?.push(sample)
+  const answered = new Map<number, number>()
+  for (const end of ends) answered.set(end, (answered.get(end) ?? 0) + 1)
   return groups.map((group, i) => ({
     at: i * bucketMillis,
     calls: group.length,
+    answered: answered.get(i) ?? 0,
     errors: errorCounts(group),
     ...latencies(group),
   }))
@@ -182,7 +183,7 @@ const incidentOf = (
 /** Evaluates a run, and puts all results into one report. */
 export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
   const { scenario, samples, endedAt, spans, convergedMillis } = evidence
-  const bucketMillis = bucketMillisFor(samples.reduce((last, sample) => Math.max(last, reportedAt(sample)), endedAt))
+  const bucketMillis = bucketMillisFor(samples.reduce((last, sample) => Math.max(last, inFlight(sample).to), endedAt))
   const promises = evaluatePromises(evidence)
   const { incident, hits } = incidentOf(evidence, promises, facts)
   const mayFail = isWaived(incident)

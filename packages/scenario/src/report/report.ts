@@ -10,8 +10,16 @@ import type { Fix, IncidentResult } from './incident.ts'
 /** `interrupted`: the run was stopped early. */
 export type Verdict = 'passed' | 'failed' | 'interrupted'
 
-/** The calls in one time bucket, which starts at `at`. */
-export type Bucket = Readonly<{ at: number; calls: number; errors: Readonly<Record<string, number>> }> &
+/**
+ * The calls in one time bucket, which starts at `at`. `calls` and the latencies date a successful call by its planned start. `answered`
+ * counts the calls that ended in the bucket, including the failed ones. The series of an HSM lacks it, because its `calls` are dated so.
+ */
+export type Bucket = Readonly<{
+  at: number
+  calls: number
+  answered?: number
+  errors: Readonly<Record<string, number>>
+}> &
   Partial<Latencies>
 
 export type ClientReport = Readonly<{

@@ -232,3 +232,18 @@ test('the JUnit file and the page keep the line breaks of a result', (t) => {
   for (const text of [junitXml([{ file: 'x', report }]), reportPage(report)]) t.false(text.includes('u{a}'))
   t.true(junitXml([{ file: 'x', report }]).includes('first\nsecond'))
 })
+
+test('the chart of calls is empty during a stall, and shows a call that ends after the load', (t) => {
+  const samples = calls(1).map((each) => (each.at < 300 ? each : { ...each, millis: 1300 - each.at }))
+  const report = reported({ samples, endedAt: 1000 })
+  const series = report.clients[0]?.series ?? []
+  t.deepEqual(
+    series.map(({ answered }) => answered),
+    [3, 0, 0, 0, 0, 7],
+  )
+  t.deepEqual(
+    series.map((each) => each.calls),
+    [3, 2, 3, 2, 0, 0],
+  )
+  t.deepEqual(reportPage(report).match(/(?<=<title>)\d+(?= calls succeeded)/g), ['3', '7'])
+})
