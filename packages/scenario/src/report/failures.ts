@@ -11,7 +11,7 @@ import type { Failure, Report } from './report.ts'
 /** The run has ended its faults by the time that the report is read. */
 const HEAL_HINT = ' End it with: hsmlab chaos heal'
 
-/** The maximum number of failure kinds in a report. */
+/** Past this number of failure kinds, a report lists only the most frequent one of each client and code. */
 const FAILURES_MAX = 20
 
 /** Normalizes a reason, so that reasons that differ only in numbers and ids are grouped together. */
@@ -85,9 +85,12 @@ export const failuresOf = (evidence: Evidence, fixOfCall?: FixOfCall): ReadonlyA
   const needsMoreHsms = scenario.program === undefined && (evidence.observations[0]?.hsms.length ?? 0) < 3
   const harmed = new Set(harmedCalls(evidence))
   const failed = calls.filter(isFailure)
-  return [...groups.values()]
-    .toSorted((a, b) => b.count - a.count)
-    .slice(0, FAILURES_MAX)
+  const sorted = [...groups.values()].toSorted((a, b) => b.count - a.count)
+  const mostFrequent = new Set(
+    new Map(sorted.toReversed().map((each) => [`${each.first.client} ${each.first.code}`, each])).values(),
+  )
+  return sorted
+    .filter((group, i) => i < FAILURES_MAX || mostFrequent.has(group))
     .map(({ first, count, during }) => {
       const [{ code }, sent] = [first, inFlight(first)]
       const client = scenario.load?.[first.client]

@@ -87,20 +87,26 @@ export const historyTable = (report: Report): Markup => {
     ${notes.length === 0 ? NOTHING : html`<p class="faint">${notes.join(' ')}</p>`}`
 }
 
-export const callTable = ({ calls: { byName, unrecorded } }: Report): Markup =>
+const callRows = (title: string, rows: Report['calls']['byName']): Markup =>
+  rows.length === 0
+    ? NOTHING
+    : html`<tr>
+          <th>${title}</th>
+          <th>Count</th>
+          <th>Failed</th>
+        </tr>
+        ${rows.map(
+          ({ name, calls, errors }) =>
+            html`<tr>
+              <td>${name}</td>
+              <td data-label="Count">${calls}</td>
+              <td class="broken">${errorsText(errors)}</td>
+            </tr>`,
+        )}`
+
+/** A call that reaches no service is in no recording, so the table also has the counts of the clients. */
+export const callTable = ({ clients, calls: { byName, unrecorded } }: Report): Markup =>
   html`<table>
-      <tr>
-        <th>Call</th>
-        <th>Count</th>
-        <th>Failed</th>
-      </tr>
-      ${byName.map(
-        ({ name, calls, errors }) =>
-          html`<tr>
-            <td>${name}</td>
-            <td data-label="Count">${calls}</td>
-            <td class="broken">${errorsText(errors)}</td>
-          </tr>`,
-      )}
+      ${callRows('Counted by each client', clients)}${callRows('Recorded by hsmlab', byName)}
     </table>
     ${unrecorded === 0 ? NOTHING : html`<p class="faint">${countText(unrecorded, 'later call')} did not fit the recording.</p>`}`

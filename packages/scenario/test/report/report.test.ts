@@ -247,3 +247,22 @@ test('the chart of calls is empty during a stall, and shows a call that ends aft
   )
   t.deepEqual(reportPage(report).match(/(?<=<title>)\d+(?= calls succeeded)/g), ['3', '7'])
 })
+
+test('the table of calls has the failures that reached no service', (t) => {
+  const recorded = { api: 'aws' as const, atMicros: 0, name: 'kms:Encrypt', nth: 1, at: 0, millis: 5, result: 'OK' }
+  const page = reportPage(
+    reported({ samples: calls(2, (at) => (at < 500 ? 'CKR_OK' : 'NoAnswer')), calls: [recorded] }),
+  )
+  t.regex(page, /Calls to PKCS#11 and AWS[^]*signers[^]*NoAnswer \(15 times\)[^]*kms:Encrypt/)
+})
+
+test('a rare failure of one client is listed beside many kinds of failure of another', (t) => {
+  const load = ['signers', 'kms'].map((name) => ({ name, kind: 'sign-p256' as const }))
+  const many = calls(6, () => 'exit 1').map((each, i) => ({ ...each, why: 'x'.repeat(i % 30) }))
+  const samples = [...many, { client: 1, at: 0, millis: 5, code: 'exit 1' }]
+  const { failures } = reported({ scenario: { ...SCENARIO, load }, samples })
+  t.deepEqual(
+    failures.map(({ of }) => of),
+    [...Array<string>(20).fill('signers'), 'kms'],
+  )
+})
