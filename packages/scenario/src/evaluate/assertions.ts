@@ -114,7 +114,7 @@ export const evaluateAssertion = (assertion: Assertion, evidence: Evidence): Ass
     case 'alarmQuiet':
       return evaluateQuiet(evidence.scenario, assertion.params, evidence.alarms)
     case 'audit':
-      return { text: 'the audit log is complete', ...evidence.audit }
+      return { text: "the HSMs' audit logs are complete", ...evidence.audit }
     case 'replay':
       return { text: 'replay gives the live state', ...evidence.replay }
     case 'converges':

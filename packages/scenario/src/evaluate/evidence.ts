@@ -5,7 +5,7 @@ import type { Scenario } from '../file/scenario.ts'
 import type { LedgerFacts } from '../load/ledger.ts'
 import type { MissedCalls, Sample } from '../load/samples.ts'
 import type { InjectedFault, Observation, Outage, RunEvent, ScheduleMark } from '../ports/events.ts'
-import type { HsmContent, CheckResult } from '../ports/instance.ts'
+import type { HsmContent, CheckResult, RunGaps } from '../ports/instance.ts'
 import type { AlarmFacts } from './alarms.ts'
 import type { Window } from './statistics.ts'
 
@@ -63,6 +63,7 @@ export type Evidence = Readonly<{
   convergedMillis: number | undefined
   replay: CheckResult
   audit: CheckResult
+  gaps: RunGaps
   /** `undefined`: this run cannot read the instance's files. */
   files: CheckResult | undefined
   /** How many passwords this run created. */

@@ -106,7 +106,7 @@ export const evaluatePromises = (evidence: Evidence): ReadonlyArray<PromiseResul
       text: 'No secret in the clear outside the HSM',
       ...(passwords === 0 ? notChecked('this run created no password to search for') : searched),
     },
-    { id: 'P6', text: 'The audit log is complete; every alteration is found', ...verified(audit) },
+    { id: 'P6', text: "The HSMs' audit logs are complete; every alteration is found", ...verified(audit) },
     {
       id: 'P7',
       text: 'Every call gets a return code that names the reason; nothing crashes or hangs',

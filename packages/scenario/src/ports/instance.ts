@@ -29,10 +29,13 @@ export type ClusterContents = Readonly<{ hsms: ReadonlyArray<HsmContent>; unread
 /** The result of a check, with its reason. `isUnchecked`: it does not hold only because evidence was out of reach. */
 export type CheckResult = Readonly<{ holds: boolean; found: string; isUnchecked?: true }>
 
+/** The lines of `audit verify` for the gaps that a run has added or extended. `unread`: why there may be more. */
+export type RunGaps = Readonly<{ notes: ReadonlyArray<string>; unread?: string }>
+
 /** The checks of the logs. They ignore damage that existed when they were created. */
 export interface LogChecks {
   readonly replay: () => Promise<CheckResult>
-  readonly audit: () => Promise<CheckResult>
+  readonly audit: () => Promise<Readonly<{ audit: CheckResult; gaps: RunGaps }>>
 }
 
 /** The user's container that serves as the program of a run. */

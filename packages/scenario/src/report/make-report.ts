@@ -235,6 +235,7 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     hsms: hsmReports(evidence, bucketMillis),
     faults: spans.map(({ fault: _fault, ...span }) => span),
     ...(evidence.outages !== undefined && { outages: evidence.outages }),
+    gaps: evidence.gaps,
     events: events.toSorted((a, b) => a.at - b.at).map((event) => withStepOutput(event, evidence)),
     keys: keyTally(evidence),
     users: userTally(evidence),

@@ -15,7 +15,7 @@ import {
 import { brokenTable, callTable, withBreaks, failureTable, historyTable } from './page-findings.ts'
 import { incidentLines } from './incident.ts'
 import type { ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
-import { aboutSubject, assertionVerdict, succeeded, verdictText } from './text.ts'
+import { aboutSubject, assertionVerdict, limitLines, succeeded, verdictText } from './text.ts'
 
 const card = (title: string, content: Markup): Markup =>
   html`<h2>${title}</h2>
@@ -179,10 +179,12 @@ export const reportSections = (whole: Report): Markup => {
   const isAboutProgram = report.subject === 'program'
   const { scenario, verdict, faults, hsms, clients } = report
   const frame = frameOf(report)
+  const limits = limitLines(report)
   const hasErrors = clients.some(({ failed }) => failed > 0)
   return html`${paragraphs(scenario.description)}
   ${verdict === 'failed' ? card('What failed', brokenTable(report)) : NOTHING}
   ${report.failures.length === 0 ? NOTHING : card('Why calls failed', failureTable(report))}
+  ${limits.length === 0 ? NOTHING : card('Limits of this run', html`${limits.map((line) => html`<p>${line}</p>`)}`)}
   ${isAboutProgram ? programFigures(report) : figures(report)}
   ${isAboutProgram && verdict !== 'interrupted' && !report.assertions.some(({ holds }) => holds) ? NOTHING : card('Assertions', assertionTable(report))}
   ${card(report.events.some(({ alarm }) => alarm?.state === 'ALARM') ? 'Faults and alarms' : 'Faults', html`${faults.length === 0 ? html`<p class="faint">None.</p>` : faultChart(report, frame)}${alarmChart(report, frame)}`)}

@@ -5,6 +5,7 @@ import type { Hits } from '../evaluate/hits.ts'
 import type { PromiseResult } from '../evaluate/promises.ts'
 import type { Latencies, MissedCounts } from '../evaluate/statistics.ts'
 import type { FaultSpan, Outage, RunEvent } from '../ports/events.ts'
+import type { RunGaps } from '../ports/instance.ts'
 import type { Fix, IncidentResult } from './incident.ts'
 
 /** `interrupted`: the run was stopped early. */
@@ -123,6 +124,7 @@ export type Report = Readonly<{
   faults: ReadonlyArray<FaultSpan>
   /** From the operator's log. Missing if that could not be read. */
   outages?: ReadonlyArray<Outage>
+  gaps: RunGaps
   /** `output`: the lines that the command of a failed step printed. */
   events: ReadonlyArray<RunEvent & Readonly<{ output?: ReadonlyArray<string> }>>
   keys: Tally

@@ -75,6 +75,12 @@ export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
 export const recordingFailureLines = ({ calls: { recordingFailure } }: Report): ReadonlyArray<string> =>
   recordingFailure === undefined ? [] : [`The PKCS#11 and AWS calls could not be recorded: ${recordingFailure}`]
 
+/** What the verdict does not cover. */
+export const limitLines = ({ gaps }: Report): ReadonlyArray<string> => [
+  ...gaps.notes,
+  ...(gaps.unread === undefined ? [] : [`The logs could not be checked for gaps. ${gaps.unread}`]),
+]
+
 export const periodText = ({ from, to }: Readonly<{ from: number; to?: number }>): string =>
   `${seconds(from)} to ${to === undefined ? 'the end' : seconds(to)}`
 
@@ -103,6 +109,7 @@ const indented = (text: string): string => text.replaceAll('\n', '\n      ')
 export const historyLines = (report: Report): ReadonlyArray<string> => [
   ...historyOf(report).map(({ at, kind, text }) => `${seconds(at).padStart(9)}  ${kind}: ${text}`),
   ...recordingFailureLines(report),
+  ...limitLines(report),
 ]
 
 /** Other warnings have names, whose case matters. */
@@ -141,6 +148,7 @@ export const reportText = (report: Report): string => {
       ? [hits?.text ?? []].flat()
       : incidentLines(incident).filter((line) => !failureLines(report).includes(`  ${line}`))
     ).map((line) => `  ${line}`),
+    ...limitLines(report).map((line) => `  ${line}`),
     ...clients.map(clientText),
     ...asserted(true),
     ...promised(true),

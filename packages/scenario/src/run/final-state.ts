@@ -3,7 +3,7 @@ import type { Evidence } from '../evaluate/evidence.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { keyNamesOf, runsCommands } from '../file/uses.ts'
 import { poll } from '../ports/clock.ts'
-import type { CheckResult, LogChecks, RunningInstance } from '../ports/instance.ts'
+import type { LogChecks, RunningInstance } from '../ports/instance.ts'
 import { type OutageContext, outagesIn } from './outages.ts'
 import { statusOf } from './prepare.ts'
 
@@ -16,6 +16,7 @@ type FinalState = Pick<
   | 'unread'
   | 'inventory'
   | 'audit'
+  | 'gaps'
   | 'replay'
   | 'files'
   | 'passwords'
@@ -36,11 +37,12 @@ export const finalState = async (
   const { hsms, unread } = E.isRight(contents) ? contents.right : { hsms: [], unread: contents.left.message }
   const isCounted = scenario.assertions?.some(({ _tag }) => _tag === 'leaves') === true
   const inventory = isCounted ? await instance.inventory() : undefined
-  let audit: CheckResult = { holds: false, found: 'not verified' }
-  await poll(AUDIT_MILLIS_MAX, new AbortController().signal, async () => {
-    audit = await checks.audit()
-    return audit.holds ? true : undefined
-  })
+  let verified = await checks.audit()
+  if (!verified.audit.holds)
+    await poll(AUDIT_MILLIS_MAX, new AbortController().signal, async () => {
+      verified = await checks.audit()
+      return verified.audit.holds ? true : undefined
+    })
   // Commands know the labels of the keys that the scenario names, and may delete them on purpose.
   const named = runsCommands(scenario) ? keyNamesOf(scenario).map(context.labelOf) : []
   const deleted = named.length === 0 ? undefined : await instance.deletedLabels()
@@ -49,7 +51,7 @@ export const finalState = async (
     contents: hsms,
     unread,
     inventory: inventory !== undefined && E.isRight(inventory) ? inventory.right : undefined,
-    audit,
+    ...verified,
     replay: await checks.replay(),
     files: await instance.searchFiles(passwords),
     passwords: passwords.length,

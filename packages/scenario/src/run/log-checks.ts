@@ -12,7 +12,7 @@ import {
 } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
-import type { CheckResult, LogChecks } from '../ports/instance.ts'
+import type { CheckResult, LogChecks, RunGaps } from '../ports/instance.ts'
 
 type Items = ReturnType<typeof evidenceItems>
 
@@ -58,6 +58,26 @@ export const auditResult = (report: AuditReport, before: Items): CheckResult => 
   return { holds: true, found }
 }
 
+const gapNotesIn = (items: Items): ReadonlyArray<string> =>
+  items.flatMap(({ text }) => text.match(/INCOMPLETE: .*/g) ?? [])
+
+const logOf = ({ text }: Items[number]): string => text.split(' ')[0] ?? ''
+
+/**
+ * Compares the gaps before and after a run. Their times cannot select them, because a run may change the clocks. A log that was unread at
+ * either time has no known new gaps.
+ */
+export const runGaps = (before: E.Either<Problem, Items>, after: E.Either<Problem, Items>): RunGaps => {
+  if (E.isLeft(before)) return { notes: [], unread: before.left.message }
+  if (E.isLeft(after)) return { notes: [], unread: after.left.message }
+  const unread = new Set([...before.right, ...after.right].filter(({ state }) => state === 'unchecked').map(logOf))
+  const old = new Set(gapNotesIn(before.right))
+  return {
+    notes: gapNotesIn(after.right.filter((item) => !unread.has(logOf(item)))).filter((note) => !old.has(note)),
+    ...(unread.size > 0 && { unread: `These logs were out of reach: ${[...unread].join(', ')}` }),
+  }
+}
+
 const brokenLogs = ({ logs }: ReplayReport): ReadonlyArray<string> =>
   logs.flatMap((verdict) => (verdict.state === 'broken' && isDamage(verdict) ? verdict.log : []))
 
@@ -75,13 +95,18 @@ export const replayResult = (report: ReplayReport, before: ReadonlyArray<string>
 
 /** Notes the damage that the logs have now, so that the checks at the end do not blame the run for it. */
 export const logChecks = async (address: InstanceAddress): Promise<LogChecks> => {
-  const audit = await verifyAudit(address)
-  const items = E.isRight(audit) ? evidenceItems(audit.right) : []
+  const before = E.map(evidenceItems)(await verifyAudit(address))
+  const items = E.isRight(before) ? before.right : []
   const replay = findingsIn(items).length === 0 ? undefined : await compareReplay(address)
   const broken = replay !== undefined && E.isRight(replay) ? brokenLogs(replay.right) : []
   return {
-    audit: async () =>
-      E.match(ofProblem, (report: AuditReport) => auditResult(report, items))(await verifyAudit(address)),
+    audit: async () => {
+      const after = await verifyAudit(address)
+      return {
+        audit: E.isLeft(after) ? ofProblem(after.left) : auditResult(after.right, items),
+        gaps: runGaps(before, E.map(evidenceItems)(after)),
+      }
+    },
     replay: async () =>
       E.match(ofProblem, (report: ReplayReport) => replayResult(report, broken))(await compareReplay(address)),
   }

@@ -266,3 +266,10 @@ test('a rare failure of one client is listed beside many kinds of failure of ano
     [...Array<string>(20).fill('signers'), 'kms'],
   )
 })
+
+test('every format of the report names the gaps of the run, and says if there may be more', (t) => {
+  const report = reported({ gaps: { notes: ['INCOMPLETE: key-uses has a gap.'], unread: 'Away.' } })
+  for (const text of [reportText(report), reportPage(report), junitXml([{ file: '', report }])])
+    t.regex(text, /INCOMPLETE: key-uses has a gap\.[^]*could not be checked for gaps\. Away\./)
+  t.notRegex(reportText(reported()) + reportPage(reported()), /gaps|Limits/)
+})

@@ -1,6 +1,7 @@
 import test from 'ava'
-import { type AuditReport, evidenceItems, type ReplayReport } from '@hsmlab/audit'
-import { auditResult, replayResult } from '../../src/run/log-checks.ts'
+import * as E from 'fp-ts/lib/Either.js'
+import { type AuditReport, evidenceItems, gapNotes, type ReplayReport } from '@hsmlab/audit'
+import { auditResult, replayResult, runGaps } from '../../src/run/log-checks.ts'
 
 const audit = (change: object = {}) =>
   ({
@@ -49,4 +50,31 @@ test('replay is broken by a difference or new damage, and unchecked without a se
     results.map(({ holds, isUnchecked }) => (isUnchecked ? 'unchecked' : holds)),
     [true, false, false, 'unchecked', 'unchecked', 'unchecked', 'unchecked'],
   )
+})
+
+const gap = (from: number, to: number) => ({
+  log: 'key-uses',
+  why: 'It was killed.',
+  fromMicros: from * 1e6,
+  toMicros: to * 1e6,
+})
+const withUses = (verdict: object) => E.right(evidenceItems(audit({ 'key-uses': { records: 1, ...verdict } })))
+
+test('a run names the gaps that it has added or extended, and they do not fail its audit', (t) => {
+  const gaps = [gap(1, 2), gap(5, 9), gap(20, 22)]
+  t.deepEqual(runGaps(withUses({ gaps: [gap(1, 2), gap(5, 6)] }), withUses({ gaps })), {
+    notes: gapNotes({ gaps: gaps.slice(1) }),
+  })
+  t.true(auditResult(audit({ 'key-uses': { records: 1, gaps } }), []).holds)
+})
+
+test('gaps are unknown if a log could not be read before or after the run', (t) => {
+  const read = withUses({ gaps: [gap(1, 2)] })
+  for (const [unread, why] of [
+    [withUses({ unread: 'Away.' }), 'These logs were out of reach: key-uses'],
+    [E.left({ code: 'Away', message: 'Away.' }), 'Away.'],
+  ] as const) {
+    t.deepEqual(runGaps(unread, read), { notes: [], unread: why })
+    t.deepEqual(runGaps(read, unread), { notes: [], unread: why })
+  }
 })

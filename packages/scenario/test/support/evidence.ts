@@ -72,6 +72,7 @@ export const evidence = (change: Partial<Evidence> = {}): Evidence => ({
   convergedMillis: 100,
   replay: { holds: true, found: 'the same' },
   audit: { holds: true, found: 'complete' },
+  gaps: { notes: [] },
   files: { holds: true, found: 'none' },
   passwords: 0,
   pidBefore: 7,
