@@ -3,12 +3,17 @@ import type { ProgramCall } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
 import { isAboutProgram, isCommandStep, isOwnClient } from '../file/uses.ts'
 import type { Evidence, SeenCall } from './evidence.ts'
+import { recordingLoss } from './recording-loss.ts'
 
-/** How many calls of the user's program the faults have hit. Without any, a passed run says nothing about its error handling. */
-export type Hits = Readonly<{ calls: number; text: string }>
+/**
+ * How many calls of the user's program the faults have hit. Without any, a passed run says nothing about its error handling.
+ * `isIncomplete`: the recording may lack calls, so `calls` is only a lower bound.
+ */
+export type Hits = Readonly<{ calls: number; text: string; isIncomplete?: true }>
 
 /** The part of the evidence that shows which calls were hit. */
-export type HitEvidence = Pick<Evidence, 'scenario' | 'calls' | 'spans' | 'events' | 'recordingFailure'>
+export type HitEvidence = Pick<Evidence, 'scenario' | 'calls' | 'spans' | 'events' | 'recordingFailure'> &
+  Partial<Pick<Evidence, 'outages'>>
 
 /** The errors that a lost HSM, session or key store causes. */
 const OUTAGE_ERROR =
@@ -40,9 +45,8 @@ export const hasMissedItsCall = ({ scenario: { incident }, spans, calls }: HitEv
 const UNTESTED = 'No call of the program was seen to be hit by a fault, so its error handling was not tested. '
 
 const whyNone = (evidence: HitEvidence): string => {
-  const { calls, recordingFailure } = evidence
+  const { calls } = evidence
   const { incident } = evidence.scenario
-  if (recordingFailure !== undefined) return 'The calls could not be recorded.'
   if (calls.length === 0) return 'hsmlab recorded no PKCS#11 or AWS call.'
   if (incident !== undefined && !calls.some(reachesHsm))
     return 'The program does not use the HSMs. KMS uses them only for the keys of a custom key store.'
@@ -105,6 +109,13 @@ export const hitsOf = (evidence: HitEvidence): Hits | undefined => {
   if (!countsHits(evidence.scenario)) return undefined
   const count = hitCalls(evidence).length
   const failed = harmedCalls(evidence).filter(({ result = 'OK' }) => result !== 'OK').length
+  if (evidence.recordingFailure !== undefined || recordingLoss(evidence) !== undefined) {
+    const text =
+      count === 0
+        ? 'It is unknown whether a fault hit a call of the program, because the recording of its calls is incomplete.'
+        : `The faults hit at least ${countText(count, 'call')} of the program, and ${failed} of them got an error.`
+    return { calls: count, text, isIncomplete: true }
+  }
   const text =
     count === 0
       ? `${evidence.scenario.incident === undefined ? UNTESTED : ''}${whyNone(evidence)}`

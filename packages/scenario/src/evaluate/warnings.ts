@@ -11,6 +11,7 @@ import type { Evidence, SeenCall } from './evidence.ts'
 import { clientName, listText, unitOf } from './format.ts'
 import { type Hits, SLACK_MILLIS } from './hits.ts'
 import type { PromiseResult } from './promises.ts'
+import { recordingLoss } from './recording-loss.ts'
 
 export const NO_HIT = 'no call was hit by a fault'
 
@@ -46,15 +47,16 @@ const isNamedBy = ({ fault }: InjectedFault, { api, name }: SeenCall): boolean =
 }
 
 /** An instantaneous fault also affects later calls. Any other fault needs a call or an action while it is active. */
-const hasHitNothing = (
-  span: InjectedFault,
-  { samples, calls, events, unrecorded, recordingFailure }: Evidence,
-): boolean => {
+const hasHitNothing = (span: InjectedFault, evidence: Evidence): boolean => {
+  const { scenario, samples, calls, events, unrecorded, recordingFailure } = evidence
+  const isRecorded = recordingFailure === undefined && recordingLoss(evidence) === undefined
+  // Only the recording has the calls that a server makes between its requests.
+  if (!isRecorded && scenario.program !== undefined) return false
   const { fault, from } = span
   const to = faultKind(fault.fault).atOnce ? Infinity : (span.to ?? Infinity)
   const isDuring = (call: Pick<Sample, 'at' | 'millis'>): boolean =>
     call.at <= to + SLACK_MILLIS && endOf(call) >= from - SLACK_MILLIS
-  if (MARKS_CALLS.has(fault.fault) && recordingFailure === undefined) {
+  if (MARKS_CALLS.has(fault.fault) && isRecorded) {
     if (calls.some((call) => call.struck === true && isDuring(call) && isNamedBy(span, call))) return false
     // A full recording still takes struck calls, up to a second limit.
     if (unrecorded === 0 || !calls.some((call) => call.struck === true || call.result !== 'OK')) return true
@@ -64,7 +66,7 @@ const hasHitNothing = (
 }
 
 const idleFaultsText = (evidence: Evidence, hits: Hits | undefined): ReadonlyArray<string> => {
-  if (hits?.calls === 0) return [NO_HIT]
+  if (hits?.calls === 0) return [hits.isIncomplete ? 'the recording of calls is incomplete' : NO_HIT]
   if (assertsAlarms(evidence.scenario) || evidence.scenario.incident !== undefined) return []
   const idle = new Set(evidence.spans.filter((span) => hasHitNothing(span, evidence)).map(({ text }) => text))
   return idle.size === 0 ? [] : [`${listText([...idle])} hit no call`]

@@ -173,7 +173,11 @@ const incidentOf = (
     evidence.events.find((event) => event.isUnexpected === true && !isProgramFailure(event))?.text ??
     promises.find(({ verdict }) => verdict === 'broken')?.found ??
     evidence.recordingFailure
-  if (problem === undefined) return facts.evaluateIncident(evidence)
+  if (problem === undefined) {
+    const evaluated = facts.evaluateIncident(evidence)
+    const isUnknown = evaluated.incident.outcome === 'not hit' && evaluated.hits?.isIncomplete === true
+    return isUnknown ? { ...evaluated, incident: { outcome: 'not run', found: evaluated.incident.found } } : evaluated
+  }
   return {
     hits,
     incident: { outcome: 'not run', found: `hsmlab has failed, so the run says nothing about the program: ${problem}` },

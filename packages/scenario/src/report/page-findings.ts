@@ -4,7 +4,7 @@ import { codeText, errorsText } from '../evaluate/format.ts'
 import { type HistoryEntry, historyOf } from './history.ts'
 import { fixLine } from './incident.ts'
 import type { Report } from './report.ts'
-import { recordingFailureLines, whenText } from './text.ts'
+import { recordingLines, whenText } from './text.ts'
 
 const outputBlock = (output: ReadonlyArray<string> = []): Markup =>
   output.length === 0 ? NOTHING : html`<pre>${multiline(output.join('\n'))}</pre>`
@@ -73,7 +73,7 @@ export const historyTable = (report: Report): Markup => {
   const { calls, output } = report
   const all = calls.byName.reduce((sum, each) => sum + each.calls, calls.unrecorded)
   const notes = [
-    ...recordingFailureLines(report),
+    ...recordingLines(calls),
     ...(calls.listed.length < all
       ? [`Of ${countText(all, 'call')}, only the first ones that failed or were hit by a fault are listed.`]
       : []),

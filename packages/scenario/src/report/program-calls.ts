@@ -1,5 +1,6 @@
 import { errorKindOf } from '@hsmlab/protocol/local'
 import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
+import { recordingLoss } from '../evaluate/recording-loss.ts'
 import type { CallsReport } from './report.ts'
 
 /** A report lists all calls up to this limit. Above it, the report lists only calls that failed or were hit by a fault. */
@@ -9,7 +10,9 @@ export const isFailure = ({ name, result = 'OK' }: Pick<SeenCall, 'name' | 'resu
   result !== 'OK' && errorKindOf({ call: name, code: result }) === 'failure'
 
 /** Summarizes the PKCS#11 and AWS calls that hsmlab received during the load. */
-export const callsReport = ({ calls, unrecorded, recordingFailure }: Evidence): CallsReport => {
+export const callsReport = (evidence: Evidence): CallsReport => {
+  const { calls, unrecorded, recordingFailure } = evidence
+  const loss = recordingLoss(evidence)
   const byName = new Map<string, { calls: number; errors: Record<string, number> }>()
   for (const call of calls) {
     const own = byName.get(call.name) ?? { calls: 0, errors: {} }
@@ -29,5 +32,6 @@ export const callsReport = ({ calls, unrecorded, recordingFailure }: Evidence): 
       })),
     unrecorded,
     ...(recordingFailure !== undefined && { recordingFailure }),
+    ...(loss !== undefined && { recordingLoss: loss }),
   }
 }

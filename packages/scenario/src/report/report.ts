@@ -85,6 +85,8 @@ export type CallsReport = Readonly<{
   unrecorded: number
   /** Why the calls could not be recorded. The lists are then empty. */
   recordingFailure?: string
+  /** Why the lists may lack calls. */
+  recordingLoss?: string
 }>
 
 /**

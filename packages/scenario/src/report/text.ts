@@ -71,12 +71,15 @@ export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
     ]
   })
 
-/** One line if the calls could not be recorded, and otherwise none. */
-export const recordingFailureLines = ({ calls: { recordingFailure } }: Report): ReadonlyArray<string> =>
-  recordingFailure === undefined ? [] : [`The PKCS#11 and AWS calls could not be recorded: ${recordingFailure}`]
+/** One line if the calls could not be recorded or some may be lost, and otherwise none. */
+export const recordingLines = ({ recordingFailure, recordingLoss }: Report['calls']): ReadonlyArray<string> =>
+  recordingFailure === undefined
+    ? [recordingLoss ?? []].flat()
+    : [`The PKCS#11 and AWS calls could not be recorded: ${recordingFailure}`]
 
 /** What the verdict does not cover. */
-export const limitLines = ({ gaps }: Report): ReadonlyArray<string> => [
+export const limitLines = ({ gaps, calls }: Report): ReadonlyArray<string> => [
+  ...recordingLines(calls),
   ...gaps.notes,
   ...(gaps.unread === undefined ? [] : [`The logs could not be checked for gaps. ${gaps.unread}`]),
 ]
@@ -108,7 +111,6 @@ const indented = (text: string): string => text.replaceAll('\n', '\n      ')
 
 export const historyLines = (report: Report): ReadonlyArray<string> => [
   ...historyOf(report).map(({ at, kind, text }) => `${seconds(at).padStart(9)}  ${kind}: ${text}`),
-  ...recordingFailureLines(report),
   ...limitLines(report),
 ]
 
@@ -143,7 +145,7 @@ export const reportText = (report: Report): string => {
     ]),
     ...asserted(false),
     ...promised(false),
-    ...[...outsideLines(report), ...failureLines(report), ...recordingFailureLines(report)].map((line) => `  ${line}`),
+    ...[...outsideLines(report), ...failureLines(report)].map((line) => `  ${line}`),
     ...(incident === undefined
       ? [hits?.text ?? []].flat()
       : incidentLines(incident).filter((line) => !failureLines(report).includes(`  ${line}`))

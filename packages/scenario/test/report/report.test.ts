@@ -1,15 +1,16 @@
 import test from 'ava'
 import { escaped } from '@hsmlab/html-report'
 import type { Evidence } from '../../src/evaluate/evidence.ts'
+import { hitsOf } from '../../src/evaluate/hits.ts'
 import { junitXml } from '../../src/report/junit.ts'
-import { bucketMillisFor, bucketsOf, makeReport } from '../../src/report/make-report.ts'
+import { bucketMillisFor, bucketsOf, makeReport, type ReportFacts } from '../../src/report/make-report.ts'
 import { reportPage } from '../../src/report/page.ts'
 import { reportText, historyLines } from '../../src/report/text.ts'
 import { calls, content, evidence, injected, SCENARIO, observation } from '../support/evidence.ts'
 
 const EVIL = `<script src="https://example.com/x.js">alert('&')</script>`
 
-const reported = (change: Partial<Evidence> = {}, isInterrupted = false) =>
+const reported = (change: Partial<Evidence> = {}, isInterrupted = false, facts: Partial<ReportFacts> = {}) =>
   makeReport(evidence(change), {
     file: 'chaos/test.yaml',
     source: `name: test # ${EVIL}`,
@@ -17,6 +18,7 @@ const reported = (change: Partial<Evidence> = {}, isInterrupted = false) =>
     startedAt: '2026-01-01T00:00:00.000Z',
     environment: { hsmlab: '0.1.0' },
     isInterrupted,
+    ...facts,
   })
 
 const failing = reported({
@@ -272,4 +274,58 @@ test('every format of the report names the gaps of the run, and says if there ma
   for (const text of [reportText(report), reportPage(report), junitXml([{ file: '', report }])])
     t.regex(text, /INCOMPLETE: key-uses has a gap\.[^]*could not be checked for gaps\. Away\./)
   t.notRegex(reportText(reported()) + reportPage(reported()), /gaps|Limits/)
+})
+
+const ofService = (fault: string, service: string) => ({
+  spans: [injected({ fault, service } as never, [], 1000, 3000)],
+})
+const ofOutage = (change: object) => ({
+  outages: [
+    { text: 'client-proxy is down', zones: [], services: ['proxy'], isOutside: true, from: 1000, to: 3000, ...change },
+  ],
+})
+
+test('a service that has taken its recording with it makes the hits unknown', (t) => {
+  for (const change of [
+    ofService('kill-service', 'proxy'),
+    ofService('restart-service', 'region'),
+    ofOutage({}),
+    ofOutage({ fault: 'kill-service' }),
+    { recordingFailure: 'Away.' },
+  ]) {
+    const report = reported({ ...OF_COMMAND, ...change })
+    t.like(report, { warning: 'the recording of calls is incomplete', hits: { calls: 0, isIncomplete: true } })
+    t.regex(reportText(report), /(client-proxy|region) went down|could not be recorded/)
+    t.notRegex(reportText(report) + reportPage(report), /no call|recorded no/i)
+  }
+  for (const change of [
+    ofService('pause-service', 'proxy'),
+    ofService('kill-service', 'controller'),
+    ofOutage({ isOutside: false }),
+    ofOutage({ fault: 'latency' }),
+  ])
+    t.is(reported({ ...OF_COMMAND, ...change }).warning, 'no call was hit by a fault')
+})
+
+test('an incident without its recording is not run, unless it has a result', (t) => {
+  const outcomeOf = (service: string, outcome: 'not hit' | 'failed') =>
+    reported({ ...OF_COMMAND, ...ofService('kill-service', service) }, false, {
+      evaluateIncident: (all) => ({ hits: hitsOf(all), incident: { outcome, found: '' } }),
+    }).incident?.outcome
+  t.deepEqual(
+    [outcomeOf('proxy', 'not hit'), outcomeOf('audit', 'not hit'), outcomeOf('proxy', 'failed')],
+    ['not run', 'not hit', 'failed'],
+  )
+})
+
+test('a lost recording is no evidence that a fault hit no call', (t) => {
+  const warningOf = (service: string) => {
+    const spans = [
+      injected({ fault: 'aws', action: 'kms:Encrypt' } as never, [], 0, 500),
+      ...ofService('kill-service', service).spans,
+    ]
+    return reported({ spans }).warning
+  }
+  t.regex(warningOf('audit') ?? '', /hit no call/)
+  t.is(warningOf('region'), undefined)
 })

@@ -37,7 +37,7 @@ const textOf = (result: ScenarioResult, options: ScenarioOptions, args: Readonly
     : [reportText(report), `  report: ${html ?? ''}`, ...followUpLines(result, options, args)].join('\n')
 }
 
-/** Nothing broke, but no fault hit a call of the user's program. */
+/** Nothing broke, but no fault is known to have hit a call of the user's program. */
 const isInconclusive = ({ report }: ScenarioResult): boolean => report?.verdict === 'passed' && report.hits?.calls === 0
 
 const exitOf = (all: ReadonlyArray<ScenarioResult>, { requireHit = false }: ScenarioOptions): ExitCode => {
@@ -63,9 +63,13 @@ const inconclusiveLines = (
   all: ReadonlyArray<ScenarioResult>,
   { requireHit = false }: ScenarioOptions,
 ): ReadonlyArray<string> => {
-  const files = all.filter(isInconclusive).map(({ file }) => file)
+  const inconclusive = all.filter(isInconclusive)
+  const files = inconclusive.map(({ file }) => file)
+  const hit = inconclusive.some(({ report }) => report?.hits?.isIncomplete) ? 'is known to have hit' : 'hit'
   const hint = requireHit ? '' : ' To exit with 5 in this case, add --require-hit.'
-  return files.length === 0 ? [] : [`INCONCLUSIVE: no fault of ${files.join(', ')} hit a call of the program.${hint}`]
+  return files.length === 0
+    ? []
+    : [`INCONCLUSIVE: no fault of ${files.join(', ')} ${hit} a call of the program.${hint}`]
 }
 
 /** The word that stands for all shipped incidents, unless a file has this name. */
