@@ -99,14 +99,14 @@ const expandStep = (
   const ticks = (least: number, most: number): number =>
     Math.max(1, between(Math.ceil(least / TICK_MILLIS), Math.ceil(most / TICK_MILLIS))) * TICK_MILLIS
   const steps: FaultStep[] = []
-  for (let at = step.at; at < until; at += ticks(every / 2, every * 1.5)) {
+  const draw = (at: number, among: ReadonlyArray<RandomFault>, only?: string): void => {
     const lasts = Math.min(ticks(every / 3, every * 2), until - at)
     const active = taken.filter(({ from, to }) => from < at + lasts && to > at)
-    const isFree = ({ holds }: Target): boolean =>
-      !active.some((each) => each.holds.some((name) => holds.includes(name)))
-    const possible = kinds.filter((kind) => targetsOf(kind, targets).some(isFree))
+    const isFree = ({ place, holds }: Target): boolean =>
+      (only === undefined || place === only) && !active.some((each) => each.holds.some((name) => holds.includes(name)))
+    const possible = among.filter((kind) => targetsOf(kind, targets).some(isFree))
     const kind = active.length < overlap ? possible[between(0, Math.max(0, possible.length - 1))] : undefined
-    if (kind === undefined) continue
+    if (kind === undefined) return
     const free = targetsOf(kind, targets).filter(isFree)
     const { place, holds } = free[between(0, free.length - 1)] as Target
     const { target, atOnce } = faultKind(kind)
@@ -118,6 +118,11 @@ const expandStep = (
     steps.push({ _tag: 'fault', at, fault, ...(!atOnce && { for: lasts }) })
     taken.push({ from: at, to: at + (atOnce ? 1 : lasts), holds })
   }
+  // A program that never reconnects passes every run that spares the client proxy. This fault is drawn first, so that the others avoid it.
+  const span = until - step.at
+  const middle = step.at + ticks(span / 4, (span * 3) / 4)
+  if (random === 'all' && middle < until) draw(middle, ['kill-service', 'restart-service'], 'proxy')
+  for (let at = step.at; at < until; at += ticks(every / 2, every * 1.5)) draw(at, kinds)
   return E.right(steps)
 }
 

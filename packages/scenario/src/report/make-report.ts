@@ -29,6 +29,7 @@ export type ReportFacts = Readonly<{
   file: string
   source: string
   expanded?: string | undefined
+  untried?: Report['untried'] | undefined
   seed: number
   startedAt: string
   environment: Readonly<Record<string, string>>
@@ -240,6 +241,7 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     faults: spans.map(({ fault: _fault, ...span }) => span),
     ...(evidence.outages !== undefined && { outages: evidence.outages }),
     gaps: evidence.gaps,
+    ...(facts.untried !== undefined && { untried: facts.untried }),
     events: events.toSorted((a, b) => a.at - b.at).map((event) => withStepOutput(event, evidence)),
     keys: keyTally(evidence),
     users: userTally(evidence),

@@ -4,6 +4,7 @@ import type { SeenCall } from '../evaluate/evidence.ts'
 import type { Hits } from '../evaluate/hits.ts'
 import type { PromiseResult } from '../evaluate/promises.ts'
 import type { Latencies, MissedCounts } from '../evaluate/statistics.ts'
+import type { Untried } from '../evaluate/untried.ts'
 import type { FaultSpan, Outage, RunEvent } from '../ports/events.ts'
 import type { RunGaps } from '../ports/instance.ts'
 import type { Fix, IncidentResult } from './incident.ts'
@@ -127,6 +128,8 @@ export type Report = Readonly<{
   /** From the operator's log. Missing if that could not be read. */
   outages?: ReadonlyArray<Outage>
   gaps: RunGaps
+  /** Given if the scenario has random faults. */
+  untried?: Untried
   /** `output`: the lines that the command of a failed step printed. */
   events: ReadonlyArray<RunEvent & Readonly<{ output?: ReadonlyArray<string> }>>
   keys: Tally

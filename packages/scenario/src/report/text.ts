@@ -78,7 +78,11 @@ export const recordingLines = ({ recordingFailure, recordingLoss }: Report['call
     : [`The PKCS#11 and AWS calls could not be recorded: ${recordingFailure}`]
 
 /** What the verdict does not cover. */
-export const limitLines = ({ gaps, calls }: Report): ReadonlyArray<string> => [
+export const limitLines = ({ untried, gaps, calls }: Report): ReadonlyArray<string> => [
+  ...(untried === undefined ? [] : [`Left alone by the faults: ${untried.leftAlone.join(', ')}`]),
+  ...(untried?.neverStopped[0] === undefined
+    ? []
+    : [`Disturbed, but never killed or restarted: ${untried.neverStopped.join(', ')}`]),
   ...recordingLines(calls),
   ...gaps.notes,
   ...(gaps.unread === undefined ? [] : [`The logs could not be checked for gaps. ${gaps.unread}`]),

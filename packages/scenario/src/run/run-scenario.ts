@@ -7,6 +7,7 @@ import { secretsIn } from '../command/output.ts'
 import { LONG_TIMEOUT_MILLIS, setClusterVariables } from '../command/user-commands.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
 import { countsHits } from '../evaluate/hits.ts'
+import { untriedBy } from '../evaluate/untried.ts'
 import { expandedSource } from '../file/expanded-source.ts'
 import type { Subject } from '../file/explore-step.ts'
 import type { Scenario } from '../file/scenario.ts'
@@ -333,6 +334,7 @@ const runPhases = async (
     file,
     source,
     expanded: expanded && commands.masked(expanded),
+    untried: expanded === undefined ? undefined : untriedBy(evidence.spans, first.right),
     seed,
     startedAt,
     environment,

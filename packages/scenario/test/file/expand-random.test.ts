@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { SEED } from '@hsmlab/ports/seed'
@@ -93,4 +94,33 @@ for (const [step, duration, message] of [
 test("the user's command may fail during random faults", (t) => {
   const scenario = withCommand(right(readScenario(sourceOf('random: all'))), { command: 'true' })
   t.deepEqual(scenario.assertions, [])
+})
+
+test('with each of 500 seeds, the shipped random scenarios stop the client proxy well within their load', (t) => {
+  for (const [name, targets] of [
+    ['random', { ...ONE_PROCESS, stoppable: ['audit', 'controller', 'proxy', 'region'] }],
+    ['random', OVER_NATS],
+    ['random-nats', OVER_NATS],
+  ] as const) {
+    const own = right(readScenario(readFileSync(new URL(`../../../../../chaos/${name}.yaml`, import.meta.url), 'utf8')))
+    const spared = Array.from({ length: 500 }, (_, i) => SEED + i).filter(
+      (seed) =>
+        !right(expandRandom(own, seed, targets)).timeline?.some(
+          (step) =>
+            step._tag === 'fault' &&
+            /^(kill|restart)-service client-proxy$/.test(Object.values(step.fault).join(' ')) &&
+            step.at > 5000 &&
+            step.at + (step.for ?? 0) < own.duration,
+        ),
+    )
+    t.deepEqual(spared, [], name)
+  }
+})
+
+test('a list of faults gets no stop of the client proxy, and a short step no fault after its end', (t) => {
+  t.true(faultsOf('random: [latency]', SEED).every(({ fault }) => fault['fault'] === 'latency'))
+  t.deepEqual(
+    faultsOf('random: all, for: 100ms', SEED).map(({ at }) => at),
+    [2000],
+  )
 })

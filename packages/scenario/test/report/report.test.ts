@@ -2,6 +2,7 @@ import test from 'ava'
 import { escaped } from '@hsmlab/html-report'
 import type { Evidence } from '../../src/evaluate/evidence.ts'
 import { hitsOf } from '../../src/evaluate/hits.ts'
+import { untriedBy } from '../../src/evaluate/untried.ts'
 import { junitXml } from '../../src/report/junit.ts'
 import { bucketMillisFor, bucketsOf, makeReport, type ReportFacts } from '../../src/report/make-report.ts'
 import { reportPage } from '../../src/report/page.ts'
@@ -328,4 +329,22 @@ test('a lost recording is no evidence that a fault hit no call', (t) => {
   }
   t.regex(warningOf('audit') ?? '', /hit no call/)
   t.is(warningOf('region'), undefined)
+})
+
+test('the verdict of a random run names the services and zones that it did not try', (t) => {
+  const clusters = [{ availabilityZones: ['us-east-1c', 'us-east-1b', 'us-east-1a'] }] as never
+  const spans = [
+    injected({ fault: 'kill-hsm', hsm: 'hsm-aaaaaaaaaaa' as never }, ['us-east-1a'], 0, 1),
+    ...ofService('restart-service', 'proxy').spans,
+    ...ofService('pause-service', 'audit').spans,
+  ]
+  const report = reported({}, false, { untried: untriedBy(spans, { clusters }) })
+  for (const text of [reportText(report), reportPage(report)]) {
+    t.regex(text, /Left alone by the faults: controller, region, operator, us-east-1b, us-east-1c[\n<]/)
+    t.regex(text, /never killed or restarted: audit-sink[\n<]/)
+  }
+  const overNats = { clusters, services: [] }
+  t.true(untriedBy(spans, overNats).leftAlone.includes('nats'))
+  t.notRegex(JSON.stringify(untriedBy(ofService('kill-service', 'nats-us-east-1a').spans, overNats)), /nats/)
+  t.notRegex(reportText(reported()), /Left alone|never killed/)
 })
