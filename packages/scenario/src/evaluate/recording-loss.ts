@@ -21,5 +21,5 @@ export const recordingLoss = ({
   const names = RECORDERS.filter((name) => stopped.includes(name)).map(printedName)
   return names.length === 0
     ? undefined
-    : `The recording of calls may be incomplete: ${names.join(' and ')} went down, and a service loses its recording with its process.`
+    : `The recording of calls may be incomplete: ${names.join(' and ')} went down. A service records nothing meanwhile, and loses its recording with its process.`
 }

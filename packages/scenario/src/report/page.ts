@@ -192,7 +192,7 @@ export const reportSections = (whole: Report): Markup => {
   ${clients.length === 0 ? NOTHING : card('Clients', html`${clients.map((client) => clientSection(client, report, frame))}`)}
   ${hasErrors ? card('Failed calls by return code', errorChart(report, frame)) : NOTHING}
   ${card('Faults, calls and output', historyTable(report))}
-  ${report.calls.byName.length === 0 ? NOTHING : card('Calls to PKCS#11 and AWS', callTable(report))}
+  ${report.calls.byName.length === 0 && !hasErrors ? NOTHING : card('Calls to PKCS#11 and AWS', callTable(report))}
   ${card(
     'HSMs',
     html`${stateChart(hsms, frame)}

@@ -257,6 +257,7 @@ test('the table of calls has the failures that reached no service', (t) => {
     reported({ samples: calls(2, (at) => (at < 500 ? 'CKR_OK' : 'NoAnswer')), calls: [recorded] }),
   )
   t.regex(page, /Calls to PKCS#11 and AWS[^]*signers[^]*NoAnswer \(15 times\)[^]*kms:Encrypt/)
+  t.regex(reportPage(failing), /Counted by each client[^]*CKR_DEVICE_ERROR \(once\)/)
 })
 
 test('a rare failure of one client is listed beside many kinds of failure of another', (t) => {
