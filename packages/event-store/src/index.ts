@@ -12,6 +12,7 @@ export {
   type StoreStopped,
 } from './failure.ts'
 export { type FilesInUse, filesInUse } from './files-in-use.ts'
+export { fitsKey } from './fits-key.ts'
 export { type GappedLog, writeGappedLog } from './gapped-log.ts'
 export { keepSnapshots } from './keep-snapshots.ts'
 export { recordKey } from './layout.ts'

@@ -10,7 +10,8 @@ import { describeOpenFailure, type HasSha256, inspectLog, payloadOf } from '@hsm
 import { readDeviceKeys } from '@hsmlab/hsm-node'
 import { type AsyncResult, type LogName, LogsKept, OPERATOR_LOG, type Problem } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
-import { logsOf, serviceOf } from './log-names.ts'
+import { foreignKeysProblem } from './foreign-keys.ts'
+import { isOfHsms, logsOf, serviceOf } from './log-names.ts'
 import type { Logs, LogSource } from './log-source.ts'
 import { absentLog, keptElsewhere, servicesElsewhere } from './out-of-reach.ts'
 import { serviceMacKey } from './service-mac-key.ts'
@@ -136,7 +137,13 @@ export const storedLogs = async (dataDirectory: string, env: HasSha256): AsyncRe
     const message = `The logs in ${dataDirectory} cannot be listed (${found.left}). Check the folder and its permissions.`
     return E.left({ code: 'FolderUnavailable', message })
   }
-  const here = [...found.right.values()].flat()
+  const foreign = await foreignKeysProblem(dataDirectory)
+  // An HSM has its key beside its log.
+  const here = [...found.right.values()]
+    .flat()
+    .map((source) =>
+      foreign === undefined || isOfHsms(source.log) ? source : { ...source, read: async () => E.left(foreign) },
+    )
   const absent = elsewhere.flatMap(logsOf).map((log) => absentLog(log, keptElsewhere))
   return E.right({ isRunning: false, sources: [...here, ...absent] })
 }

@@ -6,9 +6,10 @@ import { fromBase64 } from '@hsmlab/event-sourcing'
 import { describeOpenFailure, inspectLog, type LogOwner, type SalvageEnv } from '@hsmlab/event-store'
 import { type AsyncResult, AuditSinkKeys, type SinkPosition } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
+import { foreignKeysProblem } from './foreign-keys.ts'
 import { keptElsewhere, servicesElsewhere } from './out-of-reach.ts'
 
-/** Read-only access to the audit sink's log in a data folder. Fails if the log is on another host, or if its key is unreadable. */
+/** Read-only access to the audit sink's log in a data folder. Fails if the log is on another host, or if its key is unreadable or foreign. */
 export const storedSink = async (
   dataDirectory: string,
   mayBeOpen = false,
@@ -18,6 +19,8 @@ export const storedSink = async (
     return E.left(keptElsewhere('audit-sink', 'the audit log'))
   const keys = await readServiceKeys(paths.auditSinkKeys, AuditSinkKeys)
   if (E.isLeft(keys)) return E.left({ code: 'MacKeyMissing', message: 'The MAC key of the audit log cannot be read.' })
+  const foreign = mayBeOpen ? undefined : await foreignKeysProblem(dataDirectory)
+  if (foreign !== undefined) return E.left(foreign)
   return E.right({
     log: { ...levelFolders.storageIn(paths.audit), disk: readOnlyDisk(paths.audit, undefined, mayBeOpen), ...HASHES },
     owner: { macKey: fromBase64(keys.right.logMacKey), identity: AUDIT_LOG_IDENTITY },

@@ -26,6 +26,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { headCopyPath, newestDamagedFolder, repairLevel } from '@hsmlab/adapter-leveldb'
 import { opensslEngine, systemClock } from '@hsmlab/adapter-node'
 import { lostLogsProblem } from '@hsmlab/adapter-node/local'
+import { foreignKeysProblem } from '@hsmlab/audit'
 import {
   CLOUDTRAIL,
   historyLengthKnown,
@@ -206,8 +207,8 @@ export const planAndRepair = async (
 /** Replaces the damaged logs of a stopped instance with their intact records, or one log with an empty log. The old files are kept. */
 export const repairLogs = async (options: RepairOptions): RepairResult<RepairSummary> => {
   const { dataDirectory, log: logName, isReset } = options
-  const lost = lostLogsProblem(dataDirectory)
-  if (lost !== undefined) return E.left(lost)
+  const problem = lostLogsProblem(dataDirectory) ?? (await foreignKeysProblem(dataDirectory))
+  if (problem !== undefined) return E.left(problem)
   const engine = opensslEngine()
   const stored = await storedLogs(dataDirectory, engine, options.regionDirectory)
   if (E.isLeft(stored)) return stored
