@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { cpSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { open } from 'node:fs/promises'
@@ -10,6 +9,7 @@ import { makeKey } from '../support/make-key.ts'
 import { launch, run } from '../support/run.ts'
 import { smallDisk } from '../support/small-disk.ts'
 import { until } from '../support/until.ts'
+import { stampsOf } from './evidence/stamps.ts'
 
 /** The arguments with which each reader runs. A command that is not listed runs without any. */
 const ARGUMENTS: Readonly<Record<string, ReadonlyArray<string>>> = {
@@ -36,17 +36,6 @@ const readersOf = async ({ hsmlab }: Home): Promise<ReadonlyArray<ReadonlyArray<
     .flatMap((name) => (name === 'audit' ? ofAudit : name))
     .flatMap((name) => (ARGUMENTS[name] ?? ['']).map((args) => `${name} ${args}`.trim().split(' ')))
 }
-
-const stampsOf = (folder: string): ReadonlyArray<string> =>
-  ['', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })].map((name) => {
-    const stats = lstatSync(join(folder, name))
-    const hash =
-      stats.isFile() &&
-      createHash('sha256')
-        .update(readFileSync(join(folder, name)))
-        .digest('hex')
-    return `${name} ${stats.mtimeMs} ${stats.ctimeMs} ${hash}`
-  })
 
 const copyFolder = (from: string, to: string): void =>
   cpSync(from, to, { recursive: true, filter: (path) => !path.endsWith('.sock') })

@@ -10,7 +10,16 @@ const CLI = 'docker compose exec -T -e CLOUDHSM_ROLE=crypto-user -e CLOUDHSM_PIN
 const GENERATE = `${CLI} key generate-asymmetric-pair ec --curve secp256r1 --public-label public --private-label kept --private-attributes sign=true`
 const SIGN = `${CLI} crypto sign ecdsa --key-filter attr.label=kept --hash-function sha256 --data aGVsbG8=`
 
-test('the guide restores a composition after the loss of its volumes, and one with a data folder in place', async (t) => {
+/** The results that do not depend on the time, or on whether the services run. */
+const readings = (hsmlab: string, data = ''): string =>
+  [
+    `${hsmlab} events --type KeyPairGenerated --json ${data}`,
+    `${hsmlab} backup list --json ${data}`,
+    `${hsmlab} audit inventory --json ${data} | grep -E '"(name|key|owner)"'`,
+    `${hsmlab} audit verify ${data} | grep -o '^[a-z0-9-]*  \\|: complete and unaltered$'`,
+  ].join('\n')
+
+test("the guide's archive reads like the running composition, and restores lost volumes or a data folder", async (t) => {
   const type = await builtClone(t)
   if (type === undefined) return
   const folder = join(await temporaryFolder(t), 'data')
@@ -21,7 +30,13 @@ test('the guide restores a composition after the loss of its volumes, and one wi
   ] as const) {
     const run = (lines: string) => type(`export HSMLAB_COMPOSE_DATA=${data}\n${lines}`)
     await run(`docker compose up --wait\n${GENERATE}`)
+    const live = await run(readings('docker compose exec -T operator hsmlab'))
     await run(commandsUnder(PAGE, 'Back up under Compose'))
+    await run('docker compose stop\nmkdir unpacked && tar -xf backup.tar -C unpacked')
+    await run(commandsUnder(PAGE, 'Read an archive of a composition'))
+    for (const source of ['backup.tar', 'unpacked'])
+      t.is(await run(readings('hsmlab', `--data ${source}`)), live, source)
+    await run('rm -r unpacked && docker compose up --wait')
     t.is(await run('stat -c %a backup.tar'), '600\n')
     await run(loss)
     t.regex(await run(commandsUnder(PAGE, 'Restore under Compose')), /complete and unaltered/)

@@ -14,6 +14,7 @@ import { isUsesLog } from '../logs/log-identity.ts'
 import { serviceOf } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { readDecoded } from '../logs/scan-log.ts'
+import { unlessBackup } from '../logs/original-paths.ts'
 import { isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { hostGaps } from './host-gaps.ts'
@@ -123,7 +124,10 @@ export const readUsesOf = async (
     const { code, message } = read.left
     const where = log === KEY_USES_LOG ? '' : `, on the host of ${serviceOf(log)}`
     return isDamage(read.left)
-      ? E.left({ code, message: `${message} To keep the intact records${where}: hsmlab repair ${KEY_USES_LOG} --stop` })
+      ? E.left({
+          code,
+          message: `${message} ${unlessBackup(`To keep the intact records${where}: hsmlab repair ${KEY_USES_LOG} --stop`)}`,
+        })
       : read
   }
   if (openSinceMicros !== undefined)

@@ -23,7 +23,7 @@ export const serviceAway = (service: string, what: string): Problem => ({
 
 export const keptElsewhere = (service: string, what: string): Problem => ({
   code: 'KeptElsewhere',
-  message: `The service ${service} keeps ${what} on another host or volume. Start hsmlab, and ask again while it runs.`,
+  message: `The service ${service} keeps ${what} on another host or volume. Ask the running instance, or read a backup of all volumes.`,
 })
 
 /** `why` is `serviceAway` or `keptElsewhere`. */

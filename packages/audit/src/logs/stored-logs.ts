@@ -13,6 +13,7 @@ import { REGION_LOGS } from '@hsmlab/region/services'
 import { foreignKeysProblem } from './foreign-keys.ts'
 import { isOfHsms, logsOf, serviceOf } from './log-names.ts'
 import type { Logs, LogSource } from './log-source.ts'
+import { unlessBackup } from './original-paths.ts'
 import { absentLog, keptElsewhere, servicesElsewhere } from './out-of-reach.ts'
 import { serviceMacKey } from './service-mac-key.ts'
 
@@ -129,7 +130,7 @@ export const storedLogs = async (dataDirectory: string, env: HasSha256): AsyncRe
   ) {
     return E.left({
       code: 'NoHistory',
-      message: `There is no history in ${dataDirectory}. Start hsmlab with: ${upCommand(dataDirectory)}`,
+      message: `There is no history in ${dataDirectory}. ${unlessBackup(`Start hsmlab with: ${upCommand(dataDirectory)}`)}`,
     })
   }
   const found = await logsInFolder(dataDirectory, env).then(E.right, (cause: Error) => E.left(cause.message))

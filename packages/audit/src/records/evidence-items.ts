@@ -4,6 +4,7 @@ import { type FileDefect, type LogRepair, OPERATOR_LOG } from '@hsmlab/protocol/
 import { timeText } from '../format.ts'
 import { gapNotes } from '../gap-notes.ts'
 import { isUsesLog, SINK_LOG } from '../logs/log-identity.ts'
+import { unlessBackup } from '../logs/original-paths.ts'
 import { readFromFolderText } from '../replay/broken-text.ts'
 import { NO_FAULT_RECORD } from '../replay/fault-history.ts'
 import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
@@ -220,7 +221,10 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
         hasGaps: verdict.gaps !== undefined,
       }),
     ),
-    ...itemsOf('intact', Object.values(verdicts).some(({ needsRepair }) => needsRepair) ? [REPAIR_HINT] : []),
+    ...itemsOf(
+      'intact',
+      Object.values(verdicts).some(({ needsRepair }) => needsRepair) ? [unlessBackup(REPAIR_HINT)] : [],
+    ),
     ...filesItems('s3/objects', objects),
     ...filesItems('ebs/blocks', blocks),
     ...itemsOf(

@@ -13,6 +13,7 @@ import {
   type Problem,
   type SignedAuditHead,
 } from '@hsmlab/protocol/local'
+import { unlessBackup } from '../logs/original-paths.ts'
 import type { Progress } from '../logs/progress.ts'
 import { storedSink } from '../logs/stored-sink.ts'
 
@@ -51,7 +52,7 @@ export const storedAudit = async (dataDirectory: string, progress?: Progress): A
   if (![paths.audit, headCopyPath(paths.audit), paths.hsms].some((path) => existsSync(path))) {
     return problem(
       'NoHistory',
-      `There is no history in ${dataDirectory}. Start hsmlab with: ${upCommand(dataDirectory)}`,
+      `There is no history in ${dataDirectory}. ${unlessBackup(`Start hsmlab with: ${upCommand(dataDirectory)}`)}`,
     )
   }
   if (E.isLeft(sink)) return sink
@@ -83,7 +84,7 @@ export const storedAudit = async (dataDirectory: string, progress?: Progress): A
     if (mayPass(inspected.left)) return problem(inspected.left._tag, what)
     const damage = await findAuditDamage(log, owner)
     const stood = damage === undefined ? '' : ` Damaged: ${auditDamageText(damage)}.`
-    return problem(inspected.left._tag, `${what}${stood} ${HINT}`)
+    return problem(inspected.left._tag, `${what}${stood} ${unlessBackup(HINT)}`)
   }
   if (unreadable === undefined) return E.right({ records: withKept(records, kept), heads, forked, repairs })
   return problem(

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { repairLossText } from '@hsmlab/audit'
 import {
+  composeBackupProblem,
   isOperatorVolume,
   previewRepair,
   type RepairSummary,
@@ -58,6 +59,8 @@ const resultText = ({ dataDirectory, log }: RepairOptions, { repaired, left }: R
 /** Implements `hsmlab repair`: keeps the intact records of damaged logs, or resets one service. */
 export const repair = async (options: RepairOptions): Promise<Outcome> => {
   if (isOperatorVolume(options.dataDirectory)) return refuse('KeptElsewhere', IN_VOLUMES)
+  const ofBackup = composeBackupProblem(options.regionDirectory ?? options.dataDirectory)
+  if (ofBackup !== undefined) return E.left(ofBackup)
   const ask = (plan: string, declined: string): AsyncResult<void> =>
     confirmed(options, { question: `${plan}\nGo on?`, refusal: `${plan}\n${declined}`, declined })
   let accepted: string | undefined

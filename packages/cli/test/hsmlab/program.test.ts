@@ -223,7 +223,7 @@ test('a --data that does not exist is reported as such, with a similar data fold
     (await hsmlab(data, `status --data ${parent}`)).errors,
     /is no data folder\. Did you mean --data \S+\.hsmlab\?/,
   )
-  for (const line of ['status', 'why', 'backup list'])
+  for (const line of ['status', 'why', 'backup create'])
     t.regex((await hsmlab(data, `${line} --data ${data}/keys/controller.json`)).errors, /is a file.* --from /, line)
   t.regex((await hsmlab(join(parent, 'new'), 'status')).errors, /Start it with: hsmlab up/)
 })

@@ -11,6 +11,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { isOfContainers, systemReason, usableFolder } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { isResetUnfinished } from './checkpoint-stages.ts'
+import { composeBackupProblem } from './compose-backup.ts'
 import { pathsText } from './data-contents.ts'
 import { contentsOf, FOLDER_MARKER, isOwnName, namesIn, RESTORE_DRAFT } from './own-files.ts'
 
@@ -59,6 +60,8 @@ const unusable = (root: string, why: string): Problem => {
 
 /** Creates the data folder, and marks it if `isClaimed`. Resolves to a problem when it cannot be used. */
 export const dataFolderProblem = async (root: string, isClaimed = true): Promise<Problem | undefined> => {
+  const ofBackup = composeBackupProblem(root)
+  if (ofBackup !== undefined) return ofBackup
   try {
     // The names are read first, because a start that runs at the same time writes its marker before them.
     const taken = takenNames(root)

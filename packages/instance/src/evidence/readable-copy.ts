@@ -1,10 +1,13 @@
 import { existsSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { instancePaths, isSystemError, systemReason, withControl } from '@hsmlab/adapter-node/local'
+import { isSystemError, systemReason, withControl } from '@hsmlab/adapter-node/local'
 import { registerCopy } from '@hsmlab/audit'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { CHECKPOINT_FOLDER, isResetUnfinished } from '../data-folder/checkpoint-stages.ts'
+import { composeBackupAt } from '../data-folder/compose-backup.ts'
+import { MANIFEST_NAME } from '../saved-state/manifest.ts'
 import { mirrorOf, passesWhile } from '../saved-state/mirror.ts'
 import { type ScratchFolder, scratchFolder } from './scratch-folder.ts'
 
@@ -16,17 +19,15 @@ const notCopied = (source: string, why: string): Problem => ({
   message: `hsmlab needs a temporary copy of ${source}, and cannot write it in ${tmpdir()}: ${why}. Make room there, or set ${process.platform === 'win32' ? 'TEMP' : 'TMPDIR'} to another folder.`,
 })
 
-const unpackState = async (file: string, copy: string): Promise<Problem | undefined> => {
-  const unusable = (why: string): Problem => ({
+const copyBackup = async (backup: string, copy: string, isFile: boolean): Promise<Problem | undefined> => {
+  const { copyVolumes, unpackBackup } = await import('./unpack-backup.ts')
+  const failure = await (isFile ? unpackBackup : copyVolumes)(backup, copy)
+  if (failure === undefined) return undefined
+  if (failure.isUnwritable === true) return notCopied(backup, failure.why)
+  return {
     code: 'SavedStateUnusable',
-    message: `hsmlab cannot read ${file}: ${why}. Name a data folder, or a file that hsmlab save has written.`,
-  })
-  const { unpack } = await import('../saved-state/unpack.ts')
-  const unpacked = await unpack(file, copy)
-  if (E.isRight(unpacked))
-    return existsSync(instancePaths(copy).controllerKeys) ? undefined : unusable('it has no keys of an instance')
-  const { why, isUnwritable } = unpacked.left
-  return isUnwritable === true ? notCopied(file, why) : unusable(why)
+    message: `hsmlab cannot read ${backup}: ${failure.why}. Name a data folder, a file that hsmlab save has written, or the archive of a composition.`,
+  }
 }
 
 const completeReset = async (folder: string, copy: string): Promise<Problem | undefined> => {
@@ -41,28 +42,37 @@ const completeReset = async (folder: string, copy: string): Promise<Problem | un
 }
 
 /**
- * A private, temporary data folder for a source that cannot be read in place: a saved state, or a folder whose reset was killed halfway.
- * `undefined` for any other source. The audit's results name the source instead of the copy.
+ * A private, temporary data folder for a source that cannot be read in place: a saved state, the archive of a composition,
+ * packed or unpacked, or a folder whose reset was killed halfway. `undefined` for any other source. Results name the source, not the copy.
  */
 export const readableCopy = async (source: string): AsyncResult<ScratchFolder | undefined> => {
   const isFile = existsSync(source) && !statSync(source).isDirectory()
+  const backup = isFile ? source : composeBackupAt(source)
   // A running instance completes its own reset.
-  if (!isFile && (!isResetUnfinished(source) || E.isRight(await withControl(source, async () => E.right(undefined)))))
+  if (
+    backup === undefined &&
+    (!isResetUnfinished(source) || E.isRight(await withControl(source, async () => E.right(undefined))))
+  )
     return E.right(undefined)
   const created = await scratchFolder().then(E.right, E.left)
   if (E.isLeft(created)) return E.left(notCopied(source, systemReason(created.left)))
   const { path } = created.right
-  const unregister = registerCopy(path, source)
+  const problem = await (backup === undefined ? completeReset(source, path) : copyBackup(backup, path, isFile)).catch(
+    (cause: unknown) => {
+      // In the private folder, only the source can lack a permission.
+      if (!isSystemError(cause) || cause.code === 'EACCES') throw cause
+      return notCopied(source, systemReason(cause))
+    },
+  )
+  if (problem !== undefined) {
+    created.right.remove()
+    return E.left(problem)
+  }
+  const files = backup === undefined || existsSync(join(path, MANIFEST_NAME)) ? source : join(backup, 'data')
+  const unregister = registerCopy(path, { path: source, files, isBackup: backup !== undefined })
   const remove = (): void => {
     unregister()
     created.right.remove()
   }
-  const problem = await (isFile ? unpackState : completeReset)(source, path).catch((cause: unknown) => {
-    // In the private folder, only the source can lack a permission.
-    if (!isSystemError(cause) || cause.code === 'EACCES') throw cause
-    return notCopied(source, systemReason(cause))
-  })
-  if (problem === undefined) return E.right({ path, remove })
-  remove()
-  return E.left(problem)
+  return E.right({ path, remove })
 }

@@ -3,15 +3,17 @@ import * as E from 'fp-ts/lib/Either.js'
 import { CommandRefused } from '../program/command-refused.ts'
 import type { Common, Context } from '../program/context.ts'
 
-const READERS: ReadonlySet<string> = new Set(['audit', 'events', 'replay'])
+const READERS: ReadonlySet<string> = new Set(['audit', 'events', 'replay', 'backup list', 'backup show'])
 
 const isUnderReader = (command: Command): boolean =>
-  command.parent?.parent ? isUnderReader(command.parent) : READERS.has(command.name())
+  command.parent?.parent
+    ? READERS.has(`${command.parent.name()} ${command.name()}`) || isUnderReader(command.parent)
+    : READERS.has(command.name())
 
 const dataOption = ({ options }: Command) => options.find(({ long }) => long === '--data')
 
 /** `audit tail` needs a running instance. */
-const takesSavedState = (command: Command): boolean =>
+export const takesSavedState = (command: Command): boolean =>
   isUnderReader(command) && dataOption(command) !== undefined && command.name() !== 'tail'
 
 /** Whether the command must leave its data folder unchanged. Without `--out`, `audit checkpoint` exports the logs into that folder. */
@@ -21,7 +23,8 @@ export const readsEvidence = (command: Command): boolean =>
 /** Mentions saved states in the help of the commands under `parent` that accept them. */
 export const describeSavedStates = (parent: Command): void => {
   const option = takesSavedState(parent) ? dataOption(parent) : undefined
-  if (option !== undefined) option.description = option.description.replace(' [', ', or a file of "hsmlab save" [')
+  if (option !== undefined)
+    option.description = option.description.replace(' [', ', a saved state, or a Compose backup [')
   parent.commands.forEach(describeSavedStates)
 }
 

@@ -1,7 +1,6 @@
 import { type Command, Option } from 'commander'
 import type { HsmId } from '@hsmlab/domain'
 import type { Period, TimeExpression } from '@hsmlab/audit'
-import { describeSavedStates, readingEvidence } from '../audit/reading-evidence.ts'
 import type { ReplayOptions } from '../replay/replay.ts'
 import { addAuditProofCommands } from './audit-proof-commands.ts'
 import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'
@@ -53,8 +52,7 @@ const acceptUsualNames = (parent: Command): void => {
 }
 
 /** `events`, `replay`, and `audit show`, `tail` and `verify`. */
-export const addHistoryCommands = (program: Command, shared: Context): void => {
-  const context = readingEvidence(program, shared)
+export const addHistoryCommands = (program: Command, context: Context): void => {
   const { printOutcome, end, instance, print, warn, io } = context
   const eventsCommand = addEventsCommand(program, context)
   commandUnder(program, 'replay', 'Show the state at an earlier time, or what has changed')
@@ -120,5 +118,4 @@ export const addHistoryCommands = (program: Command, shared: Context): void => {
   addFindingsCommands(audit, context)
   groupCommands(audit, AUDIT_GROUPS)
   for (const each of [eventsCommand, audit]) acceptUsualNames(each)
-  describeSavedStates(program)
 }

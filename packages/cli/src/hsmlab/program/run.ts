@@ -1,7 +1,8 @@
 import { Command, CommanderError } from 'commander'
 import { isSystemError, packageVersion, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { finishInterruptedReset } from '@hsmlab/instance'
-import { readsEvidence } from '../audit/reading-evidence.ts'
+import { describeSavedStates, readingEvidence, readsEvidence } from '../audit/reading-evidence.ts'
+import { refuseBackup } from '../audit/refuse-backup.ts'
 import { directHints } from '../hints/direct-hints.ts'
 import { takesData } from '../hints/name-instance.ts'
 import { FolderNeeded } from '../instance-address.ts'
@@ -97,7 +98,9 @@ export const programOf = (context: Context): Command => {
     .hook('preSubcommand', (_program, group) => fitOutput(context, group))
     .hook('preAction', (_program, command) => expandPathOptions(command))
     .hook('preAction', (root, command) => directHints(context, root, command))
+    .hook('preAction', (_program, command) => refuseBackup(context, command))
     .hook('preAction', (_program, command) => finishReset(context, command))
+  const ofReaders = readingEvidence(program, context)
   addLifecycleCommands(program, context)
   addInitCommand(program, context)
   addRunCommands(program, context)
@@ -105,11 +108,11 @@ export const programOf = (context: Context): Command => {
   addHostCommands(program, context)
   addClientCommands(program, context)
   addDataCommands(program, context)
-  addBackupCommands(program, context)
+  addBackupCommands(program, ofReaders)
   addClockCommands(program, context)
   addChaosCommands(program, context)
   addVolumeCommands(program, context)
-  addHistoryCommands(program, context)
+  addHistoryCommands(program, ofReaders)
   addWhyCommand(program, context)
   addCallsCommand(program, context)
   addMetricsCommand(program, context)
@@ -117,6 +120,7 @@ export const programOf = (context: Context): Command => {
   addSimulateCommand(program, context)
   addBenchCommand(program, context)
   addCompletionCommand(program, context)
+  describeSavedStates(program)
   groupCommands(program, COMMAND_GROUPS)
   return program
 }
