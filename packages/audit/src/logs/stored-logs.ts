@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { headCopyPath, levelStorage, readOnlyDisk } from '@hsmlab/adapter-leveldb'
-import { instancePaths, readRunMarker, readServiceKeys, upCommand } from '@hsmlab/adapter-node/local'
+import { instancePaths, isOfContainers, readRunMarker, readServiceKeys, upCommand } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { AvailabilityZoneCodec, HsmIdCodec } from '@hsmlab/domain'
 import { describeOpenFailure, type HasSha256, inspectLog, payloadOf } from '@hsmlab/event-store'
@@ -146,5 +146,8 @@ export const storedLogs = async (dataDirectory: string, env: HasSha256): AsyncRe
       foreign === undefined || isOfHsms(source.log) ? source : { ...source, read: async () => E.left(foreign) },
     )
   const absent = elsewhere.flatMap(logsOf).map((log) => absentLog(log, keptElsewhere))
-  return E.right({ isRunning: false, sources: [...here, ...absent] })
+  // The list stays, empty, in the joined copy of a composition's volumes.
+  const isComposition =
+    existsSync(join(instancePaths(dataDirectory).keys, 'elsewhere')) || isOfContainers(dataDirectory)
+  return E.right({ isRunning: false, isComposition, sources: [...here, ...absent] })
 }

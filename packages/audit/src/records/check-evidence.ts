@@ -26,7 +26,7 @@ export const checkEvidence = async (instance: InstanceAddress, progress?: Progre
   const report = await withAllLogs(instance, (logs) => verifyEvidence(withProgress(logs, progress), audit))
   if (E.isLeft(report)) return report
   const items = evidenceItems(report.right)
-  const lines = items.flatMap(({ state, text, hasGaps }) => (state !== 'intact' || hasGaps ? text : []))
+  const lines = items.flatMap(({ state, text, gaps }) => (state !== 'intact' || gaps !== undefined ? text : []))
   return E.right({
     state: worstState(items),
     lines: [...lines, ...(report.right.sound ? checkedTexts(report.right) : [])],

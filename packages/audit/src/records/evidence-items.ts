@@ -15,8 +15,14 @@ import type { LogVerdict } from './verify-region.ts'
 /** `lost`: records are missing, and hsmlab has recorded why, as at a repair. `damaged`: nothing explains the missing or altered data. */
 export type EvidenceState = 'intact' | 'lost' | 'unchecked' | 'damaged'
 
-/** The result for one log, or a note. `isOfFormerHsm`: only the own log of an HSM that has left its cluster is affected. */
-export type EvidenceItem = Readonly<{ state: EvidenceState; text: string; isOfFormerHsm?: boolean; hasGaps?: boolean }>
+/** The result for one log, or a note. `isOfFormerHsm`: only the own log of an HSM that has left its cluster is affected. `log` names a log that can have `gaps`. */
+export type EvidenceItem = Readonly<{
+  state: EvidenceState
+  text: string
+  isOfFormerHsm?: boolean
+  log?: string
+  gaps?: LogVerdict['gaps']
+}>
 
 type Results = Omit<AuditReport, 'sound'> & Partial<Pick<AuditReport, 'sound'>>
 
@@ -218,7 +224,8 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
       withFiles(report, log, {
         state: logState(log, verdict),
         text: logText(log, verdict, logRepairs),
-        hasGaps: verdict.gaps !== undefined,
+        log,
+        gaps: verdict.gaps,
       }),
     ),
     ...itemsOf(
@@ -227,9 +234,8 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
     ),
     ...filesItems('s3/objects', objects),
     ...filesItems('ebs/blocks', blocks),
-    ...itemsOf(
-      'unchecked',
-      unreached.map(({ log, message }) => `${log}  NOT CHECKED: ${message}`),
+    ...unreached.map(
+      ({ log, message }) => ({ state: 'unchecked', log, text: `${log}  NOT CHECKED: ${message}` }) as const,
     ),
     ...itemsOf('intact', [
       ...(needsCopy ? [RESTORE_HINT] : []),

@@ -2,6 +2,7 @@ import { countText } from '@hsmlab/event-sourcing'
 import type { ProgramCall } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
 import { isAboutProgram, isCommandStep, isOwnClient } from '../file/uses.ts'
+import { inFlight, INTERRUPTED, isNotStarted, OK } from '../load/samples.ts'
 import type { Evidence, SeenCall } from './evidence.ts'
 import { recordingLoss } from './recording-loss.ts'
 
@@ -13,7 +14,7 @@ export type Hits = Readonly<{ calls: number; text: string; isIncomplete?: true }
 
 /** The part of the evidence that shows which calls were hit. */
 export type HitEvidence = Pick<Evidence, 'scenario' | 'calls' | 'spans' | 'events' | 'recordingFailure'> &
-  Partial<Pick<Evidence, 'outages'>>
+  Partial<Pick<Evidence, 'outages' | 'samples'>>
 
 /** The errors that a lost HSM, session or key store causes. */
 const OUTAGE_ERROR =
@@ -104,12 +105,30 @@ export const hitCalls = (evidence: HitEvidence): ReadonlyArray<SeenCall> => {
   return [...new Set([...harmed, ...held, ...callsDuringIncident(evidence)])]
 }
 
+/** The runs and requests of the user's program that failed while a fault was active. Each shows a hit without any recording. */
+const failuresUnderFaults = ({ scenario: { load = [] }, spans, samples = [] }: HitEvidence): number =>
+  samples.filter((sample) => {
+    const [client, { from, to }] = [load[sample.client], inFlight(sample)]
+    const hasFailed = sample.code !== OK && sample.code !== INTERRUPTED && !isNotStarted(sample.code)
+    return (
+      hasFailed &&
+      client !== undefined &&
+      isOwnClient(client) &&
+      spans.some((span) => span.from <= to && from <= (span.to ?? Infinity))
+    )
+  }).length
+
 /** Counts those calls. `undefined`: the scenario does not test the user's program alone. */
 export const hitsOf = (evidence: HitEvidence): Hits | undefined => {
   if (!countsHits(evidence.scenario)) return undefined
   const count = hitCalls(evidence).length
   const failed = harmedCalls(evidence).filter(({ result = 'OK' }) => result !== 'OK').length
   if (evidence.recordingFailure !== undefined || recordingLoss(evidence) !== undefined) {
+    const failures = count === 0 ? failuresUnderFaults(evidence) : 0
+    if (failures > 0) {
+      const text = `The recording of calls is incomplete, but the program failed ${countText(failures, 'time')} during a fault.`
+      return { calls: 1, text, isIncomplete: true }
+    }
     const text =
       count === 0
         ? 'It is unknown whether a fault hit a call of the program, because the recording of its calls is incomplete.'

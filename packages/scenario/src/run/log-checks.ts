@@ -4,6 +4,7 @@ import {
   type AuditReport,
   compareReplay,
   evidenceItems,
+  gapNotes,
   isDamage,
   type ReplayReport,
   replayReportText,
@@ -58,10 +59,7 @@ export const auditResult = (report: AuditReport, before: Items): CheckResult => 
   return { holds: true, found }
 }
 
-const gapNotesIn = (items: Items): ReadonlyArray<string> =>
-  items.flatMap(({ text }) => text.match(/INCOMPLETE: .*/g) ?? [])
-
-const logOf = ({ text }: Items[number]): string => text.split(' ')[0] ?? ''
+const gapNotesIn = (items: Items): ReadonlyArray<string> => items.flatMap(gapNotes)
 
 /**
  * Compares the gaps before and after a run. Their times cannot select them, because a run may change the clocks. A log that was unread at
@@ -70,10 +68,12 @@ const logOf = ({ text }: Items[number]): string => text.split(' ')[0] ?? ''
 export const runGaps = (before: E.Either<Problem, Items>, after: E.Either<Problem, Items>): RunGaps => {
   if (E.isLeft(before)) return { notes: [], unread: before.left.message }
   if (E.isLeft(after)) return { notes: [], unread: after.left.message }
-  const unread = new Set([...before.right, ...after.right].filter(({ state }) => state === 'unchecked').map(logOf))
+  const unread = new Set(
+    [...before.right, ...after.right].flatMap(({ state, log }) => (state === 'unchecked' ? (log ?? []) : [])),
+  )
   const old = new Set(gapNotesIn(before.right))
   return {
-    notes: gapNotesIn(after.right.filter((item) => !unread.has(logOf(item)))).filter((note) => !old.has(note)),
+    notes: gapNotesIn(after.right.filter(({ log = '' }) => !unread.has(log))).filter((note) => !old.has(note)),
     ...(unread.size > 0 && { unread: `These logs were out of reach: ${[...unread].join(', ')}` }),
   }
 }

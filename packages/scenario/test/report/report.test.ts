@@ -309,6 +309,21 @@ test('a service that has taken its recording with it makes the hits unknown', (t
     t.is(reported({ ...OF_COMMAND, ...change }).warning, 'no call was hit by a fault')
 })
 
+test('a failure of the program during a fault is a hit, also without its recording', (t) => {
+  const hitsWith = (at: number, code: string) =>
+    reported({ ...OF_COMMAND, ...ofService('kill-service', 'proxy'), samples: [{ client: 0, at, millis: 100, code }] })
+      .hits
+  t.like(hitsWith(2000, 'exit 1'), { calls: 1, isIncomplete: true })
+  for (const [at, code] of [
+    [2000, 'CKR_OK'],
+    [2000, 'exit 127'],
+    [2000, 'interrupted'],
+    [500, 'exit 1'],
+    [4000, 'exit 1'],
+  ] as const)
+    t.is(hitsWith(at, code)?.calls, 0)
+})
+
 test('an incident without its recording is not run, unless it has a result', (t) => {
   const outcomeOf = (service: string, outcome: 'not hit' | 'failed') =>
     reported({ ...OF_COMMAND, ...ofService('kill-service', service) }, false, {
