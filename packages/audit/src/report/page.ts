@@ -25,10 +25,14 @@ const deviceTable = ({ activity }: AuditPeriod): Markup => {
   return htmlTable(actionTable('Devices', actions, { empty, hasOnePerson: true, columns: clusterColumns(actions) }))
 }
 
+const SHORT_OUTAGES =
+  'An outage of a few seconds can be missed. A fault that hsmlab has injected is listed in any case.'
+
 const disruptionSection = (period: AuditPeriod): Markup => {
   const table = disruptionTable(period)
   return E.isRight(table)
-    ? htmlTable(table.right)
+    ? html`${htmlTable(table.right)}
+        <p class="faint">${SHORT_OUTAGES}</p>`
     : html`<h2>Faults and outages</h2>
         <p class="notice">${table.left}</p>`
 }

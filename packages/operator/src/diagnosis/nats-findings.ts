@@ -49,7 +49,7 @@ export const serverFindings = (servers: ReadonlyArray<ServerView>): ReadonlyArra
       return [{ components, state: 'silent', cause: cause('does not answer', ' any service.') }]
     if (reachedBy.length > 1 || missedBy.length < 3) return []
     const cutOff = cause('is cut off', `: only ${andList(reachedBy)} reaches it.`)
-    return [{ components, state: 'cut-off', cause: { ...cutOff, mayBeRestart: true } }]
+    return [{ components, state: 'cut-off', cause: { ...cutOff, mayBeTransient: true } }]
   })
 }
 

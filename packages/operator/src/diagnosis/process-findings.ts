@@ -29,13 +29,11 @@ const ofService = (evidence: Evidence, service: ServiceEvidence): ReadonlyArray<
   if (observation !== undefined) return observation.isPaused ? found('paused', 'is paused', '.') : []
   const hint = (ofContainer: (container: string) => string): string =>
     container === undefined ? SEE_LOG : ofContainer(container)
-  if (answersOthers(evidence, service))
-    return found(
-      'impaired',
-      'does not answer the operator',
-      ', but it answers other services.',
-      reconnectHint(container),
-    )
+  if (answersOthers(evidence, service)) {
+    const summary = `${name} does not answer the operator`
+    const cause = { summary, text: `${summary}, but it answers other services.`, fix: reconnectHint(container) }
+    return [{ components: [name], state: 'impaired', cause: { ...cause, mayBeTransient: true } }]
+  }
   switch (link) {
     case 'closed':
       return found('down', 'is down', '.', hint(startHint))

@@ -32,6 +32,7 @@ export interface OutageRecorder {
 /** A difference from the log. The times are those of the round that found it first. It is recorded after `settledMicros`. */
 type Candidate = Readonly<{
   cause: OutageCause
+  effects: Required<Pick<RecordedOutage, 'affected' | 'sharedWith'>>
   settledMicros: number
   isStartUnknown: boolean
   signature: string
@@ -39,8 +40,6 @@ type Candidate = Readonly<{
   fromMicros: number
   endMicros: number
 }>
-
-type Effects = Required<Pick<RecordedOutage, 'affected' | 'sharedWith'>>
 
 /** The least time between the two rounds of rule 1. */
 export const CONFIRMATION_MILLIS = 500
@@ -60,13 +59,13 @@ const QUIET_MICROS = 70_000_000
 /** Causes with the same first component are one outage. */
 const joinedCauses = ({ causes }: Diagnosis): ReadonlyMap<string, OutageCause> => {
   const joined = new Map<string, OutageCause>()
-  for (const { components, summary, text, mayBeRestart } of causes) {
+  for (const { components, summary, text, mayBeTransient } of causes) {
     const first = joined.get(keyOf({ components }))
     joined.set(keyOf({ components }), {
       components: [...new Set([...(first?.components ?? []), ...components])],
       summary: first === undefined ? summary : `${first.summary}; ${summary}`,
       text: first === undefined ? text : `${first.text} ${text}`,
-      ...(mayBeRestart && { mayBeRestart }),
+      ...(mayBeTransient && { mayBeTransient }),
     })
   }
   return joined
@@ -153,9 +152,10 @@ export const outageRecorder = (journal: Journal, resumedMicros = -Infinity): Out
     hasNewFault &&= openOutages().some(({ isIntermittent }) => isIntermittent)
   }
 
-  const begin = (candidate: Candidate, effects: Effects): void => {
+  const begin = (candidate: Candidate): void => {
     const {
-      cause: { mayBeRestart: _, ...cause },
+      cause: { mayBeTransient: _, ...cause },
+      effects,
       fromMicros,
       earliestMicros,
       isStartUnknown,
@@ -165,7 +165,7 @@ export const outageRecorder = (journal: Journal, resumedMicros = -Infinity): Out
     journal.record({ type: 'OutageBegan', ...members, ...(isStartUnknown && { isStartUnknown }) }, fromMicros)
   }
 
-  const change = ({ cause: { mayBeRestart: _, ...cause }, fromMicros }: Candidate, effects: Effects): void => {
+  const change = ({ cause: { mayBeTransient: _, ...cause }, effects, fromMicros }: Candidate): void => {
     const count = (changes.get(keyOf(cause)) ?? 0) + 1
     changes.set(keyOf(cause), count)
     const members = {
@@ -181,7 +181,7 @@ export const outageRecorder = (journal: Journal, resumedMicros = -Infinity): Out
   const candidateOf = (
     { startMicros, endMicros, diagnosis }: ObservedRound,
     cause: OutageCause,
-    found: Pick<Candidate, 'signature' | 'earliestMicros'>,
+    found: Pick<Candidate, 'signature' | 'earliestMicros' | 'effects'>,
     first: Candidate | undefined,
   ): Candidate => {
     const starts = isCertain(diagnosis, cause) ? [] : cause.components.flatMap((name) => startedAt.get(name) ?? [])
@@ -189,8 +189,10 @@ export const outageRecorder = (journal: Journal, resumedMicros = -Infinity): Out
     const isStartUnknown = isAfterBlindness() && !workedBefore(keyOf(cause))
     if (first === undefined)
       return { ...found, cause, fromMicros: startMicros, endMicros, settledMicros, isStartUnknown }
-    // Of a short restart, only the first round has seen the real cause.
-    return settledMicros > first.settledMicros || cause.mayBeRestart === true ? first : { ...first, cause }
+    // The last round of a short outage sees its recovery, and only an earlier one the real cause.
+    return settledMicros > first.settledMicros || cause.mayBeTransient === true
+      ? first
+      : { ...first, cause, effects: found.effects }
   }
 
   const recordDifferences = (round: ObservedRound, causes: ReadonlyMap<string, OutageCause>): void => {
@@ -215,13 +217,18 @@ export const outageRecorder = (journal: Journal, resumedMicros = -Infinity): Out
       const signature = recorded === undefined ? '' : describe(cause.summary, affected)
       if (recorded !== undefined && signature === describe(recorded.summary, recorded.affected)) continue
       const first = earlier.get(key)?.signature === signature ? earlier.get(key) : undefined
-      const candidate = candidateOf(round, cause, { signature, earliestMicros }, first)
+      const sharedWith = [...causes.keys()].filter((other) => other !== key)
+      const candidate = candidateOf(
+        round,
+        cause,
+        { signature, earliestMicros, effects: { affected, sharedWith } },
+        first,
+      )
       const isConfirmed =
         startMicros >= Math.max(candidate.endMicros + CONFIRMATION_MILLIS * 1000, candidate.settledMicros) ||
         (recorded === undefined && isCertain(diagnosis, cause))
-      const sharedWith = [...causes.keys()].filter((other) => other !== key)
       if (!isConfirmed || startMicros < trustedMicros) candidates.set(key, candidate)
-      else (recorded === undefined ? begin : change)(candidate, { affected, sharedWith })
+      else (recorded === undefined ? begin : change)(candidate)
     }
   }
 

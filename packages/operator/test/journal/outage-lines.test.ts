@@ -96,6 +96,13 @@ test('a restart of NATS is no partition, however many rounds see its stages', (t
   }
 })
 
+test('a round that sees the end of a pause replaces neither its cause nor its effects', (t) => {
+  const { lines, rounds } = start()
+  rounds(1, seen('region', 'silent', 'does not answer'), down('client-proxy'))
+  rounds(1, ['region', 'impaired', { components: ['region'], summary: 'is back', text: '', mayBeTransient: true }])
+  t.regex(lines.at(-1) ?? '', /^outage began: region does not answer\. .*calls that fail/)
+})
+
 test('a partition is recorded at once, and after a restart if it lasts', (t) => {
   const alone = start()
   alone.rounds(2, nats(1))
