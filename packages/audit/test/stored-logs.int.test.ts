@@ -22,6 +22,13 @@ test('an unreadable folder of HSMs is reported, and a missing one is not', async
   t.like(await storedLogs(folder, HASHES), { left: { code: 'FolderUnavailable' } })
 })
 
+test("the list of services elsewhere marks a composition's data, also if it is empty", async (t) => {
+  const folder = await dataFolder(t, [])
+  t.false(right(await storedLogs(folder, HASHES)).isComposition)
+  await writeFile(join(folder, 'keys', 'elsewhere'), '')
+  t.true(right(await storedLogs(folder, HASHES)).isComposition)
+})
+
 test('a stored log waits for its pace, and an early stop succeeds', async (t) => {
   const folder = await dataFolder(
     t,

@@ -11,6 +11,6 @@ export const readHostLosses = async (dataDirectory: string): Promise<E.Either<Lo
   if (read?.left._tag === 'InstanceKeysMissing') return E.right([])
   return E.left({
     code: 'HostLossesDamaged',
-    message: `${path}, the list of data lost with hosts, cannot be read. Restore it, or move it away and restart hsmlab: joined services have copies of the list.`,
+    message: `${path}, the list of data lost with hosts, cannot be read. Restore it, or move it away: joined services send their copies of the list at the next start.`,
   })
 }

@@ -16,10 +16,10 @@ export const registerCopy = (copy: string, original: Original): (() => void) => 
 export const isCopy = (dataDirectory: string): boolean => originals.has(dataDirectory)
 
 /** A hint that starts or repairs an instance, or its replacement if this process reads a backup. */
-export const unlessBackup = (hint: string): string =>
-  [...originals.values()].some(({ isBackup }) => isBackup)
-    ? 'Keep this backup as it is, and look for another copy.'
-    : hint
+export const unlessBackup = (
+  hint: string,
+  replacement = 'Keep this backup as it is, and look for another copy.',
+): string => ([...originals.values()].some(({ isBackup }) => isBackup) ? replacement : hint)
 
 export const withOriginalPaths = (text: string): string =>
   [...originals].reduce(

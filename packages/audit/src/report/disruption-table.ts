@@ -51,9 +51,26 @@ const ofOutage = (periods: ReadonlyArray<RecordedOutage>): ReadonlyArray<Row> =>
     detail: stages(periods.map(effectsText), ' Then: '),
   }))
 
-const rowsIn = ({ faults, outages, losses }: JournalState): ReadonlyArray<Row> => {
+/** The operator sees the whole instance again within this time after a gap. */
+const RESUME_MICROS = 7_000_000
+
+/** Release 0.9.0 did not mark the times that it could not know. Its records lack `sharedWith`. */
+const withUnknownTimes = (outage: RecordedOutage, gaps: JournalState['unobserved']): RecordedOutage => {
+  if (outage.sharedWith !== undefined) return outage
+  const gapBefore = (micros = 0) =>
+    gaps.find((gap) => gap.fromMicros > 0 && gap.fromMicros < micros && micros < gap.toMicros + RESUME_MICROS)
+  return {
+    ...outage,
+    ...(gapBefore(outage.sinceMicros) && { isStartUnknown: true }),
+    ...(gapBefore(outage.toMicros) && { isEndUnknown: true }),
+  }
+}
+
+const rowsIn = ({ faults, outages, losses, unobserved }: JournalState): ReadonlyArray<Row> => {
   // The operator's own outages are among the gaps.
-  const ofOthers = outages.filter((outage) => keyOf(outage) !== OPERATOR_LOG)
+  const ofOthers = outages
+    .filter((outage) => keyOf(outage) !== OPERATOR_LOG)
+    .map((outage) => withUnknownTimes(outage, unobserved))
   return [
     ...faults.map(ofFault),
     ...[...groupBy(ofOthers, (outage) => `${outage.sinceMicros} ${keyOf(outage)}`).values()].flatMap(ofOutage),

@@ -20,7 +20,7 @@ const started = (from: number, to: number, more = {}): Timed => [
 ]
 const stalled = (from: number, to: number): Timed => [from, { type: 'OperatorStalled', ...span(from, to) }]
 const outage = (name: string, second: number, more = {}): Timed => {
-  const cause = { components: [name], summary: `${name} is down`, text: '', affected: [] }
+  const cause = { components: [name], summary: `${name} is down`, text: '', affected: [], sharedWith: [] }
   return [second, { type: 'OutageBegan', ...cause, fromMicros: second * 1e6, earliestMicros: 0, ...more }]
 }
 const recovered = (name: string, second: number, more = {}): Timed => [
@@ -85,8 +85,11 @@ test('the report lists faults, outages and gaps in order, with only the times th
     ended('d1', 13, 'healed'),
     recovered('region', 14),
     outage('controller', 15),
+    outage('old-a', 15, { sharedWith: undefined }),
     stalled(16, 30),
     recovered('controller', 31, { isEndUnknown: true }),
+    recovered('old-a', 31),
+    outage('old-b', 31, { sharedWith: undefined }),
     outage('audit-sink', 32, { isStartUnknown: true }),
     recovered('audit-sink', 33),
     injected('d2', 34),
@@ -115,7 +118,9 @@ test('the report lists faults, outages and gaps in order, with only the times th
       '10|13|3 s|Fault|kill-service region',
       '11|14|3 s|Outage|region is down; then region is paused',
       '15|31 or earlier||Outage|controller is down',
+      '15|31 or earlier||Outage|old-a is down',
       '16|30||Not observed|The operator was paused or stalled, so outages were not observed.',
+      '31 or earlier|not observed||Outage|old-b is down',
       '32 or earlier|33||Outage|audit-sink is down',
       '34|not observed||Fault|kill-service region',
       '36|40 or earlier||Fault|kill-service region',

@@ -165,7 +165,8 @@ export const outageRecorder = (journal: Journal, resumedMicros = -Infinity): Out
     journal.record({ type: 'OutageBegan', ...members, ...(isStartUnknown && { isStartUnknown }) }, fromMicros)
   }
 
-  const change = ({ cause: { mayBeTransient: _, ...cause }, effects, fromMicros }: Candidate): void => {
+  const change = ({ cause: found, effects, fromMicros }: Candidate): void => {
+    const { mayBeTransient: _, ...cause } = found
     const count = (changes.get(keyOf(cause)) ?? 0) + 1
     changes.set(keyOf(cause), count)
     const members = {

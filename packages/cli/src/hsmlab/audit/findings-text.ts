@@ -11,6 +11,7 @@ import {
   secondText,
   SEVERITIES,
   subjectNamer,
+  unlessBackup,
 } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
 import { visible } from '@hsmlab/user-files'
@@ -91,7 +92,7 @@ const summaryText = ({ findings, accepted, atMicros, undecided }: FindingsReport
 const hintsOf = ({ findings }: FindingsReport): ReadonlyArray<string> =>
   findings.some(({ mend }) => mend.commands.length > 0)
     ? [
-        'Before a command: eval "$(hsmlab env)", and set PASSWORD for the user that it logs in, NEW_PASSWORD for a new one.',
+        `${unlessBackup('Before a command: eval "$(hsmlab env)"', 'Run the commands on the instance of this backup')}, and set PASSWORD for the user that it logs in, NEW_PASSWORD for a new one.`,
       ]
     : []
 
