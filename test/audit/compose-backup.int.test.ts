@@ -77,6 +77,10 @@ test('every reader takes the backup of a composition of 0.9.0, and leaves it unc
     }
   }
   t.like(await home.hsmlab('audit', 'check', 'bundle.json'), { status: 0 })
+  for (const line of ['audit report --out', 'audit key released-ec --bundle'])
+    t.regex((await home.hsmlab(...line.split(' '), archive, '--data', archive)).text, /would change the data/)
+  for (const reader of ['audit verify', 'events'])
+    t.notRegex((await home.hsmlab(...reader.split(' '), '--data', dirname(folder))).text, CHANGING_HINT)
   t.deepEqual(stampsOf(dirname(folder)), before)
 })
 

@@ -115,6 +115,6 @@ test('the archive of a composition alone has the faults of a random run, and the
     (await readFile(join(cwd, 'report.html'), 'utf8')).match(/(?<=data-label="Kind"[^>]*><bdi>)[^<]+/g) ?? []
   t.deepEqual(
     ['Fault', 'Outage', 'Not observed'].map((kind) => kinds.filter((each) => each === kind).length),
-    [faults.length, dataOf('OutageBegan').length, 2],
+    [faults.length, dataOf('OutageBegan').length, 3],
   )
 })

@@ -36,6 +36,7 @@ export { launchPrivateHost, type PrivateHostProcess } from './private/launch-pri
 export { type HostedInstance, serveHost } from './private/serve-host.ts'
 export { composeBackupProblem, onlyReadProblem } from './data-folder/compose-backup.ts'
 export { isReplaceable } from './saved-state/is-replaceable.ts'
+export { outputProblem } from './evidence/output-problem.ts'
 export { readableCopy } from './evidence/readable-copy.ts'
 export { type SaveOptions, saveState } from './saved-state/save.ts'
 export { remoteInstanceOf } from './variables/remote-instance.ts'

@@ -6,6 +6,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { Header, type HeaderData } from 'tar/header'
 import { composeBackupAt } from '../src/data-folder/compose-backup.ts'
 import { dataFolderProblem } from '../src/data-folder/data-folder-problem.ts'
+import { outputProblem } from '../src/evidence/output-problem.ts'
 import { readableCopy } from '../src/evidence/readable-copy.ts'
 import { unpackBackup } from '../src/evidence/unpack-backup.ts'
 import { type Files, filesIn, folderWith, namedFiles } from './support/folders.ts'
@@ -67,6 +68,7 @@ test('each volume supplies the paths of its own service, in every form of the ba
   for (const source of [
     fileWith(t, entries(VOLUMES), entry({ path: 'nats/link', type: 'SymbolicLink', linkpath: 'a' }), END),
     fileWith(t, gzipSync(Buffer.concat([entry({ path: './', type: 'Directory' }), entries(VOLUMES, './'), END]))),
+    fileWith(t, entry({ path: 'my copy/', type: 'Directory' }), entries(VOLUMES, 'my copy/'), END),
     ...['', 'data', 'services/region'].map((name) => join(folder, name)),
   ])
     t.deepEqual(await read(source), JOINED, source)
@@ -149,4 +151,29 @@ test('nothing is unpacked after a refused entry', async (t) => {
   const copy = folderWith(t)
   t.truthy(await unpackBackup(fileWith(t, entry({ path: '../a' }), entries(VOLUMES), END), copy))
   t.deepEqual(filesIn(copy), {})
+})
+
+test("a reader's output is refused if it would change what the reader reads", (t) => {
+  const [backup, folder, file] = [
+    folderWith(t, VOLUMES),
+    folderWith(t, namedFiles('kms/head', 'notes.txt')),
+    fileWith(t, END),
+  ]
+  symlinkSync(file, join(folder, 'link'))
+  symlinkSync(join(backup, 'data'), join(folder, 'volume'))
+  for (const [source, output, isRefused] of [
+    [file, file, true],
+    [file, join(folder, 'link'), true],
+    [file, `${file}.html`, false],
+    [file, join(folder, 'notes.txt'), false],
+    [backup, join(backup, 'data/keys/controller.json'), true],
+    [join(backup, 'data'), join(backup, 'services/new/report.html'), true],
+    [backup, join(folder, 'volume/report.html'), true],
+    [backup, join(backup, 'report.html'), false],
+    [folder, join(folder, 'kms/head'), true],
+    [folder, join(folder, 'notes.txt'), false],
+    [folder, join(folder, 'kms'), false],
+    [join(folder, 'missing'), file, false],
+  ] as const)
+    t.is(outputProblem(source, output) !== undefined, isRefused, `${source} to ${output}`)
 })

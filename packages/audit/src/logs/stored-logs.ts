@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { headCopyPath, levelStorage, readOnlyDisk } from '@hsmlab/adapter-leveldb'
-import { instancePaths, isOfContainers, readRunMarker, readServiceKeys, upCommand } from '@hsmlab/adapter-node/local'
+import { instancePaths, isOfContainers, readRunMarker, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { AvailabilityZoneCodec, HsmIdCodec } from '@hsmlab/domain'
 import { describeOpenFailure, type HasSha256, inspectLog, payloadOf } from '@hsmlab/event-store'
@@ -13,7 +13,7 @@ import { REGION_LOGS } from '@hsmlab/region/services'
 import { foreignKeysProblem } from './foreign-keys.ts'
 import { isOfHsms, logsOf, serviceOf } from './log-names.ts'
 import type { Logs, LogSource } from './log-source.ts'
-import { unlessBackup } from './original-paths.ts'
+import { noHistory } from './no-history.ts'
 import { absentLog, keptElsewhere, servicesElsewhere } from './out-of-reach.ts'
 import { serviceMacKey } from './service-mac-key.ts'
 
@@ -128,10 +128,7 @@ export const storedLogs = async (dataDirectory: string, env: HasSha256): AsyncRe
     ![controller, headCopyPath(controller), hsms].some((path) => existsSync(path)) &&
     !elsewhere.includes('controller')
   ) {
-    return E.left({
-      code: 'NoHistory',
-      message: `There is no history in ${dataDirectory}. ${unlessBackup(`Start hsmlab with: ${upCommand(dataDirectory)}`)}`,
-    })
+    return E.left(await noHistory(dataDirectory))
   }
   const found = await logsInFolder(dataDirectory, env).then(E.right, (cause: Error) => E.left(cause.message))
   if (E.isLeft(found)) {

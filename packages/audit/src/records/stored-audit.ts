@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { headCopyPath } from '@hsmlab/adapter-leveldb'
-import { instancePaths, upCommand } from '@hsmlab/adapter-node/local'
+import { instancePaths } from '@hsmlab/adapter-node/local'
 import { AUDIT_LOG_IDENTITY, decodeAuditSinkEvent, findAuditDamage } from '@hsmlab/audit-sink'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
@@ -13,6 +13,7 @@ import {
   type Problem,
   type SignedAuditHead,
 } from '@hsmlab/protocol/local'
+import { noHistory } from '../logs/no-history.ts'
 import { unlessBackup } from '../logs/original-paths.ts'
 import type { Progress } from '../logs/progress.ts'
 import { storedSink } from '../logs/stored-sink.ts'
@@ -49,12 +50,8 @@ export const storedAudit = async (dataDirectory: string, progress?: Progress): A
   const paths = instancePaths(dataDirectory)
   const sink = await storedSink(dataDirectory)
   if (E.isLeft(sink) && sink.left.code === 'KeptElsewhere') return sink
-  if (![paths.audit, headCopyPath(paths.audit), paths.hsms].some((path) => existsSync(path))) {
-    return problem(
-      'NoHistory',
-      `There is no history in ${dataDirectory}. ${unlessBackup(`Start hsmlab with: ${upCommand(dataDirectory)}`)}`,
-    )
-  }
+  if (![paths.audit, headCopyPath(paths.audit), paths.hsms].some((path) => existsSync(path)))
+    return E.left(await noHistory(dataDirectory))
   if (E.isLeft(sink)) return sink
   const records: ChainedAuditRecord[] = []
   const kept: ChainedAuditRecord[] = []

@@ -14,6 +14,8 @@ type Row = Readonly<{
   toMicros: number | undefined
   isStartUnknown?: boolean | undefined
   end?: 'earlier' | 'unknown' | undefined
+  /** A restart has no end of its own. Its outage has the duration. */
+  isInstantaneous?: boolean
   what: string
   detail: string
 }>
@@ -22,6 +24,7 @@ const ofFault = ({ id, text, source, sinceMicros, endedMicros, end }: RecordedFa
   kind: 'Fault',
   fromMicros: sinceMicros,
   toMicros: endedMicros,
+  isInstantaneous: end === undefined && endedMicros !== undefined,
   // Docker's faults outlast their scenario and the operator.
   end:
     source === 'docker' && end !== undefined && end !== 'healed'
@@ -92,6 +95,7 @@ const cellsOf = ({
   fromMicros,
   toMicros,
   isStartUnknown = false,
+  isInstantaneous = false,
   end,
   what,
   detail,
@@ -100,8 +104,8 @@ const cellsOf = ({
   const until = toMicros === undefined ? 'no end recorded' : boundText(toMicros, end === 'earlier')
   return [
     boundText(fromMicros, isStartUnknown),
-    end === 'unknown' ? 'not observed' : until,
-    isKnown && kind !== 'Not observed' ? secondsText(toMicros - fromMicros) : '',
+    isInstantaneous ? '' : end === 'unknown' ? 'not observed' : until,
+    isKnown && !isInstantaneous && kind !== 'Not observed' ? secondsText(toMicros - fromMicros) : '',
     kind,
     what,
     detail,
@@ -124,7 +128,20 @@ export const disruptionTable = (period: AuditPeriod): E.Either<string, Table> =>
     what: why,
     detail: '',
   }))
-  const rows = [...recorded, ...gaps]
+  const { stoppedMicros } = period.verified.operator ?? {}
+  const rest: ReadonlyArray<Row> =
+    stoppedMicros === undefined || gaps.some(({ fromMicros }) => fromMicros === stoppedMicros)
+      ? []
+      : [
+          {
+            kind: 'Not observed',
+            fromMicros: stoppedMicros,
+            toMicros: undefined,
+            what: 'The operator stopped, and the record ends.',
+            detail: '',
+          },
+        ]
+  const rows = [...recorded, ...gaps, ...rest]
     .filter(({ fromMicros, toMicros = Infinity }) => fromMicros < period.toMicros && toMicros >= period.fromMicros)
     .sort((a, b) => a.fromMicros - b.fromMicros)
   return E.right({

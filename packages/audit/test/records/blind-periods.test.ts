@@ -101,7 +101,8 @@ test('the report lists faults, outages and gaps in order, with only the times th
     outage('operator', 41),
     recovered('operator', 42),
     injected('f2', 43),
-    injected('f3', 55),
+    [44, { type: 'FaultInjected', id: 'f3', fault, source: 'api', ...span(44, 45) }],
+    injected('f4', 55),
   ])
   const empty = right(await auditPeriod(await dataFolder(t, []), {}))
   const gaps = blindPeriods(history, { isRunning: true }, 0)
@@ -110,7 +111,7 @@ test('the report lists faults, outages and gaps in order, with only the times th
     ...span(5, 50),
     clock: regionClock([]),
     faultHistory: E.right(history),
-    verified: { ...empty.verified, operator: { records: 1, gaps } },
+    verified: { ...empty.verified, operator: { records: 1, gaps, stoppedMicros: 46e6 } },
   }
   t.deepEqual(
     right(disruptionTable(period)).rows.map((row) => row.slice(0, 5).join('|').replaceAll('1970-01-01 00:00:', '')),
@@ -128,6 +129,8 @@ test('the report lists faults, outages and gaps in order, with only the times th
       '38|40||Not observed|The operator did not run, so outages were not observed.',
       '41|42||Not observed|The operator reached no service, so outages were not observed.',
       '43|no end recorded||Fault|kill-service region',
+      '44|||Fault|kill-service region',
+      '46|no end recorded||Not observed|The operator stopped, and the record ends.',
     ],
   )
   const pageOf = (more: Partial<AuditPeriod>) =>

@@ -30,14 +30,22 @@ const TOO_LARGE = `it has more than ${ENTRIES_MAX.toLocaleString('en')} entries 
 const volumesRule = (): EntryRule => {
   const files = new Set<string>()
   let bytes = 0
+  /** People also pack the folder that has the volumes. */
+  let wrapper: string | undefined
+  const unwrapped = (path: string): string =>
+    wrapper !== undefined && path.startsWith(wrapper) ? path.slice(wrapper.length) : path
   return (entry, { index }) => {
     bytes += entry.size
     if (index >= ENTRIES_MAX || bytes > GIBIBYTES_MAX * 2 ** 30) return E.left(TOO_LARGE)
-    const path = posix.normalize(entry.path)
+    wrapper ??= /^((?:[^/]+\/)??)(?:data|services)\//.exec(posix.normalize(entry.path))?.[1]
+    const path = unwrapped(posix.normalize(entry.path))
+    // The extraction uses the changed names.
+    entry.path = path
+    if (entry.type === 'Link') entry.linkpath = unwrapped(posix.normalize(entry.linkpath ?? ''))
     const [, name] = /^(?:data|services\/[^/]+)(?:\/|$)(.*)/s.exec(path) ?? []
     // A volume of an HSM node may have no state.
     if (name === undefined || !(isState(topOf(name)) || /^(?:services\/?)?$/.test(name))) return E.right(false)
-    const isFile = entry.type === 'File' || (entry.type === 'Link' && files.has(posix.normalize(entry.linkpath ?? '')))
+    const isFile = entry.type === 'File' || (entry.type === 'Link' && files.has(entry.linkpath ?? ''))
     if (isFile) files.add(path)
     const why = entryProblem(entry, name, isFile)
     return why === undefined ? E.right(true) : E.left(why)

@@ -185,11 +185,13 @@ export const outageRecorder = (journal: Journal, resumedMicros = -Infinity): Out
     found: Pick<Candidate, 'signature' | 'earliestMicros' | 'effects'>,
     first: Candidate | undefined,
   ): Candidate => {
-    const starts = isCertain(diagnosis, cause) ? [] : cause.components.flatMap((name) => startedAt.get(name) ?? [])
+    const isReported = isCertain(diagnosis, cause)
+    // A link may have closed at any moment of the round, and an outage must not seem older than its fault.
+    const fromMicros = isReported ? endMicros : startMicros
+    const starts = isReported ? [] : cause.components.flatMap((name) => startedAt.get(name) ?? [])
     const settledMicros = Math.max(...starts) + STARTUP_MICROS
     const isStartUnknown = isAfterBlindness() && !workedBefore(keyOf(cause))
-    if (first === undefined)
-      return { ...found, cause, fromMicros: startMicros, endMicros, settledMicros, isStartUnknown }
+    if (first === undefined) return { ...found, cause, fromMicros, endMicros, settledMicros, isStartUnknown }
     // The last round of a short outage sees its recovery, and only an earlier one the real cause.
     return settledMicros > first.settledMicros || cause.mayBeTransient === true
       ? first

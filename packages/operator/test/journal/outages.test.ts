@@ -95,6 +95,14 @@ test('a timeout in one round is no outage, and a closed link is one at once', as
   t.like(outages(), [{ name: 'region' }])
 })
 
+test('a service that is killed during a slow round has no outage before its kill', async (t) => {
+  const { clock, harms, during, outages } = start()
+  harms.set('controller', 'frozen')
+  await clock.advance(3000)
+  const { fromMicros } = await during('region', 'killed', 5000)
+  t.true(outages().find(({ name }) => name === 'region')!.fromMicros >= fromMicros)
+})
+
 test('the outage of a killed service ends as soon as its link is open again', async (t) => {
   const { clock, during, outages } = start()
   const { toMicros } = await during('region', 'killed', 4100)

@@ -35,7 +35,10 @@ export const readingEvidence = (program: Command, context: Context): Context => 
     .hook('preAction', async (_program, command) => {
       const source = takesSavedState(command) ? context.instance(command.opts<Common>()) : undefined
       if (typeof source !== 'string') return
-      const { readableCopy } = await import('./readable-copy.ts')
+      const { outputProblem, readableCopy } = await import('./readable-copy.ts')
+      const { out, bundle: output = out } = command.opts<Partial<Record<'out' | 'bundle', string>>>()
+      const problem = output === undefined ? undefined : outputProblem(source, output)
+      if (problem !== undefined) throw new CommandRefused(problem)
       const copied = await readableCopy(source)
       if (E.isLeft(copied)) throw new CommandRefused(copied.left)
       copy = copied.right
