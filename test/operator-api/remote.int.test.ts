@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import test from 'ava'
 import { freePort } from '@hsmlab/adapter-nats/testing'
+import { packageVersion, withControl } from '@hsmlab/adapter-node/local'
 import type { AuditReport, FindingsReport, KeyHistory, ReplayReport } from '@hsmlab/audit'
 import { NODE } from '@hsmlab/ports/programs'
 import { openBrowser, openPage } from '../console/browser.ts'
@@ -15,6 +16,7 @@ import { type PermanentInstance, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
+import { until } from '../support/until.ts'
 import { type Elsewhere, elsewhere, type Variables, variablesFor } from './remote-setup.ts'
 
 const owner = sharedOwner(test)
@@ -142,6 +144,17 @@ test.serial('curl trusts the port with the CA that it serves', async (t) => {
   t.is((await curl('--cacert', caFile, `${url}/ca.crt`)).text, await readFile(caFile, 'utf8'))
   const token = variables['HSMLAB_API_TOKEN'] ?? ''
   t.regex((await curl('--cacert', caFile, '--oauth2-bearer', token, `${url}/v1/clock`)).text, /"nowMicros"/)
+})
+
+test.serial('the lock of a restore lasts as long as its remote connection', async (t) => {
+  const remote = { url, token: variables['HSMLAB_API_TOKEN'], ca: caFile, version: packageVersion() }
+  const lock = () => withControl(remote, (control) => control.call('lockRestore', {}))
+  const meanwhile = await withControl(remote, async (control) => {
+    t.like(await control.call('lockRestore', {}), { _tag: 'Right' })
+    return lock()
+  })
+  t.like(meanwhile, { left: { code: 'RestoreRunning' } })
+  await until(lock, ({ _tag }) => _tag === 'Right')
 })
 
 test.serial('the console works over https under a non-loopback host name', async (t) => {
