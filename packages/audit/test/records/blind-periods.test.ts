@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { journalFold, type OperatorEvent } from '@hsmlab/operator/journal'
-import { blindPeriods } from '../../src/replay/blind-periods.ts'
+import { blindPeriods } from '../../src/records/blind-periods.ts'
 import { regionClock } from '../../src/replay/when.ts'
 import { disruptionTable } from '../../src/report/disruption-table.ts'
 import { auditPage } from '../../src/report/page.ts'
