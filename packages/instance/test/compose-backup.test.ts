@@ -177,3 +177,7 @@ test("a reader's output is refused if it would change what the reader reads", (t
   ] as const)
     t.is(outputProblem(source, output) !== undefined, isRefused, `${source} to ${output}`)
 })
+
+test('the folder of an operator is no backup, although it is called data', (t) => {
+  t.is(composeBackupAt(join(folderWith(t, { 'data/keys/elsewhere': TITLES }), 'data')), undefined)
+})

@@ -14,9 +14,11 @@ const hasOwnVolumes = (backup: string): boolean => {
   return E.isRight(list) && /^client-proxy$/m.test(list.right)
 }
 
-/** The container `instance` has the live volumes in the same layout, at the root of its file system. */
+/** The container `instance` has the live volumes in the same layout, at the root of its file system. A live operator has no `services` beside it. */
 const isBackup = (folder: string): boolean =>
-  dirname(folder) !== folder && existsSync(join(folder, 'data')) && (isOfOneFolder(folder) || hasOwnVolumes(folder))
+  dirname(folder) !== folder &&
+  ['data', 'services'].every((name) => existsSync(join(folder, name))) &&
+  (isOfOneFolder(folder) || hasOwnVolumes(folder))
 
 /** The unpacked archive of a composition that `path` is, or of which `path` is a volume: `data` or `services/NAME`. */
 export const composeBackupAt = (path: string): string | undefined => {
