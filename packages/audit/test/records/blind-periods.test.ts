@@ -9,40 +9,40 @@ import { type AuditPeriod, auditPeriod } from '../../src/report/period.ts'
 import { dataFolder } from '../support/data-folder.ts'
 import { DAMAGE, right } from '../support/results.ts'
 
-type Timed = readonly [second: number, event: OperatorEvent]
+type TimedEvent = readonly [second: number, event: OperatorEvent]
 
 const span = (from: number, to: number) => ({ fromMicros: from * 1e6, toMicros: to * 1e6 })
-const began = (more = {}): Timed => [1, { type: 'ObservationBegan', ...more }]
-const stop = (second: number): Timed => [second, { type: 'OperatorStopped' }]
-const started = (from: number, to: number, more = {}): Timed => [
+const began = (more = {}): TimedEvent => [1, { type: 'ObservationBegan', ...more }]
+const stop = (second: number): TimedEvent => [second, { type: 'OperatorStopped' }]
+const started = (from: number, to: number, more = {}): TimedEvent => [
   to,
   { type: 'OperatorStarted', ...span(from, to), ...more },
 ]
-const stalled = (from: number, to: number): Timed => [from, { type: 'OperatorStalled', ...span(from, to) }]
-const outage = (name: string, second: number, more = {}): Timed => {
+const stalled = (from: number, to: number): TimedEvent => [from, { type: 'OperatorStalled', ...span(from, to) }]
+const outage = (name: string, second: number, more = {}): TimedEvent => {
   const cause = { components: [name], summary: `${name} is down`, text: '', affected: [], sharedWith: [] }
   return [second, { type: 'OutageBegan', ...cause, fromMicros: second * 1e6, earliestMicros: 0, ...more }]
 }
-const recovered = (name: string, second: number, more = {}): Timed => [
+const recovered = (name: string, second: number, more = {}): TimedEvent => [
   second,
   { type: 'OutageEnded', components: [name], summary: '', ...span(0, second), ...more },
 ]
 const fault = { fault: 'kill-service', service: 'region' } as const
-const injected = (id: string, second: number): Timed => [
+const injected = (id: string, second: number): TimedEvent => [
   second,
   { type: 'FaultInjected', id, fault, source: id.startsWith('d') ? 'docker' : 'command', fromMicros: second * 1e6 },
 ]
-const ended = (id: string, second: number, end: 'healed' | 'abandoned' | 'restarted'): Timed => [
+const ended = (id: string, second: number, end: 'healed' | 'abandoned' | 'restarted'): TimedEvent => [
   second,
   { type: 'FaultEnded', id, fault, end, toMicros: second * 1e6 },
 ]
 
-const stateOf = (events: ReadonlyArray<Timed>) => {
+const stateOf = (events: ReadonlyArray<TimedEvent>) => {
   const { empty, evolve } = journalFold(Infinity)
   return events.reduce((state, [second, event]) => evolve(state, { at: second * 1e6, event }), empty())
 }
 
-const startsOf = (events: ReadonlyArray<Timed>, logs = {}, activeSecond = 0) =>
+const startsOf = (events: ReadonlyArray<TimedEvent>, logs = {}, activeSecond = 0) =>
   blindPeriods(stateOf(events), { isRunning: true, ...logs }, activeSecond * 1e6).map(
     ({ fromMicros }) => fromMicros / 1e6,
   )

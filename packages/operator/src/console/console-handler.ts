@@ -81,12 +81,12 @@ const plain = (status: number, body: string, headers: HttpResponse['headers'] = 
 const isEvent = (line: string): boolean => /^\{"id":\d+,"event":/.test(line)
 
 const METHODS: LocalMethods = CONTROL_METHODS
-const Named = t.type({ method: t.string })
-const WhileConnected = t.type({ params: t.type({ whileConnected: t.literal(true) }) })
+const MethodRequest = t.type({ method: t.string })
+const LastingRequest = t.type({ params: t.type({ whileConnected: t.literal(true) }) })
 
 /** The effect of such a request lasts as long as its connection, which stays open after the result. */
 const lasts = (request: unknown): boolean =>
-  WhileConnected.is(request) || (Named.is(request) && METHODS[request.method]?.lastsWhileConnected === true)
+  LastingRequest.is(request) || (MethodRequest.is(request) && METHODS[request.method]?.lastsWhileConnected === true)
 
 /**
  * Serves the console page, the HTTP API under `/v1/`, and the methods of the control socket at `CALL_PATH`. A request to that route is one

@@ -9,9 +9,9 @@ import { outageRecorder } from '../../src/journal/outage-recorder.ts'
 const [HSM, NATS] = ['hsm-aaaaaaaaaaa', 'nats-us-east-1b']
 const SERVICES = ['audit-sink', 'client-proxy', 'controller', 'region', 'hsm-node']
 
-type Seen = readonly [name: string, state: ComponentState, cause?: OutageCause]
+type ComponentView = readonly [name: string, state: ComponentState, cause?: OutageCause]
 
-const seen = (name: string, state: ComponentState, predicate: string): Seen => [
+const seen = (name: string, state: ComponentState, predicate: string): ComponentView => [
   name,
   state,
   { components: [name], summary: `${name} ${predicate}`, text: '' },
@@ -19,7 +19,7 @@ const seen = (name: string, state: ComponentState, predicate: string): Seen => [
 const down = (name: string) => seen(name, 'down', 'is down')
 
 /** The NATS server, as the diagnosis sees it if this many services reach it. */
-const nats = (count: number): Seen => {
+const nats = (count: number): ComponentView => {
   const [finding] = serverFindings([
     { name: 'other', reachedBy: SERVICES, missedBy: [] },
     { name: NATS, reachedBy: SERVICES.slice(0, count), missedBy: SERVICES.slice(count) },
@@ -37,7 +37,7 @@ const start = (resumedMicros?: number) => {
   const recorder = outageRecorder({ ...journal, record }, resumedMicros)
   let micros = 100e6
   /** One round each second. */
-  const rounds = (count: number, ...all: ReadonlyArray<Seen>) => {
+  const rounds = (count: number, ...all: ReadonlyArray<ComponentView>) => {
     const stateOf = (name: string) => all.find(([each]) => each === name)?.[1] ?? 'ok'
     const diagnosis = {
       causes: all.flatMap(([, , cause]) => cause ?? []),
