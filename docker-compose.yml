@@ -56,6 +56,7 @@ x-nats: &nats
     retries: 12
 
 x-service-environment: &environment
+  COMPOSE_PROJECT_NAME: ${COMPOSE_PROJECT_NAME:-}
   HSMLAB_DATA: /data
   HSMLAB_HOST: 0.0.0.0
   HSMLAB_METRICS_PORT: '9464'
@@ -87,6 +88,7 @@ services:
     healthcheck:
       disable: true
     environment:
+      COMPOSE_PROJECT_NAME: ${COMPOSE_PROJECT_NAME:-}
       HSMLAB_DATA: /data
       HSMLAB_HOST_DATA: ${HSMLAB_COMPOSE_DATA:-}
       HSMLAB_REGION: ${HSMLAB_REGION:-}
@@ -262,8 +264,9 @@ services:
       HSMLAB_MODE: ${HSMLAB_MODE:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
       HSMLAB_CLUSTER_ID_FILE: /programs/cluster-id
-      # A fix of `hsmlab status` repeats these, so that a new container gets the settings of the old one.
+      # A fix of `hsmlab status` repeats these, so that it acts on this project, and a new container gets the settings of the old one.
       HSMLAB_COMPOSE_VARIABLES: |
+        COMPOSE_PROJECT_NAME=${COMPOSE_PROJECT_NAME:-}
         HSMLAB_ALLOW_HSM1=${HSMLAB_ALLOW_HSM1:-}
         HSMLAB_ALLOW_ORIGIN=${HSMLAB_ALLOW_ORIGIN:-}
         HSMLAB_ALLOW_RULE=${HSMLAB_ALLOW_RULE:-}

@@ -220,3 +220,30 @@ test('the code contains no placeholders', (t) => {
   )
   t.deepEqual(placeholders, [])
 })
+
+/** A search in the cause, the fix or the message of an error or a diagnosis. */
+const TEXT = String.raw`\b(?:cause|cure|fix|summary|message|[a-z]+Message)`
+const READS_TEXT = new RegExp(
+  String.raw`${TEXT}\??\.(?:includes|startsWith|endsWith)\(|\.(?:test|exec)\([^)]*${TEXT}\b`,
+)
+
+/** These files read texts of other programs, of users or of AWS, or only choose the wording of a message. */
+const READERS_OF_TEXT = [
+  'adapter-leveldb/failure.ts',
+  'adapter-nats/feed/feed-stream.ts',
+  'adapter-node/local/native-library.ts',
+  'audit/findings/kms-facts.ts',
+  'aws-cloudwatch/logs/filter-pattern.ts',
+  'aws-front/report-refusal.ts',
+  'cli/hsmlab/profile/run-refusals.ts',
+  'cloudhsm-cli/syntax/parse-command.ts',
+  'operator/clusters-status.ts',
+  'pkcs11/rejection.ts',
+  'scenario/docker/hidden-settings.ts',
+  'scenario/file/codecs.ts',
+]
+
+test("no source decides by the text of hsmlab's own messages", (t) => {
+  const readers = sources.filter((path) => path.includes('/src/') && READS_TEXT.test(read(path)))
+  t.deepEqual(sorted(readers.map((path) => path.replace(/^\w+\/|\/src/g, ''))), READERS_OF_TEXT)
+})

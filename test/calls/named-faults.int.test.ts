@@ -75,5 +75,56 @@ test.serial('an AWS call gets the faults of the components and services that it 
   await only(indirect, { fault: 'backup', percent: 100 }, once('*'), { fault: 'cut', places: ['audit'] })
   t.deepEqual(await faultsUnder(home, () => s3.getObject(object)), [faultArguments(indirect)])
   t.deepEqual(await faultsUnder(home, put('alias/hsmlab')), ['backup --percent 100'])
+  const { refusals } = await must(withControl(home.data, ({ call }) => call('refusals', {})))
+  t.like(refusals.at(-1), { call: 's3:PutObject', component: 'hsm' })
   t.deepEqual(await faultsUnder(home, () => kms.encrypt({ KeyId: 'alias/none', Plaintext: Buffer.of(1) })), [])
+})
+
+/** The names of components and faults, and words of hsmlab's own messages. The first one is harmless. */
+const NAMES = ['orders', 'controller', 'HSM', 'audit-sink', 'DEGRADED', 'mass-start', 'Expired']
+
+test.serial("no name of a user's key, user, alias or bucket changes what a refusal blames", async (t) => {
+  const home = await instance()
+  const { only } = await operatorOf(t, home)
+  const credentials = { accessKeyId: 'test', secretAccessKey: 'test' }
+  const settings = { endpoint: home.ready.endpoint, region: 'us-east-1', credentials, maxAttempts: 1 }
+  const [kms, s3] = [new KMS(settings), new S3({ ...settings, forcePathStyle: true })]
+  const program = await connectProgram(home.ready.pkcs11Socket)
+  t.teardown(program.close)
+  const session = await program.openSession()
+  await program.login(session, PIN)
+  const keys = new Map<string, number>()
+  for (const name of NAMES) keys.set(name, await program.generateAes(session, { CKA_LABEL: Buffer.from(name) }))
+  const stranger = await connectProgram(home.ready.pkcs11Socket)
+  t.teardown(stranger.close)
+  const calls: Record<string, (name: string) => Promise<unknown>> = {
+    alias: (name) => kms.encrypt({ KeyId: `alias/ingress-${name}`, Plaintext: Buffer.of(1) }),
+    key: (name) => kms.encrypt({ KeyId: `the ${name} does not answer. See: hsmlab status`, Plaintext: Buffer.of(1) }),
+    bucket: (name) => s3.getObject({ Bucket: name.toLowerCase(), Key: name }),
+    user: async (name) => stranger.login(await stranger.openSession(), `${name.replace('-', '_')}:password1`),
+    label: (name) => program.signDigest(session, keys.get(name)!, new Uint8Array(32)),
+  }
+  const blameOf = async (work: () => Promise<unknown>) => {
+    const faults = await faultsUnder(home, work)
+    const { refusals } = await must(withControl(home.data, ({ call }) => call('refusals', {})))
+    const { component, outages } = refusals.at(-1) ?? {}
+    return { faults, component, outages }
+  }
+  const hostFault: Fault = { fault: 'disk-slow', place: 'us-east-1a' as never, millis: 1 }
+  await only(
+    hostFault,
+    { fault: 'pause-service', service: 'controller' },
+    { fault: 'pause-service', service: 'audit' },
+    { fault: 'mass-start', percent: 1 },
+    { fault: 'short-session' },
+  )
+  for (const [kind, call] of Object.entries(calls)) {
+    const faults = kind === 'user' || kind === 'label' ? [faultArguments(hostFault)] : []
+    for (const name of NAMES)
+      t.deepEqual(
+        await blameOf(() => call(name)),
+        { faults, component: undefined, outages: undefined },
+        `${kind} ${name}`,
+      )
+  }
 })

@@ -142,7 +142,7 @@ test.serial(
     t.is(audit.status, 0, audit.text)
     const refused = await instance.hsmlab('down')
     t.not(refused.status, 0)
-    t.regex(refused.text, /docker compose down/)
+    t.regex(refused.text, /docker compose -p \S+ down/)
 
     await instance.compose('down', '--timeout', '10')
     t.is((await instance.hsmlab('replay', '--verify')).status, 0, 'its logs lie as in any data folder')

@@ -9,7 +9,7 @@ import { read } from '../support/repository.ts'
 import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 
-/** The first start has these variables. The shell that runs the fixes has none of them. */
+/** The first start has these variables. The shell that runs the fixes has none of them, and does not know the project. */
 const VARIABLES = `HSMLAB_STRICT=true HSMLAB_PORT=4590 HSMLAB_ALLOW_ORIGIN='http://a.test, http://b.test' HSMLAB_IMAGE=${HSMLAB_IMAGE} NATS_IMAGE=${NATS_IMAGE}`
 /** The second outage. Every service depends on this server. */
 const OTHER = 'nats-us-east-1b'
@@ -25,10 +25,10 @@ const startLab = async (t: ExecutionContext, tool: 'compose v2' | 'docker-compos
   // docker-compose 1.29 checks that each build context exists.
   await mkdir(join(folder, 'scripts'))
   await symlink(compose, join(folder, 'scripts/compose'))
-  const bash = commandWith(toolOf(t, 'bash'), { ...dockerd.env, COMPOSE_PROJECT_NAME: 'lab' }, folder)
+  const bash = commandWith(toolOf(t, 'bash'), dockerd.env, folder)
   const type = async (line: string) => (await bash('-c', line.replaceAll('docker compose ', 'scripts/compose '))).text
-  t.teardown(() => type('docker compose down --timeout 1 --volumes').then(() => undefined))
-  await type(`${VARIABLES} docker compose up --detach --no-build`)
+  t.teardown(() => type('docker compose -p lab down --timeout 1 --volumes').then(() => undefined))
+  await type(`${VARIABLES} docker compose -p lab up --detach --no-build`)
 
   const idOf = (service: string) => `$(docker ps -aq -f label=com.docker.compose.service=${service})`
   const hsmlab = (args: string) => type(`docker exec ${idOf('operator')} hsmlab ${args} || true`)
@@ -113,7 +113,7 @@ for (const tool of ['compose v2', 'docker-compose'] as const)
       await type(`docker run --rm -v lab_region:/data --entrypoint sh ${NATS_IMAGE} -c 'rm -r /data/*'`)
       await type(await printed('region', 'Start its'))
       const log = await printed('region', 'read its log')
-      const refill = async () => /again with: ([\w ]+)/.exec(await type(log))?.[1] ?? ''
+      const refill = async () => /again with: ([\w -]+)/.exec(await type(log))?.[1] ?? ''
       await type(await until(refill, (command) => command !== ''))
       const outage = 'region is down. The volume region is empty'
       const steps = ['Stop the', 'accept the loss', 'Then start'].map((advice) => printed(outage, advice))

@@ -16,6 +16,7 @@ import {
   observeHandler,
   startChaos,
   startMonitor,
+  withCompositionHints,
 } from '@hsmlab/operator'
 import { memoryBus, memoryLogger, virtualClock } from '@hsmlab/ports/memory'
 import {
@@ -191,7 +192,7 @@ export const startMemoryServices = async (t: Owner, args: ReadonlyArray<string>)
       console: () => undefined,
     },
     clock,
-    monitor,
+    monitor: withCompositionHints(monitor, {}),
     chaos: startChaos({ ...apis, clock, runMode: 'compose', services: [], awsActions: async () => [] }),
     history: unused,
     sign: unused,

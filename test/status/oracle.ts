@@ -107,6 +107,8 @@ export const contradictions = (
     const isUnobservable = breaks.some(({ harm, target }) => harm === 'pause' && target === receiver)
     // The stated limits exclude new programs, new HSMs or a lost network. Only the first applies to the test's calls.
     const claimsSuccess = verdict === 'yes' || (verdict === 'partly' && !limit.includes('availability check'))
+    // Only a running program can keep a key, and nobody has a token key before its creation.
+    if (verdict === 'partly' && !succeeded && name !== 'useHsmKeys') wrong.push(`${name} is "partly", but always fails`)
     if (verdict === undefined || (verdict === 'unknown' ? !isUnobservable : claimsSuccess !== succeeded))
       wrong.push(`${name} is "${verdict}", but the call ${succeeded ? 'succeeded' : 'failed'}`)
   }

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Leniency, ruleNote } from '@hsmlab/ports'
+import { type FailedComponent, type Leniency, ruleNote } from '@hsmlab/ports'
 
-/** An explanation beyond AWS's message. It is not sent to the caller, but `hsmlab why` prints it. */
-export type Reason = Readonly<{ cause: string; cure?: string | undefined }>
+/** An explanation beyond AWS's message. It is not sent to the caller, but `hsmlab why` prints it. `component`: see `Refusal`. */
+export type Reason = Readonly<{ cause: string; cure?: string | undefined; component?: FailedComponent | undefined }>
 
 /** An error as AWS reports it: a code of the service's model, or one of "Common Errors". */
 export type AwsError = Readonly<{
@@ -10,6 +10,8 @@ export type AwsError = Readonly<{
   message: string
   /** Needed if AWS's message does not explain the cause. */
   reason?: Reason | undefined
+  /** For a cause that another service or protocol must tell apart from others with the same code. */
+  reasonCode?: string | undefined
   /** Default: the status in the model, or else 400. */
   status?: number | undefined
   /** Members of the error's shape other than the message. */
@@ -23,6 +25,12 @@ export const awsError = (code: string, message: string, status?: number): AwsErr
 export const explained = (error: AwsError, cause: string, fix?: string): AwsError => ({
   ...error,
   reason: { cause, cure: fix },
+})
+
+/** Marks an error as the result of a component's failure. */
+export const causedBy = (component: FailedComponent, error: AwsError): AwsError => ({
+  ...error,
+  reason: { cause: error.message, ...error.reason, component },
 })
 
 /** Names the rule of strict mode in the reason of an error. Its message stays, because tests compare it with AWS's. */

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallWatch, HttpHead, Strike, WatchedCall } from '@hsmlab/ports'
+import type { CallWatch, FailedComponent, HttpHead, Strike, WatchedCall } from '@hsmlab/ports'
 import type { Ask } from './access/access.ts'
-import { type AwsError, awsError, internalError } from './aws-error.ts'
+import { type AwsError, awsError, causedBy, internalError } from './aws-error.ts'
 import { passRoleAsks } from './iam/pass-role.ts'
 import { withInjectedStatus } from './injected-status.ts'
 import { errorOfException } from './last-catch.ts'
@@ -81,9 +81,23 @@ export const runCall = async (
     const begun = begin?.({ service, operation, input, caller, via, requestId, request, asks, noted })
     known = { asks, noted, eventId: begun?.eventId }
     const userAgent = request?.headers['user-agent']
-    const own: Call = { caller, requestId, userAgent, via, trailers, note, cause: begun?.cause, allowed: asks }
+    // A service translates the error of an inner call into one of its own, which has the same cause.
+    let failed: FailedComponent | undefined
+    const onInnerError = ({ reason }: AwsError): void => void (failed = reason?.component)
+    const own: Call = {
+      caller,
+      requestId,
+      userAgent,
+      via,
+      trailers,
+      note,
+      onInnerError,
+      cause: begun?.cause,
+      allowed: asks,
+    }
     const changeOf = stale?.hide && service.staleChanges?.[operation]?.(input, own)
-    const outcome = await row.run(input, own)
+    const result = await row.run(input, own)
+    const outcome = E.isLeft(result) && failed !== undefined ? E.left(causedBy(failed, result.left)) : result
     const change = E.isRight(outcome) ? changeOf?.(outcome.right) : undefined
     if (change !== undefined) stale?.hide?.(change)
     return { outcome, asks, noted, eventId: begun?.eventId }
@@ -112,6 +126,7 @@ export const serviceCalls =
     const result = await runCall(env, service, operation, input, call, watched)
     await finishCall(env, { service, operation, input, ...call, ...result, faults })
     const lost = watched?.after && (await suffer(service, watched.after))
+    if (E.isLeft(result.outcome)) call.onInnerError?.(result.outcome.left)
     if (lost === undefined) return result.outcome
     reportRefusal(env, { service, operation, ...call, ...result, faults }, lost)
     return E.left(lost)

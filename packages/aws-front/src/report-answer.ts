@@ -38,7 +38,11 @@ export const describeInput = (input: Input): CallDescription => {
   }
 }
 
-const errorOf = ({ code, cause, cure }: NewRefusal): CallError => ({ code, message: cause, reason: { cause, cure } })
+const errorOf = ({ code, cause, cure, component }: NewRefusal): CallError => ({
+  code,
+  message: cause,
+  reason: { cause, cure, component },
+})
 
 /** Tells the status and the watch what a program gets. `watched` is missing if the request failed before its operation was known. */
 export const reportAnswer = (

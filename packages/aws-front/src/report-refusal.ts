@@ -54,7 +54,7 @@ export const reportRefusal = (env: MayReportRefusals, call: RefusedCall, error: 
 /** Explains a refused call. */
 export const refusalOf = (env: MayReportRefusals, call: RefusedCall, error: AwsError): NewRefusal => {
   const { service, operation = 'a request', caller, via, request } = call
-  const { cause = error.message, cure } = error.reason ?? {}
+  const { cause = error.message, cure, component } = error.reason ?? {}
   const resource = resourceOf(call)
   const hint = NOT_FOUND.test(error.code) ? regionHint(env, call) : undefined
   return {
@@ -63,6 +63,7 @@ export const refusalOf = (env: MayReportRefusals, call: RefusedCall, error: AwsE
     code: PROTOCOLS[service.model.protocol].named(error).code,
     cause,
     cure: hint === undefined ? cure : `${hint}${cure === undefined ? '' : ` Otherwise: ${cure}`}`,
+    component,
     program: request && awsProgramName(request.headers['user-agent']),
     caller: caller && callerOf(caller, via),
     resource: cause.includes(resource) ? undefined : resource,

@@ -25,6 +25,8 @@ export type Call = Readonly<{
   trailers?: (() => Trailers) | undefined
   /** Adds facts to the record of the program's call, also from a service that is called on its behalf. */
   note?: WatchedCall['note']
+  /** Gets the errors of the calls that the service makes on behalf of this one. */
+  onInnerError?: ((error: AwsError) => void) | undefined
 }>
 
 export type Outcome<Output> = E.Either<AwsError, Output>

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { GreetedHsm } from '@hsmlab/client'
+import { type GreetedHsm, ofHsms, SEE_STATUS } from '@hsmlab/client'
 import {
   acceptsCertificate,
   type AdmissionRefusal,
@@ -36,11 +36,14 @@ const FIRST_WAIT_MILLIS = 1000
 export const START_MILLIS = 8000
 
 /** AWS publishes neither a code nor a text ("Known issues for hsm2m.medium instances"). */
-export const MASS_START = rejection(
-  'CKR_GENERAL_ERROR',
-  'The connection to the cluster failed to initialize, because the fault mass-start is active.',
-  'Retry the start. To end the fault: hsmlab chaos heal',
-)
+export const MASS_START: Rejection = {
+  ...rejection(
+    'CKR_GENERAL_ERROR',
+    'The connection to the cluster failed to initialize, because the fault mass-start is active.',
+    'Retry the start. To end the fault: hsmlab chaos heal',
+  ),
+  component: 'client-proxy',
+}
 
 const statusOf = (
   { certificates: verifier, clock }: AdmissionEnv,
@@ -78,11 +81,13 @@ const rejectionOf = (
       return failed(CERTIFICATE_PROBLEMS[refusal.certificate] + detail, certificateFix(tool))
     }
     case 'NoHsmReachable':
-      return rejectionFor(
-        'no-hsm-reachable',
-        'CKR_GENERAL_ERROR',
-        `No HSM of the cluster can be reached.${certificates === undefined ? ` ${ruleNote('start-without-hsm')}` : ''}`,
-        'To see the HSMs and the active faults: hsmlab status',
+      return ofHsms(
+        rejectionFor(
+          'no-hsm-reachable',
+          'CKR_GENERAL_ERROR',
+          `No HSM of the cluster can be reached.${certificates === undefined ? ` ${ruleNote('start-without-hsm')}` : ''}`,
+          SEE_STATUS,
+        ),
       )
     case 'AddressesStale':
       return rejectionFor(

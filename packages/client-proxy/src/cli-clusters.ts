@@ -7,7 +7,7 @@ import type { LocalError } from '@hsmlab/protocol/local'
 import { type AdmitProgram, MASS_START } from './admit-program.ts'
 import type { ClusterSelector, SelectedCluster } from './cluster-selector.ts'
 import type { RemoteProgram } from './settings-files.ts'
-import { damagedSettings, notReached } from './why-no-cluster.ts'
+import { damagedSettings, type NoCluster, notReached } from './why-no-cluster.ts'
 
 type Needs = Readonly<{
   selector: ClusterSelector
@@ -16,11 +16,12 @@ type Needs = Readonly<{
   onStart: (own: Uint8Array | undefined, wanted: string | undefined) => void
 }>
 
-const refused = ({ message, cure, reasonCode }: Rejection): LocalError => ({
+const refused = ({ message, cure, reasonCode, component }: Rejection): LocalError => ({
   code: 'ClientRefused',
   message,
   ...(cure && { cure }),
   ...(reasonCode && { reasonCode }),
+  ...(component && { component }),
 })
 
 const admission =
@@ -33,7 +34,7 @@ const admission =
     return E.mapLeft(refused)(await admit(cluster, { strictness, isResumed: false, waitsForHsms }))
   }
 
-const servedCluster = async (needs: Needs, cluster: SelectedCluster): Promise<E.Either<string, ServedCluster>> => {
+const servedCluster = async (needs: Needs, cluster: SelectedCluster): Promise<E.Either<NoCluster, ServedCluster>> => {
   const { client } = cluster
   const { keyAvailabilityCheck, ecdsaWithWeakHashFunction } = cluster.library
   let why = 'Its HSMs name no cluster.'
@@ -77,6 +78,6 @@ export const cliClusters =
     const clusters = results.flatMap((cluster) => (E.isRight(cluster) ? [cluster.right] : []))
     if (clusters.length > 0) return E.right(clusters)
     const [unreached] = results
-    if (unreached !== undefined && E.isLeft(unreached)) return E.left({ code: 'NoCluster', message: unreached.left })
-    return E.left({ code: 'NoCluster', message: await selector.whyNoCluster() })
+    if (unreached !== undefined && E.isLeft(unreached)) return E.left({ code: 'NoCluster', ...unreached.left })
+    return E.left({ code: 'NoCluster', ...(await selector.whyNoCluster()) })
   }

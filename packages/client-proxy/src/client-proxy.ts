@@ -175,7 +175,7 @@ const certifyListener = async (
     identity = await clients.listenerIdentity(connect())
     if (E.isRight(identity)) break
   }
-  return identity ?? E.left(await selector.whyNoCluster())
+  return identity ?? E.left((await selector.whyNoCluster()).message)
 }
 
 export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOptions): ClientProxy => {
@@ -202,7 +202,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
       log('error', text)
       return { slots: [], whyNone: damagedSettings(selected.left, own !== undefined) }
     }
-    if (selected.right.length === 0) return { slots: [], whyNone: { message: await selector.whyNoCluster() } }
+    if (selected.right.length === 0) return { slots: [], whyNone: await selector.whyNoCluster() }
     return programSlots({ clock: env.clock, clients, admit }, selected.right, { strictness, isResumed })
   }
 
@@ -212,10 +212,12 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
     const { slots, ...outcome } = await findSlots(program)
     if (outcome.whyNone !== undefined) {
       program.log('warn', `the program finds no slot. ${outcome.whyNone.message}`)
-      const [failure, { message }] = [{ call: 'C_GetSlotList', code: 'no slot' }, outcome.whyNone]
+      const [failure, { message, component }] = [{ call: 'C_GetSlotList', code: 'no slot' }, outcome.whyNone]
       const refused = needs?.failed(failure)
-      callTracker.latest.add({ client: 'PKCS#11', ...failure, cause: message, ...refused })
-      watch?.beginUnnumbered(failure.call, refused).end({ code: failure.code, message })
+      callTracker.latest.add({ client: 'PKCS#11', ...failure, cause: message, component, ...refused })
+      watch
+        ?.beginUnnumbered(failure.call, refused)
+        .end({ code: failure.code, message, reason: { cause: message, component } })
     }
     const ofClusters = slots.map(({ library }) => library)
     return pkcs11.openConnection({

@@ -7,7 +7,7 @@ import {
   type GreetedHsm,
 } from '@hsmlab/client'
 import type { ListenerIdentity } from '@hsmlab/protocol'
-import { notActivated, notReached } from './why-no-cluster.ts'
+import { type NoCluster, notActivated, notReached } from './why-no-cluster.ts'
 
 /** The proxy's connections to clusters. Programs with the same cluster, CA, certificate and retry mode share one client. */
 export interface ClusterClients {
@@ -18,7 +18,7 @@ export interface ClusterClients {
   /** True if the latest check found that the cluster was not activated. */
   readonly wasUnactivated: (client: ClusterClient) => boolean
   /** Explains why the cluster cannot be used. Resolves to `undefined` if it is active. Waits for the HSMs up to `millis`. */
-  readonly whyInactive: (client: ClusterClient, millis?: number) => Promise<string | undefined>
+  readonly whyInactive: (client: ClusterClient, millis?: number) => Promise<NoCluster | undefined>
   /** Returns the TLS listener's certificates from this cluster, or the reason why they are unavailable. */
   readonly listenerIdentity: (client: ClusterClient) => Promise<E.Either<string, ListenerIdentity>>
   /** The number of programs on all clients of this client's cluster. */
@@ -42,7 +42,7 @@ const keyOf = ({ servers, hsmCaCertificate, retryMode, clusterId, credentials }:
 const isAnyReachable = (hsms: ReadonlyArray<GreetedHsm>): boolean => hsms.some(({ isReachable }) => isReachable)
 
 /** A cluster is active once it has an admin. Before that, its only user is the unactivated admin. */
-const checkActive = async (client: ClusterClient, millis: number): Promise<string | undefined> => {
+const checkActive = async (client: ClusterClient, millis: number): Promise<NoCluster | undefined> => {
   // Only an admin can have enforced mTLS.
   if ((await client.greetHsms(isAnyReachable, millis)).some(({ mtls }) => mtls?.level === 'cluster')) return undefined
   const application = client.openApplication('slot', { keyAvailabilityCheck: true })
@@ -52,7 +52,11 @@ const checkActive = async (client: ClusterClient, millis: number): Promise<strin
   return users.right.some(({ role }) => role === 'admin') ? undefined : notActivated(client.clusterId())
 }
 
-const checkActiveWithin = ({ clock }: ClientEnv, client: ClusterClient, millis: number): Promise<string | undefined> =>
+const checkActiveWithin = (
+  { clock }: ClientEnv,
+  client: ClusterClient,
+  millis: number,
+): Promise<NoCluster | undefined> =>
   new Promise((resolve) => {
     const cancel = clock.after(millis, () => resolve(notReached(client.clusterId(), 'No HSM answered in time.')))
     void checkActive(client, millis).then(resolve).finally(cancel)
@@ -87,7 +91,7 @@ export const openClusterClients = (env: ClientEnv): ClusterClients => {
   const certify = async (client: ClusterClient): Promise<E.Either<string, ListenerIdentity>> => {
     await client.greetHsms(isAnyReachable, LISTENER_WAIT_MILLIS)
     const certified = await client.certifyListener()
-    if (E.isLeft(certified)) return E.left(notReached(client.clusterId(), certified.left.message))
+    if (E.isLeft(certified)) return E.left(notReached(client.clusterId(), certified.left.message).message)
     listenerIdentities.set(client, certified.right)
     return certified
   }
@@ -112,7 +116,7 @@ export const openClusterClients = (env: ClientEnv): ClusterClients => {
       if (active.has(client)) return undefined
       const why = await checkActiveWithin(env, client, millis)
       if (why === undefined) active.add(client)
-      unactivated.set(client, why === notActivated(client.clusterId()))
+      unactivated.set(client, why !== undefined && why.component === undefined)
       return why
     },
     listenerIdentity: async (client) => {

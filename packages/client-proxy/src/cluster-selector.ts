@@ -14,7 +14,7 @@ import {
 import { type KnownClusters, rememberClusters } from './known-clusters.ts'
 import { choiceProblem, namesInServerName } from './named-cluster.ts'
 import { dataFolderSettings, ownSettings, type OwnSettings, type RemoteProgram } from './settings-files.ts'
-import { type ConfigurationProblem, noCluster } from './why-no-cluster.ts'
+import { type ConfigurationProblem, type NoCluster, noCluster } from './why-no-cluster.ts'
 
 /** A cluster's shared client, with the settings of one program. `certificates` is that program's chain in PEM. */
 export type SelectedCluster = Omit<ConfiguredClient, 'settings'> &
@@ -51,7 +51,7 @@ export interface ClusterSelector {
    */
   readonly forServerName: (name: string) => Promise<E.Either<ConfigurationProblem, ReadonlyArray<() => ClusterClient>>>
   /** The message for the user when `select` has found no cluster. */
-  readonly whyNoCluster: () => Promise<string>
+  readonly whyNoCluster: () => Promise<NoCluster>
 }
 
 const DRY_RUN_MILLIS = 200

@@ -4,11 +4,12 @@ import type { HasClock } from '@hsmlab/ports'
 import { type AdmitProgram, type Start, START_MILLIS } from './admit-program.ts'
 import type { ClusterClients } from './cluster-clients.ts'
 import type { SelectedCluster } from './cluster-selector.ts'
+import type { NoCluster } from './why-no-cluster.ts'
 
 /** The clusters that a PKCS#11 program can use. Without any, `refusal` fails its start, or `whyNone` explains the empty list of slots. */
 export type Slots = Readonly<{
   slots: ReadonlyArray<SelectedCluster>
-  whyNone?: Pick<Rejection, 'message' | 'reasonCode'>
+  whyNone?: NoCluster
   refusal?: Rejection
   release?: () => void
 }>
@@ -23,7 +24,7 @@ const slotOf = async (
   { clock, clients, admit }: Needs,
   cluster: SelectedCluster,
   start: Omit<Start, 'waitsForHsms'>,
-): Promise<E.Either<Rejection | string, () => void>> => {
+): Promise<E.Either<Rejection | NoCluster, () => void>> => {
   const { client } = cluster
   const deadline = clock.monotonicMillis() + START_MILLIS
   const admitted = await admit(cluster, { ...start, waitsForHsms: !clients.isKnownActive(client) })
@@ -50,7 +51,8 @@ export const programSlots = async (
     }
     return { slots: clusters.filter((_, i) => results[i]?._tag === 'Right'), release }
   }
-  const refusal = problems.find((problem) => typeof problem !== 'string')
+  const refusal = problems.find((problem): problem is Rejection => '_tag' in problem)
   if (refusal !== undefined) return { slots: [], refusal }
-  return { slots: [], whyNone: { message: problems.filter((problem) => typeof problem === 'string').join(' ') } }
+  const message = problems.map((problem) => problem.message).join(' ')
+  return { slots: [], whyNone: { ...problems.find(({ component }) => component), message } }
 }

@@ -57,9 +57,13 @@ const PKCS11_START = PKCS11_FUNCTIONS.filter((name) => /^C_(?:Initialize|Get|Ope
 
 const unknown = (cause: string): Restart => ({ verdict: 'unknown', cause })
 const blocked = (obstacle: Restart): Outcome => ({ obstacles: [obstacle], clusters: [] })
-const refused = ({ message, cure }: Pick<Rejection, 'message' | 'cure'>, tool: ClientTool): Restart => ({
+const refused = (
+  { message, cure, component }: Pick<Rejection, 'message' | 'cure' | 'component'>,
+  tool: ClientTool,
+): Restart => ({
   verdict: 'no',
   cause: message,
+  ...(component && { component }),
   ...(cure !== undefined && { fix: ownFix(cure, tool) }),
 })
 

@@ -6,6 +6,9 @@ import { awsCommand } from '@hsmlab/user-files'
 /** A configuration error, worded for the user. */
 export type ConfigurationProblem = string | Pick<Rejection, 'message' | 'reasonCode'>
 
+/** Why a program cannot use a cluster. */
+export type NoCluster = Pick<Rejection, 'message' | 'reasonCode' | 'component'>
+
 const named = (clusterId: string | undefined): string =>
   clusterId === undefined ? 'the configured addresses' : `cluster ${clusterId}`
 
@@ -20,17 +23,26 @@ export const damagedSettings = (
 }
 
 /** The cluster is configured, but none of its HSMs responds. */
-export const notReached = (clusterId: string | undefined, why: string): string =>
-  `No HSM of ${named(clusterId)} can be used: ${why} See: hsmlab status`
+export const notReached = (clusterId: string | undefined, why: string): NoCluster => ({
+  message: `No HSM of ${named(clusterId)} can be used: ${why} See: hsmlab status`,
+  component: 'hsm',
+})
 
-export const notActivated = (clusterId: string | undefined): string =>
-  `${clusterId === undefined ? 'The cluster' : `Cluster ${clusterId}`} is not active yet. Set its first password with: cloudhsm-cli cluster activate`
+export const notActivated = (clusterId: string | undefined): NoCluster => ({
+  message: `${clusterId === undefined ? 'The cluster' : `Cluster ${clusterId}`} is not active yet. Set its first password with: cloudhsm-cli cluster activate`,
+})
 
 /** Nothing is configured, and there is no default cluster. `clusters` has only the initialized ones. */
-export const noCluster = (clusters: ReadonlyArray<string> | undefined): string => {
-  if (clusters === undefined) return 'The controller does not answer, so no cluster is known. To see why: hsmlab status'
+export const noCluster = (clusters: ReadonlyArray<string> | undefined): NoCluster => {
+  if (clusters === undefined)
+    return {
+      message: 'The controller does not answer, so no cluster is known. To see why: hsmlab status',
+      component: 'controller',
+    }
   const [known] = clusters
   return known === undefined
-    ? `No cluster is initialized yet. If none exists, run: ${awsCommand('cloudhsmv2 create-cluster')}, and create-hsm. Then run: ${awsCommand('cloudhsmv2 initialize-cluster')}`
+    ? {
+        message: `No cluster is initialized yet. If none exists, run: ${awsCommand('cloudhsmv2 create-cluster')}, and create-hsm. Then run: ${awsCommand('cloudhsmv2 initialize-cluster')}`,
+      }
     : notReached(known, 'the client has not connected to it.')
 }

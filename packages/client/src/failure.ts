@@ -1,6 +1,7 @@
 import { handleText } from '@hsmlab/domain'
 import { NO_OBJECT } from '@hsmlab/domain/hsm'
 import { CKR, type CkrName, outcomeOf, type Rejection, rejection, rejectionFor } from '@hsmlab/pkcs11'
+import { byRule } from '@hsmlab/ports'
 import { bodyReason } from '@hsmlab/protocol'
 import { isRefused } from './cluster/reach.ts'
 import { AVAILABILITY_HOLDERS, THROTTLED } from './limits.ts'
@@ -10,10 +11,14 @@ const NAMES: ReadonlyMap<number, CkrName> = new Map(
   Object.entries(CKR).map(([name, value]) => [value as number, name as CkrName]),
 )
 
+/** Marks a failure as that of HSMs that are missing, too few or overloaded. */
+export const ofHsms = (failure: Rejection): Rejection => ({ ...failure, component: 'hsm' })
+
 /** Decodes an HSM's refusal. Codes outside PKCS#11 become CKR_DEVICE_ERROR. */
 export const refusal = (ckr: number, hsmReturn: number, body: Uint8Array): Rejection => {
   if (hsmReturn === THROTTLED) return THROTTLED_FAILURE
-  return { _tag: NAMES.get(ckr) ?? 'CKR_DEVICE_ERROR', hsmReturn, ...bodyReason(body) }
+  const decoded: Rejection = { _tag: NAMES.get(ckr) ?? 'CKR_DEVICE_ERROR', hsmReturn, ...bodyReason(body) }
+  return decoded._tag === 'CKR_DEVICE_ERROR' ? ofHsms(decoded) : decoded
 }
 
 /** The message has both texts of "HSM throttling": that of PKCS#11, and that of the other SDKs. */
@@ -21,6 +26,7 @@ const THROTTLED_FAILURE: Rejection = {
   _tag: 'CKR_FUNCTION_FAILED',
   hsmReturn: THROTTLED,
   reasonCode: 'throttled',
+  component: 'hsm',
   message:
     'This operation is already in progress. Internal error code: 0x000000BB. The HSM throttled the call: Received error response code from Server. Response Code: 187',
   cure: 'Repeat the call after a pause, make fewer calls, or add HSMs.',
@@ -42,11 +48,8 @@ export const withFullDisks = ({ links, fullDisks }: Cluster, failure: Rejection)
   return { ...failure, message, cure: 'Make room on the disk. The HSMs then start again by themselves.' }
 }
 
-const UNREACHABLE = rejectionFor(
-  'no-hsm-reachable',
-  'CKR_DEVICE_ERROR',
-  'No HSM of the cluster can be reached.',
-  SEE_STATUS,
+const UNREACHABLE = ofHsms(
+  rejectionFor('no-hsm-reachable', 'CKR_DEVICE_ERROR', 'No HSM of the cluster can be reached.', SEE_STATUS),
 )
 const DISCONNECTED = rejectionFor(
   'no-hsm-reachable',
@@ -57,10 +60,8 @@ const DISCONNECTED = rejectionFor(
 export const unreachableFailure = (cluster: Cluster): Rejection =>
   isRefused(cluster) ? DISCONNECTED : withFullDisks(cluster, UNREACHABLE)
 
-export const holdersUnreachableFailure = rejection(
-  'CKR_DEVICE_ERROR',
-  'HSMs that may hold the key cannot be reached.',
-  SEE_STATUS,
+export const holdersUnreachableFailure = ofHsms(
+  rejection('CKR_DEVICE_ERROR', 'HSMs that may hold the key cannot be reached.', SEE_STATUS),
 )
 export const garbageFailure = rejection('CKR_DEVICE_ERROR', 'The client could not read the answer of the HSM.')
 export const overloadFailure = rejection(
@@ -72,37 +73,43 @@ export const tooLongFailure = rejection('CKR_DATA_LEN_RANGE', 'The request is to
 const NO_KEY = 'The key does not exist, or this user is not allowed to see it.'
 export const noSuchKeyFailure = rejection('CKR_KEY_HANDLE_INVALID', NO_KEY, NO_OBJECT.cure)
 export const noSuchObjectFailure = rejection('CKR_OBJECT_HANDLE_INVALID', NO_KEY, NO_OBJECT.cure)
-export const sessionKeyLostFailure = rejectionFor(
-  'session-key-lost',
-  'CKR_KEY_HANDLE_INVALID',
-  'The session key ended with its HSM session.',
-  SESSION_KEY_HINT,
+export const sessionKeyLostFailure = ofHsms(
+  rejectionFor(
+    'session-key-lost',
+    'CKR_KEY_HANDLE_INVALID',
+    'The session key ended with its HSM session.',
+    SESSION_KEY_HINT,
+  ),
 )
-export const sessionKeyUnreachableFailure = rejectionFor(
-  'session-key-lost',
-  'CKR_DEVICE_ERROR',
-  'The HSM that holds the session key cannot be reached.',
-  SESSION_KEY_HINT,
+export const sessionKeyUnreachableFailure = ofHsms(
+  rejectionFor(
+    'session-key-lost',
+    'CKR_DEVICE_ERROR',
+    'The HSM that holds the session key cannot be reached.',
+    SESSION_KEY_HINT,
+  ),
 )
 /** The message is copied from AWS's JCE provider. AWS publishes no PKCS#11 code for it. */
-export const connectionLostFailure = rejection(
-  'CKR_DEVICE_ERROR',
-  'Communication with the device was lost during the execution of the function.',
-  `The HSM was lost during the call. Repeat the call. ${SEE_STATUS}`,
+export const connectionLostFailure = ofHsms(
+  rejectionFor(
+    'connection-lost',
+    'CKR_DEVICE_ERROR',
+    'Communication with the device was lost during the execution of the function.',
+    `The HSM was lost during the call. Repeat the call. ${SEE_STATUS}`,
+  ),
 )
 const CHECK_FIRST = `Check whether the call took effect before you repeat it. ${SEE_STATUS}`
-/** `cause` explains why the reply is missing. A lost connection keeps its error code. */
+/** `cause` explains why the reply is missing. A lost connection, which only a strict application reports, keeps its error code. */
 export const outcomeUnknownFailure = (cluster: Cluster | undefined, what: string, cause?: Rejection): Rejection => {
   const message = `${what}: the outcome is unknown; it may still take effect.`
   const failure =
-    cause?.message === connectionLostFailure.message
-      ? rejection(
-          cause._tag,
-          `${cause.message} ${message}`,
-          cause.cure?.replace(connectionLostFailure.cure ?? '', CHECK_FIRST),
+    cause?.reasonCode === 'connection-lost'
+      ? byRule(
+          'repeated-request',
+          rejectionFor('connection-lost', cause._tag, `${cause.message} ${message}`, CHECK_FIRST),
         )
       : rejection('CKR_FUNCTION_FAILED', message, CHECK_FIRST)
-  return { ...(cluster === undefined ? failure : withFullDisks(cluster, failure)), outcome: 'unknown' }
+  return { ...ofHsms(cluster === undefined ? failure : withFullDisks(cluster, failure)), outcome: 'unknown' }
 }
 
 const NOT_ASKED: ReadonlySet<CkrName> = new Set(['CKR_HOST_MEMORY', 'CKR_SESSION_CLOSED'])
@@ -117,7 +124,7 @@ export const availabilityMessage = (handle: number): string =>
   `The key must be available on at least ${AVAILABILITY_HOLDERS} HSMs before being used.`
 
 export const availabilityFailure = (handle: number): Rejection =>
-  rejectionFor('key-unavailable', 'CKR_FUNCTION_FAILED', availabilityMessage(handle), AVAILABILITY_HINT)
+  ofHsms(rejectionFor('key-unavailable', 'CKR_FUNCTION_FAILED', availabilityMessage(handle), AVAILABILITY_HINT))
 
 /** The error of AWS's CloudHSM CLI 5.18 in a cluster with one HSM left, word for word. */
 export const TOO_FEW_HSMS = `Cannot perform the requested key operation as the key must be available on at least ${AVAILABILITY_HOLDERS} HSMs`

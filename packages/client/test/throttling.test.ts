@@ -40,6 +40,7 @@ test('a signature that is throttled four times fails as on CloudHSM', async (t) 
       message:
         'This operation is already in progress. Internal error code: 0x000000BB. The HSM throttled the call: Received error response code from Server. Response Code: 187',
       reasonCode: 'throttled',
+      component: 'hsm',
       cure: 'Repeat the call after a pause, make fewer calls, or add HSMs.',
     },
   })

@@ -6,9 +6,9 @@ import {
   type ComponentState,
   type Diagnosis,
   type HsmStatus,
+  isAnswering as answers,
   isAtFault,
   type NatsConnection,
-  OUT_OF_CONTROLLERS_REACH,
   STATE_LABELS,
   VERDICT_LABELS,
 } from '@hsmlab/protocol/local'
@@ -20,7 +20,7 @@ export type TonedText = Readonly<{ text: string; tone: Tone }>
 /** `condition` is the state on the HSM's card. */
 export type HsmCondition = Readonly<{ condition: string; tone: Tone; isAnswering: boolean }>
 
-type HsmReport = Pick<HsmStatus, 'hsmId' | 'state' | 'chaos' | 'stateMessage' | 'digest'>
+type HsmReport = Pick<HsmStatus, 'hsmId' | 'state' | 'chaos' | 'isOutOfReach' | 'digest'>
 
 /** These names are shorter than the titles of `hsmlab status`, so that all of them fit on one line. */
 const CAPABILITY_NAMES: Readonly<Record<Capability['name'], string>> = {
@@ -42,15 +42,13 @@ export const toneOf = (state: ComponentState): Tone => {
 
 /** The observed state replaces the controller's, which may lag behind, or be the effect of another fault. */
 export const hsmCondition = (hsm: HsmReport, diagnosis: Diagnosis | undefined): HsmCondition => {
-  const { hsmId, state, chaos, stateMessage, digest } = hsm
+  const { hsmId, state, chaos, isOutOfReach } = hsm
   if (chaos !== 'none') return HSM_DOWN
-  const isAnswering = digest !== undefined
+  const isAnswering = answers(hsm, diagnosis)
   if (state !== 'ACTIVE' && state !== 'DEGRADED') return { condition: state, tone: 'mid', isAnswering }
   const observed = diagnosis?.hsms.find((each) => each.hsmId === hsmId)?.state ?? 'ok'
-  if (observed !== 'ok')
-    return { condition: STATE_LABELS[observed], tone: toneOf(observed), isAnswering: observed === 'impaired' }
-  if (stateMessage !== OUT_OF_CONTROLLERS_REACH && state === 'DEGRADED')
-    return { condition: state, tone: 'mid', isAnswering }
+  if (observed !== 'ok') return { condition: STATE_LABELS[observed], tone: toneOf(observed), isAnswering }
+  if (isOutOfReach !== true && state === 'DEGRADED') return { condition: state, tone: 'mid', isAnswering }
   if (!isAnswering) return { condition: STATE_LABELS.unknown, tone: 'low', isAnswering }
   return { condition: state === 'ACTIVE' ? state : 'running', tone: '', isAnswering }
 }
@@ -58,8 +56,7 @@ export const hsmCondition = (hsm: HsmReport, diagnosis: Diagnosis | undefined): 
 /** A cluster is DEGRADED also if only the controller's connection is at fault. */
 export const clusterCondition = (state: string, hsms: ReadonlyArray<HsmReport>): string => {
   const degraded = hsms.filter((hsm) => hsm.state === 'DEGRADED')
-  const isOutOfReach =
-    degraded.length > 0 && degraded.every(({ stateMessage }) => stateMessage === OUT_OF_CONTROLLERS_REACH)
+  const isOutOfReach = degraded.length > 0 && degraded.every((hsm) => hsm.isOutOfReach)
   if (state !== 'DEGRADED' || !isOutOfReach) return state
   return `${degraded.length < hsms.length ? 'partly ' : ''}out of the controller's reach`
 }

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { HsmId } from '@hsmlab/domain'
-import { type Capability, type ComponentState, type Diagnosis, OUT_OF_CONTROLLERS_REACH } from '@hsmlab/protocol/local'
+import type { Capability, ComponentState, Diagnosis } from '@hsmlab/protocol/local'
 import {
   auditLagText,
   clusterCondition,
@@ -14,7 +14,7 @@ import {
 const hsmId = 'hsm-aaaaaaaaaaa' as HsmId
 const UNSEEN = { hsmId, state: 'ACTIVE', chaos: 'none' } as const
 const ACTIVE = { ...UNSEEN, digest: 'ab' }
-const UNREACHED = { ...ACTIVE, state: 'DEGRADED', stateMessage: OUT_OF_CONTROLLERS_REACH }
+const UNREACHED = { ...ACTIVE, state: 'DEGRADED', isOutOfReach: true as const }
 const HEALTHY: Diagnosis = { causes: [], capabilities: [], services: [], natsServers: [], hsms: [] }
 const CAUSE = { components: ['nats'], summary: 'NATS does not answer', text: 'NATS does not answer any service.' }
 
@@ -40,7 +40,7 @@ test('HSMs and clusters are DEGRADED only through a fault of their own', (t) => 
   t.like(hsmCondition(UNREACHED, observed('waiting')), { condition: 'waiting', tone: 'low' })
   t.like(hsmCondition(UNREACHED, observed('ok')), { condition: 'running', tone: '' })
   t.is(clusterCondition('DEGRADED', [UNREACHED]), "out of the controller's reach")
-  const full = { ...UNREACHED, stateMessage: 'The disk is full.' }
+  const full = { ...ACTIVE, state: 'DEGRADED', stateMessage: 'The disk is full.' }
   t.is(hsmCondition(full, observed('ok')).condition, 'DEGRADED')
   t.is(clusterCondition('DEGRADED', [UNREACHED, full]), 'DEGRADED')
 })

@@ -148,7 +148,7 @@ export const serveControl = (
     try {
       send(from, await answer(options.handlers, request))
     } catch (cause) {
-      logger.log('error', 'a control command failed unexpectedly', { cause: String(cause) })
+      logger.log('error', 'a control command failed unexpectedly', { unexpected: true, cause: String(cause) })
       const refusal: ControlRefusal = { code: 'damaged', message: 'The hsm-node could not work out the command.' }
       send(from, refused(request.requestId, refusal))
     }

@@ -10,8 +10,8 @@ import type { Sighting, Sightings } from './sightings.ts'
 
 const REFRESH_MILLIS_MAX = 250
 const REFRESH_ALL_MILLIS_MAX = 1000
-/** The state message of an HSM that the controller has not heard from. */
-export const SILENT = 'The HSM does not answer.'
+/** The state messages of an HSM that the controller has not heard from, and of a zeroized one. Stored logs have them as codes, so neither may change. */
+export const [SILENT, ZEROIZED] = ['The HSM does not answer.', 'The HSM was zeroized.']
 
 /** Conditions of a healthy HSM. Only the first HSM of a cluster has the first two. */
 const WELL: ReadonlySet<HsmCondition> = new Set(['provisioned', 'initialized', 'serving'])
@@ -20,7 +20,7 @@ const whyUnwell = ({ description, silentMillis }: Sighting, { silenceMillis }: C
   if (silentMillis >= silenceMillis) return SILENT
   if (description?.condition === 'stopped') return description.reason ?? 'The HSM cannot write its log.'
   if (description?.condition === 'failed') return description.reason ?? 'The storage of the HSM is damaged.'
-  if (description?.condition === 'zeroized') return description.reason ?? 'The HSM was zeroized.'
+  if (description?.condition === 'zeroized') return ZEROIZED
   return undefined
 }
 

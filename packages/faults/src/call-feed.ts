@@ -87,7 +87,7 @@ export const callFeed = (api: Api, clock: Clock, scope?: CallScope): CallFeed =>
       if (ring === undefined) return
       // Readers merge by the end, so it must not run backwards.
       ring.endMicros = Math.max(ring.endMicros, atMicros, now())
-      const { cause = error?.message, cure: fix } = error?.reason ?? {}
+      const { cause = error?.message, cure: fix, component } = error?.reason ?? {}
       const hsms = [...(working.size > 0 ? working : asked)]
       ring.calls[ring.count++ % FEED_CALLS_MAX] = {
         api: isCliCall(name) ? 'cli' : api,
@@ -97,7 +97,16 @@ export const callFeed = (api: Api, clock: Clock, scope?: CallScope): CallFeed =>
         micros: ring.endMicros - atMicros,
         result,
         failed: error !== undefined && isFailure({ call: name, code: result }),
-        ...withoutEmpty({ ...facts, error: undefined, hsms: hsms.length > 0 && hsms, cause, fix, struck, failedOver }),
+        ...withoutEmpty({
+          ...facts,
+          error: undefined,
+          hsms: hsms.length > 0 && hsms,
+          cause,
+          fix,
+          component,
+          struck,
+          failedOver,
+        }),
         ...(faults.length > 0 && { faults: [...faults] }),
       }
     }

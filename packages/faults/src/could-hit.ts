@@ -5,52 +5,35 @@
  * that the call needs, or on a link between two of them.
  */
 
-import { type Fault, type FaultTarget, isServiceName, placesNamedBy } from '@hsmlab/protocol/local'
+import {
+  type CallTraits,
+  type Component,
+  componentOf,
+  componentsNeededBy,
+  type Fault,
+  type FaultTarget,
+  placesNamedBy,
+} from '@hsmlab/protocol/local'
 import type { End } from './directory.ts'
 import { concerns, type LinkFault } from './link-faults.ts'
 
-/** A call that has failed or was harmed. */
-export type HarmedCall = Readonly<{
-  isAws: boolean
-  /** `C_Sign`, or `kms:Decrypt`. */
-  name: string
-  /** The error code and its cause. */
-  error: string
-  /** The call is known to have gone to an HSM. */
-  hasUsedHsm?: boolean
-}>
+/** A call that has failed or was harmed. `code` is its PKCS#11 return value or AWS error code. */
+export type HarmedCall = CallTraits & Readonly<{ name: string; code: string }>
 
-const OF_CONTROLLER = /^(?:cloudhsm:|ec2:|ram:|kms:(?:Create|Connect|Update)CustomKeyStore)/
+const needs = (call: HarmedCall, component: Component): boolean => componentsNeededBy(call).includes(component)
 
-/** A call of another service fails with the cause that KMS has given. */
-const needsHsms = ({ isAws, name, error, hasUsedHsm = false }: HarmedCall): boolean =>
-  !isAws || hasUsedHsm || /^kms:\w+CustomKeyStore$/.test(name) || /\bHSMs?\b|key store's cluster|DEGRADED/.test(error)
-
-/** Programs use their keys without the controller, so they need it only if their error says so. */
-const needsController = ({ name, error }: HarmedCall): boolean =>
-  OF_CONTROLLER.test(name) || /\bcontroller\b/.test(error)
-
-const needsAuditSink = ({ name, error }: HarmedCall): boolean =>
-  name.startsWith('logs:') || /\baudit.sink\b/.test(error)
-
-const receiverOf = ({ isAws }: HarmedCall): FaultTarget => (isAws ? 'region' : 'proxy')
-
-const needs = (call: HarmedCall, place: string): boolean => {
-  if (place.startsWith('nats')) return needsHsms(call) || needsController(call) || needsAuditSink(call)
-  if (place === 'controller') return needsController(call)
-  if (place === 'audit') return needsAuditSink(call)
-  return isServiceName(place) ? place === receiverOf(call) : needsHsms(call)
-}
+/** The codes of AWS's services for the expired session of a role. */
+const EXPIRED: ReadonlySet<string> = new Set(['ExpiredToken', 'ExpiredTokenException', 'RequestExpired'])
 
 /** A fault that names no HSM can still affect all of them. */
 const OTHER_HSM: End = []
 
 const crosses = (call: HarmedCall, fault: LinkFault): boolean => {
-  const receiver = receiverOf(call)
+  const receiver = call.isAws ? 'region' : 'proxy'
   const peers = [...new Set<FaultTarget>(['controller', 'audit', ...fault.places, ...(fault.from ?? [])])]
-    .filter((place) => place !== receiver && needs(call, place))
+    .filter((place) => place !== receiver && needs(call, componentOf(place)))
     .map((place): End => [place])
-  return [...peers, ...(needsHsms(call) ? [OTHER_HSM] : [])].some(
+  return [...peers, ...(needs(call, 'hsm') ? [OTHER_HSM] : [])].some(
     (peer) => concerns(fault, [receiver], peer) || concerns(fault, peer, [receiver]),
   )
 }
@@ -86,7 +69,7 @@ export const couldHit = (fault: Fault, call: HarmedCall): boolean => {
     case 'repeating-random':
     case 'wrong-certificate':
     case 'replace-hsm':
-      return placesNamedBy(fault).some((place) => needs(call, place))
+      return placesNamedBy(fault).some((place) => needs(call, componentOf(place)))
     case 'cut':
     case 'flap':
     case 'latency':
@@ -98,23 +81,23 @@ export const couldHit = (fault: Fault, call: HarmedCall): boolean => {
       return crosses(call, fault)
     case 'backup':
     case 'throttle':
-      return needsHsms(call)
+      return needs(call, 'hsm')
     case 'slow-join':
     case 'slow-activation':
-      return needsController(call) && !/^(?:ec2|ram):/.test(call.name)
+      return needs(call, 'controller') && !/^(?:ec2|ram):/.test(call.name)
     case 'key-sync-delay':
       return !call.isAws
     case 'mass-start':
-      return !call.isAws && call.error.includes(fault.fault)
+      return call.component === 'client-proxy'
     case 'lose-sessions':
     case 'lose-login':
     case 'lose-handles':
       return call.name.startsWith('C_')
     case 'expire-credentials':
     case 'short-session':
-      return call.isAws && /Expired/.test(call.error)
+      return EXPIRED.has(call.code)
     case 'feed-down':
     case 'lose-feed':
-      return needsAuditSink(call)
+      return needs(call, 'audit-sink')
   }
 }

@@ -17,6 +17,7 @@ export const KIT_CALL = 'hsm.'
 type Trigger = 'strike' | 'request' | 'call' | 'hsm' | 'pkcs11' | 'start' | 'session' | 'never'
 
 type PendingFault = {
+  readonly name: Fault['fault']
   readonly text: string
   readonly written: string
   readonly trigger: Trigger
@@ -82,11 +83,9 @@ const triggersOf = (name: string, { hasSession }: CallDetails): Readonly<Partial
   session: hasSession?.() === true,
 })
 
-const hintOf = ({ text, trigger, calls }: PendingFault): string => {
+const hintOf = ({ name: fault, trigger, calls }: PendingFault): string => {
   if (calls.size === 0 && trigger !== 'never') return NO_CALL
-  return text.startsWith('call ') && [...calls.keys()].every((name) => name.startsWith(KIT_CALL))
-    ? OF_THE_KIT
-    : HINTS[trigger]
+  return fault === 'call' && [...calls.keys()].every((name) => name.startsWith(KIT_CALL)) ? OF_THE_KIT : HINTS[trigger]
 }
 
 /** The calls that a killed listener fails never reach hsmlab, so nobody can count them. */
@@ -116,7 +115,13 @@ export const faultHits = (isStarting = (): boolean => false): FaultHits => {
       remove((each) => each.text === text && each.owner === undefined)
       if (present.size >= PENDING_MAX) return
       const usual = TRIGGERS[fault.fault] ?? (placesNamedBy(fault).includes('region') ? 'call' : 'hsm')
-      const added: PendingFault = { text, written, trigger: isVoid ? 'never' : usual, calls: new Map() }
+      const added: PendingFault = {
+        name: fault.fault,
+        text,
+        written,
+        trigger: isVoid ? 'never' : usual,
+        calls: new Map(),
+      }
       for (const set of [pending, present]) set.add(added)
     },
     noteCall: (name, details = {}) => {

@@ -2,12 +2,17 @@ import test from 'ava'
 import { couldHit, type HarmedCall } from '../src/index.ts'
 import { faultsOf } from './support/faulty-services.ts'
 
-const aws = (name: string, error: string): HarmedCall => ({ isAws: true, name, error })
-const CALLS = {
-  sign: { isAws: false, name: 'C_Sign', error: 'CKR_DEVICE_ERROR' },
-  start: { isAws: false, name: 'login', error: 'CKR_GENERAL_ERROR because the fault mass-start is active' },
-  standard: aws('kms:Decrypt', 'DisabledException'),
-  store: aws('s3:GetObject', 'KMS.KMSInvalidStateException KMS has no connection to an HSM of the key store.'),
+const aws = (name: string, code: string, component?: HarmedCall['component']): HarmedCall => ({
+  isAws: true,
+  name,
+  code,
+  component,
+})
+const CALLS: Record<string, HarmedCall> = {
+  sign: { isAws: false, name: 'C_Sign', code: 'CKR_DEVICE_ERROR' },
+  start: { isAws: false, name: 'login', code: 'CKR_GENERAL_ERROR', component: 'client-proxy' },
+  standard: aws('kms:ImportKeyMaterial', 'ExpiredImportTokenException'),
+  store: aws('s3:GetObject', 'KMS.KMSInvalidStateException', 'hsm'),
   expired: aws('s3:GetObject', 'ExpiredToken'),
   clusters: aws('cloudhsm:DescribeClusters', 'CloudHsmInternalFailureException'),
   logs: aws('logs:GetLogEvents', 'ServiceUnavailableException'),

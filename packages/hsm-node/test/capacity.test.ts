@@ -18,6 +18,7 @@ const BUSY = {
   message:
     'This operation is already in progress. Internal error code: 0x000000BB. The HSM throttled the call: Received error response code from Server. Response Code: 187',
   reasonCode: 'throttled',
+  component: 'hsm',
   cure: 'Repeat the call after a pause, make fewer calls, or add HSMs.',
 } as const
 

@@ -1,11 +1,12 @@
 import type { HttpUnavailable, RootsUnavailable } from '@hsmlab/adapter-node'
 import {
+  composeCommandOf,
+  isOfContainers,
   type ListenFailure,
   type PidFileHeld,
   type PidFileUnavailable,
   type ServiceKeysFailure,
   systemReason,
-  isOfContainers,
 } from '@hsmlab/adapter-node/local'
 import { type AuditSinkOpenFailure, describeAuditSinkFailure } from '@hsmlab/audit-sink'
 import type { ControllerOpenFailure } from '@hsmlab/controller'
@@ -99,7 +100,7 @@ const describeListener = (host: string, port: number, cause: unknown): string =>
 export const describeStartFailure = (failure: StartFailure, dataDirectory: string): string => {
   switch (failure._tag) {
     case 'PidFileHeld':
-      return `The data folder ${dataDirectory} is held by process ${failure.pid}. Stop it with: ${isOfContainers(dataDirectory) ? 'docker compose down' : 'hsmlab down'}`
+      return `The data folder ${dataDirectory} is held by process ${failure.pid}. Stop it with: ${isOfContainers(dataDirectory) ? composeCommandOf(dataDirectory, 'down') : 'hsmlab down'}`
     case 'PidFileUnavailable':
       return `${failure.path}, which says who holds the data folder, cannot be used: ${systemReason(failure.cause)}.`
     case 'InstanceKeysMissing':

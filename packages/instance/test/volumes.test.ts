@@ -73,7 +73,7 @@ const setUp = async (t: ExecutionContext, title: string, log: string) => {
       cpSync(kept, folder, { recursive: true })
     }
   }
-  const notes = async (): Promise<string> => (await outdatedVolumes(volumes.root)).join()
+  const notes = async (): Promise<string> => (await outdatedVolumes(volumes.root)).map(({ note }) => note).join()
   const losses = async () => right(await readHostLosses(volumes.root))
   t.is(await run(), '')
   return { volumes, volume, service, prepare, run, copy, notes, losses }

@@ -15,11 +15,12 @@ import { type FaultHistory, withFaults } from './refusals.ts'
 /** How long to wait for a service, which may be paused. */
 const TIMEOUT_MILLIS = 2000
 
-const harmOf = ({ api, name, result, cause = '', hsms }: FollowedCall): HarmedCall => ({
+const harmOf = ({ api, name, result, component, hsms }: FollowedCall): HarmedCall => ({
   isAws: api === 'aws',
   name,
-  error: `${result} ${cause}`,
-  hasUsedHsm: hsms !== undefined,
+  code: result,
+  usesHsm: hsms !== undefined,
+  component,
 })
 
 /** Merges the feeds of all services. A page ends where the first full page of a service does, so that the next one continues the order. */

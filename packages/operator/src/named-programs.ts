@@ -33,14 +33,14 @@ const keyText = ({ handle, label }: ClusterAtStart['keys'][number]): string =>
 const obstacleIn = (start: ClusterAtStart, holdings: Holdings, { running }: KnownHsms): Restart | undefined => {
   const { clusterId, reachable, isConnecting, holdersNeeded, createsKeys, keys, availabilityFix } = start
   const answering = reachable.filter((hsmId) => holdings.has(hsmId))
-  const no = (cause: string, fix: string): Restart =>
+  const no = (cause: string, fix: string, more: Pick<Restart, 'component'> = { component: 'hsm' }): Restart =>
     isConnecting || answering.length < reachable.length
       ? unknown(`An HSM of ${clusterId} has not answered yet.`)
-      : { verdict: 'no', cause, fix }
+      : { verdict: 'no', cause, fix, ...more }
   if (answering.length === 0)
     return no('No HSM of the cluster can be reached, so a login would fail.', 'Add or restore an HSM.')
   if (answering.every((hsmId) => running.get(hsmId)?.activated === false))
-    return no(`${clusterId} is not active yet.`, 'Set its first password with: cloudhsm-cli cluster activate')
+    return no(`${clusterId} is not active yet.`, 'Set its first password with: cloudhsm-cli cluster activate', {})
 
   const needs = (count: number): string =>
     `${groupedCountText(count, 'reachable HSM')}, and a new process needs ${holdersNeeded}.`

@@ -60,10 +60,11 @@ export const withFaults = <A extends Pick<Refusal, 'atMicros' | 'faults'>>(
   return others.length === 0 ? call : { ...call, faults: [...(call.faults ?? []), ...others] }
 }
 
-const harmOf = ({ client, call, code, cause }: Refusal): HarmedCall => ({
+const harmOf = ({ client, call, code, component }: Refusal): HarmedCall => ({
   isAws: client === 'AWS',
   name: call,
-  error: `${code} ${cause}`,
+  code,
+  component,
 })
 
 /** Merges the refusals of the region and the client proxies, oldest first. The results name the unreachable services. */

@@ -28,6 +28,7 @@ import type {
   ServiceStatus,
   VolumeMethods,
 } from '@hsmlab/protocol/local'
+import type { OutdatedVolume } from './diagnosis/container-hints.ts'
 
 export type CallResult<A> = Promise<Either<LocalError, A>>
 
@@ -117,5 +118,5 @@ export type Hosts = ServiceApi<HostMethods> &
   Readonly<{
     services: () => ReadonlyArray<ServiceStatus>
     forgotten: () => ReadonlyArray<string>
-    outdatedVolumes: () => Promise<ReadonlyArray<string>>
+    outdatedVolumes: () => Promise<ReadonlyArray<OutdatedVolume>>
   }>

@@ -143,7 +143,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
     if (E.isLeft(hostLosses)) {
       logProblems.push({ log: 'host-losses', kind: 'history-damaged', message: hostLosses.left.message })
     }
-    const outdatedVolumes = (await hosts?.outdatedVolumes()) ?? []
+    const outdatedVolumes = (await hosts?.outdatedVolumes())?.map(({ note }) => note) ?? []
     const status: InstanceStatus = {
       version,
       pid,

@@ -17,11 +17,11 @@ const WITH_MECHANISM = /^C_(?:(?!Find)\w+Init|GenerateKey(?:Pair)?|(?:Wrap|Unwra
 const ID_BYTES_MAX = 32
 const STEP = /^C_(Encrypt|Decrypt|Digest|Sign|Verify)(?:Update|Final)?$/
 
-export const callErrorOf = ({ _tag: code, message, reasonCode, cure }: Rejection): CallError => ({
+export const callErrorOf = ({ _tag: code, message, reasonCode, cure, component }: Rejection): CallError => ({
   code,
   message,
   reasonCode,
-  reason: { cause: message, cure },
+  reason: { cause: message, cure, component },
 })
 
 const mechanismOf = (

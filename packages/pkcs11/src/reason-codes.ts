@@ -4,6 +4,8 @@
  */
 export const REASON_CODES = [
   'backup-running',
+  /** The HSM was lost while it had the request. */
+  'connection-lost',
   /** No HSM of this instance has a configured address, so it may be a listener on another host. */
   'foreign-address',
   /** The fault `call` asked for the error. */

@@ -11,6 +11,7 @@ type Outcome = 'refused' | 'partial' | 'unknown'
  * - `cure`: an optional hint for the user, such as a setting, an attribute or the cluster's mode to change.
  * - `hsmReturn`: the HSM's own code, such as 163, or 0 if there is none.
  * - `reasonCode`: a stable name of the cause, where the return value does not identify it.
+ * - `component`: the component whose failure has caused the refusal, if no rule has.
  * - `outcome`: read it with `outcomeOf`.
  */
 export type Rejection = Readonly<{
@@ -19,6 +20,7 @@ export type Rejection = Readonly<{
   message: string
   cure?: string
   reasonCode?: ReasonCode
+  component?: 'hsm' | 'controller' | 'client-proxy'
   outcome?: Outcome
 }>
 

@@ -1,6 +1,9 @@
 /** State that a running PKCS#11 program can lose. */
 export type ProgramLoss = 'sessions' | 'login' | 'handles'
 
+/** The components whose failure can refuse a call. */
+export type FailedComponent = 'hsm' | 'controller' | 'audit-sink' | 'client-proxy' | 'region'
+
 /** A return value of PKCS#11 or an error code of AWS. Without `status`, the model of the AWS service decides it. */
 export type CallError = Readonly<{
   code: string
@@ -8,7 +11,7 @@ export type CallError = Readonly<{
   /** That of a `Rejection`. */
   reasonCode?: string | undefined
   status?: number | undefined
-  reason?: Readonly<{ cause: string; cure?: string | undefined }> | undefined
+  reason?: Readonly<{ cause: string; cure?: string | undefined; component?: FailedComponent | undefined }> | undefined
 }>
 
 /** The effects of faults on a call at one point, applied in this order: a delay, a loss of program state, an error. */

@@ -34,6 +34,7 @@ export type {
   CallDescription,
   CallDetails,
   CallError,
+  FailedComponent,
   CallFacts,
   CallingProcess,
   CallLine,

@@ -3,6 +3,7 @@ import {
   type Ask,
   type AwsError,
   awsError,
+  causedBy,
   type Call,
   errorOfException,
   isRefusal,
@@ -104,19 +105,21 @@ export const controllerSideHandlers = (
   }
 }
 
-const AWAY = awsError(
-  'ServiceUnavailableException',
+const away = (message: string): AwsError =>
+  causedBy('controller', awsError('ServiceUnavailableException', message, 503))
+const AWAY = away(
   'The controller does not answer, or NATS is away. If the call changes something, look whether it did before you repeat it.',
-  503,
 )
-const KILLED = { ...AWAY, message: 'The controller is down. See: hsmlab status' }
+const KILLED = away('The controller is down. See: hsmlab status')
 
 /** A placeholder for building the operation tables. The handlers that need a controller are never called with it. */
 const ELSEWHERE = {} as Controller
 
 /** For a controller that could not start because its log is damaged. */
 export const stoppedControllerSide = (env: HasRandom, problem: LogProblem): ControllerSide => ({
-  services: controllerServices({ ...env, controller: ELSEWHERE }).map((each) => stoppable(each, () => problem.message)),
+  services: controllerServices({ ...env, controller: ELSEWHERE }).map((each) =>
+    stoppable(each, () => problem.message, 'controller'),
+  ),
   view: async () => E.right({ clusters: [], vpcs: [], problems: [problem] }),
   metrics: () => [],
   causes: async () => [],

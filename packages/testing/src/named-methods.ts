@@ -154,18 +154,21 @@ const encodingOf = ({ algorithm, dsaEncoding }: SignatureRequest): DsaEncoding |
 
 /** Adds this client's fix to a refusal, whose own advice is for PKCS#11 programs. */
 const advise =
-  (cause: RegExp, fix: string) =>
+  (code: HsmError['code'], fix: string) =>
   (error: unknown): never => {
-    if (error instanceof HsmError && cause.test(error.message))
+    if (error instanceof HsmError && error.code === code)
       error.message = `${error.message.replace(' Pass the data in parts.', '')} ${fix}`
     throw error
   }
 const TO_DIGEST = advise(
-  /^CKR_DATA_LEN_RANGE/,
+  'CKR_DATA_LEN_RANGE',
   'With ECDSA and RSA, hash a long message, and use signDigest or verifyDigest.',
 )
-const TO_PADDING = advise(/takes a multiple of 8 bytes/, "Use the algorithm 'AES-KWP'.")
-const TO_USAGES = advise(/has CKA_(?:UN)?WRAP false/, "\nA new key takes the option usages: ['wrapKey', 'unwrapKey'].")
+const TO_PADDING = advise('CKR_KEY_SIZE_RANGE', "Use the algorithm 'AES-KWP'.")
+const TO_USAGES = advise(
+  'CKR_KEY_FUNCTION_NOT_PERMITTED',
+  "\nA new key takes the option usages: ['wrapKey', 'unwrapKey'].",
+)
 
 export const namedMethods = <Key extends StoredKey>(hsm: KeyOperations<Key>): NamedMethods<Key> => {
   const { checkStale } = hsm
@@ -261,7 +264,7 @@ export const namedMethods = <Key extends StoredKey>(hsm: KeyOperations<Key>): Na
         await hsm
           .wrapKey(wrappingKey.handle, WRAPPING_MECHANISMS[algorithm], key.handle)
           .catch(TO_USAGES)
-          .catch(TO_PADDING),
+          .catch(algorithm === 'AES-KW' ? TO_PADDING : undefined),
       )
     }),
     unwrapKey: method(

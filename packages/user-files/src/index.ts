@@ -1,4 +1,5 @@
 export { awsCommand } from './aws-command.ts'
+export { composeCommand } from './compose-command.ts'
 export { DURATION_PATTERN, readDuration } from './duration.ts'
 export { oddCharacterIn, withPlainYamlSpaces } from './odd-characters.ts'
 export { pemBlocks, pemKind, pemText } from './pem.ts'

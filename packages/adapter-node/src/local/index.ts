@@ -61,5 +61,13 @@ export { lostLogsProblem } from './lost-logs.ts'
 export { isOfThisMachine } from './own-address.ts'
 export { discardUnnamed, keepUnnamed } from '../files/unnamed-files.ts'
 export { postDirectly } from './post-directly.ts'
-export { COMPOSE_BACKUP_HINT, isOfContainers, upCommand } from './of-containers.ts'
+export {
+  COMPOSE_BACKUP_HINT,
+  composeCommandOf,
+  composeProjectFile,
+  composeProjectOf,
+  isOfContainers,
+  ownComposeProject,
+  upCommand,
+} from './of-containers.ts'
 export { dialInstance } from './dial-instance.ts'

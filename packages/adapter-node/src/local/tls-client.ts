@@ -27,15 +27,15 @@ const chainOf = (socket: TLSSocket): ReadonlyArray<Uint8Array> => {
 export const connectToNetwork = (
   { host, port }: NetworkServer,
   { customerCa, certificates, key, serverName = '' }: TlsTrust,
-): Promise<E.Either<string, TLSSocket>> =>
+): Promise<E.Either<Readonly<{ message: string; isUntrusted: boolean }>, TLSSocket>> =>
   new Promise((resolve) => {
     const presented = certificates === undefined || key === undefined ? {} : { cert: certificates, key }
     const asked = serverName === '' ? {} : { servername: serverName }
     // `isOfCustomer` verifies the certificate, because Node refuses certificates that a server has issued.
     const socket = connect({ host, port, minVersion: 'TLSv1.2', rejectUnauthorized: false, ...presented, ...asked })
-    const fail = (why: string): void => {
+    const fail = (why: string, isUntrusted = false): void => {
       socket.destroy()
-      resolve(E.left(`${host} port ${port}: ${why}`))
+      resolve(E.left({ message: `${host} port ${port}: ${why}`, isUntrusted }))
     }
     const ended = (): void => fail('it ended the connection. The reason is in its log (hsmlab logs)')
     const broken = (cause: Error): void => fail(`${systemReason(cause)}. Does hsmlab up --listen run there?`)
@@ -44,7 +44,7 @@ export const connectToNetwork = (
     socket.once('end', ended)
     socket.once('secureConnect', () => {
       if (!isOfCustomer(chainOf(socket), customerCa, Date.now())) {
-        return fail('its certificate is refused, because it does not chain to the CA certificate in the settings')
+        return fail('its certificate is refused, because it does not chain to the CA certificate in the settings', true)
       }
       socket.setTimeout(0)
       socket.off('end', ended)

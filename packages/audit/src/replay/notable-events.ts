@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { ZEROIZED } from '@hsmlab/controller'
 import { type ControlFact, decodeControlFact } from '@hsmlab/domain/cluster'
 import { decodeHsmFact, type HsmFact, type KeyRecord } from '@hsmlab/domain/hsm'
 import { fromBase64, type Tagged, utf8Text } from '@hsmlab/event-sourcing'
@@ -52,9 +53,9 @@ const onHsm = (hsmId: string, { event }: HsmFact): NotableChange | undefined => 
   }
 }
 
-/** Whether the controller found an ACTIVE HSM zeroized. The log has only this text for it. */
+/** Whether the controller found an ACTIVE HSM zeroized. */
 export const isTamperReport = (event: ControlFact['event']): boolean =>
-  event.type === 'HsmDegraded' && event.reason === 'The HSM was zeroized.'
+  event.type === 'HsmDegraded' && event.reason === ZEROIZED
 
 const onController = ({ event }: ControlFact): NotableChange | undefined => {
   switch (event.type) {

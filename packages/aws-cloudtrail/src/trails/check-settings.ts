@@ -92,9 +92,9 @@ export const settingsOf = async (
     : E.right(settings)
 }
 
-const bucketRefusal = ({ code, message }: AwsError, { bucket, kmsKeyArn }: TrailSettings) => {
+const bucketRefusal = ({ code, message, reasonCode }: AwsError, { bucket, kmsKeyArn }: TrailSettings) => {
   if (code === 'NoSuchBucket') return refuse('S3BucketDoesNotExistException', `S3 bucket ${bucket} does not exist!`)
-  if (code.startsWith('KMS.') || message.includes('kms:')) return insufficientEncryption(bucket, kmsKeyArn, message)
+  if (code.startsWith('KMS.') || reasonCode === 'kms-denied') return insufficientEncryption(bucket, kmsKeyArn, message)
   return code.startsWith('AccessDenied')
     ? refuse('InsufficientS3BucketPolicyException', `Incorrect S3 bucket policy is detected for bucket: ${bucket}`)
     : E.left({ code: 'InternalFailure', message: `S3 answered ${code}: ${message}`, status: 500 })

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, awsError, causedBy } from '@hsmlab/aws-front'
 import type { HsmId } from '@hsmlab/domain'
 import type { AuditReader, AuditStream } from '@hsmlab/protocol/local'
 import { type LogEvent, logEventOf, PAGE_BYTES_MAX, sizeOf } from './log-event.ts'
@@ -7,7 +7,10 @@ import { type LogEvent, logEventOf, PAGE_BYTES_MAX, sizeOf } from './log-event.t
 export type Outcome<A> = Promise<E.Either<AwsError, A>>
 
 /** The audit sink is unreachable, or cannot read its log. SDKs retry after this error. */
-export const auditUnavailable = awsError('ServiceUnavailableException', 'The audit log cannot be read now.', 503)
+export const auditUnavailable = causedBy(
+  'audit-sink',
+  awsError('ServiceUnavailableException', 'The audit log cannot be read now.', 503),
+)
 
 /** The filter and the maximum number of events for a page. */
 export type EventQuery = Readonly<{ isWanted: (event: LogEvent) => boolean; limit: number }>

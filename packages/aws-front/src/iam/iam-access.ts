@@ -20,7 +20,8 @@ export type IamAccessEnv = Readonly<{ clock: Clock; sign: RequestSigner; session
 const SKEW_MINUTES = 5
 const DATE = /^\d{8}T\d{6}Z$/
 
-const invalidSignature = (why: string): E.Either<AwsError, never> => E.left(awsError('InvalidSignatureException', why))
+const invalidSignature = (why: string, reasonCode?: 'clock-skew'): E.Either<AwsError, never> =>
+  E.left({ ...awsError('InvalidSignatureException', why), reasonCode })
 const UNKNOWN = E.left(INVALID_TOKEN)
 const MISMATCH =
   'The request signature we calculated does not match the signature you provided. Check your AWS Secret Access Key and signing method. Consult the service documentation for details.'
@@ -87,7 +88,7 @@ export const iamAccess = ({ clock, sign, sessions }: IamAccessEnv, file: Iam, cr
     const signed = await sign({ method, path, query, headers, body, date, region, service: signingName, ...key })
     if (signed !== signature) return invalidSignature(MISMATCH)
     const skew = skewOf(date, clock.wallMicros())
-    return skew === undefined ? E.right(undefined) : invalidSignature(skew)
+    return skew === undefined ? E.right(undefined) : invalidSignature(skew, 'clock-skew')
   }
 
   const signerOf = ({ accessKeyId, sessionToken }: Omit<Credential, 'region'>): E.Either<AwsError, Signer> => {

@@ -19,9 +19,8 @@ const STATUS: Readonly<Record<string, number>> = {
   UnauthorizedOperation: 403,
 }
 
-const renamed = ({ code, message }: AwsError): readonly [code: string, message: string] => {
-  const isSkew = message.startsWith('Signature expired') || message.startsWith('Signature not yet current')
-  if (isSkew) return ['RequestExpired', `Request has expired. ${message}`]
+const renamed = ({ code, message, reasonCode }: AwsError): readonly [code: string, message: string] => {
+  if (reasonCode === 'clock-skew') return ['RequestExpired', `Request has expired. ${message}`]
   switch (code) {
     case 'UnrecognizedClientException':
     case 'InvalidSignatureException':

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError, type Service } from '@hsmlab/aws-front'
+import { type AwsError, awsError, causedBy, type Service } from '@hsmlab/aws-front'
 import { damagedLog, isDamage, logProblem, type LogStorage, openStateLog } from '@hsmlab/event-store'
 import type { ServiceLog } from './decisions.ts'
 import {
@@ -30,7 +30,10 @@ const UNCONFIRMED =
 const DISK_FULL =
   'has changed nothing, because the disk is full. Make room on it, or delete objects, volumes or databases.'
 
-const stopped = (message: string): AwsError => awsError('ServiceUnavailable', message, 503)
+type Owner = 'region' | 'controller'
+
+const stopped = (message: string, component: Owner = 'region'): AwsError =>
+  causedBy(component, awsError('ServiceUnavailable', message, 503))
 
 type LogEnv = Pick<ServiceEnv, 'clock' | 'logger' | 'engine' | 'rootKey' | 'now'>
 
@@ -47,7 +50,8 @@ export const openServiceLog = async <State, Event>(
   const env = { ...storage, clock, logger, primitives: engine }
   const options = { identity, macKey: logMacKey(engine, rootKey, identity), fold: foldOf(definition), now, makesRoom }
   const opened = await openStateLog(env, options)
-  const refusal = (text: string) => E.left(awsError(internalError.code, `${title} ${text}`, internalError.status))
+  const refusal = (text: string) =>
+    E.left(causedBy('region', awsError(internalError.code, `${title} ${text}`, internalError.status)))
   if (E.isRight(opened))
     return E.right({ ...opened.right, unconfirmed: refusal(UNCONFIRMED), diskFull: refusal(DISK_FULL) })
   const { left: cause } = opened
@@ -58,19 +62,19 @@ export const openServiceLog = async <State, Event>(
 }
 
 /** Wraps an API so that every call fails with status 503 while `why` returns a message. */
-export const stoppable = (service: Service, why: () => string | undefined): Service => {
+export const stoppable = (service: Service, why: () => string | undefined, component?: Owner): Service => {
   const rows = Object.entries(service.rows).map(([name, row]): readonly [string, typeof row] => {
     const { asks, run } = row
     const guarded: typeof row = {
       ...row,
       run: (input, call) => {
         const message = why()
-        return message === undefined ? run(input, call) : E.left(stopped(message))
+        return message === undefined ? run(input, call) : E.left(stopped(message, component))
       },
     }
     const guardedAsks: typeof asks = (input, call) => {
       const message = why()
-      return message === undefined ? (asks?.(input, call) ?? []) : stopped(message)
+      return message === undefined ? (asks?.(input, call) ?? []) : stopped(message, component)
     }
     return [name, asks === undefined ? guarded : { ...guarded, asks: guardedAsks }]
   })

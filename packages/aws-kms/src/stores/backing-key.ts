@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
-import type { AwsError, Outcome } from '@hsmlab/aws-front'
+import { type AwsError, awsError, causedBy, explained, type Outcome } from '@hsmlab/aws-front'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { type Base64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, type Mechanism, type Rejection } from '@hsmlab/pkcs11'
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
-import { invalidCiphertext, refuse, refuseBecause, type Refusal } from '../refusals.ts'
+import { invalidCiphertext, refuse, type Refusal } from '../refusals.ts'
 import type { KmsKey } from '../state/state.ts'
 
 export type Backing = NonNullable<KmsKey['backing']>
@@ -43,13 +43,23 @@ const CANNOT_REACH =
   'KMS cannot communicate with your AWS CloudHSM cluster. This might be a transient network issue. If you see this error repeatedly, verify that the Network ACLs and the security group rules for the VPC of your AWS CloudHSM cluster are correct.'
 const LOCKED_OUT = 'KMS cannot communicate with your AWS CloudHSM cluster because the kmsuser is locked out.'
 
-const notUsable = (cause: string, fix = 'To see the HSMs and the active faults: hsmlab status'): Refusal =>
-  refuseBecause('KMSInvalidStateException', CANNOT_REACH, cause, fix)
+const ofHsms = (error: AwsError): Refusal => E.left(causedBy('hsm', error))
+
+const notUsable = (cause: string): Refusal =>
+  ofHsms(
+    explained(
+      awsError('KMSInvalidStateException', CANNOT_REACH),
+      cause,
+      'To see the HSMs and the active faults: hsmlab status',
+    ),
+  )
 
 export const cannotReach = notUsable('KMS has no connection to an HSM of the key store.')
-export const tooFewHsms = refuse(
-  'CloudHsmClusterInvalidConfigurationException',
-  'The cluster must have at least two active HSMs in different Availability Zones.',
+export const tooFewHsms = ofHsms(
+  awsError(
+    'CloudHsmClusterInvalidConfigurationException',
+    'The cluster must have at least two active HSMs in different Availability Zones.',
+  ),
 )
 export const lockedOut = refuse('KMSInvalidStateException', LOCKED_OUT)
 
@@ -60,7 +70,9 @@ const BUSY = 187
 const refusalOf = ({ _tag, hsmReturn, message, reasonCode }: Rejection): E.Either<HsmRefusal, never> => {
   if (reasonCode === 'too-few-hsms') return tooFewHsms
   if (hsmReturn === BUSY)
-    return refuseBecause('ThrottlingException', 'The rate at which you may call KMS is exceeded.', message)
+    return ofHsms(
+      explained(awsError('ThrottlingException', 'The rate at which you may call KMS is exceeded.'), message),
+    )
   switch (_tag) {
     case 'CKR_KEY_HANDLE_INVALID':
     case 'CKR_OBJECT_HANDLE_INVALID':

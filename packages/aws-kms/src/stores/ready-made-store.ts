@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { causedBy, type Outcome } from '@hsmlab/aws-front'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { change, decided, type Kms } from '../kms.ts'
 import { refuse } from '../refusals.ts'
@@ -87,9 +87,9 @@ export const readyMadeStore = async (
 }
 
 /** The controller does not respond, so it is unknown whether the ready-made cluster exists. SDKs retry this error. */
-export const CLUSTER_UNREACHABLE = {
+export const CLUSTER_UNREACHABLE = causedBy('controller', {
   code: 'KMSInternalException',
   message:
     'KMS cannot reach CloudHSM to find the ready-made cluster. Only the first use of its key store needs the controller. Try again, or see: hsmlab status',
   status: 500,
-}
+})

@@ -13,6 +13,7 @@ import { invalid, limitExceeded, noSuchStore, refuse, refuseBecause, refuseWitho
 import type { Input, Output, Row } from '../rows.ts'
 import type { KmsEvent } from '../state/events.ts'
 import type { ConnectionState, KeyStore, KmsState } from '../state/state.ts'
+import { tooFewHsms } from './backing-key.ts'
 import { activeZones, type CallAws, configurationFault, describeCluster } from './customer-cluster.ts'
 import { sealPassword } from './store-sessions.ts'
 
@@ -74,9 +75,7 @@ const usableCluster = async (
   const fault = await configurationFault(callAws, accountRegion, cluster)
   if (E.isLeft(fault)) return fault
   if (fault.right !== undefined) return invalidConfiguration(fault.right)
-  return activeZones(cluster).size < hsmZones
-    ? invalidConfiguration('The cluster must have at least two active HSMs in different Availability Zones.')
-    : E.right(cluster)
+  return activeZones(cluster).size < hsmZones ? tooFewHsms : E.right(cluster)
 }
 
 const certificateOf = ({ Certificates }: Cluster): string => Certificates?.ClusterCertificate?.trim() ?? ''

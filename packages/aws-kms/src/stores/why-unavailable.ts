@@ -1,5 +1,7 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { awsError, causedBy, explained } from '@hsmlab/aws-front'
 import { awsCommand } from '@hsmlab/user-files'
-import { type Refusal, refuseBecause } from '../refusals.ts'
+import type { Refusal } from '../refusals.ts'
 import type { ConnectionErrorCode } from '../state/events.ts'
 import type { KeyStore } from '../state/state.ts'
 
@@ -65,9 +67,17 @@ const explain = (store: KeyStore): Explanation => {
   }
 }
 
+const FAILED_COMPONENTS: Readonly<Partial<Record<ConnectionErrorCode, 'hsm' | 'controller'>>> = {
+  INSUFFICIENT_CLOUDHSM_HSMS: 'hsm',
+  INTERNAL_ERROR: 'controller',
+  NETWORK_ERRORS: 'hsm',
+}
+
 const refusedFor = (code: string, message: string, store: KeyStore | undefined): Refusal => {
   const [cause, fix] = store === undefined ? ['The key store does not exist.'] : explain(store)
-  return refuseBecause(code, message, `${message} ${cause}`, fix)
+  const error = explained(awsError(code, message), `${message} ${cause}`, fix)
+  const component = store?.connection === 'FAILED' ? FAILED_COMPONENTS[store.errorCode ?? 'INTERNAL_ERROR'] : undefined
+  return E.left(component === undefined ? error : causedBy(component, error))
 }
 
 /** Refuses a key that is `Unavailable`. In a connected store, its backing key is lost. */

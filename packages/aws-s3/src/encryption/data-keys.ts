@@ -32,7 +32,7 @@ export interface DataKeys {
 
 /** Translates a KMS error into the error that S3 returns. */
 const passedOn = ({ code, message, status, reason }: AwsError): AwsError => {
-  if (code.startsWith('AccessDenied')) return awsError('AccessDenied', message, 403)
+  if (code.startsWith('AccessDenied')) return { ...awsError('AccessDenied', message, 403), reasonCode: 'kms-denied' }
   return (status ?? 400) >= 500
     ? awsError('ServiceUnavailable', `KMS does not answer: ${message}`, 503)
     : { ...awsError(`KMS.${code}`, message, 400), reason }

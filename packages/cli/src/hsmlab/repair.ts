@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { composeCommandOf, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { repairLossText } from '@hsmlab/audit'
 import {
   composeBackupProblem,
@@ -14,10 +14,13 @@ import type { AsyncResult } from '@hsmlab/protocol/local'
 import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 
-const IN_VOLUMES = `Each service has its logs in its own volume. Stop all with docker compose down, and then repair that volume:
-  AWS services: docker compose run --rm instance hsmlab repair --data /services/region
-  controller:   docker compose run --rm instance hsmlab repair --data /services/controller --region-data /services/region
-  key uses:     docker compose run --rm instance hsmlab repair key-uses --data /services/client-proxy --region-data /services/region`
+const inVolumes = (folder: string): string => {
+  const run = composeCommandOf(folder, 'run --rm instance')
+  return `Each service has its logs in its own volume. Stop all with ${composeCommandOf(folder, 'down')}, and then repair that volume:
+  AWS services: ${run} hsmlab repair --data /services/region
+  controller:   ${run} hsmlab repair --data /services/controller --region-data /services/region
+  key uses:     ${run} hsmlab repair key-uses --data /services/client-proxy --region-data /services/region`
+}
 
 export type RepairOptions = ChangeOptions &
   Readonly<{ log: string | undefined; isReset: boolean; regionDirectory?: string | undefined }>
@@ -58,7 +61,7 @@ const resultText = ({ dataDirectory, log }: RepairOptions, { repaired, left }: R
 
 /** Implements `hsmlab repair`: keeps the intact records of damaged logs, or resets one service. */
 export const repair = async (options: RepairOptions): Promise<Outcome> => {
-  if (isOperatorVolume(options.dataDirectory)) return refuse('KeptElsewhere', IN_VOLUMES)
+  if (isOperatorVolume(options.dataDirectory)) return refuse('KeptElsewhere', inVolumes(options.dataDirectory))
   const ofBackup = composeBackupProblem(options.regionDirectory ?? options.dataDirectory)
   if (ofBackup !== undefined) return E.left(ofBackup)
   const ask = (plan: string, declined: string): AsyncResult<void> =>

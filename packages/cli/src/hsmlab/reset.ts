@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
-import { GIT_IGNORE, keepOutOfGit, systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { composeCommandOf, GIT_IGNORE, keepOutOfGit, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import {
   clearDataFolder,
   isOfContainers,
@@ -22,7 +22,7 @@ const clear = async (dataDirectory: string): Promise<Outcome> => {
     const { removed, kept } = await clearDataFolder(dataDirectory)
     await keepOutOfGit(dataDirectory)
     const others = kept.length === 0 ? '' : ` Kept: ${kept.join(', ')}.`
-    const next = isOfContainers(dataDirectory) ? 'docker compose up' : 'hsmlab up'
+    const next = isOfContainers(dataDirectory) ? composeCommandOf(dataDirectory, 'up') : 'hsmlab up'
     const text = `Removed all data of hsmlab from ${dataDirectory}.${others} Start again with: ${next}`
     return E.right(commandResult({ dataDirectory, removed, kept }, text))
   } catch (cause) {
@@ -39,7 +39,7 @@ export const reset = async (options: ChangeOptions): Promise<Outcome> => {
   if (isOperatorVolume(dataDirectory))
     return refuse(
       'KeptElsewhere',
-      'Each service has its own volume. Remove all data with: docker compose down --volumes',
+      `Each service has its own volume. Remove all data with: ${composeCommandOf(dataDirectory, 'down --volumes')}`,
     )
   const instead = isOfContainers(dataDirectory) ? '' : `${INSTEAD}\n`
   const all = `all clusters, users, keys, backups and logs in ${dataDirectory}`

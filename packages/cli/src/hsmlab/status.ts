@@ -5,6 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   addressText,
   type ControlClient,
+  composeCommandOf,
   isOfContainers,
   isRemote,
   NOT_RUNNING,
@@ -18,7 +19,7 @@ import {
   type ComponentState,
   type HsmStatus,
   LOCAL_ERROR,
-  OUT_OF_CONTROLLERS_REACH,
+  isAnswering,
   type Problem,
   InstanceStatus,
 } from '@hsmlab/protocol/local'
@@ -37,11 +38,11 @@ const HEADER = ['ZONE', 'HSM', 'ADDRESS', 'STATE', 'RECORDS', 'KEYS', 'LAG', 'DI
 const cell = (value: number | undefined): string => (value === undefined ? '-' : String(value))
 
 /** The observed state replaces the controller's, which may lag behind, or be the effect of another fault. */
-const stateOf = ({ state, chaos, stateMessage }: HsmStatus, observed: ComponentState, colour: Colour): string => {
+const stateOf = ({ state, chaos, isOutOfReach }: HsmStatus, observed: ComponentState, colour: Colour): string => {
   if (chaos === 'killed') return colour.bad('killed')
   if (chaos === 'az-killed') return colour.bad('zone killed')
   if (observed !== 'ok') return stateText(observed, colour)
-  if (stateMessage === OUT_OF_CONTROLLERS_REACH) return colour.good('running')
+  if (isOutOfReach === true) return colour.good('running')
   return state === 'ACTIVE' ? colour.good(state) : state
 }
 
@@ -56,18 +57,18 @@ const hsmRow = (hsm: HsmStatus, observed: ComponentState, colour: Colour): Reado
   hsm.digest?.slice(0, DIGEST_PREFIX_LENGTH) ?? '-',
 ]
 
-const agreement = ({ hsms }: ClusterStatus, colour: Colour): string => {
+const agreement = ({ hsms }: ClusterStatus, { diagnosis }: InstanceStatus, colour: Colour): string => {
   const digests = new Set(hsms.flatMap(({ digest }) => digest ?? []))
-  if (digests.size === 0) return 'The keys of the HSMs could not be compared.'
   if (digests.size > 1) return colour.bad('The HSMs do not hold the same keys yet.')
-  const silent = hsms.filter(({ digest }) => digest === undefined).length
-  return silent === 0
-    ? 'All HSMs hold the same keys.'
+  if (hsms.every(({ digest }) => digest !== undefined)) return 'All HSMs hold the same keys.'
+  const silent = hsms.filter((hsm) => !isAnswering(hsm, diagnosis)).length
+  return silent === hsms.length
+    ? 'The keys of the HSMs could not be compared.'
     : `The HSMs that answer hold the same keys; ${silent} could not be checked.`
 }
 
 const messageLines = ({ hsms }: ClusterStatus, colour: Colour): ReadonlyArray<string> => {
-  const unreached = hsms.filter(({ stateMessage }) => stateMessage === OUT_OF_CONTROLLERS_REACH)
+  const unreached = hsms.filter(({ isOutOfReach }) => isOutOfReach)
   const count = unreached.length === 1 ? '1 HSM' : `${unreached.length} HSMs`
   return [
     ...hsms
@@ -106,7 +107,7 @@ const clusterText = (cluster: ClusterStatus, status: InstanceStatus, colour: Col
     return rowsOfZone.length === 0 ? [[zone, '-', '-', colour.faint('no HSM'), '-', '-', '-', '-']] : rowsOfZone
   })
   const table = narrowTable([HEADER.map(colour.faint), ...rows], '  ')
-  const summary = hsms.length === 0 ? [] : [`  ${agreement(cluster, colour)}`]
+  const summary = hsms.length === 0 ? [] : [`  ${agreement(cluster, status, colour)}`]
   const restoring = `  This is the clone of an unfinished restore of ${cluster.restoringBackupId}, which may have moved or disconnected the key store. If it no longer runs, repeat "hsmlab backup restore ${cluster.restoringBackupId}" with its --replace or --key.`
   const warnings = cluster.restoringBackupId === undefined ? [] : [colour.bad(wrapped(restoring))]
   return [
@@ -239,19 +240,19 @@ const runningStatus = (instance: InstanceAddress, colour: Colour): Promise<Outco
     )
   })
 
-const OPERATOR_STOPPED = [
+const operatorStopped = (folder: string): ReadonlyArray<string> => [
   'The operator of hsmlab is not running, so the state of the other containers is unknown.',
-  '  Start its container: docker compose restart operator',
-  '  If the containers were removed, repeat your first start, with its variables: docker compose up --wait',
-].join('\n')
+  `  Start its container: ${composeCommandOf(folder, 'restart operator')}`,
+  `  If the containers were removed, repeat your first start, with its variables: ${composeCommandOf(folder, 'up --wait')}`,
+]
 
 /** Compose does not start the operator while a volume is refused. The reasons are in the operator's volume. */
 export const status = async (instance: InstanceAddress, colour: Colour): Promise<Outcome> => {
   const outcome = await runningStatus(instance, colour)
   if (E.isRight(outcome) || outcome.left.code !== NOT_RUNNING || isRemote(instance) || !isOfContainers(instance))
     return outcome
-  const notes = await outdatedVolumes(instance)
-  return E.left({ code: NOT_RUNNING, message: [...notes, OPERATOR_STOPPED].join('\n') })
+  const notes = (await outdatedVolumes(instance)).map(({ note }) => note)
+  return E.left({ code: NOT_RUNNING, message: [...notes, ...operatorStopped(instance)].join('\n') })
 }
 
 /** The status changes with every call, and reading the clock means reading the controller's log. */

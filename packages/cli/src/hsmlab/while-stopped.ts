@@ -1,7 +1,13 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { connectControl, connectToUnixSocket, systemReason, takePidFile } from '@hsmlab/adapter-node/local'
+import {
+  composeCommandOf,
+  connectControl,
+  connectToUnixSocket,
+  systemReason,
+  takePidFile,
+} from '@hsmlab/adapter-node/local'
 import { isDataFolder, isOfContainers, PID_FILE, startCommand } from '@hsmlab/instance'
 import { CONTROL_METHODS, localClient, type Problem } from '@hsmlab/protocol/local'
 import { shellWord } from '@hsmlab/user-files'
@@ -23,7 +29,7 @@ export const refuse = (code: string, message: string): E.Either<Problem, never> 
 
 const howToStop = (dataDirectory: string): string =>
   isOfContainers(dataDirectory)
-    ? 'docker compose down'
+    ? composeCommandOf(dataDirectory, 'down')
     : `hsmlab down --data ${shellWord(dataDirectory)}, or add --stop`
 
 const isRunning = async (dataDirectory: string): Promise<boolean> => {

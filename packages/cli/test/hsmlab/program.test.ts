@@ -60,6 +60,35 @@ All services run in one process.
   )
 })
 
+test('status does not count a cut-off HSM among those that answer, although the operator has its digest', async (t) => {
+  const [cluster] = status.clusters
+  const [first, second] = cluster?.hsms ?? []
+  const hsms = [first, second, { ...first, ...hsm('c', 'c') }]
+  for (const [state, silent] of [
+    ['cut-off', 2],
+    ['silent', 2],
+    ['impaired', 1],
+  ] as const) {
+    const diagnosis = {
+      causes: [],
+      capabilities: [],
+      services: [],
+      natsServers: [],
+      hsms: [{ hsmId: 'hsm-ccccccccccc', state }],
+    }
+    const { data } = await controlledBy(t, {
+      ...status,
+      diagnosis,
+      clusters: [{ ...cluster, hsms }],
+    } as unknown as InstanceStatus)
+    t.regex(
+      (await hsmlab(data, 'status')).output,
+      new RegExp(`that answer hold the same keys; ${silent} could not`),
+      state,
+    )
+  }
+})
+
 test('status reports HSMs that differ, and the number of keys that only one zone has', async (t) => {
   const [cluster] = status.clusters
   const [first, second] = cluster?.hsms ?? []

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { handleText, type KeyHandle } from '@hsmlab/domain'
 import { type Rejection, rejection, rejectionFor } from '@hsmlab/pkcs11'
 import { waitUntil } from '../cluster/waiters.ts'
-import { AVAILABILITY_HINT, SEE_STATUS, TOO_FEW_HSMS, withFullDisks } from '../failure.ts'
+import { AVAILABILITY_HINT, ofHsms, SEE_STATUS, TOO_FEW_HSMS, withFullDisks } from '../failure.ts'
 import { ABSENT_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import type { ApplicationState, HsmSession, Link } from '../state.ts'
 import { destroyOn, spreadTombstone } from './destroy-key.ts'
@@ -25,7 +25,7 @@ export const tooFewForKeys = async (
   const message = `${TOO_FEW_HSMS}, and ${usable().length} of ${hsmSessions.length} can be used now. Nothing was created.`
   return withFullDisks(
     cluster,
-    rejectionFor('too-few-hsms', 'CKR_FUNCTION_FAILED', message, `${AVAILABILITY_HINT} ${SEE_STATUS}`),
+    ofHsms(rejectionFor('too-few-hsms', 'CKR_FUNCTION_FAILED', message, `${AVAILABILITY_HINT} ${SEE_STATUS}`)),
   )
 }
 
@@ -48,5 +48,5 @@ export const withdrawKeys = async (
   const what = 'The key could not be replicated to another HSM'
   const message = names === '' ? `${what}, and was deleted again.` : `${what}; it may appear later as ${names}.`
   const failure = withFullDisks(application.cluster, rejection('CKR_FUNCTION_FAILED', message, SEE_STATUS))
-  return { ...failure, outcome: names === '' ? 'refused' : 'unknown' }
+  return { ...ofHsms(failure), outcome: names === '' ? 'refused' : 'unknown' }
 }

@@ -57,13 +57,14 @@ export const CLI_CALL = 'cloudhsm-cli '
 /** A refused call as `hsmlab why` shows it. */
 export const refusalOf = (
   { name = '', subject, refused, faults }: CallNotes,
-  { _tag, message, cure }: Rejection,
+  { _tag, message, cure, component }: Rejection,
 ): NewRefusal => ({
   client: name.startsWith(CLI_CALL) ? 'cloudhsm-cli' : 'PKCS#11',
   call: name.replace(CLI_CALL, ''),
   code: _tag,
   cause: message,
   cure,
+  component,
   faults,
   ...refused,
   caller: subject?.username ?? refused?.caller,

@@ -23,7 +23,11 @@ export type AskOptions = Readonly<{
   excess?: ExcessCall | undefined
 }>
 
-const LOST: Rejection = { ...rejection('CKR_FUNCTION_FAILED', 'The HSM gave no answer.'), outcome: 'unknown' }
+const LOST: Rejection = {
+  ...rejection('CKR_FUNCTION_FAILED', 'The HSM gave no answer.'),
+  component: 'hsm',
+  outcome: 'unknown',
+}
 
 export const unsent = (why: Rejection): AskResult<never> => E.left({ failure: why, fate: 'unsent' })
 

@@ -137,10 +137,24 @@ const noted = async (
     return answer
   }
   const error = programWatch?.withOwnFix(answer.left) ?? answer.left
-  const { code, message, cure, reasonCode, hsmReturn = 0 } = error
+  const { code, message, cure, reasonCode, component, hsmReturn = 0 } = error
   const refused = programWatch?.failed({ call: method, code, reasonCode, key: handle })
-  if (isCkr(code)) callTracker.end({ ...notes, refused }, { ...rejection(code, message, cure), hsmReturn })
-  else callTracker.latest.add({ client: 'cloudhsm-cli', call: method, code, cause: message, cure, faults, ...refused })
+  if (isCkr(code))
+    callTracker.end(
+      { ...notes, refused },
+      { ...rejection(code, message, cure), hsmReturn, ...(component && { component }) },
+    )
+  else
+    callTracker.latest.add({
+      client: 'cloudhsm-cli',
+      call: method,
+      code,
+      cause: message,
+      cure,
+      component,
+      faults,
+      ...refused,
+    })
   return E.left(error)
 }
 

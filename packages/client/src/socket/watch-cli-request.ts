@@ -46,11 +46,11 @@ const suffer = async (strike: Strike | undefined): Promise<HandlerResult | undef
 }
 
 /** A refused start has no CKR code on the socket. It is recorded with the code of a refused C_Initialize. */
-const errorOf = ({ code, message, reasonCode, cure }: LocalError): CallError => ({
+const errorOf = ({ code, message, reasonCode, cure, component }: LocalError): CallError => ({
   code: code in CKR ? code : 'CKR_GENERAL_ERROR',
   message,
   reasonCode,
-  reason: { cause: message, cure },
+  reason: { cause: message, cure, component },
 })
 
 const runWatched = async (

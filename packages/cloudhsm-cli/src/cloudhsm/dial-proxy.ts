@@ -90,8 +90,8 @@ const overNetwork = async (
     const connected = await connectToNetwork({ port, ...target }, { ...trust.right, serverName: labels.join('.') })
     if (E.isRight(connected)) return connected
     const addressHint = mayBeHsm(server, listener) ? LISTENER_HINT : ''
-    const hint = connected.left.includes('its certificate is refused') ? CA_HINT : addressHint
-    problems.push(`${isHsm ? `${host} port ${port}: resolved at ` : ''}${connected.left}${hint}`)
+    const hint = connected.left.isUntrusted ? CA_HINT : addressHint
+    problems.push(`${isHsm ? `${host} port ${port}: resolved at ` : ''}${connected.left.message}${hint}`)
   }
   return refuse(problems.join('; '))
 }

@@ -189,6 +189,7 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
 
   const internalError = (request: SessionRequest, cause: unknown): Answer => {
     logger.log('error', 'an operation failed unexpectedly', {
+      unexpected: true,
       operation: operationOf(request.operation)?.name ?? request.operation,
       cause: String(cause),
     })

@@ -213,7 +213,11 @@ export const startPeerSync = (env: HsmEnv, options: PeerSyncOptions): PeerSync =
     try {
       await freshRound(peer)
     } catch (cause) {
-      logger.log('error', 'comparing keys with a peer failed unexpectedly', { hsmId, cause: String(cause) })
+      logger.log('error', 'comparing keys with a peer failed unexpectedly', {
+        unexpected: true,
+        hsmId,
+        cause: String(cause),
+      })
     }
   }
 

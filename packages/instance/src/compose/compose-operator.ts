@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { pinoLogger } from '@hsmlab/adapter-node'
 import { forwardSocket } from '@hsmlab/adapter-node/link'
-import { takePidFile, writeWholeFile } from '@hsmlab/adapter-node/local'
+import { composeCommandOf, composeProjectOf, takePidFile, writeWholeFile } from '@hsmlab/adapter-node/local'
 import { type ClusterMode, regionWarning } from '@hsmlab/domain/cluster'
 import type { Leniency, Logger } from '@hsmlab/ports'
 import { abandon, closeAll, type Closers } from '../closers.ts'
@@ -91,6 +91,7 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
 
   const operator = await startOperator({
     ...options,
+    composeVariables: `COMPOSE_PROJECT_NAME=${composeProjectOf(folder) ?? ''}\n${options.composeVariables ?? ''}`,
     root: folder,
     logger,
     runMode: 'compose',
@@ -104,7 +105,7 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
     dataDirectory: hostFolder ?? folder,
     file: () =>
       instanceFileOf((name) => join(hostFolder ?? OWN_SOCKETS, name), options.endpoint, undefined, opened.right.region),
-    stop: 'This instance runs in containers: stop it with docker compose down.',
+    stop: `This instance runs in containers: stop it with ${composeCommandOf(folder, 'down')}.`,
   })
   if (E.isLeft(operator)) return abandon(closers, operator.left)
   closers.push(operator.right.close)

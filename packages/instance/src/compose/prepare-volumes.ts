@@ -1,11 +1,18 @@
 import { existsSync } from 'node:fs'
 import { mkdir, symlink } from 'node:fs/promises'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { nkeyOf } from '@hsmlab/adapter-nats'
 import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { fingerprintOf } from '@hsmlab/adapter-node/link'
-import { isSystemError, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
+import {
+  composeProjectFile,
+  isSystemError,
+  ownComposeProject,
+  writeCertificate,
+  writeSecretFile,
+} from '@hsmlab/adapter-node/local'
+import { composeCommand } from '@hsmlab/user-files'
 import { rightsOf } from '../bus-rights.ts'
 import { chooseZones, type DataOrigin } from '../data-folder/choose-zones.ts'
 import { dataFolderProblem } from '../data-folder/data-folder-problem.ts'
@@ -38,7 +45,8 @@ export type Volumes = Readonly<{
   region?: string | undefined
 }>
 
-const EMPTY_FIX = 'Restore it, or remove all data with: docker compose down --volumes'
+const removeAll = (): string => composeCommand(ownComposeProject(), 'down --volumes')
+const emptyFix = (): string => `Restore it, or remove all data with: ${removeAll()}`
 
 /** Opens the operator's volume. Its keys are generated at the first start. */
 export const openOperatorVolume = async (
@@ -55,7 +63,7 @@ export const openOperatorVolume = async (
 export const openPreparedVolume = async (root: string): Promise<E.Either<StartFailure, Instance>> =>
   hasOwnFiles(root, 'keys')
     ? openOperatorVolume(root)
-    : E.left({ _tag: 'ServiceFailed', message: `The operator's volume with the keys is empty. ${EMPTY_FIX}` })
+    : E.left({ _tag: 'ServiceFailed', message: `The operator's volume with the keys is empty. ${emptyFix()}` })
 
 /** In a host folder the sockets get their usual paths, so that programs on the host find them. */
 const placeSockets = async ({ root, isOneFolder }: Volumes, service: Service): Promise<Variables> => {
@@ -117,7 +125,7 @@ const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Pr
 
 const originOf = ({ isOneFolder }: Volumes): DataOrigin => ({
   name: 'The composition',
-  fix: `${isOneFolder ? 'name another folder in HSMLAB_COMPOSE_DATA, and remove the volumes' : 'remove all data'} with: docker compose down --volumes`,
+  fix: `${isOneFolder ? 'name another folder in HSMLAB_COMPOSE_DATA, and remove the volumes' : 'remove all data'} with: ${removeAll()}`,
 })
 
 /**
@@ -136,10 +144,12 @@ export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFa
     existsSync(servicePaths(volumeOf(volumes, instance, service), service).credentials)
   const orphan = instance.isNew ? instance.services.find(isServed) : undefined
   if (orphan !== undefined) {
-    const message = `The operator's volume with the keys is empty, and that of ${titleOf(orphan)} is not. ${EMPTY_FIX}`
+    const message = `The operator's volume with the keys is empty, and that of ${titleOf(orphan)} is not. ${emptyFix()}`
     return E.left({ _tag: 'ServiceFailed', message })
   }
   try {
+    await mkdir(dirname(composeProjectFile(volumes.root)), { recursive: true })
+    await writeSecretFile(composeProjectFile(volumes.root), ownComposeProject() ?? '')
     await clearUnfinished(instance)
     await lendKeys(instance)
     const roster = await readRoster(instance.paths)

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { GIT_IGNORE, isOfContainers, runMarkerName } from '@hsmlab/adapter-node/local'
+import { composeCommandOf, GIT_IGNORE, isOfContainers, runMarkerName } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { contentsOf, FOLDER_MARKER, namesIn, removeOwnFiles } from './own-files.ts'
@@ -66,7 +66,9 @@ export const isOperatorVolume = (dataDirectory: string): boolean =>
 export const startCommand = (dataDirectory: string): string => {
   const has = (name: string): boolean => existsSync(join(dataDirectory, name))
   if (has('services/joined.json')) return 'hsmlab join'
-  return isOfContainers(dataDirectory) || !has('keys/controller.json') ? 'docker compose up' : 'hsmlab up'
+  return isOfContainers(dataDirectory) || !has('keys/controller.json')
+    ? composeCommandOf(dataDirectory, 'up')
+    : 'hsmlab up'
 }
 
 export type ClearResult = Readonly<{

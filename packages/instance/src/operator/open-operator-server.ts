@@ -172,10 +172,7 @@ const openOperator = async (
     metrics: options.metrics,
     clock: systemClock,
     chaos,
-    monitor:
-      variables === undefined || hosts === undefined
-        ? monitor
-        : withCompositionHints(monitor, { variables, outdatedVolumes: hosts.outdatedVolumes }),
+    monitor: withCompositionHints(monitor, { variables, outdatedVolumes: hosts?.outdatedVolumes }),
     hosts,
     ownLog: {
       api: logHandlers(journal.owner, opensslPrimitives()),

@@ -117,7 +117,7 @@ export const withLogins = async <A>(
       await waitFor(session, async () => {
         const seen = await client.call('hsmInfo', { clusterId })
         // The proxy learns of a new cluster and its HSMs within moments. Other refusals last.
-        if (E.isLeft(seen) && !['no-single-cluster', undefined].includes(seen.left.reasonCode))
+        if (E.isLeft(seen) && !['no-single-cluster', 'connection-lost', undefined].includes(seen.left.reasonCode))
           orFail(seen, `The connection to ${clusterId}`)
         const count = E.isRight(seen) ? seen.right.hsms.length : 0
         const why = E.isLeft(seen) ? ` (${seen.left.message})` : ''

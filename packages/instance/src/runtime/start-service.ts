@@ -5,7 +5,7 @@ import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { describeStartFailure as describeBusFailure, isTransient, natsBus, zonedNatsBus } from '@hsmlab/adapter-nats'
 import { nodeCertificateVerifier, opensslEngine, processMetrics, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { servingLines, toSocket } from '@hsmlab/adapter-node/link'
-import { instancePaths } from '@hsmlab/adapter-node/local'
+import { composeCommandOf, instancePaths } from '@hsmlab/adapter-node/local'
 import {
   initialFaults,
   openServiceLog,
@@ -230,7 +230,7 @@ export const startService = async (
   const credentials = await readCredentials(root.right, service.right)
   if (E.isLeft(credentials)) {
     const fix = environment['HSMLAB_HEALTH_SOCKET']
-      ? '. Check all volumes, and write it again with: docker compose restart instance'
+      ? `. Check all volumes, and write it again with: ${composeCommandOf(root.right, 'restart instance')}`
       : ''
     return E.left(`${credentials.left}${fix}`)
   }

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs'
 import { readdir, rm } from 'node:fs/promises'
-import { join } from 'node:path'
-import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
+import { basename, join } from 'node:path'
+import { composeProjectOf, readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
+import { fixText, type OutdatedVolume, outdatedVolumeHint } from '@hsmlab/operator'
 import { composeNameOf } from '../services/compose-zone.ts'
 import type { Instance } from '../data-folder/instance-folder.ts'
 import { type Service, titleOf } from '../services/service.ts'
@@ -10,13 +11,12 @@ import { type Service, titleOf } from '../services/service.ts'
 const pathOf = ({ paths }: Instance, service: Service): string =>
   join(paths.root, 'services', `${titleOf(service)}.outdated`)
 
-export const outdatedVolumeText = ({ region }: Instance, service: Service, cause: string): string => {
+export const outdatedVolumeText = ({ region, paths }: Instance, service: Service, cause: string): string => {
   const name = composeNameOf(region, service)
+  const fix = fixText(outdatedVolumeHint(name), { COMPOSE_PROJECT_NAME: composeProjectOf(paths.root) })
   return [
     `The volume ${name} is empty or an outdated copy, so its service does not start. It ${cause}.`,
-    `Stop the service: docker compose stop ${name}`,
-    `Put the current volume back, or accept the loss: docker compose run --rm instance accept-loss ${name}`,
-    `Then start it again: docker compose restart ${name}`,
+    ...fix.split('\n'),
   ].join('\n  ')
 }
 
@@ -27,9 +27,11 @@ export const noteOutdated = (instance: Instance, service: Service, message?: str
     : writeSecretFile(pathOf(instance, service), message)
 
 /** The messages of all refused volumes, from the operator's folder `root`. Rejects with the system's error. */
-export const outdatedVolumes = async (root: string): Promise<ReadonlyArray<string>> => {
+export const outdatedVolumes = async (root: string): Promise<ReadonlyArray<OutdatedVolume>> => {
   const folder = join(root, 'services')
   const names = existsSync(folder) ? (await readdir(folder)).filter((name) => name.endsWith('.outdated')) : []
   const notes = await Promise.all(names.map((name) => readFileIfAny(join(folder, name))))
-  return notes.filter((note) => note !== undefined)
+  return notes.flatMap((note, at) =>
+    note === undefined ? [] : { service: basename(names[at] ?? '', '.outdated'), note },
+  )
 }

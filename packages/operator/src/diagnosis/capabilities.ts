@@ -1,7 +1,13 @@
 import { areEnoughHsms } from '@hsmlab/client'
 import { KEY_STORE_NEEDS } from '@hsmlab/domain'
 import { CLIENT_TOOLS } from '@hsmlab/ports'
-import type { Capability, ComponentState, Observation } from '@hsmlab/protocol/local'
+import {
+  type CallTraits,
+  type Capability,
+  componentsNeededBy,
+  type ComponentState,
+  type Observation,
+} from '@hsmlab/protocol/local'
 import { andList, descriptionOf, type Evidence, isActivated, type KnownHsm, type ServiceEvidence } from './evidence.ts'
 
 type Verdict = Omit<Capability, 'name'>
@@ -17,16 +23,19 @@ const partly = (limit: string): Verdict => ({ verdict: 'partly', limit })
 /** The fate of a call whose service reaches these HSMs of a cluster, at least one. */
 type Rule = (hsms: ReadonlyArray<KnownHsm>, observation: Observation) => Verdict
 
+/** `refusal`: the verdict and its subject if every tool has the key availability check. */
 const ofPrograms =
-  (affected: string): Rule =>
+  (refusal: 'partly' | 'no', affected: string): Rule =>
   (hsms, { uncheckedClients = [] }) => {
     const own = uncheckedClients.filter(({ clusterId }) => clusterId === undefined || clusterId === hsms[0]?.clusterId)
     const working = CLIENT_TOOLS.filter((tool) =>
       areEnoughHsms({ keyAvailabilityCheck: !own.some((each) => each.tool === tool) }, hsms),
     )
     if (working.length === CLIENT_TOOLS.length) return YES
-    const exceptions = working.length === 0 ? '' : ` It is off only for ${andList(working)}.`
-    return partly(`Only one HSM answers, so the key availability check fails for ${affected}.${exceptions}`)
+    const limit = `Only one HSM answers, so the key availability check fails for ${affected}.`
+    return working.length === 0
+      ? { verdict: refusal, limit }
+      : partly(`${limit} It is off only for ${andList(working)}.`)
   }
 
 const ofKeyStores =
@@ -34,13 +43,16 @@ const ofKeyStores =
   (hsms) =>
     areEnoughHsms(KEY_STORE_NEEDS, hsms, zones) ? YES : NO
 
-/** The calls that need a cluster, with the service that makes them. */
-const OF_CLUSTERS = [
-  ['useHsmKeys', 'client-proxy', ofPrograms('new programs')],
-  ['createHsmKeys', 'client-proxy', ofPrograms('token keys')],
-  ['useStoreKeys', 'region', ofKeyStores()],
-  ['createStoreKeys', 'region', ofKeyStores(KEY_STORE_NEEDS.zones)],
-] as const
+/** A typical call of each capability. `rule` decides for the calls that need HSMs. */
+const CALLS: Readonly<Record<Capability['name'], CallTraits & Readonly<{ rule?: Rule }>>> = {
+  // A running program keeps the keys that it has checked.
+  useHsmKeys: { isAws: false, name: 'C_Sign', rule: ofPrograms('partly', 'new programs') },
+  createHsmKeys: { isAws: false, name: 'C_GenerateKey', rule: ofPrograms('no', 'token keys') },
+  useStoreKeys: { isAws: true, name: 'kms:Encrypt', usesHsm: true, rule: ofKeyStores() },
+  createStoreKeys: { isAws: true, name: 'kms:CreateKey', usesHsm: true, rule: ofKeyStores(KEY_STORE_NEEDS.zones) },
+  useStandardKeys: { isAws: true, name: 'kms:Encrypt' },
+  manageClusters: { isAws: true, name: 'cloudhsm:DescribeClusters' },
+}
 
 /** One verdict for several clusters, or for several client proxies. */
 const combined = (cases: ReadonlyArray<Case>): Verdict => {
@@ -49,7 +61,8 @@ const combined = (cases: ReadonlyArray<Case>): Verdict => {
   const limits = cases
     .filter(([, { verdict }]) => verdict !== 'yes')
     .map(([name, { verdict, limit }]) => `${name}: ${limit ?? (verdict === 'no' ? 'Calls fail.' : 'Unknown.')}`)
-  return partly(limits.join(' '))
+  const isUniform = cases.every(([, { verdict }]) => verdict === first.verdict)
+  return { verdict: isUniform ? first.verdict : 'partly', limit: limits.join(' ') }
 }
 
 const throughClusters = ({ services, hsms }: Evidence, observation: Observation, rule: Rule): Verdict => {
@@ -107,23 +120,18 @@ export const capabilitiesOf = (
     return combined(evidence.services.filter((service) => service.kind === kind).map(caseOf))
   }
   const unlessKmsFails = ({ failingLogs = [] }: Observation, verdict: Verdict): Verdict =>
-    verdict !== NO && failingLogs.includes('kms') ? UNKNOWN : verdict
+    verdict.verdict !== 'no' && failingLogs.includes('kms') ? UNKNOWN : verdict
   const hasCluster = evidence.hsms.some(isActivated)
-  const ofClusters = OF_CLUSTERS.map(([name, kind, rule]) => ({
-    name,
-    ...through(kind, (seen) => {
+  return Object.entries(CALLS).flatMap(([name, { rule = () => YES, ...call }]) => {
+    const [receiver, ...others] = componentsNeededBy(call)
+    if (others.includes('hsm') && !hasCluster && evidence.expectedHsms !== undefined) return []
+    const decide = (seen: Observation): Verdict => {
+      if (others.includes('controller'))
+        return stateOf('controller') === 'down' ? NO_CONTROLLER : throughController(evidence, seen)
+      if (!others.includes('hsm')) return unlessKmsFails(seen, YES)
       const verdict = hasCluster ? throughClusters(evidence, seen, rule) : UNKNOWN
       return mayBeSlow && verdict !== YES ? UNKNOWN : unlessKmsFails(seen, verdict)
-    }),
-  }))
-  return [
-    ...(hasCluster || evidence.expectedHsms === undefined ? ofClusters : []),
-    { name: 'useStandardKeys', ...through('region', (seen) => unlessKmsFails(seen, YES)) },
-    {
-      name: 'manageClusters',
-      ...through('region', (seen) =>
-        stateOf('controller') === 'down' ? NO_CONTROLLER : throughController(evidence, seen),
-      ),
-    },
-  ]
+    }
+    return { name: name as Capability['name'], ...through(receiver, decide) }
+  })
 }

@@ -16,7 +16,16 @@
 
 import { type ComponentState, type Diagnosis, isAtFault } from '@hsmlab/protocol/local'
 import { capabilitiesOf } from './capabilities.ts'
-import { andList, descriptionOf, type Evidence, type Finding, type KnownHsm, nodeOf, stateIn } from './evidence.ts'
+import {
+  andList,
+  descriptionOf,
+  type Evidence,
+  type Finding,
+  type KnownHsm,
+  nodeOf,
+  type RawDiagnosis,
+  stateIn,
+} from './evidence.ts'
 import { connectionFindings, feedFindings, serverFindings, serverViews } from './nats-findings.ts'
 import { pathFindings, ruleFindings } from './path-findings.ts'
 import { deviceFindings, logFindings, lostNetworkFindings, processFindings } from './process-findings.ts'
@@ -27,8 +36,6 @@ type Servers = Diagnosis['natsServers']
 const FAILOVER_MICROS = 3_000_000
 /** The time that services, and the routes between the servers, get to reconnect to a server that is back. */
 const RECONNECT_MICROS = 15_000_000
-
-const RECONNECTING = 'services are reconnecting to NATS'
 
 /** A slow network looks like a cut until its first late answers arrive. */
 const LATE_ANSWER_MICROS = 2_000_000
@@ -66,13 +73,12 @@ const networkFindings = (
     previous?.natsServers.some(({ name, state }) => name === server && (state === 'silent' || state === 'cut-off')) ===
     true
   const isReconnecting = (server: string): boolean =>
-    previous?.causes.some(({ summary, components }) => summary === RECONNECTING && components.includes(server)) ===
-      true &&
+    previous?.causes.some(({ kind, components }) => kind === 'reconnecting' && components.includes(server)) === true &&
     previous.natsServers.some(({ name, sinceMicros }) => name === server && nowMicros - sinceMicros < RECONNECT_MICROS)
   const returned = working.map(({ name }) => name).filter((name) => wasAway(name) || isReconnecting(name))
   if (returned.length > 0 && [...connections, ...paths].some(({ cause }) => cause)) {
     const text = `NATS is back at ${andList(returned)}, but some services have not reconnected yet.`
-    const cause = { summary: RECONNECTING, text }
+    const cause = { kind: 'reconnecting', summary: 'services are reconnecting to NATS', text } as const
     return [{ components: returned, state: 'ok', cause }, ...excused([...connections, ...paths])]
   }
   const isFailingOver = servers.some(
@@ -111,7 +117,7 @@ const auditLagOf = ({ services, hsms, expectedHsms, auditPositions }: Evidence):
 }
 
 /** A pure function: the same evidence gives the same diagnosis. */
-export const diagnose = (evidence: Evidence): Diagnosis => {
+export const diagnose = (evidence: Evidence): RawDiagnosis => {
   const below = [...processFindings(evidence), ...deviceFindings(evidence)]
   const views = serverViews(evidence)
   const ofServers = serverFindings(views)

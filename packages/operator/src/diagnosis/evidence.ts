@@ -1,6 +1,7 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
 import type { HsmDescription } from '@hsmlab/protocol'
 import type { ComponentState, Diagnosis, ExpectedHsm, Observation, OutageCause } from '@hsmlab/protocol/local'
+import type { Fix } from './fix.ts'
 
 export type ServiceIdentity = Readonly<{
   /** `hsm-node-us-east-1a`, `client-proxy-2`. */
@@ -28,15 +29,21 @@ export type LastKnown = Readonly<{
   auditPositions?: Observation['auditPositions'] | undefined
 }>
 
+/** `path`: only probes between the services show it, as for an injected network fault. `reconnecting`: it follows an outage of NATS. */
+export type Cause = Omit<OutageCause, 'fix'> & Readonly<{ fix?: Fix; kind?: 'path' | 'reconnecting' }>
+
+/** A diagnosis whose fixes are not text yet. */
+export type RawDiagnosis = Omit<Diagnosis, 'causes'> & Readonly<{ causes: ReadonlyArray<Cause> }>
+
 /** The input of a diagnosis. Injected faults are not part of it, because Docker's faults would be missing. */
 export type Evidence = LastKnown &
-  Readonly<{ nowMicros: number; services: ReadonlyArray<ServiceEvidence>; previous: Diagnosis | undefined }>
+  Readonly<{ nowMicros: number; services: ReadonlyArray<ServiceEvidence>; previous: RawDiagnosis | undefined }>
 
 /** The state of some components. With `cause`, they are at fault. */
 export type Finding = Readonly<{
   components: ReadonlyArray<string>
   state: ComponentState
-  cause?: Omit<OutageCause, 'components'>
+  cause?: Omit<Cause, 'components'>
 }>
 
 /** The first finding about a component decides its state. */

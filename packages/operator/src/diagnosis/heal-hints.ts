@@ -1,12 +1,6 @@
-import {
-  type ActiveFault,
-  type ComponentState,
-  type Diagnosis,
-  type Fault,
-  type OutageCause,
-  placesNamedBy,
-  storedName,
-} from '@hsmlab/protocol/local'
+import { type ActiveFault, type ComponentState, type Fault, placesNamedBy, storedName } from '@hsmlab/protocol/local'
+import type { Cause, RawDiagnosis } from './evidence.ts'
+import { containersOf } from './fix.ts'
 
 /** The faults that can put a component into each state, the most certain first. */
 const CAUSES_OF_STATE: Readonly<Record<ComponentState, ReadonlyArray<Fault['fault']>>> = {
@@ -22,11 +16,7 @@ const CAUSES_OF_STATE: Readonly<Record<ComponentState, ReadonlyArray<Fault['faul
 }
 
 /** Returns a number that is higher for a better explanation, and 0 if the fault has not caused the outage. */
-const fitOf = (
-  { services, natsServers, hsms }: Diagnosis,
-  { components, summary }: OutageCause,
-  fault: Fault,
-): number => {
+const fitOf = ({ services, natsServers, hsms }: RawDiagnosis, { components, kind }: Cause, fault: Fault): number => {
   const places = placesNamedBy(fault)
   const isDown = (component: string): boolean =>
     services.some(({ name, state }) => name === component && state === 'down')
@@ -39,7 +29,7 @@ const fitOf = (
     if (!places.includes(storedName(name))) return []
     const service = services.find((each) => each.name === component)
     // Network faults leave a service's link to the operator, its connections to NATS and its logs alone.
-    if ('places' in fault && (service?.state === 'silent' || /NATS|operator|a log/.test(summary))) return []
+    if ('places' in fault && kind !== 'path') return []
     const causes = CAUSES_OF_STATE[(service ?? hsms.find(({ hsmId }) => hsmId === component))?.state ?? 'ok']
     return causes.includes(fault.fault) ? 1 + 1 / (2 + causes.indexOf(fault.fault)) : []
   })
@@ -47,15 +37,16 @@ const fitOf = (
 }
 
 /** An injected fault is no evidence. But if one explains the state of a component that is at fault, the fix is to heal it. */
-export const withHealHints = (diagnosis: Diagnosis, faults: ReadonlyArray<ActiveFault>): Diagnosis => ({
+export const withHealHints = (diagnosis: RawDiagnosis, faults: ReadonlyArray<ActiveFault>): RawDiagnosis => ({
   ...diagnosis,
   causes: diagnosis.causes.map((cause) => {
     // No injected fault stops, pauses or disconnects a container.
-    if (cause.fix?.includes('docker compose') === true) return cause
+    if (containersOf(cause.fix).length > 0) return cause
     const [best] = faults
       .map(({ id, fault }) => ({ id, fit: fitOf(diagnosis, cause, fault) }))
       .filter(({ fit }) => fit > 0)
       .sort((a, b) => b.fit - a.fit)
-    return best === undefined ? cause : { ...cause, fix: `End the injected fault: hsmlab chaos heal ${best.id}` }
+    if (best === undefined) return cause
+    return { ...cause, fix: [{ advice: 'End the injected fault', action: { _tag: 'heal', faultId: best.id } }] }
   }),
 })

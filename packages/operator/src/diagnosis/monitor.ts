@@ -15,6 +15,7 @@ import {
   isActivated,
   type LastKnown,
   type LinkState,
+  type RawDiagnosis,
   remember,
   type ServiceEvidence,
   type ServiceIdentity,
@@ -26,13 +27,13 @@ import { inSteps } from './probes.ts'
 /** A service as a source of observations. */
 export type Observer = ServiceIdentity & Readonly<{ observe: Observe; link: () => LinkState }>
 
-export interface Monitor {
+export interface Monitor<Result = Diagnosis> {
   /** Resolves to a diagnosis from observations that began at `sinceMicros` or later. The default is now. */
-  readonly diagnose: (sinceMicros?: number) => Promise<Diagnosis>
+  readonly diagnose: (sinceMicros?: number) => Promise<Result>
   /** For callers that poll: returns the latest diagnosis without waiting, unless it is stale, and starts the next round. */
-  readonly follow: () => Promise<Diagnosis>
+  readonly follow: () => Promise<Result>
   /** The causes that were observed around this time. */
-  readonly causesAt: (atMicros: number) => ReadonlyArray<OutageCause>
+  readonly causesAt: (atMicros: number) => ReadonlyArray<Omit<OutageCause, 'fix'>>
   /** Call it when a fault begins or ends, so that its outage gets a close time. */
   readonly noteFault: (fault: Fault) => void
   readonly close: () => void
@@ -52,7 +53,7 @@ type MonitorDeps = Readonly<{
   requestCount?: (() => number) | undefined
 }>
 
-type Round = Readonly<{ number: number; startMicros: number; diagnosis: Diagnosis }>
+type Round = Readonly<{ number: number; startMicros: number; diagnosis: RawDiagnosis }>
 
 /** The wait for a service, in quarters of a second. Its probes take up to four. */
 export const ANSWER_STEPS = 8
@@ -105,7 +106,7 @@ const collect = async (
   )
 }
 
-export const startMonitor = (deps: MonitorDeps): Monitor => {
+export const startMonitor = (deps: MonitorDeps): Monitor<RawDiagnosis> => {
   const { clock, isOneProcess, journal = memoryJournal(clock), requestCount } = deps
   const outages = outageRecorder(journal, deps.isApart === true ? clock.wallMicros() : undefined)
   let known: LastKnown = { hsms: [] }
@@ -142,7 +143,7 @@ export const startMonitor = (deps: MonitorDeps): Monitor => {
     })
   }
 
-  const runRound = async (): Promise<Diagnosis> => {
+  const runRound = async (): Promise<RawDiagnosis> => {
     const [number, startMicros] = [(started += 1), Math.round(clock.wallMicros())]
     running += 1
     const services = await collect(deps, known).finally(() => (running -= 1))

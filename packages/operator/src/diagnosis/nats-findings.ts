@@ -1,6 +1,7 @@
 import type { Diagnosis, FeedProblem } from '@hsmlab/protocol/local'
 import { reconnectHint, restartHint } from './container-hints.ts'
 import { andList, type Evidence, type Finding, type ServiceEvidence } from './evidence.ts'
+import type { Fix } from './fix.ts'
 
 export type ServerView = Omit<Diagnosis['natsServers'][number], 'state' | 'sinceMicros'>
 
@@ -21,10 +22,10 @@ export const serverViews = ({ services, previous }: Evidence): ReadonlyArray<Ser
 /** Only the name of a container has no port. */
 const isContainer = (server: string): boolean => !server.includes(':')
 
-const hintFor = (servers: ReadonlyArray<string>): string =>
+const hintFor = (servers: ReadonlyArray<string>): Fix =>
   servers.every(isContainer)
-    ? restartHint(servers)
-    : `Check that nats-server runs at ${andList(servers)}, and is not paused.`
+    ? restartHint(...servers)
+    : [{ advice: `Check that nats-server runs at ${andList(servers)}, and is not paused.` }]
 
 /** Finds the NATS servers that are at fault. A service that reaches no server cannot show that a single one is silent. */
 export const serverFindings = (servers: ReadonlyArray<ServerView>): ReadonlyArray<Finding> => {
@@ -55,26 +56,28 @@ export const serverFindings = (servers: ReadonlyArray<ServerView>): ReadonlyArra
 
 const feedCause = ({ kind, servers, detail }: FeedProblem): NonNullable<Finding['cause']> => {
   const [name = ''] = servers
-  const cause = (predicate: string, why: string, fix: string): NonNullable<Finding['cause']> => ({
+  const cause = (predicate: string, why: string, fix: Fix): NonNullable<Finding['cause']> => ({
     summary: `NATS server ${name} ${predicate}`,
     text: `The NATS server ${name} ${predicate}${why}`,
     fix,
   })
-  const restart = isContainer(name)
-    ? `Free some space on its volume, and restart it: docker compose restart ${name}`
-    : 'Free some space on its disk, and restart it.'
+  const restart = (more = ''): Fix => [
+    isContainer(name)
+      ? { advice: 'Free some space on its volume, and restart it', action: { _tag: 'restart', containers: [name] } }
+      : { advice: `Free some space on its disk, and restart it.${more}` },
+  ]
   switch (kind) {
     case 'no-jetstream': {
-      const fix = isContainer(name) ? restart : `${restart} Its configuration needs a jetstream block.`
+      const fix = restart(' Its configuration needs a jetstream block.')
       return cause('runs without JetStream', '. A server switches JetStream off when its disk is full.', fix)
     }
     case 'not-storing':
-      return cause('does not store the feed', '. A server stops storing when its disk is full.', restart)
+      return cause('does not store the feed', '. A server stops storing when its disk is full.', restart())
     case 'not-synced':
       return cause(
         'does not sync its writes',
         ', so hsmlab does not use the feed, and services that need it refuse to start.',
-        'Set sync_interval to always in the jetstream block of its configuration, and restart it.',
+        [{ advice: 'Set sync_interval to always in the jetstream block of its configuration, and restart it.' }],
       )
     case 'unusable':
       return { summary: 'the feed cannot be used', text: `The feed cannot be used. ${detail ?? ''}`.trim() }
@@ -127,7 +130,7 @@ export const connectionFindings = (
     const fix =
       suspects.length === 0
         ? reconnectHint(container)
-        : `Check the network between ${name} and ${andList(suspects)}, and the load of both.`
+        : [{ advice: `Check the network between ${name} and ${andList(suspects)}, and the load of both.` }]
     return [
       { components, state: isCutOff ? 'cut-off' : 'impaired' },
       { components: [name, ...suspects], state: 'impaired', cause: { summary, text, fix } },

@@ -53,7 +53,7 @@ const finding = (
 ): Finding => ({
   components: [...components, ...suspects],
   state,
-  cause: { summary, text: `${summary}${detail}.${orLossyLink(suspects)}` },
+  cause: { kind: 'path', summary, text: `${summary}${detail}.${orLossyLink(suspects)}` },
 })
 
 /** An end that several failed paths share is at fault, and the other ends are not. Of a single path, either end may be. */
@@ -122,7 +122,7 @@ export const ruleFindings = ({ services }: Evidence): ReadonlyArray<Finding> =>
   services.flatMap(({ name, observation }) => {
     const ofHsms = (observation?.probes ?? []).filter(({ target }) => target !== 'controller')
     if (ofHsms.length === 0 || ofHsms.some(({ result }) => result !== 'blocked')) return []
-    return [
-      finding([name], 'impaired', `${name} may reach no HSM`, ': the security groups or routes of its VPC forbid that'),
-    ]
+    const summary = `${name} may reach no HSM`
+    const cause = { summary, text: `${summary}: the security groups or routes of its VPC forbid that.` }
+    return [{ components: [name], state: 'impaired', cause }]
   })

@@ -8,8 +8,9 @@ import {
   nodeOf,
   type ServiceEvidence,
 } from './evidence.ts'
+import type { Fix } from './fix.ts'
 
-const SEE_LOG = 'Check its process, and read its log: hsmlab logs'
+const SEE_LOG: Fix = [{ advice: 'Check its process, and read its log: hsmlab logs' }]
 
 /** Whether a service, or one of its HSMs, has answered another service. */
 const answersOthers = ({ services, hsms }: Evidence, { name, zone }: ServiceEvidence): boolean => {
@@ -21,13 +22,13 @@ const answersOthers = ({ services, hsms }: Evidence, { name, zone }: ServiceEvid
 
 const ofService = (evidence: Evidence, service: ServiceEvidence): ReadonlyArray<Finding> => {
   const { name, container, link, observation } = service
-  const found = (state: Finding['state'], predicate: string, detail: string, fix?: string): ReadonlyArray<Finding> => {
+  const found = (state: Finding['state'], predicate: string, detail: string, fix?: Fix): ReadonlyArray<Finding> => {
     const summary = `${name} ${predicate}`
     return [{ components: [name], state, cause: { summary, text: `${summary}${detail}`, ...(fix && { fix }) } }]
   }
   if (observation?.isOff === true) return found('down', 'is down', ': its zone has no power.')
   if (observation !== undefined) return observation.isPaused ? found('paused', 'is paused', '.') : []
-  const hint = (ofContainer: (container: string) => string): string =>
+  const hint = (ofContainer: (container: string) => Fix): Fix =>
     container === undefined ? SEE_LOG : ofContainer(container)
   if (answersOthers(evidence, service)) {
     const summary = `${name} does not answer the operator`
@@ -38,12 +39,7 @@ const ofService = (evidence: Evidence, service: ServiceEvidence): ReadonlyArray<
     case 'closed':
       return found('down', 'is down', '.', hint(startHint))
     case 'never-opened':
-      return found(
-        'unknown',
-        'has not connected',
-        ' since the operator started.',
-        hint((own) => restartHint([own])),
-      )
+      return found('unknown', 'has not connected', ' since the operator started.', hint(restartHint))
     case 'open':
       return found(
         'silent',

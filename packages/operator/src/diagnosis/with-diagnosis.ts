@@ -1,8 +1,11 @@
 import { SILENT } from '@hsmlab/controller'
 import {
+  componentOf,
+  componentsNeededBy,
   type Diagnosis,
   type HsmStatus,
   type InstanceStatus,
+  isAnswering,
   isAtFault,
   type NamedProgram,
   OUT_OF_CONTROLLERS_REACH,
@@ -12,14 +15,15 @@ import {
 export const withDiagnosis = (status: InstanceStatus, diagnosis: Diagnosis): InstanceStatus => {
   const atFault = diagnosis.hsms.filter(({ state }) => isAtFault(state)).map(({ hsmId }) => hsmId)
   const ofHsm = (hsm: HsmStatus): HsmStatus =>
-    hsm.stateMessage !== SILENT || atFault.includes(hsm.hsmId)
+    hsm.stateMessage !== SILENT || (atFault.includes(hsm.hsmId) && !isAnswering(hsm, diagnosis))
       ? hsm
-      : { ...hsm, stateMessage: OUT_OF_CONTROLLERS_REACH }
+      : { ...hsm, stateMessage: OUT_OF_CONTROLLERS_REACH, isOutOfReach: true }
+  const needed = componentsNeededBy({ isAws: false })
   const causes = diagnosis.causes.filter(({ components }) =>
-    components.some((name) => !['controller', 'audit-sink', 'region'].includes(name)),
+    components.some((name) => needed.includes(componentOf(name))),
   )
   const ofProgram = (program: NamedProgram): NamedProgram =>
-    atFault.length === 0 && causes.length > 0 && program.restart.fix?.includes('restore an HSM') === true
+    atFault.length === 0 && causes.length > 0 && program.restart.component === 'hsm'
       ? {
           ...program,
           restart: { ...program.restart, fix: `End the outage: ${causes.map(({ summary }) => summary).join('; ')}.` },

@@ -60,7 +60,7 @@ export const powerOf = (clock: Clock, places: Places): Power => {
   }
 
   /** Those of `hsmIds` that run. The hsm-node does not list an HSM that is being created or was removed. */
-  const running = async (hsmNode: HsmNodeHandle, hsmIds: HsmIds): CallResult<HsmIds> => {
+  const running = async (hsmNode: HsmNodeHandle, hsmIds: HsmIds): ReturnType<Recovery['check']> => {
     const described = await hsmNode.describe()
     if (E.isLeft(described)) return described
     const listed = described.right.hsms.filter(({ hsmId }) => hsmIds.includes(hsmId))
@@ -70,6 +70,7 @@ export const powerOf = (clock: Clock, places: Places): Power => {
     return E.left({
       code: condition === 'stopped' ? HSM_STOPPED : HSM_FAILED,
       message: `${hsmId} is ${condition}. ${reason}`,
+      hsmId,
     })
   }
 

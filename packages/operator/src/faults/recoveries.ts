@@ -25,6 +25,9 @@ import {
 } from '@hsmlab/protocol/local'
 import type { CallResult } from '../services.ts'
 
+/** `hsmId`: the HSM that does not run. */
+type RecoveryError = LocalError & Readonly<{ hsmId?: HsmId }>
+
 /** The steps that bring one zone, HSM or service back. Both may be repeated. */
 export type Recovery = Readonly<{
   target: string
@@ -34,7 +37,7 @@ export type Recovery = Readonly<{
   /** Missing if the target was only paused. */
   start?: () => CallResult<unknown>
   /** Right: the target works, and these HSMs have their power back. */
-  check: () => CallResult<ReadonlyArray<HsmId>>
+  check: () => Promise<E.Either<RecoveryError, ReadonlyArray<HsmId>>>
 }>
 
 /** Error codes of `check`. An hsm-node opens a stopped HSM again. A failed HSM ends its recovery. */
@@ -47,7 +50,7 @@ export type Progress = {
   state: 'resting' | 'working' | 'ended'
   isStarted: boolean
   hsmIds: ReadonlyArray<HsmId>
-  error: LocalError | undefined
+  error: RecoveryError | undefined
 }
 
 /** `notBack`: targets that another fault keeps down. `failures`: a message for each other target that has not returned. */
@@ -82,7 +85,7 @@ export const STOPPING: ReadonlyArray<FaultName> = ['disk-full', 'disk-error', 's
 const SLOWING: ReadonlyArray<FaultName> = ['disk-slow', 'slow-hsm']
 
 const isAt = ({ fault }: ActiveFault, { recovery: { target, zone }, error }: Progress): boolean =>
-  placesNamedBy(fault).some((place) => place === target || place === zone || error?.message.startsWith(`${place} `))
+  placesNamedBy(fault).some((place) => place === target || place === zone || place === error?.hsmId)
 
 const stops = ({ fault }: ActiveFault, ...places: ReadonlyArray<string | undefined>): boolean =>
   /^(kill|pause)-/.test(fault.fault) && placesNamedBy(fault).some((place) => places.includes(place))

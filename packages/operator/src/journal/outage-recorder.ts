@@ -10,9 +10,14 @@
  * 5. A beginning or an end that is first seen after a time without observation has an unknown time.
  */
 
-import type { Diagnosis, OutageCause, RecordedOutage } from '@hsmlab/protocol/local'
+import type * as local from '@hsmlab/protocol/local'
+import type { RecordedOutage } from '@hsmlab/protocol/local'
 import type { Journal } from './journal.ts'
 import { keyOf } from './state.ts'
+
+/** The log has no fixes. */
+type OutageCause = Omit<local.OutageCause, 'fix'>
+type Diagnosis = Omit<local.Diagnosis, 'causes'> & Readonly<{ causes: ReadonlyArray<OutageCause> }>
 
 /** The times are microseconds on the machine's clock. */
 export type ObservedRound = Readonly<{ startMicros: number; endMicros: number; diagnosis: Diagnosis }>

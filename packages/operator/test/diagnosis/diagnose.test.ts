@@ -1,9 +1,15 @@
 import test from 'ava'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import type { HsmDescription } from '@hsmlab/protocol'
-import type { Diagnosis, ExpectedHsm, Observation } from '@hsmlab/protocol/local'
+import type { ExpectedHsm, Observation } from '@hsmlab/protocol/local'
 import { diagnose } from '../../src/diagnosis/diagnose.ts'
-import { type LastKnown, type LinkState, remember, type ServiceEvidence } from '../../src/diagnosis/evidence.ts'
+import {
+  type LastKnown,
+  type LinkState,
+  type RawDiagnosis,
+  remember,
+  type ServiceEvidence,
+} from '../../src/diagnosis/evidence.ts'
 
 const ZONES = ['a', 'b', 'c']
 const NODES = ZONES.map((zone) => `hsm-node-${zone}`)
@@ -51,19 +57,19 @@ const evidenceOf = (name: string, { fails, blocked, links = {}, facts = {} }: Wo
 }
 
 /** The diagnosis after one round for each world. */
-const after = (...worlds: ReadonlyArray<World>): Diagnosis => {
+const after = (...worlds: ReadonlyArray<World>): RawDiagnosis => {
   let known: LastKnown = { hsms: [] }
-  let previous: Diagnosis | undefined
+  let previous: RawDiagnosis | undefined
   for (const [at, world] of worlds.entries()) {
     const services = NAMES.map((name) => evidenceOf(name, world))
     known = remember(known, services)
     previous = diagnose({ ...known, services, previous, nowMicros: (world.seconds ?? at) * 1e6 })
   }
-  return previous as Diagnosis
+  return previous as RawDiagnosis
 }
 
-const summaries = ({ causes }: Diagnosis) => causes.map(({ summary }) => summary)
-const verdicts = ({ capabilities }: Diagnosis) => capabilities.map(({ verdict }) => verdict).join(' ')
+const summaries = ({ causes }: RawDiagnosis) => causes.map(({ summary }) => summary)
+const verdicts = ({ capabilities }: RawDiagnosis) => capabilities.map(({ verdict }) => verdict).join(' ')
 const ZONE_A_IS_GONE = / hsm-(node-)?a$/
 
 const CAUSES: ReadonlyArray<readonly [string, World, ...string[]]> = [
@@ -134,10 +140,7 @@ test('an operator that has never reached the controller learns the HSMs from the
 
 test('a joining HSM does not count as an HSM that programs can use', (t) => {
   const joining = (at: number) => ({ hsms: [described(HSMS[at], { condition: 'joining' })] })
-  t.is(
-    verdicts(after({ facts: { 'hsm-node-a': joining(0), 'hsm-node-b': joining(1) } })),
-    'partly partly yes no yes yes',
-  )
+  t.is(verdicts(after({ facts: { 'hsm-node-a': joining(0), 'hsm-node-b': joining(1) } })), 'partly no yes no yes yes')
 })
 
 test('the limit of a capability names the clients that need no second HSM', (t) => {
@@ -201,7 +204,7 @@ test("the audit sink's lag is exact, estimated from its last answer, or unknown"
 })
 
 const blamed = (world: World) => after({}, world).causes.map(({ components }) => components.join(' '))
-const serverStates = ({ natsServers }: Diagnosis) => natsServers.map(({ state }) => state).join(' ')
+const serverStates = ({ natsServers }: RawDiagnosis) => natsServers.map(({ state }) => state).join(' ')
 
 const SUSPECTS: ReadonlyArray<readonly [string, World, ...string[]]> = [
   ['a service that misses one server shares the blame with it', { fails: /^region nats-b/ }, 'region nats-b'],
@@ -244,7 +247,7 @@ test('a server without JetStream is impaired, has one cause, and affects no call
   const seen = after({}, noJetStream('nats-b'))
   t.like(seen.causes, [{ components: ['nats-b'], summary: 'NATS server nats-b runs without JetStream' }])
   t.is(seen.causes.length, 1)
-  t.regex(seen.causes[0]?.fix ?? '', /: docker compose restart nats-b$/)
+  t.like(seen.causes[0]?.fix, [{ action: { _tag: 'restart', containers: ['nats-b'] } }])
   t.is(serverStates(seen), 'ok impaired ok')
   t.true(seen.services.every(({ state }) => state === 'ok'))
   t.is(verdicts(seen), 'yes yes yes yes yes yes')

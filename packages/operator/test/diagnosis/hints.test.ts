@@ -1,14 +1,12 @@
 import test from 'ava'
-import type { ActiveFault, ComponentState, Diagnosis, OutageCause } from '@hsmlab/protocol/local'
-import { startHint, withCompositionHints } from '../../src/diagnosis/container-hints.ts'
+import type { ActiveFault, ComponentState } from '@hsmlab/protocol/local'
+import { type OutdatedVolume, startHint, withCompositionHints } from '../../src/diagnosis/container-hints.ts'
+import type { Cause, RawDiagnosis } from '../../src/diagnosis/evidence.ts'
+import { fixText } from '../../src/diagnosis/fix.ts'
 import { withHealHints } from '../../src/diagnosis/heal-hints.ts'
 import type { Monitor } from '../../src/diagnosis/monitor.ts'
 
-const outage = (
-  components: ReadonlyArray<string>,
-  state: ComponentState,
-  more: Partial<OutageCause> = {},
-): Diagnosis => ({
+const outage = (components: ReadonlyArray<string>, state: ComponentState, more: Partial<Cause> = {}): RawDiagnosis => ({
   causes: [{ components, summary: 'outage', text: 'outage', ...more }],
   services: components.map((name) => ({ name, state, sinceMicros: 0 })),
   capabilities: [],
@@ -32,20 +30,20 @@ for (const [title, diagnosis, expected] of [
   ['a paused service', outage(['client-proxy'], 'paused'), 'pauseProxy'],
   ['a killed service that its pause keeps down', outage(['audit-sink'], 'down'), 'pauseSink'],
   ['a zone without power', outage([NODE], 'down'), 'killZone'],
-  ['a path with two ends', outage(['controller', NODE], 'impaired'), 'cutZone'],
+  ['a path with two ends', outage(['controller', NODE], 'impaired', { kind: 'path' }), 'cutZone'],
   ['a service that has crashed during a cut', outage(['controller'], 'down')],
   ['a service that does not answer the operator during a cut', outage(['controller'], 'silent')],
-  ['a service that has lost NATS during a cut', outage(['controller'], 'cut-off', { summary: 'cut off from NATS' })],
+  ['a service that has lost NATS during a cut', outage(['controller'], 'cut-off')],
   ['a proxy on another host that is down', outage(['client-proxy-2'], 'down')],
   ['a killed container in a zone without power', outage([NODE], 'down', { fix: startHint(NODE) })],
 ] as const)
   test(`the fix for ${title} heals ${expected ?? 'no fault'}`, (t) => {
-    t.is(/chaos heal (\w+)/.exec(withHealHints(diagnosis, ACTIVE).causes[0]?.fix ?? '')?.[1], expected)
+    t.is(/chaos heal (\w+)/.exec(fixText(withHealHints(diagnosis, ACTIVE).causes[0]?.fix ?? [], {}))?.[1], expected)
   })
 
-const causeOfRegion = async (variables: string, ...notes: ReadonlyArray<string>) => {
+const causeOfRegion = async (variables: string, ...notes: ReadonlyArray<OutdatedVolume>) => {
   const diagnose = async () => outage(['region'], 'down', { summary: 'region is down', fix: startHint('region') })
-  const monitor = { diagnose } as Partial<Monitor> as Monitor
+  const monitor = { diagnose } as Partial<Monitor<RawDiagnosis>> as Monitor<RawDiagnosis>
   const completed = withCompositionHints(monitor, { variables, outdatedVolumes: async () => notes })
   return (await completed.diagnose()).causes[0]
 }
@@ -58,11 +56,26 @@ test('a command that can create a container gets the variables of the first star
   )
 })
 
+test('every command names the project, and an empty variable hides no earlier value', async (t) => {
+  const cause = await causeOfRegion('COMPOSE_PROJECT_NAME=second\nCOMPOSE_PROJECT_NAME=\nA=1\n')
+  t.deepEqual(
+    cause?.fix?.split('\n').map((line) => line.split(': ')[1]),
+    [
+      'A=1 docker compose -p second up -d --no-deps --no-recreate region',
+      'docker compose -p second logs --tail 5 region',
+    ],
+  )
+})
+
 test('a refused volume explains the outage of its own service', async (t) => {
-  const noteOf = (name: string) => `The volume ${name} is empty.\n  Accept: docker compose run ${name}`
+  const noteOf = (name: string) => ({ service: name, note: `The volume ${name} is empty.\n  Its fix.` })
   t.like(await causeOfRegion('A=1', noteOf('controller'), noteOf('region')), {
     summary: 'region is down',
     text: 'region is down. The volume region is empty.',
-    fix: 'Accept: A=1 docker compose run region',
+    fix: [
+      'Stop the service: docker compose stop region',
+      'Put the current volume back, or accept the loss: A=1 docker compose run --rm instance accept-loss region',
+      'Then start it again: docker compose restart region',
+    ].join('\n'),
   })
 })

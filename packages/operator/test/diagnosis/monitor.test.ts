@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { sleep, subject } from '@hsmlab/ports'
 import { memoryBus, virtualClock } from '@hsmlab/ports/memory'
 import type { Refusal } from '@hsmlab/protocol/local'
+import { withCompositionHints } from '../../src/diagnosis/container-hints.ts'
 import { explainRefusals } from '../../src/diagnosis/explain-refusals.ts'
 import { type Observer, startMonitor } from '../../src/diagnosis/monitor.ts'
 import { answeringProbes, prober } from '../../src/diagnosis/probes.ts'
@@ -51,29 +52,35 @@ test('a slow round does not replace the result of a later one', async (t) => {
 test('a refusal gets only the outages of its time that concern it, also after they have ended', async (t) => {
   const { clock, paused, monitor } = start()
   const refusals: Refusal[] = []
-  const refuse = async (cure: string) => {
+  const refuse = async (component?: Refusal['component'], client: Refusal['client'] = 'PKCS#11') => {
     await clock.advance(5000)
     refusals.push({
       atMicros: clock.wallMicros(),
       count: 1,
-      client: 'PKCS#11',
+      client,
       call: 'C_Sign',
       code: 'X',
-      cause: '',
-      cure,
+      cause: 'The controller does not answer the HSM or the audit-sink. See: hsmlab status',
+      ...(component && { component }),
     })
     await clock.advance(5000)
   }
-  await refuse('See: hsmlab status')
+  await refuse('hsm')
   paused.add('audit-sink').add('hsm-node-a')
-  await refuse('See: hsmlab status')
-  await refuse('Check the password.')
+  await refuse('hsm')
+  await refuse()
+  await refuse('controller')
+  await refuse('audit-sink', 'AWS')
   paused.clear()
-  await refuse('See: hsmlab status')
-  const explained = await explainRefusals(monitor, { refusals, silent: [] }, clock.wallMicros())
+  await refuse('hsm')
+  const explained = await explainRefusals(
+    withCompositionHints(monitor, {}),
+    { refusals, silent: [] },
+    clock.wallMicros(),
+  )
   t.deepEqual(
     explained.refusals.map(({ outages }) => outages),
-    [undefined, ['hsm-node-a is paused.'], undefined, undefined],
+    [undefined, ['hsm-node-a is paused.'], undefined, undefined, ['audit-sink is paused.'], undefined],
   )
 })
 

@@ -24,7 +24,8 @@ const nats = (count: number): ComponentView => {
     { name: 'other', reachedBy: SERVICES, missedBy: [] },
     { name: NATS, reachedBy: SERVICES.slice(0, count), missedBy: SERVICES.slice(count) },
   ])
-  return [NATS, finding!.state, { components: [NATS], ...finding!.cause! }]
+  const { fix: _fix, ...cause } = finding!.cause!
+  return [NATS, finding!.state, { components: [NATS], ...cause }]
 }
 
 const start = (resumedMicros?: number) => {

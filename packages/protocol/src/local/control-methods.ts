@@ -64,6 +64,8 @@ export const HsmStatus = t.intersection([
   optional({
     /** Why the HSM is unhealthy, or not created yet. */
     stateMessage: t.string,
+    /** The HSM is DEGRADED only because the controller cannot reach it. */
+    isOutOfReach: t.literal(true),
     position: t.number,
     keys: t.number,
     lag: t.number,

@@ -36,7 +36,7 @@ export const CAPABILITY_TITLES = {
   manageClusters: 'Call CloudHSM, EC2 and RAM',
 } as const
 
-/** `verdict` says whether the components that such a call needs can be reached. `limit` has the details. */
+/** `verdict` says whether the components that such a call needs can be reached, and is `no` if every such call fails. `limit` has the details. */
 export const Capability = struct(
   { name: t.keyof(CAPABILITY_TITLES), verdict: t.keyof({ yes: null, partly: null, no: null, unknown: null }) },
   { limit: t.string },
@@ -94,5 +94,14 @@ export const VERDICT_LABELS: Readonly<Record<Capability['verdict'], string>> = {
 export const isAtFault = (state: ComponentState): boolean =>
   state !== 'ok' && state !== 'waiting' && state !== 'unknown'
 
-/** The `stateMessage` in the status of an HSM that is DEGRADED through no known fault of its own. */
+/** Whether an HSM answers the services that use it. A paused or cut-off HSM may still give its `digest` to the operator. */
+export const isAnswering = (
+  { hsmId, digest }: Readonly<{ hsmId: string; digest?: string }>,
+  diagnosis: Pick<Diagnosis, 'hsms'> | undefined,
+): boolean => {
+  const { state = 'ok' } = diagnosis?.hsms.find((each) => each.hsmId === hsmId) ?? {}
+  return state === 'impaired' || (state === 'ok' && digest !== undefined)
+}
+
+/** The `stateMessage` of an HSM with `isOutOfReach`. Released clients compare it. */
 export const OUT_OF_CONTROLLERS_REACH = 'The controller cannot reach the HSM.'

@@ -1,6 +1,7 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
 import { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
+import { FailedComponent } from './call-needs.ts'
 import type { ServiceApi } from './service-api.ts'
 
 /** One line of a program's calls. It has no PIN, key value or data. */
@@ -28,6 +29,8 @@ export const FollowedCall = struct(
     hsms: t.readonlyArray(t.string),
     cause: t.string,
     fix: t.string,
+    /** See `Refusal`. */
+    component: FailedComponent,
     /** A fault of single calls has hit this one. */
     struck: t.boolean,
     /** The operation went to another HSM after the first had failed. */

@@ -250,12 +250,14 @@ export type { SuiteEvent, SuiteMethods } from './suite-methods.ts'
 export type { AuditReader } from './audit-reader.ts'
 export { checkpointIn, revisionOf } from './fixture-scopes.ts'
 export { MAIN_CHECKPOINT, type MissedFault, type MissedFaults, missedFaultsOf } from './missed-faults.ts'
+export { type CallTraits, type Component, componentOf, componentsNeededBy } from './call-needs.ts'
 export { misspeltError } from './misspelt-error.ts'
 export {
   type Capability,
   CAPABILITY_TITLES,
   type ComponentState,
   type Diagnosis,
+  isAnswering,
   isAtFault,
   OUT_OF_CONTROLLERS_REACH,
   type OutageCause,

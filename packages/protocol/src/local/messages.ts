@@ -11,11 +11,16 @@ export type LocalRequest = t.TypeOf<typeof LocalRequest>
 
 /**
  * Why a request failed. `code` is for programs (a `CKR_` name at the client socket). `message` is for users, and contains no secret.
- * `hsmReturn` is the HSM's own code, if any. `cure` is a suggested fix. `reasonCode` is that of a `Rejection`.
+ * `hsmReturn` is the HSM's own code, if any. `cure` is a suggested fix. `reasonCode` and `component` are those of a `Rejection`.
  */
 export const LocalError = struct(
   { code: t.string, message: t.string },
-  { hsmReturn: t.number, cure: t.string, reasonCode: t.string },
+  {
+    hsmReturn: t.number,
+    cure: t.string,
+    reasonCode: t.string,
+    component: t.keyof({ hsm: null, controller: null, 'client-proxy': null }),
+  },
 )
 export type LocalError = t.TypeOf<typeof LocalError>
 

@@ -1,9 +1,14 @@
 import * as t from 'io-ts'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { struct } from '@hsmlab/event-sourcing'
+import { FailedComponent } from './call-needs.ts'
 
 /** Whether a new process of a program would be admitted, and could use its keys. `unknown`: that could not be checked. */
-const Restart = struct({ verdict: t.keyof({ yes: null, no: null, unknown: null }) }, { cause: t.string, fix: t.string })
+/** `component` is that of a `Refusal`. */
+const Restart = struct(
+  { verdict: t.keyof({ yes: null, no: null, unknown: null }) },
+  { cause: t.string, fix: t.string, component: FailedComponent },
+)
 export type Restart = t.TypeOf<typeof Restart>
 
 const COUNTED = {

@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
+import { FailedComponent } from './call-needs.ts'
 import { OutageCause } from './diagnosis.ts'
 import { EmptySearch } from './empty-searches.ts'
 import { isProbe } from './error-kind.ts'
@@ -26,6 +27,8 @@ export const Refusal = struct(
     resource: t.string,
     program: t.string,
     keyLabel: t.string,
+    /** The component whose failure has caused the refusal. It is missing if a rule has refused the call. */
+    component: FailedComponent,
     /** The faults that could hit the latest occurrence. A service lists those that struck it, and the operator adds the others. */
     faults: t.readonlyArray(t.string),
     /** For a call that could not reach a component: the causes that `hsmlab status` named at that time. */
@@ -59,9 +62,9 @@ const REFUSALS_MAX = 200
 /** The maximum length of a text, in characters. Messages can quote a caller's input. */
 const TEXT_LENGTH_MAX = 1500
 
-type Optional = 'cure' | 'caller' | 'resource' | 'program' | 'keyLabel'
+type Optional = 'cure' | 'caller' | 'resource' | 'program' | 'keyLabel' | 'component'
 export type NewRefusal = Omit<Refusal, 'atMicros' | 'count' | 'faults' | 'outages' | Optional> &
-  Readonly<{ [Name in Optional]?: string | undefined }> &
+  Readonly<{ [Name in Optional]?: Refusal[Name] | undefined }> &
   Readonly<{ faults?: ReadonlyArray<string> | undefined }>
 
 /** The latest refusals of one service, in memory. */

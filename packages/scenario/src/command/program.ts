@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { seconds } from '@hsmlab/html-report'
+import { composeCommand } from '@hsmlab/user-files'
 import { type Command, PORT } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { INTERRUPTED, OK, type Result } from '../load/samples.ts'
@@ -61,7 +62,7 @@ const launchOf = async (
     return E.right({ command: follow, port: port ?? 0, hasExited, leave })
   await leave()
   return E.left(
-    `${PORT} needs a published port, and the container of ${service} has none or has ended. Give it ports in the compose file, or see: docker compose logs ${service}`,
+    `${PORT} needs a published port, and the container of ${service} has none or has ended. Give it ports in the compose file, or see: ${composeCommand(containers.project, 'logs')} ${service}`,
   )
 }
 

@@ -1,6 +1,7 @@
 import { realpathSync } from 'node:fs'
 import { sep } from 'node:path'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { composeCommand } from '@hsmlab/user-files'
 import { byDocker, type Container, containersWith, labelFilters } from './containers.ts'
 import { type Docker, DockerFailure } from './docker.ts'
 
@@ -98,12 +99,12 @@ export const programContainer = async ({ docker, project }: Composition, service
   const [found, another] = await containersWith(docker, { project, service })
   if (found === undefined) {
     throw new DockerFailure(
-      `The composition ${project} has no container of the service ${service}. Make it with: docker compose up --detach --no-recreate ${service}`,
+      `The composition ${project} has no container of the service ${service}. Make it with: ${composeCommand(project, 'up --detach --no-recreate')} ${service}`,
     )
   }
   if (another === undefined) return found
   throw new DockerFailure(
-    `The service ${service} has several containers. A program has one: docker compose up --detach --no-deps --no-recreate --scale ${service}=1 ${service}`,
+    `The service ${service} has several containers. A program has one: ${composeCommand(project, 'up --detach --no-deps --no-recreate')} --scale ${service}=1 ${service}`,
   )
 }
 

@@ -4,6 +4,7 @@ import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import { mutex } from '@hsmlab/event-sourcing'
 import { composeZoneOf } from '@hsmlab/instance'
 import { type AsyncResult, type Fault, faultArguments, isLasting, printedName } from '@hsmlab/protocol/local'
+import { composeCommand } from '@hsmlab/user-files'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Composition } from './composition.ts'
@@ -65,10 +66,10 @@ const harmsOf = ({ isRunning, isPaused, networks }: Container, network: string):
   ...(networks.includes(network) ? [] : (['disconnected'] as const)),
 ]
 
-const fixOf = ({ id, service }: Container, harm: Harm, network: string): string =>
+const fixOf = ({ id, service, project }: Container, harm: Harm, network: string): string =>
   harm === 'disconnected'
     ? `docker network connect --alias ${service} ${network} ${id.slice(0, 12)}`
-    : `docker compose ${harm === 'paused' ? 'unpause' : 'start'} ${service}`
+    : `${composeCommand(project, harm === 'paused' ? 'unpause' : 'start')} ${service}`
 
 /** Puts containers into the state that `strikes` require. Faults may overlap, and an earlier run may have left faults active. */
 const bringAbout = async (
@@ -169,7 +170,7 @@ export const dockerFaults = (
     if ((await Promise.race([isBack, once(timeout, 'abort')])) === true) return down
     const late = down.filter((service) => !isKeptDown(service))
     throw new ContainerNotBack(
-      `Not back after ${backMillis / 1000} s: ${late.join(', ')}. See: docker compose logs ${late.join(' ')}`,
+      `Not back after ${backMillis / 1000} s: ${late.join(', ')}. See: ${composeCommand(project, 'logs')} ${late.join(' ')}`,
     )
   }
 
@@ -219,7 +220,7 @@ export const dockerFaults = (
         })
         if (ill.length === 0) return
         throw new DockerFailure(
-          `Not healthy after ${HEALTHY_MILLIS_MAX / 1000} s: ${ill.join(', ')}. See: docker compose logs ${ill.join(' ')}`,
+          `Not healthy after ${HEALTHY_MILLIS_MAX / 1000} s: ${ill.join(', ')}. See: ${composeCommand(project, 'logs')} ${ill.join(' ')}`,
         )
       }),
   }

@@ -1,12 +1,14 @@
 import * as t from 'io-ts'
 import { parseJson } from '@hsmlab/event-sourcing'
+import { composeCommand } from '@hsmlab/user-files'
 import type { Composition } from './composition.ts'
 import { containersWith, stopContainers } from './containers.ts'
 import { DockerFailure } from './docker.ts'
 
 /** The operator's volume lives exactly as long as the cluster, and every later run finds it, from any folder or host. */
 const FILE = '/data/restore-point.json'
-export const DISCARD_HINT = `To keep the composition as it is now: docker compose exec operator rm ${FILE}`
+export const discardHint = ({ project }: Composition): string =>
+  `To keep the composition as it is now: ${composeCommand(project, 'exec operator rm')} ${FILE}`
 
 const RestorePoint = t.type({
   clusterId: t.string,
@@ -27,7 +29,7 @@ export const readRestorePoint = async (composition: Composition): Promise<Restor
   if (text === '') return undefined
   const point = parseJson(text)
   if (RestorePoint.is(point)) return point
-  throw new DockerFailure(`An earlier run has left ${FILE}, which is damaged. ${DISCARD_HINT}`)
+  throw new DockerFailure(`An earlier run has left ${FILE}, which is damaged. ${discardHint(composition)}`)
 }
 
 export const writeRestorePoint = (composition: Composition, point: RestorePoint): Promise<unknown> =>

@@ -102,6 +102,7 @@ export const withDocker = (
   },
   searchFiles: (texts) => searchVolumes(composition, texts),
   containers: {
+    project: composition.project,
     untilHealthy: faults.untilHealthy,
     program: (service, wantsPast) => programIn(composition, service, wantsPast, use),
     hiddenSettings: (service) =>

@@ -1,6 +1,6 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
-import type { FaultName } from '@hsmlab/protocol/local'
+import { type Component, componentsNeededBy, type FaultName, printedName } from '@hsmlab/protocol/local'
 import { isOwnClient } from '../file/uses.ts'
 import { inFlight, NO_ANSWER, NO_CONNECTION, OK, type Sample, WRONG_RESULT } from '../load/samples.ts'
 import { TOKEN_KEY_KINDS } from '../load/work.ts'
@@ -25,8 +25,9 @@ const OF_CALLS: ReadonlySet<FaultName | undefined> = new Set([
   'lose-handles',
 ] as const)
 
-/** Every PKCS#11 call needs these services. Without the operator, outages are unknown, and a remote load has no connection. */
-const ON_EVERY_PATH: ReadonlySet<string> = new Set(['proxy', 'nats', 'operator'])
+/** Whether one of these components was broken. Without the operator, outages are unknown, and a remote load has no connection. */
+const breaks = ({ services }: Disturbance, components: ReadonlyArray<Component>): boolean =>
+  services.some((name) => [...components, 'operator'].includes(printedName(name)))
 
 const HARMFUL_ACTION = /^(?:delete-|disconnect-|lock-out|set-password|restart)/
 
@@ -35,9 +36,7 @@ const LOG_UNREAD = "the operator's log of outages could not be read"
 /** `other`: more was broken than P2 covers. */
 const scopeOf = (causes: ReadonlyArray<Disturbance>): 'none' | 'one zone' | 'other' => {
   const zones = new Set(causes.flatMap((each) => each.zones)).size
-  const isWider = causes.some(
-    ({ fault, services }) => OF_CALLS.has(fault) || services.some((s) => ON_EVERY_PATH.has(s)),
-  )
+  const isWider = causes.some((each) => OF_CALLS.has(each.fault) || breaks(each, componentsNeededBy({ isAws: false })))
   if (isWider || zones > 1) return 'other'
   return zones === 1 ? 'one zone' : 'none'
 }
@@ -92,8 +91,8 @@ const isInjected = ({ client, causes }: FailureSeries): boolean =>
   causes.some(({ fault }) => fault === (client.kind === 'encrypt-kms' ? 'aws' : 'call'))
 
 const hasNoReceiver = ({ client, causes }: FailureSeries): boolean => {
-  const receiver = client.kind === 'encrypt-kms' ? 'region' : 'proxy'
-  return causes.some(({ services }) => services.includes(receiver) || services.includes('operator'))
+  const [receiver] = componentsNeededBy({ isAws: client.kind === 'encrypt-kms' })
+  return causes.some((each) => breaks(each, [receiver]))
 }
 
 /** Every call gets a return code, also with bad input and during faults. Nothing crashes or hangs. */

@@ -1,5 +1,5 @@
 import { countText } from '@hsmlab/event-sourcing'
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import { componentsNeededBy, type ProgramCall } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
 import { isAboutProgram, isCommandStep, isOwnClient } from '../file/uses.ts'
 import { inFlight, INTERRUPTED, isNotStarted, OK } from '../load/samples.ts'
@@ -34,7 +34,7 @@ export const countsHits = (scenario: Evidence['scenario']): boolean => {
 
 /** Whether a call goes to the HSMs: from a client, or through a key store of KMS. */
 export const reachesHsm = ({ api, usesHsm }: Pick<ProgramCall, 'api' | 'usesHsm'>): boolean =>
-  api !== 'aws' || usesHsm === true
+  componentsNeededBy({ isAws: api === 'aws', usesHsm }).includes('hsm')
 
 export const isOutageError = ({ result = '', usesHsm }: Pick<ProgramCall, 'result' | 'usesHsm'>): boolean =>
   OUTAGE_ERROR.test(result) || (usesHsm === true && result.includes('Throttling'))

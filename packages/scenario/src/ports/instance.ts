@@ -52,6 +52,8 @@ export type ProgramContainer = Readonly<{
 
 /** The containers of an instance whose faults docker injects. */
 export interface Containers {
+  /** The name of the Compose project. */
+  readonly project: string
   readonly untilHealthy: () => AsyncResult<void>
   /** Starts the container of a compose service if it is not running. `wantsPast`: `follow` also prints earlier output. */
   readonly program: (service: string, wantsPast: boolean) => AsyncResult<ProgramContainer>

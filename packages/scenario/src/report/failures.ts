@@ -49,7 +49,7 @@ export const withStepOutput = (event: RunEvent, evidence: Evidence): Report['eve
   const { step, at, isUnexpected } = event
   if (isUnexpected !== true || step?.isCommand !== true) return event
   // The output of the program belongs to a failed step only if that step has restarted it.
-  const server = event.text.startsWith('restart') ? 'readiness' : 'program'
+  const server = step.action === 'restart' ? 'readiness' : 'program'
   const others = [server, ...(evidence.scenario.load ?? []).map(({ name }) => name)]
   return { ...event, output: printed(evidence, step.from, at, (of) => !others.includes(of)) }
 }

@@ -35,6 +35,7 @@ export type ReportFacts = Readonly<{
   environment: Readonly<Record<string, string>>
   isInterrupted: boolean
   isFresh?: boolean
+  composeProject?: string | undefined
   /** A command replaced the scenario's clients. */
   hasCommand?: boolean
   /** Given if the scenario is an incident, and its subject is the user's program. */
@@ -226,6 +227,7 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     seed,
     isStrict: evidence.isStrict,
     isFresh: facts.isFresh === true,
+    ...(facts.composeProject !== undefined && { composeProject: facts.composeProject }),
     hsmsAtStart: evidence.observations[0]?.hsms.length ?? 0,
     startedAt,
     loadMillis: Math.round(endedAt),

@@ -110,6 +110,8 @@ export type Report = Readonly<{
   isStrict: boolean
   /** The instance was started for this run. */
   isFresh: boolean
+  /** The Compose project of a run with `--docker`. */
+  composeProject?: string
   hsmsAtStart: number
   /** ISO 8601. */
   startedAt: string

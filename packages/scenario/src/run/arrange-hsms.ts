@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult, ClusterStatus, HsmStatus } from '@hsmlab/protocol/local'
+import { composeCommand } from '@hsmlab/user-files'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import { isAgreed } from './agreement.ts'
@@ -42,7 +43,7 @@ const differenceOf = ({ hsms }: ClusterStatus, places: ReadonlyArray<HsmPlace>) 
  * HSM is deleted only while another one has all its keys.
  */
 export const arrangeHsms = async (
-  instance: Pick<RunningInstance, 'status' | 'aws'>,
+  instance: Pick<RunningInstance, 'status' | 'aws'> & Readonly<{ project: string }>,
   places: ReadonlyArray<HsmPlace>,
   signal: AbortSignal,
 ): AsyncResult<void> => {
@@ -74,5 +75,7 @@ export const arrangeHsms = async (
   }
   return signal.aborted
     ? E.left({ code: 'Interrupted', message: 'The run was interrupted.' })
-    : notRun('Not all HSMs are ACTIVE and hold the same keys. See: docker compose exec operator hsmlab status')
+    : notRun(
+        `Not all HSMs are ACTIVE and hold the same keys. See: ${composeCommand(instance.project, 'exec operator hsmlab status')}`,
+      )
 }

@@ -9,10 +9,11 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { composeCommand } from '@hsmlab/user-files'
 import { type Composition, otherClientsOf, programContainer } from '../docker/composition.ts'
 import { byDocker, stopContainers } from '../docker/containers.ts'
 import {
-  DISCARD_HINT,
+  discardHint,
   removeRestorePoint,
   restoreContainers,
   type RestorePoint,
@@ -52,14 +53,15 @@ export const borrow = async (
   { service, hsms, isExclusive }: Loan,
   signal: AbortSignal,
 ): AsyncResult<RestorePoint> => {
-  const { docker } = composition
+  const { docker, project } = composition
+  const hsmlab = composeCommand(project, 'exec operator hsmlab')
   const status = await instance.status()
   if (E.isLeft(status)) return status
   const [[cluster], [fault]] = [status.right.clusters, status.right.faults]
   if (cluster === undefined || cluster.hsms.length === 0)
-    return notRun('The composition has no cluster with an HSM. See: docker compose exec operator hsmlab status')
+    return notRun(`The composition has no cluster with an HSM. See: ${hsmlab} status`)
   if (isExclusive && fault !== undefined)
-    return notRun(`The fault ${fault.text} is active. End it with: docker compose exec operator hsmlab chaos heal`)
+    return notRun(`The fault ${fault.text} is active. End it with: ${hsmlab} chaos heal`)
   const stored = await byDocker(async () => {
     const own = service === undefined ? undefined : await programContainer(composition, service)
     const others = own !== undefined && isExclusive ? await otherClientsOf(composition, own) : []
@@ -85,17 +87,17 @@ export const borrow = async (
 
 /** Puts HSMs at the addresses of a restore point, unless its cluster is gone. */
 export const placeHsms = async (
-  instance: RunningInstance,
+  { instance, composition: { project } }: Lender,
   { clusterId, hsms }: RestorePoint,
   count: Loan['hsms'],
   signal: AbortSignal,
 ): AsyncResult<void> => {
   // Clients may have moved to another cluster since the point was stored.
-  const ofPoint = { aws: instance.aws, status: () => instance.status(clusterId) }
+  const ofPoint = { aws: instance.aws, status: () => instance.status(clusterId), project }
   const status = await ofPoint.status()
   if (E.isLeft(status)) return status
   if (status.right.controllerAway === true)
-    return notRun('The controller does not answer. See: docker compose logs controller')
+    return notRun(`The controller does not answer. See: ${composeCommand(project, 'logs controller')}`)
   const [cluster] = status.right.clusters
   if (hsms.length === 0 || cluster?.clusterId !== clusterId) return E.right(undefined)
   return arrangeHsms(
@@ -106,13 +108,14 @@ export const placeHsms = async (
 }
 
 /** The HSMs come first, because a container may need their addresses to start. The point is kept if anything fails. */
-export const restore = async ({ composition, instance }: Lender, point: RestorePoint): AsyncResult<unknown> => {
-  const placed = await placeHsms(instance, point, 'as found', new AbortController().signal)
+export const restore = async (lender: Lender, point: RestorePoint): AsyncResult<unknown> => {
+  const { composition } = lender
+  const placed = await placeHsms(lender, point, 'as found', new AbortController().signal)
   const started = await byDocker(() => restoreContainers(composition, point))
   const failure = [placed, started].find(E.isLeft)
   return failure === undefined
     ? byDocker(() => removeRestorePoint(composition))
     : notRun(
-        `The composition is not as it was before. ${failure.left.message}\nThe next run tries again. ${DISCARD_HINT}`,
+        `The composition is not as it was before. ${failure.left.message}\nThe next run tries again. ${discardHint(composition)}`,
       )
 }

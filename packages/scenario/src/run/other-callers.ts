@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { composeCommand } from '@hsmlab/user-files'
 import { byDocker, type Container, stopContainers } from '../docker/containers.ts'
 import type { Docker } from '../docker/docker.ts'
 import { reachesHsm } from '../evaluate/hits.ts'
@@ -10,7 +11,7 @@ import { notRun } from './prepare.ts'
 /** How long the cluster is watched for the calls of other programs. */
 const QUIET_MILLIS = 2000
 const HEALTHY_MILLIS_MAX = 120_000
-const DISABLE_HINT = 'Turn it off for this run with `healthcheck: { disable: true }`, and run docker compose up again.'
+const DISABLE_HINT = 'Turn it off for this run with `healthcheck: { disable: true }`, and run'
 
 const requireNoCall = async (
   instance: RunningInstance,
@@ -42,20 +43,20 @@ export const requireNoOtherCallers = async (
       `Another program uses the HSMs (${call}), and its calls would count as those of your service. Stop it for this run.`,
   )
   if (E.isLeft(quiet) || own === undefined || own.healthCheck.length === 0) return quiet
-  const { id, service, healthCheck } = own
+  const { id, service, project, healthCheck } = own
   const started = await byDocker(() => docker(['start', id]))
   if (E.isLeft(started)) return started
   const passes = async (): Promise<true | undefined> =>
     E.isRight(await byDocker(() => docker(['exec', id, ...healthCheck]))) || undefined
   if ((await poll(HEALTHY_MILLIS_MAX, signal, passes)) === undefined)
-    return notRun(`The health check of ${service} did not pass. See: docker compose logs ${service}`)
+    return notRun(`The health check of ${service} did not pass. See: ${composeCommand(project, 'logs')} ${service}`)
   // A server may pass its check before it has finished its login.
   await pause(QUIET_MILLIS, signal)
   const checked = await requireNoCall(
     instance,
     passes,
     (call) =>
-      `${service} used the HSMs (${call}) during its health check, which could take a fault in the place of a request. ${DISABLE_HINT}`,
+      `${service} used the HSMs (${call}) during its health check, which could take a fault in the place of a request. ${DISABLE_HINT} ${composeCommand(project, 'up')} again.`,
   )
   const stopped = await byDocker(() => stopContainers(docker, [{ ...own, isRunning: true }]))
   return E.isLeft(checked) ? checked : stopped

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult, Problem, InstanceStatus } from '@hsmlab/protocol/local'
+import { composeCommand } from '@hsmlab/user-files'
 import type { Commands } from '../command/commands.ts'
 import { LONG_TIMEOUT_MILLIS, runConfigure } from '../command/user-commands.ts'
 import type { Scenario } from '../file/scenario.ts'
@@ -82,7 +83,7 @@ export const checkInstance = async (
     return notRun(`${name} needs an instance of its own, because it replaces the cluster. Add --fresh`)
   if (wantsStrict(scenario) && status.right.strict !== true) {
     const hint = hasDocker
-      ? 'HSMLAB_STRICT=true docker compose up --wait, or add --no-strict'
+      ? `HSMLAB_STRICT=true ${composeCommand(instance.containers?.project, 'up --wait')}, or add --no-strict`
       : 'hsmlab up --strict, or add --fresh or --no-strict'
     return notRun(`${name} is a strict run, and the running instance is more lenient than AWS. Start it with: ${hint}`)
   }

@@ -339,6 +339,7 @@ const runPhases = async (
     startedAt,
     environment,
     isFresh,
+    composeProject: instance.containers?.project,
     fixOfCall,
     hasCommand: subject !== undefined,
   }

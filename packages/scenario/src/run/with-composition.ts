@@ -166,7 +166,7 @@ export const withComposition = async <A>(
     if (loan === undefined) return E.right(undefined)
     current ??= { loan, point: borrow(lender, loan, signal) }
     const point = await current.point
-    return E.isLeft(point) ? point : placeHsms(lender.instance, point.right, loan.hsms, signal)
+    return E.isLeft(point) ? point : placeHsms(lender, point.right, loan.hsms, signal)
   }
 
   const onComposition: OnComposition = async (scenario, admit, run) => {

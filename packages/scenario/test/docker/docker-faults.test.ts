@@ -63,7 +63,10 @@ test('a heal fails if a container exits again, and names the containers that ano
   const exiting: typeof docker = async (args) => (args.join(' ') === 'start a/client-proxy' ? '' : docker(args))
   const faults = dockerFaults({ ...composition, docker: exiting }, undefined, 50)
   t.like(await faults.heal(await inject(faults, { fault: 'kill-service', service: 'proxy' })), {
-    left: { code: 'NotBack', message: 'Not back after 0.05 s: client-proxy. See: docker compose logs client-proxy' },
+    left: {
+      code: 'NotBack',
+      message: 'Not back after 0.05 s: client-proxy. See: docker compose -p a logs client-proxy',
+    },
   })
   const zone = await inject(faults, { fault: 'kill-az', zone: ZONE })
   await inject(faults, { fault: 'kill-service', service: 'nats' })
@@ -82,7 +85,7 @@ test('a later run finds and repairs the faults that an earlier run left active',
   await inject(faults, { fault: 'pause-service', service: 'proxy' })
   const later = dockerFaults(composition)
   t.like(got(await later.harmed()), [
-    { service: 'client-proxy', state: 'paused', fix: 'docker compose unpause client-proxy' },
+    { service: 'client-proxy', state: 'paused', fix: 'docker compose -p a unpause client-proxy' },
     { service: 'nats-us-east-1a', state: 'stopped' },
     { service: 'nats-us-east-1b', state: 'stopped' },
   ])

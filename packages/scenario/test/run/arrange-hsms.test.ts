@@ -14,6 +14,7 @@ const arranged = async (present: string, wanted: ReadonlyArray<HsmPlace>, quota:
   const addresses = new Set(present.split(' '))
   const listed = (): string => [...addresses].sort().join(' ')
   const instance: Parameters<typeof arrangeHsms>[0] = {
+    project: 'lab',
     status: async () => {
       const hsms = placesOf(listed()).map((place) => ({
         ...place,

@@ -38,7 +38,7 @@ const checkAttempt = (plan: Plan, journal: Journal, record: WorkRecord): Readonl
   )
   if (!isClosing(step) || outcome._tag !== 'failed' || possible.has('false') || isDeletionTried) return []
   // After two deletions, a single HSM may be left.
-  if (deletesHsm(plan) && outcome.message.includes('availability requirements')) return []
+  if (deletesHsm(plan) && outcome.reasonCode === 'key-unavailable') return []
   return [
     { promise: 'P1', what: `${textOf(record)}, and gets ${outcome.ckr} although its ${attempt.slot.name} is true` },
   ]

@@ -1,6 +1,5 @@
 import * as A from 'fp-ts/lib/Array.js'
 import * as E from 'fp-ts/lib/Either.js'
-import { connectionLostFailure } from '@hsmlab/client'
 import type { Hsm } from '@hsmlab/hsm-node'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Cluster, placementsOf } from '../cluster/cluster.ts'
@@ -36,7 +35,7 @@ const checkSteadyUse = (plan: Plan, { records }: Journal): ReadonlyArray<Violati
     const { operation } = step
     const isSteady = 'key' in operation && (operation.key === STEADY_AES || operation.key === STEADY_PAIR)
     if (!isSteady || outcome._tag !== 'failed') return []
-    if (plan.strict === true && outcome.message.startsWith(connectionLostFailure.message)) return []
+    if (plan.strict === true && outcome.reasonCode === 'connection-lost') return []
     // If only one HSM knew of a change and lost its storage, the outcome stays unknown.
     const isChange = operation.type === 'label' || operation.type === 'share'
     if (isChange && losesStorage(plan)) return []
@@ -56,7 +55,7 @@ export const checkFailures = ({ world }: Cluster, { records, wrong }: Journal): 
     return [{ promise: 'P7', what: `step ${step.id} failed with ${outcome.ckr} (${outcome.message})` }]
   }),
   ...world.logger.lines
-    .filter(({ message }) => message.includes('unexpected'))
+    .filter(({ fields }) => fields?.['unexpected'] === true)
     .map(({ message, fields }): Violation => ({ promise: 'P7', what: `${message}: ${JSON.stringify(fields)}` })),
 ]
 

@@ -109,7 +109,7 @@ export const checkKeptKeys = ({ records }: Journal): ReadonlyArray<Violation> =>
       const use = `${process} ${operation.key} ${operation.type}`
       const usedAt = firstUses.get(use) ?? Infinity
       if (outcome._tag === 'ok') firstUses.set(use, Math.min(usedAt, returnedAt))
-      const isRefused = outcome._tag === 'failed' && outcome.message.includes('availability requirements')
+      const isRefused = outcome._tag === 'failed' && outcome.reasonCode === 'key-unavailable'
       if (!isRefused || invokedAt <= usedAt || fateOf(records, operation.key).deletionTried) return []
       return [
         {

@@ -5,7 +5,7 @@ import type { WorkStep } from './steps.ts'
 export type Outcome =
   | Readonly<{ _tag: 'pending' }>
   | Readonly<{ _tag: 'ok' }>
-  | Readonly<{ _tag: 'failed'; ckr: string; message: string }>
+  | Readonly<{ _tag: 'failed'; ckr: string; message: string; reasonCode?: string | undefined }>
   /** The step could not run: its key did not exist, or its program did not run. */
   | Readonly<{ _tag: 'skipped' }>
   /** The proxy died before it replied. */

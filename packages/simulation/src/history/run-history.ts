@@ -87,7 +87,8 @@ const startWork = (cluster: Cluster, journal: Journal, now: () => number, step: 
     if (result === undefined || (E.isLeft(result) && result.left === 'nothing to do')) {
       record.outcome = { _tag: 'skipped' }
     } else if (E.isLeft(result) && result.left !== 'nothing to do') {
-      record.outcome = { _tag: 'failed', ckr: result.left._tag, message: result.left.message }
+      const { _tag: ckr, message, reasonCode } = result.left
+      record.outcome = { _tag: 'failed', ckr, message, reasonCode }
     } else {
       record.outcome = { _tag: 'ok' }
       record.durableHeads = durableHeads(cluster)

@@ -1,5 +1,5 @@
 import { KEPT_RUNS_MAX, type Report, type ScenarioOptions, type ScenarioResult } from '@hsmlab/scenario'
-import { shellWord } from '@hsmlab/user-files'
+import { composeCommand, shellWord } from '@hsmlab/user-files'
 import { verbatim } from '../colour.ts'
 
 const repeatLine = (args: ReadonlyArray<string>, { seed }: Report, options: ScenarioOptions): string => {
@@ -8,7 +8,7 @@ const repeatLine = (args: ReadonlyArray<string>, { seed }: Report, options: Scen
   return `  Repeat:  ${verbatim(['hsmlab', ...seeded.map(shellWord)].join(' '))}`
 }
 
-const eventsLines = ({ keptLogs, startedAt, isFresh }: Report, { docker }: ScenarioOptions): ReadonlyArray<string> => {
+const eventsLines = ({ keptLogs, startedAt, isFresh, composeProject }: Report): ReadonlyArray<string> => {
   if (keptLogs !== undefined) {
     return [
       `  Events:  hsmlab events --data ${shellWord(keptLogs)}`,
@@ -17,7 +17,9 @@ const eventsLines = ({ keptLogs, startedAt, isFresh }: Report, { docker }: Scena
   }
   if (isFresh) return []
   const command = `hsmlab events --from ${startedAt.replace(/\.\d+Z$/, 'Z')}`
-  return [`  Events:  ${docker === undefined ? command : verbatim(`docker compose exec operator ${command}`)}`]
+  return [
+    `  Events:  ${composeProject === undefined ? command : verbatim(composeCommand(composeProject, `exec operator ${command}`))}`,
+  ]
 }
 
 /** The commands that repeat a run with random faults, and that read the logs of a failed run. `args`: those of the command line. */
@@ -29,6 +31,6 @@ export const followUpLines = (
   if (report === undefined) return []
   return [
     ...(expanded === undefined ? [] : [`  faults: ${expanded}`, repeatLine(args, report, options)]),
-    ...(report.verdict === 'failed' ? eventsLines(report, options) : []),
+    ...(report.verdict === 'failed' ? eventsLines(report) : []),
   ]
 }

@@ -2,7 +2,15 @@ import { existsSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { crashFields, findCrash, lastLines, logPath, systemErrorMessage, type Tail } from '@hsmlab/adapter-node/local'
+import {
+  composeCommandOf,
+  crashFields,
+  findCrash,
+  lastLines,
+  logPath,
+  systemErrorMessage,
+  type Tail,
+} from '@hsmlab/adapter-node/local'
 import { isOfContainers } from '@hsmlab/instance'
 import { CRASH } from '@hsmlab/ports'
 import { printedName, type Problem, storedName } from '@hsmlab/protocol/local'
@@ -68,7 +76,7 @@ const unloggedCrash = async (dataDirectory: string): Promise<ReadonlyArray<strin
 const noLogs = (dataDirectory: string): Problem => ({
   code: 'NoLogs',
   message: isOfContainers(dataDirectory)
-    ? `The services of ${dataDirectory} log to their containers: docker compose logs --follow`
+    ? `The services of ${dataDirectory} log to their containers: ${composeCommandOf(dataDirectory, 'logs --follow')}`
     : `There are no logs in ${dataDirectory}. Start hsmlab with: hsmlab up`,
 })
 
