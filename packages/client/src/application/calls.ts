@@ -37,20 +37,10 @@ import {
   noSuchObjectFailure,
   overloadFailure,
   refusal,
-  sessionKeyLostFailure,
-  sessionKeyUnreachableFailure,
   tooLongFailure,
   unreachableFailure,
 } from '../failure.ts'
-import {
-  CALL_MILLIS,
-  CALLS_MAX,
-  LOOK_UP_WAIT_MILLIS,
-  MOVES_MAX,
-  REFRESH_MILLIS,
-  SESSION_KEY_TIMEOUT_MILLIS,
-  THROTTLED,
-} from '../limits.ts'
+import { CALL_MILLIS, CALLS_MAX, LOOK_UP_WAIT_MILLIS, MOVES_MAX, REFRESH_MILLIS, THROTTLED } from '../limits.ts'
 import { BODY_SIZE_MAX, post } from '../link/link.ts'
 import type { ApplicationState, Call, Cluster, Link, Loss, Placement, Reply, HsmSession, SessionKey } from '../state.ts'
 import { chooseHsm, chooseHsmForCall } from './choose-hsm.ts'
@@ -58,7 +48,8 @@ import { findHolders, type LookUpResult } from './find-holders.ts'
 import { noteFailure, notePosted, noteResult, notesOf, roleOf } from './note-call.ts'
 import { passesCheck, removeHolder } from './placements.ts'
 import { restoreSession } from './present-password.ts'
-import { dropSession, hasSession, isReady } from './hsm-sessions.ts'
+import { dropSession, isReady } from './hsm-sessions.ts'
+import { namingSessionKey, sessionKeyFailure } from './session-keys.ts'
 import { throttleWait } from './throttled.ts'
 
 type CallResult = E.Either<Rejection, Uint8Array>
@@ -115,9 +106,10 @@ export const call = (
   )
 }
 
-const settle = (request: Call, result: CallResult): void => {
-  const { application, resolve } = request
+const settle = (request: Call, given: CallResult): void => {
+  const { application, handle, resolve } = request
   invariant(request.requestId === 0, 'a call leaves its link before it is settled')
+  const result = E.isLeft(given) ? E.left(namingSessionKey(application, [handle], given.left)) : given
   noteResult(request, result)
   request.excess?.end()
   application.cluster.calls -= 1
@@ -200,17 +192,11 @@ const waitForHolders = (request: Call): void => {
 }
 
 /** A session key exists only in one session on one HSM, and is lost with that session. */
-const sendToSessionKeyHost = (request: Call, { hsmSession, incarnation }: SessionKey): void => {
-  const { application, handle } = request
-  const isGone = hsmSession.link.closed || hsmSession.incarnation !== incarnation || !hasSession(hsmSession)
-  if (isGone) {
-    application.sessionKeys.delete(handle)
-    return settle(request, E.left(sessionKeyLostFailure))
-  }
-  if (isReady(application, hsmSession)) return send(request, hsmSession)
-  const isGivenUp = hsmSession.link.silence >= SESSION_KEY_TIMEOUT_MILLIS && anyAlive(application.cluster)
-  if (isGivenUp) return settle(request, E.left(sessionKeyUnreachableFailure))
-  park(request)
+const sendToSessionKeyHost = (request: Call, key: SessionKey): void => {
+  const failure = sessionKeyFailure(request.application, key)
+  if (failure !== undefined) return settle(request, E.left(failure))
+  if (isReady(request.application, key.hsmSession)) send(request, key.hsmSession)
+  else park(request)
 }
 
 const noSuchKey = ({ operation }: Call): Rejection =>

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyChange, KeyRecord } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { ReplyOf } from '@hsmlab/protocol'
-import { outcomeUnknownFailure, sessionKeyLostFailure } from '../failure.ts'
+import { outcomeUnknownFailure } from '../failure.ts'
 import type { ClientResult } from '../api.ts'
 import { ABSENT_MILLIS, CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS, SESSION_KEY_TIMEOUT_MILLIS } from '../limits.ts'
 import { type AskResult, ask } from '../link/ask.ts'
@@ -12,7 +12,7 @@ import { askFirstHolder, findTokenKey } from './first-holder.ts'
 import { persist } from './persist.ts'
 import { addHolder } from './placements.ts'
 import { holdersNeeded, noteStampsOf, othersThan, replicate, spreadTo } from './replicate.ts'
-import { hasSession } from './hsm-sessions.ts'
+import { awaitSessionKey } from './session-keys.ts'
 import { tooFewForKeys } from './withdraw-keys.ts'
 
 /** Changes a key on one HSM. `record` is the key as another HSM has already changed it. */
@@ -43,12 +43,11 @@ const changeSessionKey = async (
   application: ApplicationState,
   handle: KeyHandle,
   change: KeyChange,
-  { hsmSession, incarnation }: SessionKey,
+  key: SessionKey,
 ): ClientResult<void> => {
-  if (hsmSession.incarnation !== incarnation || !hasSession(hsmSession)) {
-    application.sessionKeys.delete(handle)
-    return E.left(sessionKeyLostFailure)
-  }
+  const { hsmSession } = key
+  const away = await awaitSessionKey(application, key, application.cluster.now + CALL_MILLIS)
+  if (away !== undefined) return E.left(away)
   if (!('token' in change)) {
     const changed = await changeOn(application, hsmSession, handle, change, SESSION_KEY_TIMEOUT_MILLIS)
     return E.isLeft(changed) ? E.left(changed.left.failure) : E.right(undefined)

@@ -3,7 +3,7 @@ import type { KeyHandle } from '@hsmlab/domain'
 import type { Tombstone } from '@hsmlab/domain/hsm'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { ReplyOf } from '@hsmlab/protocol'
-import { outcomeUnknownFailure, sessionKeyLostFailure } from '../failure.ts'
+import { outcomeUnknownFailure } from '../failure.ts'
 import type { ClientResult } from '../api.ts'
 import { ABSENT_MILLIS, CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS, SESSION_KEY_TIMEOUT_MILLIS } from '../limits.ts'
 import { type AskResult, ask } from '../link/ask.ts'
@@ -13,7 +13,7 @@ import { askFirstHolder, findTokenKey } from './first-holder.ts'
 import { persist } from './persist.ts'
 import { noteDeletion } from './placements.ts'
 import { holdersNeeded, noteStamp, othersThan, spreadTo } from './replicate.ts'
-import { hasSession } from './hsm-sessions.ts'
+import { awaitSessionKey, isLost } from './session-keys.ts'
 
 type DestroyReply = ReplyOf<'destroyKey'>
 
@@ -41,13 +41,12 @@ export const destroyOn = (
 const destroySessionKey = async (
   application: ApplicationState,
   handle: KeyHandle,
-  { hsmSession, incarnation }: SessionKey,
+  key: SessionKey,
 ): Promise<E.Either<Rejection, void>> => {
-  if (hsmSession.incarnation !== incarnation || !hasSession(hsmSession)) {
-    application.sessionKeys.delete(handle)
-    return E.left(sessionKeyLostFailure)
-  }
-  const answer = await destroyOn(application, hsmSession, handle, SESSION_KEY_TIMEOUT_MILLIS)
+  const away = await awaitSessionKey(application, key, application.cluster.now + CALL_MILLIS)
+  if (isLost(key)) application.sessionKeys.delete(handle)
+  if (away !== undefined) return E.left(away)
+  const answer = await destroyOn(application, key.hsmSession, handle, SESSION_KEY_TIMEOUT_MILLIS)
   if (E.isRight(answer)) application.sessionKeys.delete(handle)
   if (E.isRight(answer)) return E.right(undefined)
   const { failure, fate } = answer.left

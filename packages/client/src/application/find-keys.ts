@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { placeOf } from '@hsmlab/domain/hsm'
-import { type Rejection, rejectionFor } from '@hsmlab/pkcs11'
+import { type Rejection } from '@hsmlab/pkcs11'
 import type { KeyFilter, KeyView } from '@hsmlab/protocol'
 import type { ClientResult, ClusterKey, FoundKeys, KeyWindow } from '../api.ts'
 import { TOO_FEW_HSMS } from '../failure.ts'
@@ -13,7 +13,7 @@ import { setHolders, staysDeleted } from './placements.ts'
 import { sessionsWhere } from './ready-sessions.ts'
 import { holdersNeeded } from './replicate.ts'
 import { isReady } from './hsm-sessions.ts'
-import { isTokenKey } from './session-keys.ts'
+import { isLost, isTokenKey } from './session-keys.ts'
 
 const serves = (application: ApplicationState, hsmSession: HsmSession): boolean =>
   isReady(application, hsmSession) && hsmSession.link.serving
@@ -38,14 +38,14 @@ const merged = (some: ReadonlyArray<KeyHandle>, others: ReadonlyArray<KeyHandle>
 
 /** Caches where a search found the key. An HSM that did not answer no longer counts for the next availability check. */
 const learn = (application: ApplicationState, holders: ReadonlyArray<HsmSession>, key: KeyView): void => {
-  const [hsmSession] = holders
+  const [[hsmSession], known] = [holders, application.sessionKeys.get(key.handle)]
   if (isTokenKey(key))
     setHolders(
       application,
       key.handle,
       holders.map(({ link }) => link),
     )
-  else if (hsmSession !== undefined && !application.sessionKeys.has(key.handle)) {
+  else if (hsmSession !== undefined && (known === undefined || isLost(known))) {
     application.sessionKeys.set(key.handle, { hsmSession, incarnation: hsmSession.incarnation, tag: 0 })
   }
 }
@@ -113,9 +113,9 @@ const checkFound = async (
   const found = keys.find(needsCheck)
   const checked = found && (await checkKey(application, found.key.handle))
   if (checked === undefined || E.isRight(checked)) return undefined
-  const { _tag, message, cure, reasonCode } = checked.left
+  const { message, cure, reasonCode } = checked.left
   return reasonCode === 'key-unavailable'
-    ? rejectionFor(reasonCode, _tag, TOO_FEW_HSMS, `${message} ${cure}`)
+    ? { ...checked.left, message: TOO_FEW_HSMS, cure: `${message} ${cure}` }
     : undefined
 }
 

@@ -2,12 +2,12 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { sleep } from '@hsmlab/ports'
-import { noSuchKeyFailure, sessionKeyLostFailure } from '../failure.ts'
+import { noSuchKeyFailure } from '../failure.ts'
 import { LOOK_UP_WAIT_MILLIS } from '../limits.ts'
-import type { ApplicationState, Link } from '../state.ts'
+import type { ApplicationState, Link, SessionKey } from '../state.ts'
 import { findTokenKey } from './first-holder.ts'
 import { isAvailable, passesCheck, removeHolder } from './placements.ts'
-import { hasSession } from './hsm-sessions.ts'
+import { awaitSessionKey } from './session-keys.ts'
 
 type Holders = E.Either<Rejection, ReadonlyArray<Link>>
 
@@ -17,27 +17,21 @@ const NOWHERE_TOGETHER = rejection(
   'A session key is on one HSM only. Use token keys, or wait until the HSMs are in sync.',
 )
 
-/** Returns the HSM of a session key, or `undefined` if the client knows no such session key. */
-const hostOfSessionKey = ({ sessionKeys }: ApplicationState, handle: KeyHandle): Holders | undefined => {
-  const key = sessionKeys.get(handle)
-  if (key === undefined) return undefined
-  const { hsmSession, incarnation } = key
-  if (!hsmSession.link.closed && hsmSession.incarnation === incarnation && hasSession(hsmSession))
-    return E.right([hsmSession.link])
-  sessionKeys.delete(handle)
-  return E.left(sessionKeyLostFailure)
+const hostOf = async (application: ApplicationState, key: SessionKey, deadline: number): Promise<Holders> => {
+  const failure = await awaitSessionKey(application, key, deadline)
+  return failure === undefined ? E.right([key.hsmSession.link]) : E.left(failure)
 }
 
 const holdersOf = async (application: ApplicationState, handle: KeyHandle, deadline: number): Promise<Holders> => {
-  const host = hostOfSessionKey(application, handle)
-  if (host !== undefined) return host
+  const known = application.sessionKeys.get(handle)
+  if (known !== undefined) return hostOf(application, known, deadline)
   const placement = application.placements.get(handle)
   if (placement !== undefined && passesCheck(application, handle, placement) && isAvailable(placement)) {
     return E.right(placement.holders)
   }
   const found = await findTokenKey(application, handle, deadline, 'use')
-  const sessionKeyHost = hostOfSessionKey(application, handle)
-  if (sessionKeyHost !== undefined) return sessionKeyHost
+  const sessionKey = application.sessionKeys.get(handle)
+  if (sessionKey !== undefined) return hostOf(application, sessionKey, deadline)
   return E.isLeft(found) && found.left._tag === 'CKR_OBJECT_HANDLE_INVALID' ? E.left(noSuchKeyFailure) : found
 }
 

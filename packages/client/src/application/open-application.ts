@@ -32,7 +32,7 @@ import { closeSession, createHsmSession } from './hsm-sessions.ts'
 import { mtlsOf } from './mtls.ts'
 import { quorumOf } from './quorum.ts'
 import { recordingRequests, requestBeginner, storingReads } from './record-requests.ts'
-import { endTag } from './session-keys.ts'
+import { endTag, namingSessionKey } from './session-keys.ts'
 import { isSilent, awaitTasks } from './await-tasks.ts'
 import { changeCertificate, createCertificate } from './store-certificate.ts'
 import { wrapKey } from './wrap-key.ts'
@@ -138,6 +138,8 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
   if (!application.closed) cluster.applications.add(application)
   for (const hsmSession of application.hsmSessions) void restoreSession(application, hsmSession)
   const { program = { program: name } } = settings
+  const on = <A>(handles: ReadonlyArray<number>, result: ClientResult<A>): ClientResult<A> =>
+    result.then(E.mapLeft((failure) => namingSessionKey(application, handles, failure)))
   const opened: Application = {
     login: (role, username, password, signed) =>
       notAPause(application, login(application, role, username, password, signed)),
@@ -154,15 +156,19 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     generateKey: (template, options) => generateKey(application, template, options),
     generateKeyPair: (publicTemplate, privateTemplate, options) =>
       generateKeyPair(application, publicTemplate, privateTemplate, options),
-    wrapKey: (wrappingKey, mechanism, key, room) => wrapKey(application, wrappingKey, mechanism, key, room),
+    wrapKey: (wrappingKey, mechanism, key, room) =>
+      on([wrappingKey, key], wrapKey(application, wrappingKey, mechanism, key, room)),
     unwrapKey: (handle, mechanism, value, template, options) =>
-      createKey(application, { by: 'unwrap', handle, mechanism, value }, template, options),
+      on([handle], createKey(application, { by: 'unwrap', handle, mechanism, value }, template, options)),
     deriveKey: (handle, mechanism, template, options) =>
-      createKey(application, { by: 'derive', handle, mechanism, value: NOTHING }, template, options),
+      on([handle], createKey(application, { by: 'derive', handle, mechanism, value: NOTHING }, template, options)),
     createKey: (template, value, options) =>
       createKey(application, { by: 'import', handle: 0, mechanism: NO_MECHANISM, value }, template, options),
     copyKey: (handle, template, options) =>
-      createKey(application, { by: 'copy', handle, mechanism: NO_MECHANISM, value: NOTHING }, template, options),
+      on(
+        [handle],
+        createKey(application, { by: 'copy', handle, mechanism: NO_MECHANISM, value: NOTHING }, template, options),
+      ),
     revealKey: (handle) => call(application, OPERATION.revealKey, handle, encodeRevealKeyRequest(handle)),
     createCertificate: (certificate) => createCertificate(application, certificate),
     changeCertificate: (handle, changes) => changeCertificate(application, handle, changes),
@@ -170,8 +176,8 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     findKeysIn: (filter, window) => notAPause(application, findKeysIn(application, filter, window)),
     checkKey: (handle) => checkKey(application, handle),
     getKey: (handle) => getKey(application, handle),
-    destroyKey: (handle) => destroyKey(application, handle),
-    changeKey: (handle, change) => changeKey(application, handle, change),
+    destroyKey: (handle) => on([handle], destroyKey(application, handle)),
+    changeKey: (handle, change) => on([handle], changeKey(application, handle, change)),
     endTag: (tag) => endTag(application, tag),
     maskedKey: (handle) => maskedKey(application, handle),
     adoptKey: (record) => adoptKey(application, record),

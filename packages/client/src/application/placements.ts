@@ -32,6 +32,8 @@ export const setHolders = (application: ApplicationState, handle: number, holder
   const { placements, deletedKeys, cluster } = application
   placements.delete(handle)
   if (holders.length === 0 || deletedKeys.has(handle)) return
+  // After a reset, a token key can have the handle of a lost session key.
+  application.sessionKeys.delete(handle)
   const placement = { holders, refreshAt: cluster.now + REFRESH_MILLIS }
   evictOldest(placements.set(handle, placement))
   passesCheck(application, handle, placement)

@@ -37,8 +37,9 @@ const noChanges = (known: KnownObject | undefined): CallResult<never> =>
 
 const objectRefusal = ({ token }: Session, { object }: KnownObject, failure: Rejection): CallResult<never> => {
   if (token.hasLostLogin) return LOGIN_LOST
-  const { _tag } = failure
-  if (GONE.includes(_tag)) token.objects.forget(object)
+  const { _tag, reasonCode } = failure
+  // A lost session key keeps its handle, so that later calls name the same cause.
+  if (GONE.includes(_tag) && reasonCode !== 'session-key-lost') token.objects.forget(object)
   return E.left({ ...failure, _tag: OBJECT_CODES[_tag] ?? _tag })
 }
 
@@ -48,9 +49,8 @@ const destroyObject = (session: Session, object: number): Reply<void> => {
   if (key === undefined) return NO_OBJECT
   if (key.attributes.CKA_TOKEN === true && !session.readWrite) return READ_ONLY_SESSION
   return application.destroyKey(key.handle).then((answer) => {
-    if (E.isLeft(answer)) return objectRefusal(session, key, answer.left)
-    objects.forget(object)
-    return DONE
+    if (E.isRight(answer) || GONE.includes(answer.left._tag)) objects.forget(object)
+    return E.isLeft(answer) ? objectRefusal(session, key, answer.left) : DONE
   })
 }
 
