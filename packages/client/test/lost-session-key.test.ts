@@ -75,6 +75,16 @@ test('the cluster is the cause while none of its HSMs answers', async (t) => {
   t.like(await settled(signWith(application, key)), { left: { reasonCode: 'no-hsm-reachable' } })
 })
 
+test('a session key is not blamed for the other key of a wrap', async (t) => {
+  const { application, clock, home, hsms, key, settled } = await withSessionKey(false)
+  const others = hsms.filter((hsm) => hsm !== home)
+  const token = placeKey(others, 99)
+  for (const hsm of others) hsm.cut = true
+  await clock.advance(3000)
+  const result = await settled(application.wrapKey(token, MECHANISM, key))
+  t.like(result, { left: { message: 'HSMs that may hold the key cannot be reached.' } })
+})
+
 test('a token key that gets the handle of a lost session key can be found and used', async (t) => {
   const { application, clock, home, hsms, key, settled } = await withSessionKey(false)
   home.restart()

@@ -158,6 +158,20 @@ test('the limit of a capability names the affected cluster', (t) => {
   })
 })
 
+test('a capability fails if it fails in every cluster, also for different reasons', (t) => {
+  const expectedHsms = HSMS.map((hsm, at) => (at === 0 ? ({ ...hsm, clusterId: 'two' } as ExpectedHsm) : hsm))
+  t.regex(verdicts(after({ fails: / hsm-[ab]$/, facts: { controller: { expectedHsms } } })), /^partly no /)
+})
+
+test('a cluster that the rules of the VPC block limits no capability', (t) => {
+  const expectedHsms = HSMS.map((hsm, at) => (at === 0 ? ({ ...hsm, clusterId: 'two' } as ExpectedHsm) : hsm))
+  t.regex(verdicts(after({ blocked: / hsm-a$/, facts: { controller: { expectedHsms } } })), /^yes yes /)
+})
+
+test('only the calls of the control plane fail without the controller', (t) => {
+  t.is(verdicts(after({}, { fails: / controller$/, links: { controller: 'closed' } })), 'yes yes yes yes yes no')
+})
+
 test('the clone of a restore limits no capability, unless it is the only cluster', (t) => {
   const verdictIf = (isClone: (at: number) => boolean) => {
     const expectedHsms = HSMS.map((hsm, at) =>
