@@ -30,7 +30,8 @@ type Statement = Readonly<{
 /** Matches `${aws:username}`, but not `${*}`. */
 const VARIABLE = /\$\{\s*([^},]*:[^},]*?)\s*[,}]/g
 
-const keysIn = ({ resources, conditions, hasVariables }: Statement): ReadonlyArray<string> => {
+/** The keys that a statement compares, followed by those in its variables. */
+export const keysIn = ({ resources, conditions, hasVariables }: Statement): ReadonlyArray<string> => {
   const compared = Object.values(conditions).flatMap((keys) => Object.entries(keys))
   const texts = hasVariables ? [...resources.patterns, ...compared.flatMap(([, values]) => values)] : []
   const variables = texts.flatMap((text) => [...text.matchAll(VARIABLE)].map(([, key = '']) => key))

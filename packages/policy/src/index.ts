@@ -1,5 +1,5 @@
 export { arnOf, iamRegionOf, parseAccountArn, parseArn, partitionOf, withoutPartition } from './arn.ts'
-export { keysWithoutValue } from './condition-keys.ts'
+export { keysIn, keysWithoutValue } from './condition-keys.ts'
 export {
   applies,
   decide,
@@ -19,4 +19,5 @@ export { isPublicPolicy } from './public-policy.ts'
 export { readDocument } from './read-document.ts'
 export { byDefault, type ConditionValues, requestContext, tagValues } from './request-context.ts'
 export { KeyPolicyCodec, type ResourcePolicy, ResourcePolicyCodec, TrustPolicyCodec } from './resource-policy.ts'
+export { type AccessSearch, type Choice, publicAddresses, type Sampler, searchAccess } from './search-access.ts'
 export { denialReason } from './denial-reason.ts'

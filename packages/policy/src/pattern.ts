@@ -1,8 +1,8 @@
 import type { RequestContext } from './request-context.ts'
 
 /** Placeholders for the wildcards of a pattern, so that a substituted value can contain a literal `*`. */
-const MANY = '\u{e000}'
-const ONE = '\u{e001}'
+export const MANY = '\u{e000}'
+export const ONE = '\u{e001}'
 
 const SIGNS = new Map([
   ['${*}', '*'],

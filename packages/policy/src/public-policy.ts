@@ -21,31 +21,24 @@ const NARROWING_KEYS = new Set(
 )
 const NARROWING_OPERATOR = /^(?:ForAnyValue:)?(?:String(?:Equals(?:IgnoreCase)?|Like)|Arn(?:Equals|Like)|IpAddress)$/
 /** An IP range with a shorter prefix is treated as public. */
-const PREFIX_MIN = 8
+export const PREFIX_MIN = 8
 
 const isFixed = (value: string): boolean => {
   const prefix = /^[\d.a-f:]+\/(\d+)$/i.exec(value)?.[1]
   return prefix === undefined ? !/[*?]|\$\{/.test(value) : Number(prefix) >= PREFIX_MIN
 }
 
-const isNarrowed = ({ conditions }: ResourceStatement, ownKeys: ReadonlyArray<string>): boolean =>
+const isNarrowed = ({ conditions }: ResourceStatement): boolean =>
   Object.entries(conditions).some(
     ([operator, keys]) =>
       NARROWING_OPERATOR.test(operator) &&
-      Object.entries(keys).some(
-        ([key, values]) =>
-          (NARROWING_KEYS.has(key.toLowerCase()) || ownKeys.some((own) => own.toLowerCase() === key.toLowerCase())) &&
-          values.every(isFixed),
-      ),
+      Object.entries(keys).some(([key, values]) => NARROWING_KEYS.has(key.toLowerCase()) && values.every(isFixed)),
   )
 
-/**
- * Whether a policy grants public access ("The meaning of 'public'", Amazon S3 User Guide). `ownKeys` adds the restricting condition keys of
- * another service.
- */
-export const isPublicPolicy = (policy: ResourcePolicy, ownKeys: ReadonlyArray<string> = []): boolean =>
+/** Whether a policy grants public access ("The meaning of 'public'", Amazon S3 User Guide). */
+export const isPublicPolicy = (policy: ResourcePolicy): boolean =>
   policy.some((statement) => {
     const { effect, principals } = statement
     const isForAll = principals.isExcluded || principals.names.some(({ id }) => id === '*')
-    return effect === 'Allow' && isForAll && !isNarrowed(statement, ownKeys)
+    return effect === 'Allow' && isForAll && !isNarrowed(statement)
   })

@@ -65,7 +65,8 @@ export const factsIn = async (
   const living = clusters.filter(({ phase }) => phase !== 'DELETED')
   const cloudwatch = await alarmsIn(logs, living, end)
   const uses = await hsmUsesIn(logs, index, end)
-  const kms = await kmsFactsIn(logs, index, end)
+  const atMicros = end?.regionMicros ?? momentAtMachineTime(index.moves, cutMicros).regionMicros
+  const kms = await kmsFactsIn(logs, index, end, atMicros)
   const trail = kms.kmsKeys.length === 0 ? { gaps: [], broken: [] } : await trailGaps(logs)
   const callGaps = trail.gaps.filter(({ fromMicros }) => fromMicros <= (end?.regionMicros ?? Infinity))
   const gaps = [...uses.gaps, ...callGaps, ...sinkGaps(logs, index.moves)]
@@ -95,7 +96,7 @@ export const factsIn = async (
     }
   }
   const facts = {
-    atMicros: end?.regionMicros ?? momentAtMachineTime(index.moves, cutMicros).regionMicros,
+    atMicros,
     ...clockOf(index.moves),
     ...resetsOf(logs, index.moves),
     usesCountedSinceMicros: uses.countedSinceMicros,

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG, type TrailRecord } from '@hsmlab/aws-cloudtrail'
 import type { Dependant } from '@hsmlab/aws-kit'
-import { isCryptographic, keyStateOf, KMS, type KmsEvent } from '@hsmlab/aws-kms'
+import { isCryptographic, keyStateOf, KMS, type KmsEvent, policyOf, strangerAccess } from '@hsmlab/aws-kms'
 import { dependantsOf } from '../keys/dependants.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import { decodeKmsFact, type KmsKeyHistory } from '../keys/kms-keys.ts'
@@ -100,7 +100,7 @@ const keyFacts = (
   { kms }: KeyIndex,
   calls: Calls,
   dependants: ReadonlyArray<Dependant>,
-): KmsKeyFacts => {
+): Omit<KmsKeyFacts, 'strangerAccess'> => {
   const attempts = attemptsOf(history, calls)
   const { key, aliases } = history
   const recordRefOf = (type: KmsEvent['type'], operation = ''): RecordRef | undefined => {
@@ -167,6 +167,7 @@ export const kmsFactsIn = async (
   logs: Logs,
   index: KeyIndex,
   end: Moment | undefined,
+  atMicros: number,
 ): Promise<Pick<Facts, 'kmsKeys' | 'deletedKmsKeys' | 'stores' | 'broken'>> => {
   const endMicros = end?.regionMicros ?? Infinity
   const trail = index.kmsKeys.length === 0 ? undefined : logs.sources.find(({ log }) => log === EVENTS_LOG)
@@ -199,8 +200,16 @@ export const kmsFactsIn = async (
     : undefined
   for (const each of found?.dependants ?? [])
     (keys.get(each.keyArn) ?? deletedKeys.get(each.keyArn))?.dependants.push(each)
+  // Most keys have the same policy, so each text is parsed once.
+  const policies = new Map<string, ReturnType<typeof policyOf>>()
   return {
-    kmsKeys: [...keys.values()].map(({ history, calls, dependants }) => keyFacts(history, index, calls, dependants)),
+    kmsKeys: [...keys.values()].map(({ history, calls, dependants }) => {
+      const { key, aliases } = history
+      const policy = policies.get(key.policy) ?? policyOf(key)
+      policies.set(key.policy, policy)
+      const access = strangerAccess(key, key.manager === 'CUSTOMER' ? policy : [], aliases, atMicros)
+      return { ...keyFacts(history, index, calls, dependants), strangerAccess: access }
+    }),
     deletedKmsKeys: [...deletedKeys.values()].filter(({ dependants }) => dependants.length > 0),
     stores,
     broken: [

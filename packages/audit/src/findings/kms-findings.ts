@@ -1,7 +1,5 @@
 import { type KeyStore, lacksMaterial } from '@hsmlab/aws-kms'
-import * as E from 'fp-ts/lib/Either.js'
 import { countText, isObject, parseJson } from '@hsmlab/event-sourcing'
-import { isPublicPolicy, KeyPolicyCodec, readDocument } from '@hsmlab/policy'
 import { settingFailureOf } from '../keys/settings.ts'
 import type { DeletedKeyFacts, Facts, KmsKeyFacts, StoreFacts } from './facts.ts'
 import { type Finding, finding, type Remediation } from './finding.ts'
@@ -28,35 +26,22 @@ const narrowed = (policy: string, places: ReadonlyArray<number>, account: string
   return JSON.stringify({ ...document, Statement: statements }).replaceAll(/[^ -~]/g, escaped)
 }
 
-const openStatements = (policy: string) => {
-  const read = readDocument(KeyPolicyCodec, policy)
-  // KMS rejects a policy that it cannot parse, so every stored policy parses.
-  return (E.isRight(read) ? read.right : []).flatMap((statement, place) => {
-    const hasEffect = statement.actions.patterns.length > 0 && statement.resources.patterns.length > 0
-    return hasEffect && isPublicPolicy([statement], [CALLER_ACCOUNT]) ? [{ ...statement, place }] : []
-  })
-}
-
-/** Most keys have the same policy, so each text is parsed once. */
-type OpenStatements = Map<string, ReturnType<typeof openStatements>>
-
-const openPolicy = (facts: KmsKeyFacts, byPolicy: OpenStatements): ReadonlyArray<Finding> => {
+const openPolicy = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
   const { policy, account } = facts.key
-  const open = byPolicy.get(policy) ?? openStatements(policy)
-  byPolicy.set(policy, open)
+  const open = facts.strangerAccess.statements
   if (open.length === 0) return []
-  const actions = open.map(({ actions }) => `${actions.isExcluded ? 'all but ' : ''}${listText(actions.patterns)}`)
+  const actions = [...new Set(open.flatMap((statement) => statement.actions))]
   const restricted = narrowed(
     policy,
-    open.map(({ place }) => place),
+    open.map(({ index }) => index),
     account,
   )
   return [
     finding('open-key-policy', kmsKeySubject(facts), {
-      message: `The policy of ${kmsKeyName(facts)} allows ${actions.join('; ')} to every principal, without a condition on the caller.`,
-      who: 'every principal of every AWS account',
-      evidence: open.map(({ sid, place }) =>
-        evidenceOf(facts.policyRecord ?? facts.made, `the policy was set with the statement ${sid ?? place + 1}`),
+      message: `The policy of ${kmsKeyName(facts)} allows ${listText(actions)} to accounts that it does not name.`,
+      who: 'anybody with an AWS account, who can choose the names, tags and parameters that conditions ask for',
+      evidence: open.map(({ sid, index }) =>
+        evidenceOf(facts.policyRecord ?? facts.made, `the policy was set with the statement ${sid ?? index + 1}`),
       ),
       mend: {
         text: `Limit these statements to the account ${account}. Then use ListGrants to look for grants that others have created.`,
@@ -231,22 +216,19 @@ const disconnected = ({ store, cause }: StoreFacts, { kmsKeys }: Facts): Readonl
 }
 
 /** The findings about key stores and customer managed keys. Nobody can change an AWS managed key. */
-export const kmsFindings = (all: Facts, skipsUnused: boolean): ReadonlyArray<Finding> => {
-  const byPolicy: OpenStatements = new Map()
-  return [
-    ...all.kmsKeys
-      .filter(({ key }) => key.manager === 'CUSTOMER')
-      .flatMap((key) => [
-        ...openPolicy(key, byPolicy),
-        ...pendingDeletion(key, all),
-        ...unusable(key),
-        ...rotationOff(key),
-        ...(skipsUnused || key.mayLackUses === true ? [] : unused(key)),
-      ]),
-    ...all.deletedKmsKeys.map(deletedKey),
-    ...all.stores.flatMap((store) => disconnected(store, all)),
-  ]
-}
+export const kmsFindings = (all: Facts, skipsUnused: boolean): ReadonlyArray<Finding> => [
+  ...all.kmsKeys
+    .filter(({ key }) => key.manager === 'CUSTOMER')
+    .flatMap((key) => [
+      ...openPolicy(key),
+      ...pendingDeletion(key, all),
+      ...unusable(key),
+      ...rotationOff(key),
+      ...(skipsUnused || key.mayLackUses === true ? [] : unused(key)),
+    ]),
+  ...all.deletedKmsKeys.map(deletedKey),
+  ...all.stores.flatMap((store) => disconnected(store, all)),
+]
 
 /** Whether the key is unused, unless the record of calls has a gap. */
 export const mayBeUnused = (key: KmsKeyFacts): boolean => key.key.manager === 'CUSTOMER' && unused(key).length > 0

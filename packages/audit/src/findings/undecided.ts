@@ -35,6 +35,11 @@ export const undecidedRulesOf = (facts: Facts, lacksUses: boolean): ReadonlyArra
     ...lostReads.map((log) =>
       undecidedRule('exported-key', log, `The log ${log} has lost records, which may include reads in the clear.`),
     ),
+    ...kmsKeys
+      .filter(({ strangerAccess }) => !strangerAccess.isComplete && strangerAccess.statements.length === 0)
+      .map(({ key }) =>
+        undecidedRule('open-key-policy', key.keyId, `The policy of ${key.arn} has too many conditions to evaluate.`),
+      ),
     ...(isUnusedHidden
       ? [undecidedRule('unused-key', 'uses', 'Some keys have no use on record, but uses may have been lost.')]
       : []),

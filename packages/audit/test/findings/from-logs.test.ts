@@ -206,11 +206,21 @@ check(['kms-key'], [createKey(), ROTATE, call('Encrypt')], {
   'a policy for everybody in one account': [
     [policy({ Condition: { StringEquals: { 'kms:CallerAccount': PLACE.account } } })],
   ],
+  'a policy for everybody until a time that has passed': [
+    [policy({ Condition: { DateLessThan: { 'aws:CurrentTime': '2020-01-01' } } })],
+  ],
   'a call after a deletion was scheduled': [[SCHEDULE, call('Decrypt', PENDING)], 'high deleting-key-in-use'],
   'an unauthorized call after a deletion was scheduled': [[SCHEDULE, call('Decrypt', { errorCode: 'AccessDenied' })]],
   'a call during an earlier, cancelled deletion': [
     [SCHEDULE, call('Decrypt', PENDING), kms('KeyDeletionCancelled'), SCHEDULE],
   ],
+})
+
+test('a policy that is too large to evaluate leaves its rule undecided', async (t) => {
+  const patterns = Array.from({ length: 20 }, (_, index) => `*${String.fromCodePoint(97 + index)}*`)
+  const Condition = { StringLike: { 'aws:UserAgent': patterns }, StringNotLike: { 'aws:UserAgent': '*' } }
+  const { undecided } = evaluateFacts(right(await factsIn(logsOf([createKey(), policy({ Condition })]))))
+  t.like(undecided, [{ id: `open-key-policy/missing:${KEY_ID}`, severity: 'high' }])
 })
 
 const STORE = {

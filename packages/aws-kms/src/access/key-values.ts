@@ -3,7 +3,7 @@ import { byDefault, type ConditionValues } from '@hsmlab/policy'
 import type { EncryptionContext } from '../crypto/encryption-context.ts'
 
 /** Adds the Region to a service name: `s3.amazonaws.com` becomes `s3.us-east-1.amazonaws.com`. */
-const viaService = (service: string, region: string): string => service.replace('.', `.${region}.`)
+export const viaService = (service: string, region: string): string => service.replace('.', `.${region}.`)
 
 export const callerValues = ({ caller, via }: Pick<Call, 'caller' | 'via'>): ConditionValues => ({
   'kms:CallerAccount': caller.identity.account,

@@ -6,6 +6,7 @@ import type { GrantListEntry, Operations } from '@hsmlab/aws-kit/kms-model'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { type ConditionValues, parseArn, partitionOf } from '@hsmlab/policy'
 import { askAboutKey } from '../access/ask-about-key.ts'
+import { possibleFor } from '../access/grant-operations.ts'
 import { parentsOf, retirersOf } from '../access/grants-for.ts'
 import { contextValues } from '../access/key-values.ts'
 import { concealingRefusal, findKey } from '../keys/find-key.ts'
@@ -17,7 +18,7 @@ import { type Input, onKey, type Row } from '../rows.ts'
 import { type Constraints, meantConstraints } from '../state/constraints.ts'
 import type { KmsEventOf } from '../state/events.ts'
 import { granteeName } from '../state/indexes.ts'
-import { factsOf, type KeyUsage } from '../state/specs.ts'
+import { factsOf } from '../state/specs.ts'
 import { grantsOf, type KmsGrant, type KmsKey, type KmsState } from '../state/state.ts'
 import { readToken, tokenOf } from './grant-token.ts'
 
@@ -29,29 +30,6 @@ const GRANTS_MAX = 50_000
 const CONTEXT_PAIRS_MAX = 8
 const CONTEXT_VALUE_MAX = 384
 const PAGE = { usual: 50, most: 100 }
-
-const ALWAYS = ['CreateGrant', 'RetireGrant', 'DescribeKey']
-const ENCRYPTING = ['Encrypt', 'Decrypt', 'ReEncryptFrom', 'ReEncryptTo']
-const DATA_KEYS = ['', 'WithoutPlaintext'].flatMap((end) => [`GenerateDataKey${end}`, `GenerateDataKeyPair${end}`])
-const BY_USAGE: Readonly<Record<KeyUsage, ReadonlyArray<string>>> = {
-  ENCRYPT_DECRYPT: ENCRYPTING,
-  SIGN_VERIFY: ['Sign', 'Verify'],
-  GENERATE_VERIFY_MAC: ['GenerateMac', 'VerifyMac'],
-  KEY_AGREEMENT: ['DeriveSharedSecret'],
-  ENCAPSULATE_DECAPSULATE: ['Encapsulate', 'Decapsulate'],
-}
-
-/** The grant operations that a key of this spec and usage supports ("Grant operations"). */
-const possibleFor = ({ spec, usage }: KmsKey): ReadonlyArray<string> => {
-  const { kind } = factsOf(spec)
-  const isAsymmetric = kind !== 'symmetric' && kind !== 'hmac'
-  return [
-    ...ALWAYS,
-    ...BY_USAGE[usage],
-    ...(kind === 'symmetric' ? DATA_KEYS : []),
-    ...(isAsymmetric ? ['GetPublicKey'] : []),
-  ]
-}
 
 const constraintsOf = ({ Constraints: given = {} }: Input<'CreateGrant'>): Constraints => {
   const { EncryptionContextEquals: contextEquals, EncryptionContextSubset: contextSubset } = given
