@@ -19,6 +19,12 @@ export type UseRef = RecordRef & Readonly<{ operation: string }>
 /** A record about one of the keys that have the same value. */
 export type MaterialRef = RecordRef & Readonly<{ clusterId: string; handle: number }>
 
+/** `under` is the handle of the wrapping key in the cluster of the export. It is missing for a read in the clear. */
+export type ExportRef = MaterialRef & Readonly<{ under?: number }>
+
+/** `isExposed`: the unwrapped key was readable or extractable. `exports` are those that cannot be traced to the key that was wrapped. */
+export type UnwrapRef = RecordRef & Readonly<{ isExposed: boolean; exports: ReadonlyArray<ExportRef> }>
+
 export type HsmKeyFacts = Readonly<{
   clusterId: string
   handle: number
@@ -35,13 +41,10 @@ export type HsmKeyFacts = Readonly<{
   versions: ReadonlyArray<RecordRef & Readonly<{ mutable: MutableAttributes }>>
   /** The first record of each set of attributes that any key with this value had. Empty if there is only this key. */
   materialVersions: ReadonlyArray<MaterialRef & Readonly<{ mutable: MutableAttributes }>>
-  /**
-   * The exports of this value, from any copy in any cluster. `under` is the handle of the wrapping key in
-   * that cluster, and is missing for a read in the clear.
-   */
-  exports: ReadonlyArray<MaterialRef & Readonly<{ under?: number }>>
-  /** The last time that this key unwrapped a key unsafely: as an extractable key, or as a session key that was then exported again. */
-  unsafeUnwrap?: RecordRef | undefined
+  /** The exports of this value, from any copy in any cluster. */
+  exports: ReadonlyArray<ExportRef>
+  /** The unwraps with this value, or with the private key of a public key. Keys with the same value share the list. */
+  unwraps: ReadonlyArray<UnwrapRef>
   otherHalf?: number | undefined
   lastUse?: UseRef | undefined
   /** False if the key was created before use counting began or before counts were lost. Some uses may then be missing from the logs. */

@@ -2,6 +2,7 @@ import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
 import { programName } from '@hsmlab/protocol/local'
 import type { LogGap } from '../actions/action.ts'
 import { groupBy } from '../group-by.ts'
+import { isPublic } from '../keys/find-key.ts'
 import { type HsmKey, type HsmKeyStep, labelOf } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Material } from '../keys/material.ts'
@@ -11,7 +12,7 @@ import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
-import type { ClusterFacts, HsmKeyFacts, MaterialRef, RecordRef, UseRef } from './facts.ts'
+import type { ClusterFacts, HsmKeyFacts, MaterialRef, RecordRef, UnwrapRef, UseRef } from './facts.ts'
 import { EVIDENCE_MAX } from './finding.ts'
 import { isExposed, isReadable } from './key-exposure.ts'
 
@@ -143,30 +144,6 @@ const lifeOf = (key: HsmKey, relatives: ReadonlyArray<HsmKey>): ReadonlyArray<Hs
   return [...before.sort((a, b) => a.atMicros - b.atMicros), ...key.steps]
 }
 
-/**
- * Indexed by the material of the wrapping key, which is the public key of a pair. The attributes of session keys are not logged, so an
- * unsafe session key is detected only when it is wrapped.
- */
-const unsafeUnwraps = (index: KeyIndex): ReadonlyMap<Material, RecordRef> => {
-  const last = new Map<Material, RecordRef>()
-  for (const { clusterId, made, steps } of index.hsmKeys) {
-    if (made?.event.how !== 'unwrap') continue
-    const { record, through = 0 } = made.event
-    const unwrapping = index.hsmKey(clusterId, through)
-    const wrapping = unwrapping?.otherHalf ?? through
-    const isUnsafe =
-      record === undefined
-        ? steps.some(({ event }) => event._tag === 'Wrapped' && event.under !== wrapping)
-        : isExposed(record)
-    const wrappingKey = index.hsmKey(clusterId, wrapping)
-    const material = wrappingKey && index.materialOf(wrappingKey)
-    if (isUnsafe && material !== undefined && made.atMicros > (last.get(material)?.atMicros ?? 0)) {
-      last.set(material, recordRefOf(made))
-    }
-  }
-  return last
-}
-
 type MaterialFacts = Pick<HsmKeyFacts, 'exports' | 'materialVersions'>
 
 const materialFacts = (material: Material, { reads }: HsmUses): MaterialFacts => {
@@ -186,6 +163,42 @@ const materialFacts = (material: Material, { reads }: HsmUses): MaterialFacts =>
   }
 }
 
+const wasExposed = ({ steps }: HsmKey): boolean =>
+  steps.some(({ event }) => 'record' in event && event.record !== undefined && isExposed(event.record))
+
+/**
+ * The unwraps, by the material of the wrapping key, which is the public key of a pair. The attributes of a session key are not logged, so
+ * only its exports show that it had no protection.
+ */
+const unwrapsIn = (index: KeyIndex, factsOf: (material: Material) => MaterialFacts) => {
+  const publicKeys = new Map<Material, HsmKey>()
+  for (const key of index.hsmKeys) {
+    const other = index.hsmKey(key.clusterId, key.otherHalf ?? 0)
+    if (other !== undefined && isPublic(key)) publicKeys.set(index.materialOf(other), key)
+  }
+  const unwraps = new Map<Material, UnwrapRef[]>()
+  for (const key of index.hsmKeys) {
+    const { made, clusterId, steps } = key
+    // A restored key inherits `made`, but has no such step.
+    if (made?.event.how !== 'unwrap' || !steps.some(({ event }) => event._tag === 'Made')) continue
+    const unwrapping = index.hsmKey(clusterId, made.event.through ?? 0)
+    if (unwrapping === undefined) continue
+    const wrapping = index.materialOf(publicKeys.get(index.materialOf(unwrapping)) ?? unwrapping)
+    const material = index.materialOf(key)
+    const { exports } = factsOf(material)
+    // If the value is recognized as that of a wrapped key, that key has these exports itself.
+    const isTraced = (exports.find(({ under }) => under !== undefined)?.atMicros ?? Infinity) < made.atMicros
+    const list = unwraps.get(wrapping) ?? []
+    unwraps.set(wrapping, list)
+    list.push({
+      ...recordRefOf(made),
+      isExposed: (isTraced ? [key] : material).some(wasExposed),
+      exports: isTraced ? [] : exports,
+    })
+  }
+  return unwraps
+}
+
 /** Builds the facts of token keys. `hasHsms` is false if the cluster's keys exist only in a backup. */
 export const hsmKeyFactsIn = (
   index: KeyIndex,
@@ -193,13 +206,16 @@ export const hsmKeyFactsIn = (
 ): ((key: HsmKey, hasHsms: boolean) => HsmKeyFacts | undefined) => {
   const relatives = groupBy(index.hsmKeys, ({ identity }) => identity)
   const byMaterial = new Map<Material, MaterialFacts>()
-  const unwraps = unsafeUnwraps(index)
+  const factsOf = (material: Material): MaterialFacts => {
+    const facts = byMaterial.get(material) ?? materialFacts(material, uses)
+    byMaterial.set(material, facts)
+    return facts
+  }
+  const unwraps = unwrapsIn(index, factsOf)
   return (key, hasHsms) => {
     const { record, clusterId, handle, otherHalf, identity } = key
     if (record === undefined) return undefined
     const material = index.materialOf(key)
-    const common = byMaterial.get(material) ?? materialFacts(material, uses)
-    byMaterial.set(material, common)
     const life = lifeOf(key, relatives.get(identity) ?? [])
     const first = key.made ?? life[0]
     const made = first === undefined ? { atMicros: 0 } : recordRefOf(first)
@@ -224,8 +240,8 @@ export const hsmKeyFactsIn = (
       made,
       origin: how === 'generate' ? undefined : how,
       versions: versions.length > 0 ? versions : [{ ...made, mutable: record.mutable }],
-      ...common,
-      unsafeUnwrap: unwraps.get(material),
+      ...factsOf(material),
+      unwraps: unwraps.get(material) ?? [],
       lastUse: uses.last.get(material),
       hasAllUses: key.made !== undefined && made.atMicros >= uses.wholeSinceMicros && !mayHaveUnrecordedReads,
       kmsArn: index.kmsKeyOf(key)?.deletedAtMicros === undefined ? index.kmsKeyOf(key)?.key.arn : undefined,

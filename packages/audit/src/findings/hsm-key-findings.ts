@@ -1,6 +1,6 @@
 import { handleText } from '@hsmlab/domain'
 import { sharedWith, wrapRefusal } from '@hsmlab/domain/hsm'
-import type { ClusterFacts, Facts, HsmKeyFacts, MaterialRef } from './facts.ts'
+import type { ClusterFacts, ExportRef, Facts, HsmKeyFacts, MaterialRef, RecordRef } from './facts.ts'
 import { EVIDENCE_MAX, type Finding, finding } from './finding.ts'
 import {
   filterOf,
@@ -94,8 +94,8 @@ const readInTheClear = (cluster: ClusterFacts, key: HsmKeyFacts, reads: HsmKeyFa
     mend: newKeyFix('Its value is known outside the HSMs.'),
   })
 
-/** `wrappingKey` is missing for a session key. */
-type UnsafeWrap = MaterialRef & Readonly<{ name: string; wrappingKey: HsmKeyFacts | undefined }>
+/** `unwrap` is the later unwrap without protection, if there is one. */
+type UnsafeWrap = MaterialRef & Readonly<{ name: string; unwrap?: RecordRef | undefined }>
 type UnsafeWraps = (key: HsmKeyFacts) => ReadonlyArray<UnsafeWrap>
 
 /** Evaluates each wrap in the cluster where it took place, which may be deleted by now. */
@@ -110,12 +110,25 @@ export const unsafeWrapsIn = (facts: Facts, keyManagers: RuleContext['keyManager
       ),
     ),
   )
-  const ifUnsafe = ({ under, ...ref }: HsmKeyFacts['exports'][number]): ReadonlyArray<UnsafeWrap> => {
+  const lastUnsafe = new Map<HsmKeyFacts['unwraps'], RecordRef>()
+  const ifUnsafe = ({ under, ...ref }: ExportRef): ReadonlyArray<UnsafeWrap> => {
     if (under === undefined) return []
     const wrappingKey = clusters.get(ref.clusterId)?.keys.get(under)
-    if (wrappingKey === undefined) return [{ ...ref, wrappingKey, name: `the session key ${handleText(under)}` }]
-    const isSafe = safe.has(wrappingKey) && ref.atMicros >= (wrappingKey.unsafeUnwrap?.atMicros ?? 0)
-    return isSafe ? [] : [{ ...ref, wrappingKey, name: hsmKeyName(wrappingKey) }]
+    if (wrappingKey === undefined) return [{ ...ref, name: `the session key ${handleText(under)}` }]
+    const last = lastUnsafe.get(wrappingKey.unwraps)
+    const unwrap = last !== undefined && last.atMicros > ref.atMicros ? last : undefined
+    return safe.has(wrappingKey) && unwrap === undefined ? [] : [{ ...ref, unwrap, name: hsmKeyName(wrappingKey) }]
+  }
+  // An unwrapped key may be wrapped again, and only later unwraps make that wrap unsafe. One pass from the last unwrap covers such chains.
+  const unwraps = [
+    ...new Set([...clusters.values()].flatMap(({ keys }) => [...keys.values()].map((key) => key.unwraps))),
+  ]
+    .flatMap((list) => list.map((unwrap) => ({ list, unwrap })))
+    .sort((a, b) => b.unwrap.atMicros - a.unwrap.atMicros)
+  for (const { list, unwrap } of unwraps) {
+    if (lastUnsafe.has(list)) continue
+    if (unwrap.isExposed || unwrap.exports.some((each) => each.under === undefined || ifUnsafe(each).length > 0))
+      lastUnsafe.set(list, unwrap)
   }
   // Keys with the same value share their list of exports.
   const known = new Map<HsmKeyFacts['exports'], ReadonlyArray<UnsafeWrap>>()
@@ -128,8 +141,8 @@ export const unsafeWrapsIn = (facts: Facts, keyManagers: RuleContext['keyManager
 
 const exported = (cluster: ClusterFacts, key: HsmKeyFacts, unsafe: ReadonlyArray<UnsafeWrap>): Finding => {
   const names = listText([...new Set(unsafe.map(({ name }) => name))])
-  const unwraps = [...new Map(unsafe.map(({ wrappingKey, name }) => [wrappingKey?.unsafeUnwrap, name]))].flatMap(
-    ([ref, name]) => (ref === undefined ? [] : [evidenceOf(ref, `${name} unwrapped a key without protection`)]),
+  const unwraps = [...new Map(unsafe.map(({ unwrap, name }) => [unwrap, name]))].flatMap(([ref, name]) =>
+    ref === undefined ? [] : [evidenceOf(ref, `${name} unwrapped a key without protection`)],
   )
   return finding('exported-key', hsmKeySubject(cluster, key), {
     message: `The key ${hsmKeyName(key)} was wrapped under ${names}. Such a key is not trusted, breaks a rule for trusted keys, or has unwrapped a key without protection.`,

@@ -138,6 +138,87 @@ check(['hsm-key'], [generate(1, 'key', GUARDED), use(1, BY_CLI)], {
   'a trusted key that only trusted keys can wrap': [vault(GUARDED), 'high trusted-key-extractable'],
 })
 
+const fromKey = (handle: number, by: string, through: number): Step =>
+  hsm('SessionKeyCreated', { handle, origin: { by, through, aesWrap: by === 'unwrap' } })
+const read = (handle: number): Step => request(handle, 'read in the clear', BY_CLI)
+const gone = (handle: number): Step => hsm('SessionKeyDestroyed', { handle })
+const OTHER_VAULT = [generate(4, 'other vault', TRUSTED), use(4, BY_CLI)]
+const SESSION_KEY = hsm('SessionKeyGenerated', { handle: 9 })
+const EXPORTED = 'high exported-key'
+const withCheckValue = (value: string, ...key: Parameters<typeof record>) => {
+  const plain = record(...key)
+  return { ...plain, fixed: { ...plain.fixed, CKA_CHECK_VALUE: value } }
+}
+const tokenUnwrap = (value: string): Step =>
+  hsm('KeyCreated', {
+    record: withCheckValue(value, 3, 'back', GUARDED),
+    origin: { by: 'unwrap', through: 2, aesWrap: true },
+  })
+const KEY_WITH_CHECK = hsm('KeyGenerated', { record: withCheckValue('AQID', 1, 'key', GUARDED) })
+
+check(['hsm-key'], [KEY_WITH_CHECK, ...vault(), wrap(1, 2)], {
+  'an unwrapped session key that never left': [[fromKey(3, 'unwrap', 2), gone(3)]],
+  'a read of an unwrapped session key': [[fromKey(3, 'unwrap', 2), read(3), gone(3)], EXPORTED],
+  'a refused read of an unwrapped session key': [[fromKey(3, 'unwrap', 2), request(3, 'read in the clear', REFUSED)]],
+  'a read of a copy of an unwrapped session key': [[fromKey(3, 'unwrap', 2), fromKey(5, 'copy', 3), read(5)], EXPORTED],
+  'a read after an unwrap with a copy of the trusted key': [
+    [fromKey(5, 'copy', 2), fromKey(3, 'unwrap', 5), read(3)],
+    EXPORTED,
+  ],
+  'a read after an unwrap with another trusted key': [[...OTHER_VAULT, fromKey(3, 'unwrap', 4), read(3)]],
+  'an unwrapped session key that became an extractable token key': [
+    [fromKey(3, 'unwrap', 2), change(3, 'kept', OPEN), change(3, 'kept', {}, 2), destroy(3)],
+    EXPORTED,
+  ],
+  'an unwrapped session key with an extractable token copy': [
+    [
+      fromKey(3, 'unwrap', 2),
+      hsm('KeyCreated', { record: record(5, 'copy', OPEN), origin: { by: 'copy', through: 3, aesWrap: false } }),
+      destroy(5),
+    ],
+    EXPORTED,
+  ],
+  'an unwrapped session key under a session key': [[SESSION_KEY, fromKey(3, 'unwrap', 2), wrap(3, 9)], EXPORTED],
+  'an unwrapped session key under the same trusted key': [[fromKey(3, 'unwrap', 2), wrap(3, 2)]],
+  'an unwrapped session key under another safe key': [[...OTHER_VAULT, fromKey(3, 'unwrap', 2), wrap(3, 4)]],
+  'a read at the end of a chain of wraps': [
+    [...OTHER_VAULT, fromKey(3, 'unwrap', 2), wrap(3, 4), fromKey(5, 'unwrap', 4), read(5)],
+    EXPORTED,
+  ],
+  'a read before the next wrap of a chain': [
+    [...OTHER_VAULT, fromKey(3, 'unwrap', 2), fromKey(5, 'unwrap', 4), read(5), wrap(3, 4)],
+  ],
+  'an unsafe wrap of an unwrapped token key of unknown value': [
+    [SESSION_KEY, tokenUnwrap('BAUG'), wrap(3, 9), destroy(3)],
+    EXPORTED,
+  ],
+  'an unsafe wrap of the unwrapped value of one of two keys': [
+    [generate(6, 'second', GUARDED), wrap(6, 2), SESSION_KEY, tokenUnwrap('AQID'), wrap(3, 9), destroy(3)],
+    EXPORTED,
+  ],
+  'a wrap between two reads of unwrapped session keys': [
+    [fromKey(3, 'unwrap', 2), read(3), generate(6, 'second', GUARDED), wrap(6, 2), fromKey(5, 'unwrap', 2), read(5)],
+    EXPORTED,
+    EXPORTED,
+  ],
+})
+
+const publicVault = record(2, 'vault.pub', TRUSTED)
+const privateVault = record(4, 'vault', { ...TRUSTED, CKA_WRAP: false, CKA_TRUSTED: false })
+const PAIR = hsm('KeyPairGenerated', {
+  publicRecord: { ...publicVault, fixed: { ...publicVault.fixed, CKA_CLASS: 'CKO_PUBLIC_KEY' } },
+  privateRecord: { ...privateVault, fixed: { ...privateVault.fixed, CKA_CLASS: 'CKO_PRIVATE_KEY' } },
+})
+
+check(['hsm-key'], [KEY_WITH_CHECK, PAIR, wrap(1, 2)], {
+  'an unwrap with a private key': [[fromKey(3, 'unwrap', 4)]],
+  'a read after an unwrap with a private key': [[fromKey(3, 'unwrap', 4), read(3)], EXPORTED],
+  'a read after an unwrap with a copy of a private key': [
+    [fromKey(5, 'copy', 4), fromKey(3, 'unwrap', 5), read(3)],
+    EXPORTED,
+  ],
+})
+
 const admin = (name: string, mfa = true, publicKey = 'AAAA') => ({ ...user(name, 'admin'), signer: { mfa, publicKey } })
 const quorum = (value: number) => ({ ...admin('admin'), service: 'user', value })
 const failures = (name: string): Script =>

@@ -30,6 +30,7 @@ export const keyFacts = (
     versions: [{ ...made, mutable: attributes }],
     materialVersions: [],
     exports: [],
+    unwraps: [],
     lastUse: { ...made, operation: 'sign' },
     hasAllUses: true,
     ...others,
