@@ -5,6 +5,7 @@ import type { HsmEvent } from '@hsmlab/domain/hsm'
 import type { Action } from '../src/actions/action.ts'
 import { countedActions } from '../src/actions/counted-actions.ts'
 import { hsmUsesIn } from '../src/findings/hsm-key-facts.ts'
+import { hsmUsers } from '../src/findings/hsm-users.ts'
 import { keyIndexIn } from '../src/keys/key-index.ts'
 import { otherLogs } from '../src/provable/provable-logs.ts'
 import { CLUSTER, FIRST, generated, handleIn, hsmLog, logs, memoryLog, provisioned } from './support/memory-logs.ts'
@@ -110,10 +111,10 @@ test("a miss of the owner, in another cluster, or with another name or class is 
 test("findings see a count's last use and no miss, and a miss has its own entry in the provable log", async (t) => {
   const all = withMiss({ label })
   const index = await keyIndexIn(all)
-  const { last, applications } = await hsmUsesIn(all, index, undefined)
+  const { last, applications } = await hsmUsesIn(all, index, hsmUsers(), undefined)
   t.like([...last.values()], [{ atMicros: 120, reference: 'key-uses/1' }])
-  t.deepEqual([...(applications.get(CLUSTER)?.keys() ?? [])], [RECORD.owner])
-  const earlier = await hsmUsesIn(all, index, { regionMicros: 115, machineMicros: 115 })
+  t.like([...applications.values()], [{ clusterId: CLUSTER, by: RECORD.owner }])
+  const earlier = await hsmUsesIn(all, index, hsmUsers(), { regionMicros: 115, machineMicros: 115 })
   t.like([...earlier.last.values()], [{ atMicros: 110 }])
   const entries: number[] = []
   void (await otherLogs(all)[0]?.read((_entry, position) => entries.push(position)))

@@ -47,7 +47,7 @@ export const readAccepted = (
 
 const isWild = ({ pattern }: Acceptance): boolean => /[*?]/.test(pattern)
 
-type FindingName = Readonly<{ id: string; rule: string; subject: Readonly<{ name: string }> }>
+type FindingName = Readonly<{ id: string; rule: string; subject: Readonly<{ name: string; clusterId?: string }> }>
 
 type FindingsByAcceptance<Finding> = Readonly<{
   findings: ReadonlyArray<Finding>
@@ -66,10 +66,12 @@ export const withAccepted = <Finding extends FindingName>(
   const findings: Finding[] = []
   const accepted: Array<FindingsByAcceptance<Finding>['accepted'][number]> = []
   for (const each of all) {
-    const names = [each.id, `${each.rule}/${each.subject.name.normalize()}`]
+    const { name, clusterId = '$&' } = each.subject
+    // After a restore, an id has the replaced cluster in it. A line may have the current one.
+    const names = [each.id, each.id.replace(/(?<=^[^/]+\/)cluster-\w+/, clusterId), `${each.rule}/${name.normalize()}`]
     const matching = [
-      ...names.flatMap((name) => exact.get(name) ?? []),
-      ...wild.filter(({ pattern }) => pattern.startsWith(each.rule) && names.some((name) => matches(pattern, name))),
+      ...names.flatMap((one) => exact.get(one) ?? []),
+      ...wild.filter(({ pattern }) => pattern.startsWith(each.rule) && names.some((one) => matches(pattern, one))),
       ...[exact.get(each.rule) ?? []].flat(),
     ]
     for (const { pattern } of matching) used.add(pattern)

@@ -5,16 +5,16 @@ import { type Evidence, type Finding, finding, type Remediation, type Subject } 
 import { anyAdmin, approvedFix, cloudhsmFix, type Login, loginOf, NEW_PASSWORD, regionCommand } from './fixes.ts'
 import { evidenceOf, listText } from './texts.ts'
 
-const clusterSubject = ({ clusterId }: ClusterFacts): Subject => ({
+const clusterSubject = ({ clusterId, firstId }: ClusterFacts): Subject => ({
   kind: 'cluster',
-  id: clusterId,
+  id: firstId,
   name: clusterId,
   clusterId,
 })
 
-const userSubject = ({ clusterId }: ClusterFacts, username: string): Subject => ({
+const userSubject = ({ clusterId, firstId }: ClusterFacts, username: string): Subject => ({
   kind: 'user',
-  id: `${clusterId}/${username}`,
+  id: `${firstId}/${username}`,
   name: username,
   clusterId,
 })

@@ -29,7 +29,7 @@ export const discardedFinding = (
 
 /** Ids differ from test to test, and a new key may get the handle of a discarded one. Findings are therefore compared by name. */
 const keyOf = ({ rule, severity, subject }: Finding | DiscardedFinding): string =>
-  `${rule} ${severity} ${subject.kind} ${subject.name}`
+  `${rule} ${severity} ${subject.kind} ${subject.kind === 'cluster' ? subject.id : subject.name}`
 
 const othersOf = ({ rule, severity, subject: { kind }, fix, tests }: DiscardedFinding): DiscardedFinding => ({
   rule,

@@ -41,19 +41,26 @@ export const lacksUses = (record: ResetRecord | undefined): boolean =>
 /** The facts with the uses that resets have discarded, up to `endMicros`. Such a use has no reference. */
 export const withDiscardedUses = (facts: Facts, record: ResetRecord | undefined, endMicros = Infinity): Facts => {
   if (record === undefined) return facts
+  // A use counts for the key in every cluster, also in one that was restored after the reset.
+  const uses = new Map(
+    Object.entries(record.uses)
+      .filter(([, { atMicros }]) => atMicros <= endMicros)
+      .sort(([, a], [, b]) => a.atMicros - b.atMicros)
+      .map(([id, use]) => [id.replace(/^cluster-\w+/, ''), use]),
+  )
   const later = (own: UseRef | undefined, id: string): UseRef | undefined => {
-    const use = record.uses[id]
-    return use !== undefined && use.atMicros <= endMicros && use.atMicros > (own?.atMicros ?? 0) ? use : own
+    const use = uses.get(id)
+    return use !== undefined && use.atMicros > (own?.atMicros ?? 0) ? use : own
   }
-  const hsmKey = (clusterId: string, key: HsmKeyFacts): HsmKeyFacts => ({
+  const hsmKey = (key: HsmKeyFacts): HsmKeyFacts => ({
     ...key,
-    lastUse: later(key.lastUse, hsmKeyId(clusterId, key)),
+    lastUse: later(key.lastUse, hsmKeyId('', key)),
   })
   return {
     ...facts,
     clusters: facts.clusters.map((cluster) => ({
       ...cluster,
-      keys: new Map([...cluster.keys].map(([handle, key]) => [handle, hsmKey(cluster.clusterId, key)])),
+      keys: new Map([...cluster.keys].map(([handle, key]) => [handle, hsmKey(key)])),
     })),
     kmsKeys: facts.kmsKeys.map((key) => ({ ...key, lastUse: later(key.lastUse, kmsKeyId(key)) })),
   }

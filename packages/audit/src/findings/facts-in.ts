@@ -64,7 +64,7 @@ export const factsIn = async (
   const active = clusters.filter(({ phase }) => phase === 'ACTIVE')
   const living = clusters.filter(({ phase }) => phase !== 'DELETED')
   const cloudwatch = await alarmsIn(logs, living, end)
-  const uses = await hsmUsesIn(logs, index, end)
+  const uses = await hsmUsesIn(logs, index, users, end)
   const atMicros = end?.regionMicros ?? momentAtMachineTime(index.moves, cutMicros).regionMicros
   const kms = await kmsFactsIn(logs, index, end, atMicros)
   const trail = kms.kmsKeys.length === 0 ? { gaps: [], broken: [] } : await trailGaps(logs)
@@ -83,6 +83,7 @@ export const factsIn = async (
     const keys = index.hsmKeys.flatMap((key) => (key.clusterId === clusterId && keyFactsOf(key, hsms.length > 0)) || [])
     return {
       clusterId,
+      firstId: backups.right.firstIdOf(clusterId),
       account,
       region,
       hsmType,
@@ -92,7 +93,12 @@ export const factsIn = async (
       hsms,
       admins: [...new Set(admins)].filter((name) => hasAccount(hsms, name, 'admin')),
       keys: new Map(keys.map((key) => [key.handle, key])),
-      applications: uses.applications.get(clusterId) ?? new Map(),
+      applications: new Map(
+        keys.flatMap(({ owner }) => {
+          const use = uses.applications.get(users.accountOf(clusterId, owner))
+          return use === undefined ? [] : [[owner, use]]
+        }),
+      ),
     }
   }
   const facts = {

@@ -16,6 +16,8 @@ export type RecordRef = Readonly<{ atMicros: number; reference?: string | undefi
 
 export type UseRef = RecordRef & Readonly<{ operation: string }>
 
+export type ApplicationRef = RecordRef & Readonly<{ clusterId: string; program: string }>
+
 /** A record about one of the keys that have the same value. */
 export type MaterialRef = RecordRef & Readonly<{ clusterId: string; handle: number }>
 
@@ -79,6 +81,8 @@ export type HsmFacts = Readonly<{
 
 export type ClusterFacts = Readonly<{
   clusterId: string
+  /** The id before any `backup restore --replace`. The ids of findings use it, so that a restore does not change them. */
+  firstId: string
   account: string
   region: string
   hsmType: string
@@ -94,8 +98,8 @@ export type ClusterFacts = Readonly<{
   admins: ReadonlyArray<string>
   /** All keys by handle, including deleted keys. */
   keys: ReadonlyMap<number, HsmKeyFacts>
-  /** For each crypto user, the first key use by a program other than CloudHSM CLI. */
-  applications: ReadonlyMap<string, RecordRef & Readonly<{ program: string }>>
+  /** For each owner of a key, the first key use by a program other than CloudHSM CLI, in any cluster that has the same account. */
+  applications: ReadonlyMap<string, ApplicationRef>
 }>
 
 export type KmsKeyFacts = Readonly<{

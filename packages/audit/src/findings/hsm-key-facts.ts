@@ -12,8 +12,9 @@ import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
-import type { ClusterFacts, HsmKeyFacts, MaterialRef, RecordRef, UnwrapRef, UseRef } from './facts.ts'
+import type { ApplicationRef, HsmKeyFacts, MaterialRef, RecordRef, UnwrapRef, UseRef } from './facts.ts'
 import { EVIDENCE_MAX } from './finding.ts'
+import type { HsmUsers } from './hsm-users.ts'
 import { isExposed, isReadable } from './key-exposure.ts'
 
 /** The tool for managing keys. Every other program counts as an application. */
@@ -32,7 +33,8 @@ export type HsmUses = Readonly<{
   reads: ReadonlyMap<Material, ReadonlyArray<MaterialRef>>
   /** The last use of each value. */
   last: ReadonlyMap<Material, UseRef>
-  applications: ReadonlyMap<string, ClusterFacts['applications']>
+  /** The first use by an application, by `accountOf` its user. */
+  applications: ReadonlyMap<string, ApplicationRef>
   broken: ReadonlyArray<BrokenLog>
 }>
 
@@ -50,9 +52,14 @@ const auditedUses = (index: KeyIndex, note: (key: HsmKey | undefined, use: UseRe
   }
 }
 
-export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undefined): Promise<HsmUses> => {
+export const hsmUsesIn = async (
+  logs: Logs,
+  index: KeyIndex,
+  { accountOf }: HsmUsers,
+  end: Moment | undefined,
+): Promise<HsmUses> => {
   const last = new Map<Material, UseRef>()
-  const applications = new Map<string, Map<string, RecordRef & Readonly<{ program: string }>>>()
+  const applications = new Map<string, ApplicationRef>()
   const note = (key: HsmKey | undefined, use: UseRef): void => {
     const material = key && index.materialOf(key)
     if (material !== undefined && use.atMicros >= (last.get(material)?.atMicros ?? 0)) last.set(material, use)
@@ -101,14 +108,10 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
       // A count of release 0.3.0 has only the start of its minute, which may be before the key was created.
       const atMicros = Math.max(inRegion(lastKnown), key?.made?.atMicros ?? 0)
       if (refusal === undefined) note(key, { ...ref, atMicros, operation })
-      if (program === MANAGEMENT_TOOL || applications.get(clusterId)?.has(user) === true) return
-      applications.set(
-        clusterId,
-        (applications.get(clusterId) ?? new Map<string, never>()).set(user, {
-          ...ref,
-          program: programName({ program, script }),
-        }),
-      )
+      if (program === MANAGEMENT_TOOL) return
+      const account = accountOf(clusterId, user)
+      if (!applications.has(account))
+        applications.set(account, { ...ref, clusterId, program: programName({ program, script }) })
     },
     { request },
   )

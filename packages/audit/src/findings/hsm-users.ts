@@ -7,12 +7,14 @@ import {
   quorumPolicyOf,
   type UserRecord,
 } from '@hsmlab/domain/hsm'
+import { disjointSets } from '../disjoint-sets.ts'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import type { HsmFacts, RecordRef, UserFacts } from './facts.ts'
 
 type HsmUserState = {
   readonly state: HsmState
   readonly userRecords: Map<string, RecordRef>
+  clusterId?: string
   began?: RecordRef
   quorumRecord?: RecordRef
 }
@@ -22,6 +24,8 @@ export interface HsmUsers {
   readonly watch: WatchHsms
   /** `undefined` if the HSM is not in service. */
   readonly factsOf: (hsmId: string, zone: string) => HsmFacts | undefined
+  /** Identifies a user in all clusters that got the account from a backup or by replication. */
+  readonly accountOf: (clusterId: string, username: string) => string
 }
 
 const isAboutKeys = (event: HsmEvent): boolean => 'record' in event || 'tombstone' in event || 'publicRecord' in event
@@ -66,6 +70,7 @@ export const hsmUsers = (): HsmUsers => {
   const hsms = new Map<string, HsmUserState>()
   /** The first record of each version. An HSM that got an account from a backup has no such record of its own. */
   const origins = new Map<string, RecordRef>()
+  const accounts = disjointSets()
   const userRecordsOf = ({ state, userRecords }: HsmUserState): HsmFacts['userRecords'] => {
     const inherited = [...state.users.values()].flatMap((user) => {
       const origin = origins.get(versionOf(state, user))
@@ -81,15 +86,19 @@ export const hsmUsers = (): HsmUsers => {
       hsms.set(hsmId, hsm)
       const wasLocked = event.type === 'LoginRefused' && locks(hsm.state.users, event.username)
       evolveHsm(hsm.state, fact)
+      if (event.type === 'HsmProvisioned') hsm.clusterId = event.clusterId
       const username = changedUser(event, wasLocked, hsm.state)
       if (username !== undefined) hsm.userRecords.set(username, ref)
       const user = hsm.state.users.get(username as UserRecord['username'])
       const version = user && versionOf(hsm.state, user)
       if (version !== undefined && ref.atMicros < (origins.get(version)?.atMicros ?? Infinity))
         origins.set(version, ref)
+      const account = event.type === 'UserRestored' ? hsm.state.users.get(event.username) : user
+      if (account !== undefined) accounts.join(versionOf(hsm.state, account), `${hsm.clusterId} ${account.username}`)
       if (event.type === 'QuorumValueSet' && event.service === 'user') hsm.quorumRecord = ref
       if (hsm.state.phase === 'ACTIVE') hsm.began ??= ref
     },
+    accountOf: (clusterId, username) => accounts.rootOf(`${clusterId} ${username}`),
     factsOf: (hsmId, zone) => {
       const hsm = hsms.get(hsmId)
       if (hsm?.began === undefined || hsm.state.phase !== 'ACTIVE') return undefined

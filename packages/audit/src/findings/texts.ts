@@ -23,9 +23,9 @@ export const evidenceOf = ({ atMicros, reference, by }: RecordRef, text: string)
 
 export const hsmKeyName = ({ label, handle }: HsmKeyFacts): string => (label === '' ? handleText(handle) : label)
 
-export const hsmKeySubject = ({ clusterId }: ClusterFacts, key: HsmKeyFacts): Subject => ({
+export const hsmKeySubject = ({ clusterId, firstId }: ClusterFacts, key: HsmKeyFacts): Subject => ({
   kind: 'hsm-key',
-  id: `${clusterId}/${handleText(key.handle)}`,
+  id: `${firstId}/${handleText(key.handle)}`,
   name: hsmKeyName(key),
   key: handleText(key.handle),
   clusterId,

@@ -25,7 +25,8 @@ const creatorWeakness = ({ cluster, keyManagers }: RuleContext, key: HsmKeyFacts
   const application = cluster.applications.get(owner)
   if (application === undefined && (keyManagers.length === 0 || keyManagers.includes(owner))) return undefined
   const why = application === undefined ? 'who is not among the key managers' : `as whom ${application.program} logs in`
-  const uses = application === undefined ? [] : [evidenceOf(application, `${application.program} used a key`)]
+  const place = application?.clusterId === cluster.clusterId ? '' : ` in ${application?.clusterId}`
+  const uses = application === undefined ? [] : [evidenceOf(application, `${application.program} used a key${place}`)]
   return {
     rule: 'trusted-key-of-application',
     cause: `belongs to ${owner}, ${why}. An owner can let the key decrypt what it has wrapped`,

@@ -14,6 +14,7 @@ import {
   newestBackup,
   noNetworks,
   policyPrincipals,
+  PROGRESS_TAGS,
   RECOVERY_DAYS,
 } from '@hsmlab/domain/cluster'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
@@ -35,6 +36,8 @@ export type Backups = Readonly<{
   clusters: ReadonlyArray<Cluster>
   /** `undefined` if no readable HSM log has the creation or a restore of the backup. */
   contentOf: (backup: Pick<ClusterBackup, 'digest'>) => KeysByHandle | undefined
+  /** The id of the first cluster in a chain of `backup restore --replace`, once that cluster is out of use. */
+  firstIdOf: (clusterId: string) => string
 }>
 
 /** Asks the rules of CreateCluster about each account that the policy or a share names. */
@@ -93,9 +96,16 @@ export const endOf = (
 export const backupsIn = async ({ sources }: Logs, { backedUp }: KeyIndex, end?: Moment): AsyncResult<Backups> => {
   // A copy has the digest of its source, which the controller's state forgets after its deletion.
   const contents = new Map<string, KeysByHandle | undefined>()
+  // The tags that name the replaced cluster are removed at the end of a restore.
+  const successors = new Map<string, string>()
   const evolve: typeof controllerFold.evolve = (plane, fact) => {
     if (fact.event.type === 'BackupTaken') contents.set(fact.event.digest, backedUp.get(fact.event.backupId))
-    return controllerFold.evolve(plane, fact)
+    const next = controllerFold.evolve(plane, fact)
+    const { clusterId = '', tags = [] } = ('clusterId' in fact.event && next.clusters[fact.event.clusterId]) || {}
+    const replaced = tags.find(({ key }) => key === PROGRESS_TAGS.replaces)?.value
+    if (replaced !== undefined && tags.some(({ key }) => key === PROGRESS_TAGS.final))
+      successors.set(replaced, clusterId)
+    return next
   }
   const source = sources.find(({ log }) => log === 'controller')
   const folded =
@@ -103,5 +113,11 @@ export const backupsIn = async ({ sources }: Logs, { backedUp }: KeyIndex, end?:
     (await foldLog({ ...controllerFold, evolve }, source, end === undefined ? {} : { atMicros: end.regionMicros }))
   if (folded !== undefined && E.isLeft(folded)) return folded
   const plane = folded?.right.state ?? emptyControlPlane
-  return E.right({ plane, clusters: allClusters(plane), contentOf: ({ digest }) => contents.get(digest) })
+  const clusters = allClusters(plane)
+  const firstIds = new Map<string, string>()
+  for (const [replaced, successor] of successors)
+    if (plane.clusters[replaced as Cluster['clusterId']]?.phase !== 'ACTIVE')
+      firstIds.set(successor, firstIds.get(replaced) ?? replaced)
+  const firstIdOf = (clusterId: string): string => firstIds.get(clusterId) ?? clusterId
+  return E.right({ plane, clusters, contentOf: ({ digest }) => contents.get(digest), firstIdOf })
 }

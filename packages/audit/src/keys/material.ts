@@ -7,6 +7,7 @@
  *    compared between other keys.
  */
 
+import { disjointSets } from '../disjoint-sets.ts'
 import { groupBy } from '../group-by.ts'
 import type { HsmKey } from './hsm-key.ts'
 
@@ -25,18 +26,13 @@ export const materialsOf = (
   keys: ReadonlyArray<HsmKey>,
   hsmKey: (clusterId: string, handle: number) => HsmKey | undefined,
 ): ((key: HsmKey) => Material) => {
-  const parents = new Map<string, string>()
-  const rootOf = ({ identity }: HsmKey): string => {
-    let root = identity
-    for (let next = parents.get(root); next !== undefined; next = parents.get(root)) root = next
-    if (root !== identity) parents.set(identity, root)
-    return root
-  }
+  const sets = disjointSets()
+  const rootOf = ({ identity }: HsmKey): string => sets.rootOf(identity)
   const wrapped = keys.filter(({ steps }) => steps.some(({ event }) => event._tag === 'Wrapped'))
   const unjoined = new Map(groupBy(wrapped, fingerprintOf))
   unjoined.delete('')
   const join = (key: HsmKey, source: HsmKey | undefined): void => {
-    if (source !== undefined && rootOf(key) !== rootOf(source)) parents.set(rootOf(key), rootOf(source))
+    if (source !== undefined) sets.join(key.identity, source.identity)
   }
   for (const key of keys) {
     const { how, through = 0 } = key.made?.event ?? {}

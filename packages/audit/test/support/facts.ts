@@ -44,6 +44,7 @@ export const factsWith = (keys: ReadonlyArray<HsmKeyFacts>, cluster: Partial<Clu
   clusters: [
     {
       clusterId: CLUSTER,
+      firstId: CLUSTER,
       account: '000000000000',
       region: 'us-east-1',
       hsmType: 'hsm2m.medium',
