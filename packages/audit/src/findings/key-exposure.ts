@@ -18,10 +18,18 @@ export const isReadable = ({ owner, fixed }: Attributes, mutable: MutableAttribu
 export const isExposed = (key: Attributes, mutable = key.mutable): boolean =>
   isReadable(key, mutable) || (mutable.CKA_EXTRACTABLE && !mutable.CKA_WRAP_WITH_TRUSTED)
 
-const ORIGINS = { import: 'imported', unwrap: 'unwrapped', derive: 'derived', copy: 'copied' } as const
+const ORIGINS = {
+  generate: 'generated',
+  import: 'imported',
+  unwrap: 'unwrapped',
+  derive: 'derived',
+  copy: 'copied',
+} as const
 
-export const originText = ({ origin, fixed }: HsmKeyFacts): string =>
-  origin === undefined ? (fixed.CKA_LOCAL ? 'generated' : 'imported') : ORIGINS[origin]
+export const originOf = ({ origin, fixed }: HsmKeyFacts): keyof typeof ORIGINS =>
+  origin ?? (fixed.CKA_LOCAL ? 'generate' : 'import')
+
+export const originText = (key: HsmKeyFacts): string => ORIGINS[originOf(key)]
 
 /** Names the copy that a record is about. Empty if it is about `key` itself. */
 export const placeText = (key: HsmKeyFacts, { clusterId, handle }: MaterialRef): string =>

@@ -1,7 +1,7 @@
 import { fromTemplateText, type MutableAttributes, sharedWith } from '@hsmlab/domain/hsm'
 import type { ClusterFacts, HsmKeyFacts } from './facts.ts'
 import { type Evidence, type Finding, finding, type Remediation } from './finding.ts'
-import { firstWith, isPublic, originText, setAttribute } from './key-exposure.ts'
+import { firstWith, isPublic, originOf, originText, setAttribute } from './key-exposure.ts'
 import { anyAdmin, cloudhsmFix, newKeyFix } from './fixes.ts'
 import type { RuleName } from './rules.ts'
 import { evidenceOf, hsmKeyName, hsmKeySubject, listText } from './texts.ts'
@@ -54,7 +54,7 @@ const usageWeakness = (key: HsmKeyFacts, opener: HsmKeyFacts | undefined): Weakn
 const secrecyWeakness = (opener: HsmKeyFacts | undefined): Weakness | undefined => {
   if (opener === undefined) return undefined
   const records = firstWith(opener, ({ CKA_EXTRACTABLE }) => CKA_EXTRACTABLE, 'extractable true')
-  const wasBefore = originText(opener) === 'generated' && !opener.fixed.CKA_NEVER_EXTRACTABLE
+  const wasBefore = originOf(opener) === 'generate' && !opener.fixed.CKA_NEVER_EXTRACTABLE
   if (records.length === 0 && !wasBefore) return undefined
   return {
     rule: 'trusted-key-extractable',
@@ -65,7 +65,7 @@ const secrecyWeakness = (opener: HsmKeyFacts | undefined): Weakness | undefined 
 }
 
 const originWeakness = (key: HsmKeyFacts): Weakness | undefined =>
-  originText(key) === 'generated'
+  originOf(key) === 'generate'
     ? undefined
     : {
         rule: 'trusted-key-not-generated',
@@ -98,7 +98,7 @@ export type Opening = Readonly<{ cause: string; evidence: ReadonlyArray<Evidence
 /** How a key wrapped under `key` can currently be recovered. `undefined` if only a key manager can do so. */
 export const openingOf = (context: RuleContext, key: HsmKeyFacts): Opening | undefined => {
   const opener = openerOf(context.cluster, key)
-  const isFromOutside = ['imported', 'unwrapped'].includes(originText(key))
+  const isFromOutside = originOf(key) === 'import' || originOf(key) === 'unwrap'
   const created = [evidenceOf(key.made, `${hsmKeyName(key)} was ${originText(key)}`)]
   if (isFromOutside) return { cause: 'is known outside the HSMs', evidence: created, who: 'whoever has that key' }
   if (opener === undefined || opener.isDeleted) return undefined
