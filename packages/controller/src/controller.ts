@@ -133,6 +133,8 @@ export interface Controller extends BackupRequests {
   /** The controller's log, read-only. */
   readonly store: Pick<EventStore, 'durableHead' | 'read'>
   readonly sighting: (hsmId: HsmId) => HsmSighting | undefined
+  /** The HSMs that were damaged or zeroized in the last seconds, even if they have been replaced since. */
+  readonly recentlyBroken: () => ReadonlyArray<HsmId>
   /** Updates the sightings of restarted HSMs, which usually serve long before the next poll. */
   readonly refreshJoining: () => Promise<void>
   /** Updates the sightings of all HSMs that answer within a second. */

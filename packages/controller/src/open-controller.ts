@@ -161,6 +161,7 @@ const runController = (
     viewOf,
     refreshJoining: watch.refreshJoining,
     refreshAll: watch.refreshAll,
+    recentlyBroken: watch.recentlyBroken,
     showsTransitions: settings.showsTransitions,
     settings,
     backUp,

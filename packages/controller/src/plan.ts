@@ -42,7 +42,7 @@ import { backupSteps, type BackupStep, isBackupDue } from './plan-backups.ts'
 import { isBackupRequested } from './pace.ts'
 import { delayOf, type PlanContext, remainingMillis, stepOn } from './plan-context.ts'
 import { typeChangeSteps } from './plan-type-change.ts'
-import type { Sighting } from './sightings.ts'
+import { isBroken, type Sighting } from './sightings.ts'
 
 type OfCluster = Readonly<{ clusterId: ClusterId }>
 type OfHsm = OfCluster & Readonly<{ hsmId: HsmId; zone: AvailabilityZone }>
@@ -91,9 +91,6 @@ const stepKey = (step: Step): string => {
   // A cluster takes one backup at a time, whichever HSM needs it.
   return step.kind === 'takeBackup' ? `${step.kind} ${step.clusterId}` : parts.join(' ')
 }
-
-const isBroken = ({ description }: Sighting): boolean =>
-  description?.condition === 'failed' || description?.condition === 'zeroized'
 
 /** True if another HSM has users and keys. A broken HSM has lost them, but an unresponsive HSM has not. */
 const othersHaveContent = (cluster: Cluster, hsm: Hsm, { sight }: PlanContext): boolean =>

@@ -18,6 +18,9 @@ export type Sighting = Readonly<{
   hindrance: Readonly<{ why: string; millis: number }> | undefined
 }>
 
+export const isBroken = ({ description }: Sighting): boolean =>
+  description?.condition === 'failed' || description?.condition === 'zeroized'
+
 export interface Sightings {
   readonly of: (hsmId: HsmId) => Sighting
   /** The newest description of every HSM that an hsm-node has reported. */

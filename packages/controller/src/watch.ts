@@ -1,15 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { allClusters, type Cluster, type ClusterReport, type Hsm, hsmsOf } from '@hsmlab/domain/cluster'
-import type { AvailabilityZone, ClusterId } from '@hsmlab/domain'
+import type { AvailabilityZone, ClusterId, HsmId } from '@hsmlab/domain'
 import { inTime } from '@hsmlab/ports'
 import type { HsmCondition, HsmDescription } from '@hsmlab/protocol'
 import type { ControllerEnv, ControllerSettings } from './controller-env.ts'
 import type { ControllerLog } from './controller-log.ts'
 import type { HsmNodes } from './hsm-nodes.ts'
-import type { Sighting, Sightings } from './sightings.ts'
+import { isBroken, type Sighting, type Sightings } from './sightings.ts'
 
 const REFRESH_MILLIS_MAX = 250
 const REFRESH_ALL_MILLIS_MAX = 1000
+/** A broken HSM is replaced at once. It is remembered for this long, so that CloudWatch and Prometheus can read the failure. */
+const BROKEN_KEPT_MILLIS = 15_000
 /** The state messages of an HSM that the controller has not heard from, and of a zeroized one. Stored logs have them as codes, so neither may change. */
 export const [SILENT, ZEROIZED] = ['The HSM does not answer.', 'The HSM was zeroized.']
 
@@ -53,6 +55,7 @@ export interface Watch {
   readonly refreshJoining: () => Promise<void>
   /** Polls all hsm-nodes, and waits up to a second for the answers. */
   readonly refreshAll: () => Promise<void>
+  readonly recentlyBroken: () => ReadonlyArray<HsmId>
   readonly stop: () => void
 }
 
@@ -74,6 +77,7 @@ export const watchHsmNodes = (
   const again = new Set<AvailabilityZone>()
   const timers = new Map<AvailabilityZone, () => void>()
   const overtaken = new Set<ClusterId>()
+  const brokenAt = new Map<HsmId, number>()
   let isStopped = false
 
   /**
@@ -88,6 +92,8 @@ export const watchHsmNodes = (
   const report = async (zone: AvailabilityZone): Promise<void> => {
     for (const cluster of allClusters(log.durable().plane)) {
       for (const hsm of hsmsOf(cluster).filter(({ place }) => place.availabilityZone === zone)) {
+        if (hsm.state !== 'DELETE_IN_PROGRESS' && isBroken(sightings.of(hsm.hsmId)))
+          brokenAt.set(hsm.hsmId, clock.monotonicMillis())
         const { membershipVersion = 0 } = sightings.of(hsm.hsmId)
         const own = log.speculative().clusters[cluster.clusterId]?.membership.version ?? Infinity
         if (membershipVersion > own && !overtaken.has(cluster.clusterId))
@@ -149,6 +155,8 @@ export const watchHsmNodes = (
       await refresh([...new Set(zones)], REFRESH_MILLIS_MAX)
     },
     refreshAll: () => refresh(hsmNodes.zones(), REFRESH_ALL_MILLIS_MAX),
+    recentlyBroken: () =>
+      [...brokenAt].flatMap(([hsmId, at]) => (clock.monotonicMillis() - at < BROKEN_KEPT_MILLIS ? hsmId : [])),
     stop: () => {
       isStopped = true
       for (const cancel of timers.values()) cancel()

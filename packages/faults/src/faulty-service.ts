@@ -18,7 +18,8 @@ import { type ClockFault, clockFaultOf, faultyClock } from './faulty-clock.ts'
 import { diskFaultOf, faultyDisk, faultyNvram } from './faulty-disk.ts'
 import { faultyRandom } from './faulty-random.ts'
 import { type Gate, gate } from './gate.ts'
-import { isLinkFault } from './link-faults.ts'
+import { faultyLink } from './link.ts'
+import { concerns, isLinkFault } from './link-faults.ts'
 import { linksFrom } from './links.ts'
 import { slowEngine } from './slow-engine.ts'
 import { lyingEngine } from './lying-engine.ts'
@@ -44,12 +45,17 @@ export interface FaultyHsmNode extends FaultyService {
   readonly device: (
     hsmId: HsmId,
     engine: CryptoEngine,
-  ) => FaultyPorts & HasRandom & Readonly<{ engine: CryptoEngine; failsForBackup: () => boolean }>
+  ) => FaultyPorts &
+    HasRandom &
+    Readonly<{ engine: CryptoEngine; failsForBackup: () => boolean; answersPoll: () => boolean }>
+  readonly isPaused: (hsmId: HsmId) => boolean
   readonly storage: (storage: DeviceStorage) => DeviceStorage
 }
 
 const CALM: BusFault = { links: undefined, feedDown: false }
 const NOTHING: FaultState = { faults: [], hsms: [] }
+/** The size of an HSM's description, and half of the time that the controller waits for it. */
+const [POLL_BYTES, POLL_MILLIS_MAX] = [400, 1000]
 /** The faults that make work wait, and lose none of it. */
 const WAITS: ReadonlySet<FaultName> = new Set([
   'pause-az',
@@ -180,8 +186,24 @@ export const faultyHsmNode = (
     return stand
   }
 
+  const isPaused = (hsmId: HsmId): boolean => standOf(hsmId).gate.isClosed()
+
+  /** The controller's poll uses the zone's link, so the faults of a single HSM's link must be applied to it here. */
+  const passesPoll = (hsmId: HsmId): boolean => {
+    const linkFaults = state.faults.filter(isLinkFault)
+    const between = (end: End) => [
+      linkFaults.filter((fault) => concerns(fault, ['controller'], end)),
+      linkFaults.filter((fault) => concerns(fault, end, ['controller'])),
+    ]
+    const ofZone = between([zone]).flat()
+    return between([zone, hsmId])
+      .map((faults) => faults.filter((fault) => !ofZone.includes(fault)))
+      .every((faults) => faultyLink(faults, ports.clock, rng).passes(POLL_BYTES, POLL_MILLIS_MAX))
+  }
+
   return {
     ...service,
+    isPaused,
     set: (next) => {
       state = next
       service.set(next)
@@ -204,6 +226,7 @@ export const faultyHsmNode = (
         bus: disguisedBus(stand.ports.bus, is('wrong-certificate'), foreignCertificate),
         engine: lyingEngine(slowEngine(engine, late, stand.delays), is('self-test-failure')),
         failsForBackup: stand.backup.next,
+        answersPoll: () => !isPaused(hsmId) && passesPoll(hsmId),
       }
     },
     storage: (storage) => ({

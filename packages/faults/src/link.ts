@@ -8,6 +8,8 @@ export interface Link {
   readonly carry: (message: Uint8Array, deliver: (arrived: Uint8Array) => void) => void
   /** True while the link passes no messages. */
   readonly isCut: () => boolean
+  /** Whether a message of this size would arrive intact and in time. */
+  readonly passes: (bytes: number, millisMax: number) => boolean
 }
 
 const FLAP_MILLIS = 200
@@ -93,6 +95,9 @@ export const faultyLink = (faults: ReadonlyArray<LinkFault>, clock: Clock, rng: 
 
   return {
     isCut,
+    passes: (bytes, millisMax) =>
+      !(isCut() || happens('loss') || happens('alter')) &&
+      travel(bytes * 8, clock.monotonicMillis()) + lateness() <= millisMax,
     carry: (message, deliver) => {
       if (isCut() || happens('loss')) return
       const copies = happens('duplicate') ? 2 : 1

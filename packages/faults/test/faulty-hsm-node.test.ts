@@ -191,3 +191,31 @@ test('a backup fails the first call of each HSM and then an even share, or only 
   hsmNode.set(faultsOf({ fault: 'backup', hsm: B }))
   t.deepEqual(failures(), ['........', 'x....x..'])
 })
+
+test('an HSM misses the poll if it is paused, or if its own link to the controller fails', (t) => {
+  const { hsmNode } = hsmNodeIn()
+  const places = [A]
+  for (const [fault, answers] of [
+    [{ fault: 'pause-hsm', hsm: A }, false],
+    [{ fault: 'cut', places }, false],
+    [{ fault: 'cut', places, oneWay: true }, false],
+    [{ fault: 'cut', places: ['controller'], from: places, oneWay: true }, false],
+    [{ fault: 'cut', places, from: ['proxy'] }, true],
+    [{ fault: 'loss', places, percent: 100 }, false],
+    [{ fault: 'alter', places, percent: 100 }, false],
+    [{ fault: 'duplicate', places, percent: 100 }, true],
+    [{ fault: 'latency', places, millis: 1000 }, true],
+    [{ fault: 'latency', places, millis: 1001 }, false],
+    [{ fault: 'reorder', places, percent: 100, millis: 1001 }, false],
+    [{ fault: 'bandwidth', places, kbit: 1 }, false],
+    // The poll has met the faults of the zone's link already.
+    [{ fault: 'loss', places: [ZONE], percent: 100 }, true],
+  ] as const) {
+    hsmNode.set(faultsOf(fault))
+    t.deepEqual(
+      [A, B].map((hsmId) => hsmNode.device(hsmId, engine).answersPoll()),
+      [answers, true],
+      JSON.stringify(fault),
+    )
+  }
+})

@@ -9,10 +9,10 @@ export type Gauge = Readonly<{
   of: readonly [SeriesId, ...ReadonlyArray<SeriesId>]
   value: number
   /**
-   * `peak`: each minute records its highest value. `countdown`: the value falls by 1 per second. By default a minute records its last
-   * value.
+   * `peak`: each minute records its highest value. `countdown`: the value falls by 1 per second. `once`: the value does not last through
+   * a time jump. By default a minute records its last value.
    */
-  kind?: 'peak' | 'countdown' | undefined
+  kind?: 'peak' | 'countdown' | 'once' | undefined
 }>
 
 /** Samples that occurred since the previous collection. Without `atMicros`, they count for the minute of that collection. */
@@ -69,7 +69,6 @@ export const collector = ({ clock, now, metricSources }: Env): Collector => {
   const fill = (history: History, gauges: ReadonlyArray<Gauge>, from: number, at: number): void => {
     const to = roundDown(at, MINUTE)
     const steady = gauges.filter(({ kind }) => kind !== 'countdown')
-    record(history, steady, from)
     if (to > from + MINUTE) holdAll(history, steady, from + MINUTE, (to - from) / MINUTE - 1)
     const falling = gauges.filter(({ kind }) => kind === 'countdown')
     const exactFrom = to - COUNTDOWN_STEPS * MINUTE
@@ -88,9 +87,18 @@ export const collector = ({ clock, now, metricSources }: Env): Collector => {
       const [at, ahead] = [secondsOf(now()), aheadSeconds()]
       const [lastMinute, minute] = [roundDown(last.at, MINUTE), roundDown(at, MINUTE)]
       count(history, occurred)
-      if (minute > lastMinute && ahead > last.ahead) fill(history, gauges, lastMinute, at)
+      const isJump = minute > lastMinute && ahead > last.ahead
+      const lasting = gauges.filter(({ kind }) => !isJump || kind !== 'once')
+      if (isJump) {
+        record(
+          history,
+          gauges.filter(({ kind }) => kind !== 'countdown'),
+          lastMinute,
+        )
+        fill(history, lasting, lastMinute, at)
+      }
       if (minute !== lastMinute) ofMinute = new Map()
-      record(history, gauges, minute)
+      record(history, lasting, minute)
       last = { at, ahead }
       return at
     },

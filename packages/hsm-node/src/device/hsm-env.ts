@@ -54,4 +54,6 @@ export type HsmEnv = HasBus &
     listenerKey?: Uint8Array | undefined
     /** Decides whether the next call fails because of the fault `backup`. */
     failsForBackup?: (() => boolean) | undefined
+    /** False while a fault keeps the HSM from answering the controller, such as `pause-hsm`. */
+    answersPoll?: (() => boolean) | undefined
   }>

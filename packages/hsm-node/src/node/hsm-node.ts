@@ -47,6 +47,7 @@ export const startHsmNode = async (env: HsmEnv, options: HsmNodeOptions): Promis
   const slots = hsmSlots(env, options, (notification) => control.notify(notification))
   const transfers = backupTransfers()
   const digestOf = (backup: Uint8Array) => toBase64(engine.sha256(backup))
+  const answersPoll = ({ hsmId }: HsmDescription): boolean => options.envOf?.(hsmId).answersPoll?.() ?? true
 
   const zeroizeHsm = async (hsmId: HsmId): HsmResult<void> => {
     transfers.forget(hsmId)
@@ -86,7 +87,7 @@ export const startHsmNode = async (env: HsmEnv, options: HsmNodeOptions): Promis
     installMembership: async ({ hsmId, document, signature }) =>
       nothing(await slots.use(hsmId, (hsm) => hsm.installMembership(document, signature))),
     describeHsm: ({ hsmId }) => slots.use(hsmId, async (hsm) => E.right(hsm.describe())),
-    describeHsmNode: async () => E.right({ hsms: slots.describe() }),
+    describeHsmNode: async () => E.right({ hsms: slots.describe().filter(answersPoll) }),
     handOverHsm: ({ hsmId }) => slots.use(hsmId, (hsm) => hsm.handOver()),
     takeInHsm: async ({ hsmId, from }) => nothing(await slots.use(hsmId, (hsm) => hsm.takeIn(from))),
     decommissionHsm: async ({ hsmId }) => {

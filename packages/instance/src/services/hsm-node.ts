@@ -59,7 +59,11 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     vantage: { ...faulty, facts: () => ({ isOff: hsmNode.isOff() }) },
     setFaults: faulty.set,
     release: faulty.release,
-    metrics: () => hsmNodeMetrics(availabilityZone, hsmNode.descriptions()),
+    metrics: () =>
+      hsmNodeMetrics(
+        availabilityZone,
+        hsmNode.descriptions().filter(({ hsmId }) => !faulty.isPaused(hsmId)),
+      ),
     forOperator: operatorServer(HSM_NODE_METHODS, hsmNode),
     close: hsmNode.stop,
   })

@@ -1,15 +1,31 @@
+import type { HsmId } from '@hsmlab/domain'
 import { allClusters, type Cluster, type Hsm, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
 import { rulesOfType } from '@hsmlab/domain/hsm'
 import type { Metric } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
 import type { Controller } from '@hsmlab/controller'
+import { hasFailed } from './hsm-node-metrics.ts'
 
-type ObservedHsm = Readonly<{ cluster: Cluster; hsm: Hsm; description: HsmDescription | undefined; isSilent: boolean }>
+/** `isUnhealthy` is `undefined` if the HSM's health is unknown. Only a healthy HSM in service has a `description`. */
+type ObservedHsm = Readonly<{
+  cluster: Cluster
+  hsmId: HsmId
+  isUnhealthy: boolean | undefined
+  description?: HsmDescription | undefined
+  isReplaced?: true
+}>
 
-const isUnhealthy = ({ hsm, isSilent }: ObservedHsm): boolean => isSilent || hsm.state === 'DEGRADED'
+const observed = (cluster: Cluster, { hsmId, state }: Hsm, { sighting }: Controller): ObservedHsm => {
+  const { description, isSilent } = sighting(hsmId) ?? {}
+  if (isSilent === true || state === 'DEGRADED') return { cluster, hsmId, isUnhealthy: true }
+  if (description === undefined) return { cluster, hsmId, isUnhealthy: undefined }
+  // A planned deletion zeroizes the HSM too.
+  if (hasFailed(description)) return { cluster, hsmId, isUnhealthy: state !== 'DELETE_IN_PROGRESS' || undefined }
+  return { cluster, hsmId, isUnhealthy: false, description: state === 'CREATE_IN_PROGRESS' ? undefined : description }
+}
 
 const CLOUDWATCH: Readonly<Record<string, (each: ObservedHsm) => number | undefined>> = {
-  HsmUnhealthy: (each) => (isUnhealthy(each) ? 1 : 0),
+  HsmUnhealthy: ({ isUnhealthy }) => (isUnhealthy === undefined ? undefined : Number(isUnhealthy)),
   HsmKeysSessionOccupied: ({ description }) => description?.sessionKeys,
   HsmKeysTokenOccupied: ({ description }) => description?.keys,
   HsmSessionCount: ({ description }) => description?.sessions,
@@ -26,11 +42,14 @@ export const CLOUDWATCH_NAMES: ReadonlyMap<string, string> = new Map(
 )
 
 /** The number of records from the HSM's peers that it has not applied yet. */
-const lagOf = ({ cluster, hsm, description }: ObservedHsm, all: ReadonlyArray<ObservedHsm>): number | undefined => {
+const lagOf = (
+  { cluster, hsmId: own, description }: ObservedHsm,
+  all: ReadonlyArray<ObservedHsm>,
+): number | undefined => {
   if (description === undefined) return undefined
   return all
-    .filter((other) => other.cluster === cluster && other.hsm !== hsm)
-    .reduce((lag, { hsm: { hsmId }, description: peer }) => {
+    .filter((other) => other.cluster === cluster && other.hsmId !== own)
+    .reduce((lag, { hsmId, description: peer }) => {
       return lag + Math.max((peer?.position ?? 0) - (description.lag[hsmId] ?? 0), 0)
     }, 0)
 }
@@ -39,23 +58,27 @@ const lagOf = ({ cluster, hsm, description }: ObservedHsm, all: ReadonlyArray<Ob
  * The metrics that AWS publishes for every HSM ("Getting CloudWatch metrics for AWS CloudHSM"), named as by Prometheus' CloudWatch
  * exporter, and the controller's own metrics.
  */
-export const controllerMetrics = ({ state, sighting, showsTransitions }: Controller): ReadonlyArray<Metric> => {
-  const { plane, position } = state()
+export const controllerMetrics = (controller: Controller): ReadonlyArray<Metric> => {
+  const { plane, position } = controller.state()
   const clusters = allClusters(plane).filter(({ phase }) => phase !== 'DELETED')
-  const seen = clusters.flatMap((cluster) =>
-    hsmsOf(cluster).map((hsm): ObservedHsm => {
-      const { description, isSilent } = sighting(hsm.hsmId) ?? { description: undefined, isSilent: false }
-      // The last description of an unresponsive HSM is stale.
-      return { cluster, hsm, description: isSilent ? undefined : description, isSilent }
-    }),
-  )
+  const broken = controller.recentlyBroken()
+  const seen = clusters.flatMap((cluster): ReadonlyArray<ObservedHsm> => [
+    ...hsmsOf(cluster).map((hsm) => observed(cluster, hsm, controller)),
+    ...broken.flatMap((hsmId) =>
+      hsmId in cluster.gone ? { cluster, hsmId, isUnhealthy: true, isReplaced: true as const } : [],
+    ),
+  ])
   const ofEach = (name: string, help: string, valueOf: (each: ObservedHsm) => number | undefined): Metric => ({
     name,
     help,
     type: 'gauge',
     samples: seen.flatMap((each) => {
       const value = valueOf(each)
-      const labels = { cluster_id: each.cluster.clusterId, hsm_id: each.hsm.hsmId }
+      const labels = {
+        cluster_id: each.cluster.clusterId,
+        hsm_id: each.hsmId,
+        ...(each.isReplaced && { replaced: 'true' }),
+      }
       return value === undefined ? [] : [{ labels, value }]
     }),
   })
@@ -71,7 +94,7 @@ export const controllerMetrics = ({ state, sighting, showsTransitions }: Control
       help: 'State of each cluster, as in DescribeClusters.',
       type: 'gauge',
       samples: clusters.map((cluster) => ({
-        labels: { cluster_id: cluster.clusterId, state: stateOf(cluster, showsTransitions) },
+        labels: { cluster_id: cluster.clusterId, state: stateOf(cluster, controller.showsTransitions) },
         value: 1,
       })),
     },

@@ -2,6 +2,10 @@ import type { AvailabilityZone } from '@hsmlab/domain'
 import type { Metric } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
 
+/** True if the HSM is out of service. The counts in its description are then placeholders. */
+export const hasFailed = ({ condition }: HsmDescription): boolean =>
+  condition === 'stopped' || condition === 'failed' || condition === 'zeroized'
+
 /** The metrics of the HSMs in one zone. */
 export const hsmNodeMetrics = (
   availabilityZone: AvailabilityZone,
@@ -12,19 +16,24 @@ export const hsmNodeMetrics = (
     type: 'counter' | 'gauge',
     help: string,
     valueOf: (hsm: HsmDescription) => number | undefined,
+    reporting: ReadonlyArray<HsmDescription> = hsms.filter((hsm) => !hasFailed(hsm)),
   ): Metric => ({
     name,
     type,
     help,
-    samples: hsms.flatMap((hsm) => {
+    samples: reporting.flatMap((hsm) => {
       const value = valueOf(hsm)
       const labels = { cluster_id: hsm.clusterId ?? '', hsm_id: hsm.hsmId, availability_zone: availabilityZone }
       return value === undefined ? [] : [{ labels, value }]
     }),
   })
   return [
-    ofEach('hsmlab_hsm_serving', 'gauge', '1 while the HSM serves clients.', ({ condition }) =>
-      condition === 'serving' ? 1 : 0,
+    ofEach(
+      'hsmlab_hsm_serving',
+      'gauge',
+      '1 while the HSM serves clients.',
+      ({ condition }) => Number(condition === 'serving'),
+      hsms,
     ),
     ofEach(
       'hsmlab_hsm_requests_total',

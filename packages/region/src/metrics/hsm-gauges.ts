@@ -15,6 +15,7 @@ export const hsmGauges = (
   strictness: Strictness,
 ): (() => Promise<ReadonlyArray<Gauge>>) => {
   const owners = new Map<string, AccountRegion>()
+  const countedReplacements = new Set<string>()
   const read = async (): Promise<ReadonlyArray<Gauge>> => {
     const values = (await controller.metrics()).flatMap(({ name: exported, samples }) => {
       const name = CLOUDWATCH_NAMES.get(exported)
@@ -25,6 +26,7 @@ export const hsmGauges = (
         value: value + added,
         clusterId: labels['cluster_id'] ?? '',
         hsmId: labels['hsm_id'] ?? '',
+        isReplaced: 'replaced' in labels,
       }))
     })
     if (values.some(({ clusterId }) => !owners.has(clusterId))) {
@@ -33,13 +35,15 @@ export const hsmGauges = (
       for (const { clusterId, account, region } of E.isLeft(seen) ? [] : seen.right.clusters)
         owners.set(clusterId, { account, region })
     }
-    return values.flatMap(({ name, value, clusterId, hsmId }): ReadonlyArray<Gauge> => {
+    return values.flatMap(({ name, value, clusterId, hsmId, isReplaced }): ReadonlyArray<Gauge> => {
       const owner = owners.get(clusterId)
-      if (owner === undefined) return []
+      if (owner === undefined || countedReplacements.has(hsmId)) return []
+      if (isReplaced) countedReplacements.add(hsmId)
       const ofRegion = { ...owner, namespace: CLOUDHSM_NAMESPACE, name, dimensions: [], unit: 'None' }
       const ofCluster = { ...ofRegion, dimensions: [{ Name: 'ClusterId', Value: clusterId }] }
       const ofHsm = { ...ofRegion, dimensions: [...ofCluster.dimensions, { Name: 'HsmId', Value: hsmId }] }
-      return [{ of: [ofHsm, ofCluster, ofRegion], value, kind: name === 'HsmUnhealthy' ? 'peak' : undefined }]
+      const kind = isReplaced ? 'once' : name === 'HsmUnhealthy' ? 'peak' : undefined
+      return [{ of: [ofHsm, ofCluster, ofRegion], value, kind }]
     })
   }
   const readInTurn = coalesced(read)
