@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { matchesUnit } from '../metrics/aws-metrics.ts'
-import { type History, type Range, samplesIn } from '../metrics/history.ts'
+import { type History, type Range, samplesIn, type Series } from '../metrics/history.ts'
 import { MINUTE } from '../metrics/metric.ts'
 import { type Samples, statisticNamed, STATISTICS_TEXT } from '../metrics/statistics.ts'
 import type { MetricDataQuery, MetricStat } from '../model.ts'
@@ -23,18 +23,24 @@ export const periodFault = (period: number): string | undefined =>
     ? undefined
     : 'The parameter Period must be 1, 5, 10, 20, 30 or a multiple of 60.'
 
+export const seriesFor = (
+  history: History,
+  scope: AccountRegion,
+  { Metric, Unit }: MetricStat,
+): ReadonlyArray<Series> => {
+  const { Namespace: namespace = '', MetricName: name = '', Dimensions: dimensions = [] } = Metric
+  return history.seriesOf({ ...scope, namespace, name, dimensions }).filter(({ id }) => matchesUnit(id, Unit))
+}
+
 /** The samples of a query's metric in each period. If several `units` match, AWS uses the first in alphabetical order. */
 export const samplesFor = (
   history: History,
   scope: AccountRegion,
-  { Metric, Period: period, Unit }: MetricStat,
+  stat: MetricStat,
   span: Span,
 ): Readonly<{ samples: ReadonlyMap<number, Samples>; units: ReadonlyArray<string> }> => {
-  const { Namespace: namespace = '', MetricName: name = '', Dimensions: dimensions = [] } = Metric
-  const all = history.seriesOf({ ...scope, namespace, name, dimensions })
-  const found = all
-    .filter(({ id }) => matchesUnit(id, Unit))
-    .map((series) => ({ unit: series.id.unit, samples: samplesIn([series], { ...span, period }) }))
+  const found = seriesFor(history, scope, stat)
+    .map((series) => ({ unit: series.id.unit, samples: samplesIn([series], { ...span, period: stat.Period }) }))
     .filter(({ samples }) => samples.size > 0)
     .toSorted((a, b) => (a.unit < b.unit ? -1 : 1))
   return { samples: found[0]?.samples ?? new Map(), units: found.map(({ unit }) => unit) }

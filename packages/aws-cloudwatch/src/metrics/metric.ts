@@ -13,6 +13,8 @@ export type MetricId = Readonly<{
 export type SeriesId = MetricId & Readonly<{ unit: string }>
 
 export const MINUTE = 60
+/** PutMetricData accepts timestamps up to this far in the future. */
+export const AHEAD_SECONDS_MAX = 2 * 3600
 
 export const secondsOf = (micros: number): number => Math.floor(micros / 1e6)
 export const roundDown = (seconds: number, step: number): number => Math.floor(seconds / step) * step

@@ -3,7 +3,7 @@ import { awsError, type Outcome, type Table } from '@hsmlab/aws-front'
 import type { CloudWatch } from '../cloudwatch.ts'
 import type { MetricDatum, Operations } from '../model.ts'
 import { refuse } from '../refusals.ts'
-import { MINUTE, roundDown, secondsOf } from './metric.ts'
+import { AHEAD_SECONDS_MAX, MINUTE, roundDown, secondsOf } from './metric.ts'
 import { nameFault } from './name-rules.ts'
 import { type Samples, samplesOf } from './statistics.ts'
 
@@ -12,7 +12,6 @@ const DATA_MAX = 1000
 const VALUES_MAX = 150
 const VALUE_MAX = 2 ** 360
 const PAST_MICROS = 14 * 86_400e6
-const FUTURE_MICROS = 2 * 3600e6
 
 const NOT_STORED = awsError(
   'InternalServiceError',
@@ -46,7 +45,7 @@ const samplesIn = ({ Value, Values, Counts, StatisticValues }: MetricDatum, at: 
 
 const faultOf = (datum: MetricDatum, at: string, now: number): string | undefined => {
   const { Timestamp = now, StorageResolution = MINUTE, Dimensions = [] } = datum
-  if (Timestamp < now - PAST_MICROS || Timestamp > now + FUTURE_MICROS) {
+  if (Timestamp < now - PAST_MICROS || Timestamp > now + AHEAD_SECONDS_MAX * 1e6) {
     const when = Timestamp < now ? 'within the past two weeks' : 'no more than two hours in the future'
     return `The parameter ${at}.Timestamp must specify a time ${when}. The Region's time counts: see hsmlab clock.`
   }
