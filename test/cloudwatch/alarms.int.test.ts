@@ -47,7 +47,7 @@ test('both AWS CLIs list HSM metrics and put alarms, and defective alarms are re
       const options = ['--endpoint-url', instance.ready.endpoint, '--output', 'text', 'cloudwatch']
       return (await run(toolOf(t, tool), [...options, ...args], { env: instance.env })).text.trim()
     }
-    t.is(await aws('list-metrics', '--namespace', 'AWS/CloudHSM', '--query', 'length(Metrics)'), '25')
+    t.is(await aws('list-metrics', '--namespace', 'AWS/CloudHSM', '--query', 'length(Metrics)'), '30')
     t.is(await aws('put-metric-alarm', '--cli-input-json', JSON.stringify({ ...unhealthy(clusterId), ...changes })), '')
     t.regex(
       await aws('set-alarm-state', '--alarm-name', 'none', '--state-value', 'OK', '--state-reason', 'drill'),

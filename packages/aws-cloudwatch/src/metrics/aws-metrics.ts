@@ -9,7 +9,8 @@ export const KMS_NAMESPACE = 'AWS/KMS'
 /** HsmSessionCount may include this many connections of AWS's own health checks. */
 export const MONITORING_SESSIONS = 2
 
-const OF_HSMS: AwsMetric = { dimensions: [['ClusterId'], ['ClusterId', 'HsmId'], []] }
+/** AWS's guide groups the metrics "by region" without naming a dimension. Grafana's CloudWatch plug-in lists `Region`. */
+const OF_HSMS: AwsMetric = { dimensions: [['ClusterId'], ['ClusterId', 'HsmId'], ['Region'], []] }
 const OF_HSM1: AwsMetric = { ...OF_HSMS, absent: 'AWS publishes it for hsm1.medium only, and hsmlab not at all' }
 
 const STORE_CALL = ['CustomKeyStoreId', 'KmsOperation', 'KeySpec']

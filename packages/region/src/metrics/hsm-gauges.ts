@@ -42,8 +42,9 @@ export const hsmGauges = (
       const ofRegion = { ...owner, namespace: CLOUDHSM_NAMESPACE, name, dimensions: [], unit: 'None' }
       const ofCluster = { ...ofRegion, dimensions: [{ Name: 'ClusterId', Value: clusterId }] }
       const ofHsm = { ...ofRegion, dimensions: [...ofCluster.dimensions, { Name: 'HsmId', Value: hsmId }] }
+      const byRegion = { ...ofRegion, dimensions: [{ Name: 'Region', Value: owner.region }] }
       const kind = isReplaced ? 'once' : name === 'HsmUnhealthy' ? 'peak' : undefined
-      return [{ of: [ofHsm, ofCluster, ofRegion], value, kind }]
+      return [{ of: [ofHsm, ofCluster, ofRegion, byRegion], value, kind }]
     })
   }
   const readInTurn = coalesced(read)
