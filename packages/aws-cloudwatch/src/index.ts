@@ -1,6 +1,6 @@
 export type { AlarmState } from './alarms/events.ts'
 export { type ClusterHsms, type AlarmDefect, alarmDefectsOf } from './alarms/alarm-defects.ts'
-export { periodOf, queriesOf, ruleText } from './alarms/rule.ts'
+export { metricsOf, periodOf, ruleText } from './alarms/rule.ts'
 export type { Alarm, AlarmsState } from './alarms/state.ts'
 export { CLOUDWATCH, type CloudWatchDefinition } from './definition.ts'
 export { LOG_GROUPS, type LogGroupsDefinition } from './logs/definition.ts'

@@ -2,14 +2,15 @@ import { closest } from '@hsmlab/event-sourcing'
 import { AWS_METRICS, type AwsMetric, CLOUDHSM_NAMESPACE, KMS_NAMESPACE } from '../metrics/aws-metrics.ts'
 import { type Dimension, MINUTE } from '../metrics/metric.ts'
 import type { MetricStat } from '../model.ts'
-import { COMPARISONS, queriesOf, watchedOf } from './rule.ts'
+import { metricsOf, queriesOf, ruleText } from './rule.ts'
 import type { Alarm } from './state.ts'
+import { type HsmDimensions, reportsUnder, type Trial, tryAlarm } from './try-alarm.ts'
 
 /**
  * Why an alarm that AWS accepts will not work, and what its author probably meant.
  * - `no-metric`: AWS publishes no metric with this name and these dimensions.
  * - `no-data`: AWS may publish the metric, but hsmlab does not.
- * - `wrong-rule`: the alarm fires on a healthy system, or never fires.
+ * - `wrong-rule`: the alarm fires while all HSMs are healthy, or misses the loss of one.
  */
 export type AlarmDefect = Readonly<{ kind: 'no-metric' | 'no-data' | 'wrong-rule'; message: string; cure: string }>
 
@@ -72,14 +73,22 @@ const dimensionsDefect = (
   }
 }
 
+const valuesOf = (dimensions: ReadonlyArray<Dimension> = []): Partial<HsmDimensions> =>
+  Object.fromEntries(dimensions.map(({ Name, Value }) => [Name, Value]))
+
 const resourceDefect = (
   alarm: Alarm,
   dimensions: ReadonlyArray<Dimension>,
-  all: ReadonlyArray<ClusterHsms>,
+  own: ReadonlyArray<ClusterHsms>,
 ): AlarmDefect | undefined => {
-  const [clusterId, hsmId] = ['ClusterId', 'HsmId'].map((name) => dimensions.find(({ Name }) => Name === name)?.Value)
+  const { Region: region = alarm.region, ClusterId: clusterId, HsmId: hsmId } = valuesOf(dimensions)
+  if (region !== alarm.region)
+    return {
+      kind: 'no-metric',
+      message: `${alarm.region} has no metrics of ${region}.`,
+      cure: `Did you mean ${alarm.region}?`,
+    }
   if (clusterId === undefined) return undefined
-  const own = all.filter(({ account, region }) => account === alarm.account && region === alarm.region)
   const cluster = own.find((each) => each.clusterId === clusterId)
   if (cluster === undefined) {
     const ids = own.map((each) => each.clusterId).join(', ')
@@ -122,32 +131,69 @@ const metricDefect = (
   return { kind: 'no-data', message, cure: 'Use a period of 60 s.' }
 }
 
-const ruleDefect = ({ settings }: Alarm): AlarmDefect | undefined => {
-  const { Metric, Stat = '' } = watchedOf(settings)?.MetricStat ?? {}
-  if (Metric?.Namespace !== CLOUDHSM_NAMESPACE || Stat === 'SampleCount') return undefined
-  const { sign, holds } = COMPARISONS[settings.ComparisonOperator]
-  const { Threshold: threshold } = settings
-  const rule = `${Stat} of ${Metric.MetricName} ${sign} ${threshold}`
-  if (Metric.MetricName === 'HsmUsersAvailable' && sign.startsWith('>')) {
-    const message = `${rule} holds while there is room for users, and not when the room runs out.`
-    return { kind: 'wrong-rule', message, cure: `Did you mean Minimum <= ${threshold}?` }
+/** The counts of keys, sessions and users are not known, so a rule on them is wrong only if it fails with each of these usages. */
+const USAGES = Array.from({ length: 10 }, (_, usage) => usage)
+
+/** The trials of an alarm on a healthy cluster. Where a metric has no HSM yet, the trials assume one, two and three. */
+const trialsOf = ({ region: Region, settings }: Alarm, clusters: ReadonlyArray<ClusterHsms>): ReadonlyArray<Trial> => {
+  const metrics = metricsOf(settings)
+  const real = clusters.flatMap(({ clusterId: ClusterId, hsmIds }) =>
+    hsmIds.map((HsmId) => ({ Region, ClusterId, HsmId })),
+  )
+  const empty = metrics.filter(({ Dimensions = [] }) => !real.some((hsm) => reportsUnder(Dimensions, hsm)))
+  const isExact = empty.length === 0 && metrics.every(({ MetricName }) => MetricName === 'HsmUnhealthy')
+  return (isExact ? [0] : USAGES).map((usage) => {
+    const assumed = empty.flatMap(({ Dimensions }) =>
+      USAGES.slice(0, 1 + (usage % 3)).map((place) => ({
+        Region,
+        ClusterId: '',
+        HsmId: String(place),
+        ...valuesOf(Dimensions),
+      })),
+    )
+    return { usage, hsms: [...real, ...new Map(assumed.map((hsm) => [hsm.ClusterId + hsm.HsmId, hsm])).values()] }
+  })
+}
+
+/** Whether the alarm stays quiet after the loss of some HSM whose `HsmUnhealthy` it reads. */
+const missesLoss = (alarm: Alarm, trial: Trial): boolean => {
+  const metrics = metricsOf(alarm.settings)
+  // HSMs that report under the same metrics have the same result.
+  const kinds = new Map<string, HsmDimensions>()
+  for (const hsm of trial.hsms) {
+    const reported = metrics.filter(({ Dimensions = [] }) => reportsUnder(Dimensions, hsm))
+    if (reported.some(({ MetricName }) => MetricName === 'HsmUnhealthy')) kinds.set(JSON.stringify(reported), hsm)
   }
-  if (Metric.MetricName !== 'HsmUnhealthy') return undefined
-  const fix = 'HsmUnhealthy is 0 for a healthy HSM, and 1 for an unhealthy one. Did you mean Maximum >= 1?'
-  if (holds(0, threshold))
-    return { kind: 'wrong-rule', message: `${rule} holds while all HSMs are healthy.`, cure: fix }
-  if (Stat === 'Sum') return undefined
-  if (!holds(1, threshold)) return { kind: 'wrong-rule', message: `${rule} never holds.`, cure: fix }
-  const isOfOne = Metric.Dimensions?.some(({ Name }) => Name === 'HsmId') === true
-  if (isOfOne || Stat !== 'Minimum') return undefined
-  return { kind: 'wrong-rule', message: `${rule} holds only when all HSMs are unhealthy.`, cure: fix }
+  return [...kinds.values()].some((lost) => tryAlarm(alarm, { ...trial, lost }) === 'never')
+}
+
+const RULE_HINTS: ReadonlyMap<string | undefined, string> = new Map([
+  ['HsmUnhealthy', 'HsmUnhealthy is 0 for a healthy HSM, and 1 for an unhealthy one. Did you mean Maximum >= 1?'],
+  ['HsmUsersAvailable', 'HsmUsersAvailable falls as users are created. Alarm when its Minimum is below a few users.'],
+])
+
+/** Evaluates an alarm on the metrics of `RULE_HINTS`, unless it also reads a metric for which no history can be made up. */
+const ruleDefect = (alarm: Alarm, clusters: ReadonlyArray<ClusterHsms>): AlarmDefect | undefined => {
+  const metrics = metricsOf(alarm.settings)
+  const [, cure] = [...RULE_HINTS].find(([name]) => metrics.some(({ MetricName }) => MetricName === name)) ?? []
+  const known = AWS_METRICS.get(CLOUDHSM_NAMESPACE)
+  const isForeign = metrics.some(
+    ({ Namespace, MetricName = '' }) => Namespace !== CLOUDHSM_NAMESPACE || known?.get(MetricName)?.absent,
+  )
+  if (cure === undefined || isForeign) return undefined
+  const trials = trialsOf(alarm, clusters)
+  const firesEarly = (trial: Trial): boolean => tryAlarm(alarm, trial) === 'while-healthy'
+  if (!trials.every((trial) => firesEarly(trial) || missesLoss(alarm, trial))) return undefined
+  const fault = trials.every(firesEarly) ? 'holds while all HSMs are healthy' : 'does not hold when one HSM is lost'
+  return { kind: 'wrong-rule', message: `${ruleText(alarm.settings)} ${fault}.`, cure }
 }
 
 /** The defects of an alarm on CloudHSM or KMS metrics. Without `clusters`, the ids in its dimensions are not checked. */
 export const alarmDefectsOf = (alarm: Alarm, clusters?: ReadonlyArray<ClusterHsms>): ReadonlyArray<AlarmDefect> => {
-  const defects = queriesOf(alarm.settings).map(
-    ({ MetricStat }) => MetricStat && metricDefect(alarm, MetricStat, clusters),
+  const own = clusters?.filter(({ account, region }) => account === alarm.account && region === alarm.region)
+  const defects = queriesOf(alarm.settings).flatMap(
+    ({ MetricStat }) => (MetricStat && metricDefect(alarm, MetricStat, own)) ?? [],
   )
-  const all = [...defects, ruleDefect(alarm)].filter((defect) => defect !== undefined)
-  return [...new Map(all.map((defect) => [defect.message, defect])).values()]
+  const ofRule = defects.some(({ kind }) => kind === 'no-metric') ? undefined : ruleDefect(alarm, own ?? [])
+  return [...new Map([...defects, ...(ofRule ? [ofRule] : [])].map((defect) => [defect.message, defect])).values()]
 }

@@ -1,5 +1,5 @@
 import { MINUTE } from '../metrics/metric.ts'
-import type { MetricDataQuery } from '../model.ts'
+import type { MetricDataQuery, MetricStat } from '../model.ts'
 import type { AlarmSettings } from './events.ts'
 
 /** An alarm on a single metric is treated as an alarm with one query. */
@@ -8,6 +8,9 @@ export const queriesOf = (settings: AlarmSettings): ReadonlyArray<MetricDataQuer
   const Stat = Statistic ?? ExtendedStatistic ?? ''
   return Metrics ?? [{ Id: 'm', MetricStat: { Metric: { Namespace, MetricName, Dimensions }, Period, Stat, Unit } }]
 }
+
+export const metricsOf = (settings: AlarmSettings): ReadonlyArray<MetricStat['Metric']> =>
+  queriesOf(settings).flatMap(({ MetricStat }) => MetricStat?.Metric ?? [])
 
 /** The query whose result is compared with the threshold. */
 export const watchedOf = (settings: AlarmSettings): MetricDataQuery | undefined =>

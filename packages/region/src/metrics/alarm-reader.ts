@@ -3,8 +3,8 @@ import {
   type AlarmsState,
   type ClusterHsms,
   alarmDefectsOf,
+  metricsOf,
   periodOf,
-  queriesOf,
   ruleText,
 } from '@hsmlab/aws-cloudwatch'
 import type { AlarmView } from '@hsmlab/protocol/local'
@@ -43,13 +43,11 @@ export const alarmViews = (
       threshold: settings.Threshold,
       periodSeconds: periodOf(settings),
       evaluationPeriods: settings.EvaluationPeriods,
-      metrics: queriesOf(settings)
-        .flatMap(({ MetricStat }) => MetricStat?.Metric ?? [])
-        .map(({ Namespace: namespace = '', MetricName: name = '', Dimensions = [] }) => ({
-          namespace,
-          name,
-          dimensions: Object.fromEntries(Dimensions.map(({ Name, Value }) => [Name, Value])),
-        })),
+      metrics: metricsOf(settings).map(({ Namespace: namespace = '', MetricName: name = '', Dimensions = [] }) => ({
+        namespace,
+        name,
+        dimensions: Object.fromEntries(Dimensions.map(({ Name, Value }) => [Name, Value])),
+      })),
       state,
       reason,
       sinceMicros: stateAt,
