@@ -81,8 +81,11 @@ test.serial('a scenario reports which alarms fire and clear, and explains why de
     /^it was in ALARM before the fault\..*holds while all HSMs are healthy.*Its last reason: Threshold Crossed/,
   )
   t.is(unknown, 'there is no alarm hsm-lots. Did you mean hsm-lost?')
-  t.regex(slow ?? '', /^it was OK after 5 min\./)
-  t.regex(stuck ?? '', /^it fired after .*, but was still in ALARM 30 s after the healing/)
+  t.regex(slow ?? '', /^it was OK after 5 min\. .*\. Its state did not change\.$/)
+  t.regex(
+    stuck ?? '',
+    /^it fired after .*, but was still in ALARM 30 s after the healing\. .*\. Its state did not change\.$/,
+  )
   t.regex(noisy ?? '', /^upside-down was in ALARM before any fault/)
 
   const timeline = report.events.filter(

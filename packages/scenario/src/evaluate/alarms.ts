@@ -67,10 +67,11 @@ const missingText = (wanted: string | undefined, { alarms }: AlarmFacts): string
 
 const problemsText = ({ flaws }: AlarmView): string => flaws.map(({ message, cure }) => ` ${message} ${cure}`).join('')
 
-/** Appends the alarm's configuration problems, its rule and the reason for its state at `micros` to a message. */
-const explained = (what: string, alarm: AlarmView, micros: number): string => {
-  const { reason } = alarm.changes.findLast(({ atMicros }) => atMicros <= micros) ?? alarm.changes[0] ?? alarm
-  return `${what}.${problemsText(alarm)} Its rule: ${alarm.rule}. Its last reason: ${reason}`
+/** Appends the alarm's defects, its rule and the reason for its state at `micros`. A reason from before `since` explains nothing. */
+const explained = (what: string, alarm: AlarmView, micros: number, since = -Infinity): string => {
+  const change = alarm.changes.findLast(({ atMicros }) => atMicros > since && atMicros <= micros)
+  const reason = change === undefined ? 'Its state did not change.' : `Its last reason: ${change.reason}`
+  return `${what}.${problemsText(alarm)} Its rule: ${alarm.rule}. ${reason}`
 }
 
 const between = (from: number, to: number): string => minutes((to - from) / 1000)
@@ -94,7 +95,7 @@ export const evaluateFires = (scenario: Scenario, fires: Fires, facts: AlarmFact
   const [fired] = firingsAfter(alarm, caused)
   const due = caused + within * 1000
   if (fired === undefined || fired.atMicros > due)
-    return broken(explained(`it was ${stateAt(alarm, due)} after ${minutes(within)}`, alarm, due))
+    return broken(explained(`it was ${stateAt(alarm, due)} after ${minutes(within)}`, alarm, due, caused))
 
   const found = `it fired after ${between(caused, fired.atMicros)}`
   if (clearsWithin === undefined) return { text, holds: true, found }
@@ -103,7 +104,7 @@ export const evaluateFires = (scenario: Scenario, fires: Fires, facts: AlarmFact
   const clearDue = healed + clearsWithin * 1000
   if (cleared === undefined || cleared.atMicros > clearDue)
     return broken(
-      explained(`${found}, but was still in ALARM ${minutes(clearsWithin)} after ${healing}`, alarm, clearDue),
+      explained(`${found}, but was still in ALARM ${minutes(clearsWithin)} after ${healing}`, alarm, clearDue, healed),
     )
   const when = cleared.atMicros > healed ? `${between(healed, cleared.atMicros)} after` : 'already before'
   return { text, holds: true, found: `${found}, and was ${cleared.to} ${when} ${healing}` }
