@@ -11,20 +11,21 @@ import { optionsOf } from './alarms-setup.ts'
  * What docs/reference/monitoring.md promises for the HSM that a fault targets. All other HSMs stay healthy.
  * - `healthy`: HsmUnhealthy is 0, and the four counts are true.
  * - `unhealthy`: HsmUnhealthy is 1, and the counts are missing.
+ * - `restarted`: the HSM is healthy again when the command returns. It was unhealthy only if its start was slow.
  * - `replaced`: HsmUnhealthy is 1 for one minute, and a healthy HSM takes over.
  * - `retired`: a healthy HSM takes over, and no HSM is ever unhealthy.
  * - `unknown`: no HSM has any metric.
  */
-type Effect = 'healthy' | 'unhealthy' | 'replaced' | 'retired' | 'unknown'
+type Effect = 'healthy' | 'unhealthy' | 'restarted' | 'replaced' | 'retired' | 'unknown'
 
 /** The arguments of `hsmlab chaos FAULT`, in which HSM and ZONE stand for the target. */
 const CASES: Readonly<Record<FaultName, Readonly<Record<string, Effect>>>> = {
   'kill-az': { ZONE: 'unhealthy' },
   'pause-az': { ZONE: 'unhealthy' },
-  'restart-az': { ZONE: 'healthy' },
+  'restart-az': { ZONE: 'restarted' },
   'kill-hsm': { HSM: 'unhealthy' },
   'pause-hsm': { HSM: 'unhealthy' },
-  'restart-hsm': { HSM: 'healthy' },
+  'restart-hsm': { HSM: 'restarted' },
   'kill-service': { controller: 'unknown', proxy: 'healthy' },
   'pause-service': { controller: 'unknown', audit: 'healthy' },
   'restart-service': { controller: 'healthy' },
@@ -223,5 +224,5 @@ export const checkMetrics = async (
   const unhealthyMinutes = all.filter((line) => line === lineOf(target.hsmId, 'HsmUnhealthy', 1)).length
   // The minute can end between the failure and the replacement.
   if (effect === 'replaced') t.true(unhealthyMinutes === 1 || unhealthyMinutes === 2, `${unhealthyMinutes} minutes`)
-  else t.is(unhealthyMinutes > 0, effect === 'unhealthy')
+  else if (effect !== 'restarted') t.is(unhealthyMinutes > 0, effect === 'unhealthy')
 }

@@ -52,7 +52,7 @@ const generate = (AlarmName: string, ClusterId: string, HsmId: string) => {
     { Id: 'm', ReturnData: false, MetricStat: { Metric, Period, Stat } },
     { Id: 'n', ReturnData: false, MetricStat: { Metric, Period, Stat: 'SampleCount' } },
   ]
-  const input: PutMetricAlarmInput = pick({ ...rule, Metrics }, { ...rule, ...Metric, Period, ...statistic })
+  const input = pick<PutMetricAlarmInput>({ ...rule, Metrics }, { ...rule, ...Metric, Period, ...statistic })
   return { input, metric: MetricName }
 }
 
