@@ -156,3 +156,13 @@ test('a value that occurs once counts for its minute, and not for the rest of a 
     [[StartTime, 1]],
   )
 })
+
+test('minutes in which the process stalled are no jump, and have no data', async (t) => {
+  const { call, clock, forward, gauges, now } = await cloudWatchWorld()
+  const StartTime = now() - 10e6
+  gauges.push({ of: [GAUGE], value: 1 })
+  await forward(0)
+  await clock.advance(600_000)
+  const input = { Namespace, MetricName: 'Gauge', StartTime, EndTime: now() + 60e6, Period: 60 }
+  t.is((await call('GetMetricStatistics', { ...input, Statistics: ['Sum'] })).Datapoints?.length, 2)
+})

@@ -58,6 +58,7 @@ export const cloudWatchWorld = async (afterReading = async () => {}) => {
     return outcome.right as Operations[Name]['output']
   }
   return {
+    clock,
     now,
     gauges,
     points,
