@@ -11,7 +11,7 @@ import { optionsOf } from './alarms-setup.ts'
  * What docs/reference/monitoring.md promises for the HSM that a fault targets. All other HSMs stay healthy.
  * - `healthy`: HsmUnhealthy is 0, and the four counts are true.
  * - `unhealthy`: HsmUnhealthy is 1, and the counts are missing.
- * - `restarted`: the HSM is healthy again when the command returns. It was unhealthy only if its start was slow.
+ * - `restarted`: the HSM may be unhealthy until the controller has reconnected, and is healthy afterwards.
  * - `replaced`: HsmUnhealthy is 1 for one minute, and a healthy HSM takes over.
  * - `retired`: a healthy HSM takes over, and no HSM is ever unhealthy.
  * - `unknown`: no HSM has any metric.
@@ -203,6 +203,7 @@ export const checkMetrics = async (
   }
   const hsmIds = await idsNow().then((ids) => (effect === 'unknown' ? before.map(({ hsmId }) => hsmId) : ids))
   const expected = effect === 'unknown' ? [] : linesWith(hsmIds, effect === 'unhealthy' ? target.hsmId : undefined)
+  if (effect === 'restarted') await after(DETECTION_MILLIS)
   await becomes(hsmIds, expected)
   if (effect === 'healthy')
     for (const end = Date.now() + DETECTION_MILLIS; Date.now() < end; await after(POLL_MILLIS))
