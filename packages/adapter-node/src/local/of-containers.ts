@@ -20,7 +20,9 @@ const textOf = (path: string): string => {
 /** The project of this container. docker-compose 1.29 does not pass on the name of `-p`, but it begins the names of the volumes. */
 export const ownComposeProject = (): string | undefined =>
   process.env['COMPOSE_PROJECT_NAME'] ||
-  /\/([\w-]+)_programs\/_data \/programs /.exec(textOf('/proc/self/mountinfo'))?.[1]
+  /\/([\w-]+)_(?:programs|region|controller|audit-sink|client-proxy|hsm-node-[a-z\d-]+)\/_data \/(?:programs|data) /.exec(
+    textOf('/proc/self/mountinfo'),
+  )?.[1]
 
 /** The Compose project that has used this folder last, if that is known. */
 export const composeProjectOf = (dataDirectory: string): string | undefined =>

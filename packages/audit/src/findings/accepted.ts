@@ -35,8 +35,8 @@ export const readAccepted = (
   bytes: Uint8Array,
   rules: ReadonlyArray<string> = RULE_NAMES,
 ): E.Either<ReadonlyArray<FileProblem>, ReadonlyArray<Acceptance>> => {
-  const text = readText(bytes)
-  if (E.isLeft(text)) return text.left.message === 'is empty' ? E.right([]) : E.left([text.left])
+  const text = readText(bytes, { mayBeEmpty: true })
+  if (E.isLeft(text)) return E.left([text.left])
   const entries = text.right
     .split('\n')
     .map(acceptanceOf)

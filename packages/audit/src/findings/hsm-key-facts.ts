@@ -1,5 +1,6 @@
 import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
 import { programName } from '@hsmlab/protocol/local'
+import { isExposed, isReadable } from '@hsmlab/domain/hsm'
 import type { LogGap } from '../actions/action.ts'
 import { groupBy } from '../group-by.ts'
 import { isPublic } from '../keys/find-key.ts'
@@ -15,7 +16,6 @@ import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
 import type { ApplicationRef, HsmKeyFacts, MaterialRef, RecordRef, UnwrapRef, UseRef } from './facts.ts'
 import { EVIDENCE_MAX } from './finding.ts'
 import type { HsmUsers } from './hsm-users.ts'
-import { isExposed, isReadable } from './key-exposure.ts'
 
 /** The tool for managing keys. Every other program counts as an application. */
 const MANAGEMENT_TOOL = 'cloudhsm-cli'
@@ -167,11 +167,13 @@ const materialFacts = (material: Material, { reads }: HsmUses): MaterialFacts =>
 }
 
 const wasExposed = ({ steps }: HsmKey): boolean =>
-  steps.some(({ event }) => 'record' in event && event.record !== undefined && isExposed(event.record))
+  steps.some(
+    ({ event }) => 'isExposed' in event || ('record' in event && event.record !== undefined && isExposed(event.record)),
+  )
 
 /**
- * The unwraps, by the material of the wrapping key, which is the public key of a pair. The attributes of a session key are not logged, so
- * only its exports show that it had no protection.
+ * The unwraps, by the material of the wrapping key, which is the public key of a pair. Logs up to 0.9.0 do not say whether a session key
+ * was exposed, so only its exports show that.
  */
 const unwrapsIn = (index: KeyIndex, factsOf: (material: Material) => MaterialFacts) => {
   const publicKeys = new Map<Material, HsmKey>()

@@ -1,13 +1,11 @@
 import { handleText } from '@hsmlab/domain'
-import { sharedWith, wrapRefusal } from '@hsmlab/domain/hsm'
+import { isExposed, isReadable, sharedWith, wrapRefusal } from '@hsmlab/domain/hsm'
 import type { ClusterFacts, ExportRef, Facts, HsmKeyFacts, MaterialRef, RecordRef } from './facts.ts'
 import { EVIDENCE_MAX, type Finding, finding } from './finding.ts'
 import {
   filterOf,
   firstWith,
-  isExposed,
   isPublic,
-  isReadable,
   originText,
   ownerFix,
   ownerText,

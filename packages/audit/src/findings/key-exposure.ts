@@ -1,22 +1,11 @@
 import { handleText } from '@hsmlab/domain'
-import { type MutableAttributes, revealRefusal, rulesOfType } from '@hsmlab/domain/hsm'
+import { type MutableAttributes, rulesOfType } from '@hsmlab/domain/hsm'
 import type { ClusterFacts, HsmKeyFacts, MaterialRef } from './facts.ts'
 import type { Evidence, Remediation } from './finding.ts'
 import { approvedFix, loginOf, newKeyFix } from './fixes.ts'
 import { evidenceOf } from './texts.ts'
 
-type Attributes = Pick<HsmKeyFacts, 'owner' | 'fixed' | 'mutable'>
-
 export const isPublic = ({ fixed }: HsmKeyFacts): boolean => fixed.CKA_CLASS === 'CKO_PUBLIC_KEY'
-
-/** Whether C_GetAttributeValue returns the value of a key with these attributes. */
-export const isReadable = ({ owner, fixed }: Attributes, mutable: MutableAttributes): boolean =>
-  fixed.CKA_CLASS !== 'CKO_PUBLIC_KEY' &&
-  revealRefusal({ owner, fixed, mutable, shares: {} }, { username: owner, role: 'crypto-user' }) === undefined
-
-/** Whether the owner of a key with these attributes can obtain its value without a trusted key. */
-export const isExposed = (key: Attributes, mutable = key.mutable): boolean =>
-  isReadable(key, mutable) || (mutable.CKA_EXTRACTABLE && !mutable.CKA_WRAP_WITH_TRUSTED)
 
 const ORIGINS = {
   generate: 'generated',

@@ -47,15 +47,26 @@ const sharesOf = (before: KeyRecord, after: KeyRecord): ReadonlyArray<ShareChang
     .map(([username, { shared }]) => ({ username, isShared: shared }))
 }
 
-const made = (handle: number, record: KeyRecord | undefined, origin?: KeyOrigin): Sighting => {
+const made = (handle: number, record: KeyRecord | undefined, origin?: KeyOrigin, isExposed?: true): Sighting => {
   const how = origin?.by ?? 'generate'
   const through = origin === undefined || origin.by === 'import' ? {} : { through: origin.through }
-  const event: KeyCreation = { _tag: 'Made', how, ...through, ...(record && { record }) }
+  const event: KeyCreation = {
+    _tag: 'Made',
+    how,
+    ...through,
+    ...(record && { record }),
+    ...(isExposed && { isExposed }),
+  }
   return { handle, event, record }
 }
 
-const created = (handle: number, record: KeyRecord | undefined, origin: KeyOrigin): ReadonlyArray<Sighting> => [
-  made(handle, record, origin),
+const created = (
+  handle: number,
+  record: KeyRecord | undefined,
+  origin: KeyOrigin,
+  isExposed?: true,
+): ReadonlyArray<Sighting> => [
+  made(handle, record, origin, isExposed),
   ...(origin.by === 'copy' ? [{ handle: origin.through, event: { _tag: 'Copied', handle } as const }] : []),
 ]
 
@@ -89,7 +100,7 @@ const sightingsOf = (event: HsmEvent, held: KeysByHandle, backupId: string): Rea
     case 'SessionKeyPairGenerated':
       return pair(made(event.privateHandle, undefined), made(event.publicHandle, undefined))
     case 'SessionKeyCreated':
-      return created(event.handle, undefined, event.origin)
+      return created(event.handle, undefined, event.origin, event.isExposed)
     case 'SessionKeyDestroyed':
       return [{ handle: event.handle, event: { _tag: 'Deleted' }, isDeleted: true }]
     case 'KeyWrapped':

@@ -5,8 +5,11 @@ import type { Reference } from './reference.ts'
 
 export type CreationMethod = 'generate' | KeyOrigin['by']
 
-/** `through` is the unwrapping key, or the key that this key was derived or copied from. A session key has no `record`. */
-export type KeyCreation = Tagged<'Made', { how: CreationMethod; through?: number; record?: KeyRecord }>
+/** `through` is the unwrapping key, or the key that this key was derived or copied from. A session key has no `record`, but may have the `isExposed` of its event. */
+export type KeyCreation = Tagged<
+  'Made',
+  { how: CreationMethod; through?: number; record?: KeyRecord; isExposed?: true }
+>
 
 export type AttributeChange = Readonly<{
   name: keyof MutableAttributes

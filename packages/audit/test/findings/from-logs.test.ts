@@ -138,8 +138,8 @@ check(['hsm-key'], [generate(1, 'key', GUARDED), use(1, BY_CLI)], {
   'a trusted key that only trusted keys can wrap': [vault(GUARDED), 'high trusted-key-extractable'],
 })
 
-const fromKey = (handle: number, by: string, through: number): Step =>
-  hsm('SessionKeyCreated', { handle, origin: { by, through, aesWrap: by === 'unwrap' } })
+const fromKey = (handle: number, by: string, through: number, more = {}): Step =>
+  hsm('SessionKeyCreated', { handle, origin: { by, through, aesWrap: by === 'unwrap' }, ...more })
 const read = (handle: number): Step => request(handle, 'read in the clear', BY_CLI)
 const gone = (handle: number): Step => hsm('SessionKeyDestroyed', { handle })
 const OTHER_VAULT = [generate(4, 'other vault', TRUSTED), use(4, BY_CLI)]
@@ -158,6 +158,7 @@ const KEY_WITH_CHECK = hsm('KeyGenerated', { record: withCheckValue('AQID', 1, '
 
 check(['hsm-key'], [KEY_WITH_CHECK, ...vault(), wrap(1, 2)], {
   'an unwrapped session key that never left': [[fromKey(3, 'unwrap', 2), gone(3)]],
+  'an exposed session key that nobody read': [[fromKey(3, 'unwrap', 2, { isExposed: true }), gone(3)], EXPORTED],
   'a read of an unwrapped session key': [[fromKey(3, 'unwrap', 2), read(3), gone(3)], EXPORTED],
   'a refused read of an unwrapped session key': [[fromKey(3, 'unwrap', 2), request(3, 'read in the clear', REFUSED)]],
   'a read of a copy of an unwrapped session key': [[fromKey(3, 'unwrap', 2), fromKey(5, 'copy', 3), read(5)], EXPORTED],

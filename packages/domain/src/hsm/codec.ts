@@ -119,7 +119,11 @@ export const HSM_EVENTS = {
   SessionKeyGenerated: t.strict({ ...Session, handle: KeyHandleCodec }),
   SessionKeyPairGenerated: t.strict({ ...Session, publicHandle: KeyHandleCodec, privateHandle: KeyHandleCodec }),
   KeyCreated: t.strict({ ...Command, origin: KeyOriginCodec, record: KeyRecord }),
-  SessionKeyCreated: t.strict({ ...Session, origin: KeyOriginCodec, handle: KeyHandleCodec }),
+  /** `isExposed`: an unwrapped key was readable or extractable. Older logs never have it. */
+  SessionKeyCreated: struct(
+    { ...Session, origin: KeyOriginCodec, handle: KeyHandleCodec },
+    { isExposed: t.literal(true) },
+  ),
   /** The key `handle` was exported, wrapped with the key `through`. */
   KeyWrapped: t.strict({ ...Session, handle: KeyHandleCodec, through: KeyHandleCodec, aesWrap: t.boolean }),
   SessionKeyDestroyed: t.strict({ ...Session, handle: KeyHandleCodec }),

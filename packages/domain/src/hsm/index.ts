@@ -56,6 +56,8 @@ export {
   ALWAYS_SENSITIVE,
   asksForNonSensitive,
   type AttributedKey,
+  isExposed,
+  isReadable,
   revealRefusal,
   sensitiveRefusal,
   wrapRefusal,

@@ -60,3 +60,14 @@ export const revealRefusal = (key: AttributedKey, user: KeyUser): Rejection | un
   const refusal = isSecret ? sensitiveRefusal(key.mutable) : mayUse(key, user, 'extract')
   return refusal && { ...refusal, _tag: 'CKR_ATTRIBUTE_SENSITIVE' }
 }
+
+type Attributes = Pick<AttributedKey, 'owner' | 'fixed' | 'mutable'>
+
+/** Whether C_GetAttributeValue returns the value of a key with these attributes. */
+export const isReadable = ({ owner, fixed }: Attributes, mutable: Attributes['mutable']): boolean =>
+  fixed.CKA_CLASS !== 'CKO_PUBLIC_KEY' &&
+  revealRefusal({ owner, fixed, mutable, shares: {} }, { username: owner, role: 'crypto-user' }) === undefined
+
+/** Whether the owner of a key with these attributes can obtain its value without a trusted key. */
+export const isExposed = (key: Attributes, mutable = key.mutable): boolean =>
+  isReadable(key, mutable) || (mutable.CKA_EXTRACTABLE && !mutable.CKA_WRAP_WITH_TRUSTED)

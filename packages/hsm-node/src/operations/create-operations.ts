@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { decideCreateKey, type KeyOrigin, oneKey, withQuorum, withValue } from '@hsmlab/domain/hsm'
+import { decideCreateKey, isExposed, type KeyOrigin, oneKey, withQuorum, withValue } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { CreateKeyRequest } from '@hsmlab/protocol'
@@ -17,7 +17,13 @@ import { stampNow } from '../keys/stamp-now.ts'
 
 const created = (key: UnsealedKey, origin: KeyOrigin): NewKeys => ({
   keys: [key],
-  sessionEvent: (session) => ({ type: 'SessionKeyCreated', session, origin, handle: key.handle }),
+  sessionEvent: (session) => ({
+    type: 'SessionKeyCreated',
+    session,
+    origin,
+    handle: key.handle,
+    ...(origin.by === 'unwrap' && isExposed(key) && { isExposed: true }),
+  }),
   decide: (state, command, mask) => decideCreateKey(state, command, origin, mask(key)),
 })
 
