@@ -4,7 +4,7 @@ import { rulesOfType } from '@hsmlab/domain/hsm'
 import type { Metric } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
 import type { Controller } from '@hsmlab/controller'
-import { hasFailed } from './hsm-node-metrics.ts'
+import { isRunning } from '../diagnosis/evidence.ts'
 
 /** `isUnhealthy` is `undefined` if the HSM's health is unknown. Only a healthy HSM in service has a `description`. */
 type ObservedHsm = Readonly<{
@@ -20,7 +20,7 @@ const observed = (cluster: Cluster, { hsmId, state }: Hsm, { sighting }: Control
   if (isSilent === true || state === 'DEGRADED') return { cluster, hsmId, isUnhealthy: true }
   if (description === undefined) return { cluster, hsmId, isUnhealthy: undefined }
   // A planned deletion zeroizes the HSM too.
-  if (hasFailed(description)) return { cluster, hsmId, isUnhealthy: state !== 'DELETE_IN_PROGRESS' || undefined }
+  if (!isRunning(description)) return { cluster, hsmId, isUnhealthy: state !== 'DELETE_IN_PROGRESS' || undefined }
   return { cluster, hsmId, isUnhealthy: false, description: state === 'CREATE_IN_PROGRESS' ? undefined : description }
 }
 

@@ -1,10 +1,7 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
 import type { Metric } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
-
-/** True if the HSM is out of service. The counts in its description are then placeholders. */
-export const hasFailed = ({ condition }: HsmDescription): boolean =>
-  condition === 'stopped' || condition === 'failed' || condition === 'zeroized'
+import { isRunning } from '../diagnosis/evidence.ts'
 
 /** The metrics of the HSMs in one zone. */
 export const hsmNodeMetrics = (
@@ -16,7 +13,7 @@ export const hsmNodeMetrics = (
     type: 'counter' | 'gauge',
     help: string,
     valueOf: (hsm: HsmDescription) => number | undefined,
-    reporting: ReadonlyArray<HsmDescription> = hsms.filter((hsm) => !hasFailed(hsm)),
+    reporting: ReadonlyArray<HsmDescription> = hsms.filter(isRunning),
   ): Metric => ({
     name,
     type,
