@@ -163,6 +163,21 @@ export const FAULT_CASES: ReadonlyArray<FaultCase> = [
     ),
     lost: BOTH,
   },
+  ...['pause-hsm', 'cut'].map((away) => ({
+    title: `the only holder is under ${away} until it has left the cluster`,
+    hsms: 2,
+    fault: 'replace-hsm',
+    prepare: async (lab: LivedIn) => {
+      await then(
+        killed(0),
+        ({ id }) => `${away} ${id(0)}`,
+        ({ id }) => `heal ${id(1)}`,
+      )(lab)
+      await until(lab.hsmsNow, ([first, second]) => first?.state === 'DEGRADED' && second?.state === 'ACTIVE')
+      return lab.id(0)
+    },
+    lost: ['user only'],
+  })),
   {
     title: 'the other HSM is not ACTIVE yet',
     hsms: 1,
@@ -206,7 +221,8 @@ export const runFaultCase = async (
   const printed = await lab.chaos(`${fault} ${target}`)
   await lab.chaos('heal')
   await lab.replaced(target)
-  const missing = await lab.missing()
+  // The keys of an HSM that has left are saved some time after its heal.
+  const missing = await until(lab.missing, ({ length }) => length <= lost.length).catch(lab.missing)
   t.deepEqual({ named: namedIn(printed), missing }, { named: isUnchecked ? [] : lost, missing: lost }, printed)
   t.is(printed.includes('could not be checked'), isUnchecked, printed)
   if (lost.length === 0) t.is(printed, '')

@@ -220,3 +220,17 @@ test('an HSM is not provisioned while its random number generator repeats itself
   t.true(E.isRight(await hsmNode.ask('provisionHsm', request, 1000)))
   await hsmNode.stop()
 })
+
+test('an HSM that is paused or cut off keeps its storage until it answers again', async (t) => {
+  const { env, provision, start } = lab()
+  const home = homeOn(memoryDisk())
+  t.true(E.isRight(await provision(home)))
+  let answers = false
+  const hsmNode = await start(home, { envOf: () => ({ ...env, answersPoll: () => answers }) })
+  t.like(await hsmNode.ask('decommissionHsm', decommission, 1000), { left: { refusal: { code: 'unready' } } })
+  t.false(await isKeyGone(home))
+  answers = true
+  t.true(E.isRight(await hsmNode.ask('decommissionHsm', decommission, 1000)))
+  t.true(await isKeyGone(home))
+  await hsmNode.stop()
+})

@@ -82,7 +82,7 @@ export const lab = () => {
   }
   const provision = (home: DeviceHome) => createHsm(env, home, request)
   let removed = 0
-  const start = async (home: DeviceHome) => {
+  const start = async (home: DeviceHome, options: Pick<Parameters<typeof startHsmNode>[1], 'envOf'> = {}) => {
     const storage: DeviceStorage = {
       list: () => Promise.resolve([hsmId]),
       home: () => home,
@@ -98,6 +98,7 @@ export const lab = () => {
       hsmNodeKey,
       controllerKey: controllerKey.publicKey,
       storage,
+      ...options,
     })
     const notified: string[] = []
     const client = controlClient(env, {
