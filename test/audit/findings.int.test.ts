@@ -110,6 +110,30 @@ test.serial('KMS findings disappear when their fix commands are run', async (t) 
   t.like(JSON.parse(Policy), { Statement: [{ Action: 'kms:*' }, { Sid: "it's $(open) für `all`" }] })
 })
 
+test.serial(
+  'a policy that depends on the time is open exactly while a stranger gets in, also after a clock jump',
+  async (t) => {
+    const instance = await startInstance(t)
+    const [owner, stranger] = [new kms.KMS(settingsOf(instance)), new kms.KMS(settingsOf(instance, '111122223333'))]
+    const tomorrow = new Date(Date.now() + 86_400_000).toISOString()
+    const {
+      Statement: [own, open],
+      ...policy
+    } = JSON.parse(OPEN_POLICY)
+    const succeeded: string[] = []
+    await instance.hsmlab('clock', 'forward', '3d', '--yes')
+    for (const operator of ['DateLessThan', 'DateGreaterThan']) {
+      const Statement = [own, { ...open, Condition: { [operator]: { 'aws:CurrentTime': tomorrow } } }]
+      const { KeyMetadata } = await owner.createKey({ Policy: JSON.stringify({ ...policy, Statement }) })
+      await owner.createAlias({ AliasName: `alias/${operator}`, TargetKeyId: KeyMetadata?.KeyId })
+      const encrypted = await stranger.encrypt({ KeyId: KeyMetadata?.Arn, Plaintext: HELLO }).catch(() => undefined)
+      if (encrypted !== undefined) succeeded.push(`open-key-policy/alias/${operator}`)
+    }
+    t.deepEqual(succeeded, ['open-key-policy/alias/DateLessThan'])
+    t.deepEqual(namesOf(await reportOf(instance), /policy/), succeeded)
+  },
+)
+
 test.serial('inconsistent users and a single-zone cluster are reported, and their fixes work', async (t) => {
   if (!hasTools(t, 'aws', 'bash')) return
   const instance = await startInstance(t)

@@ -104,6 +104,11 @@ test('a rule on HsmUnhealthy that misses the loss of one HSM is reported', (t) =
     t.regex(defectsText(changes), /^wrong-rule: .* does not hold when one HSM is lost/, JSON.stringify(changes))
 })
 
+test('the fix of a wrong rule names the unit or the period that leaves it without data', (t) => {
+  t.regex(defectsText({ Unit: 'Percent' }), /no data with the unit Percent\. Leave the unit out\.$/)
+  t.regex(defectsText({ Period: 10, TreatMissingData: 'breaching' }), /wrong-rule: .* Use a period of 60 s\.$/)
+})
+
 test('without HSMs, a rule is reported only if it is wrong for clusters of every small size', (t) => {
   const empty = CLUSTERS.map((cluster) => ({ ...cluster, hsmIds: [] }))
   t.regex(defectsText({ Threshold: 0 }, empty), /holds while all HSMs are healthy/)

@@ -18,7 +18,7 @@ export const alarmFindings = (alarm: Alarm, defects: ReadonlyArray<AlarmDefect>)
       RULE_OF[kind],
       { kind: 'alarm', id: arn, name: settings.AlarmName },
       {
-        message: `The alarm ${settings.AlarmName} does not detect a fault. ${own.map(({ message }) => message).join(' ')}`,
+        message: `The alarm ${settings.AlarmName} is unreliable. ${own.map(({ message }) => message).join(' ')}`,
         who: 'whoever relies on the alarm',
         evidence: [{ text: `the alarm was put: ${ruleText(settings)}`, atMicros: putAt }],
         mend: { text: `${hints.join(' ')} Correct the alarm where you define it.`, commands: [] },

@@ -66,7 +66,7 @@ export const factsIn = async (
   const cloudwatch = await alarmsIn(logs, living, end)
   const uses = await hsmUsesIn(logs, index, users, end)
   const atMicros = end?.regionMicros ?? momentAtMachineTime(index.moves, cutMicros).regionMicros
-  const kms = await kmsFactsIn(logs, index, end, atMicros)
+  const kms = await kmsFactsIn(logs, index, end, end?.machineMicros ?? cutMicros)
   const trail = kms.kmsKeys.length === 0 ? { gaps: [], broken: [] } : await trailGaps(logs)
   const callGaps = trail.gaps.filter(({ fromMicros }) => fromMicros <= (end?.regionMicros ?? Infinity))
   const gaps = [...uses.gaps, ...callGaps, ...sinkGaps(logs, index.moves)]

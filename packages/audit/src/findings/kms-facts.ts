@@ -167,7 +167,7 @@ export const kmsFactsIn = async (
   logs: Logs,
   index: KeyIndex,
   end: Moment | undefined,
-  atMicros: number,
+  machineMicros: number,
 ): Promise<Pick<Facts, 'kmsKeys' | 'deletedKmsKeys' | 'stores' | 'broken'>> => {
   const endMicros = end?.regionMicros ?? Infinity
   const trail = index.kmsKeys.length === 0 ? undefined : logs.sources.find(({ log }) => log === EVENTS_LOG)
@@ -207,7 +207,7 @@ export const kmsFactsIn = async (
       const { key, aliases } = history
       const policy = policies.get(key.policy) ?? policyOf(key)
       policies.set(key.policy, policy)
-      const access = strangerAccess(key, key.manager === 'CUSTOMER' ? policy : [], aliases, atMicros)
+      const access = strangerAccess(key, key.manager === 'CUSTOMER' ? policy : [], aliases, machineMicros)
       return { ...keyFacts(history, index, calls, dependants), strangerAccess: access }
     }),
     deletedKmsKeys: [...deletedKeys.values()].filter(({ dependants }) => dependants.length > 0),

@@ -72,7 +72,11 @@ export const RULES = {
   },
   'users-out-of-step': { severity: 'high', title: 'The HSMs of a cluster disagree about a user', source: CLOUDHSM },
   'alarm-without-metric': { severity: 'high', title: 'An alarm watches a metric that does not exist', source: METRICS },
-  'alarm-with-wrong-rule': { severity: 'high', title: 'An alarm fires while all is well, or never', source: METRICS },
+  'alarm-with-wrong-rule': {
+    severity: 'high',
+    title: 'An alarm fires while all is well, or misses a lost HSM',
+    source: METRICS,
+  },
   'deleting-key-in-setting': {
     severity: 'medium',
     title: 'A setting names a key that is pending deletion',

@@ -1,5 +1,5 @@
 import { closest } from '@hsmlab/event-sourcing'
-import { AWS_METRICS, type AwsMetric, CLOUDHSM_NAMESPACE, KMS_NAMESPACE } from '../metrics/aws-metrics.ts'
+import { AWS_METRICS, type AwsMetric, CLOUDHSM_NAMESPACE, KMS_NAMESPACE, matchesUnit } from '../metrics/aws-metrics.ts'
 import { type Dimension, MINUTE } from '../metrics/metric.ts'
 import type { MetricStat } from '../model.ts'
 import { metricsOf, queriesOf, ruleText } from './rule.ts'
@@ -188,12 +188,20 @@ const ruleDefect = (alarm: Alarm, clusters: ReadonlyArray<ClusterHsms>): AlarmDe
   return { kind: 'wrong-rule', message: `${ruleText(alarm.settings)} ${fault}.`, cure }
 }
 
+const unitHint = ({ settings }: Alarm): string | undefined => {
+  const units = queriesOf(settings).flatMap(({ MetricStat }) => MetricStat?.Unit ?? [])
+  const wrong = units.find((unit) => !matchesUnit({ namespace: CLOUDHSM_NAMESPACE, unit: 'None' }, unit))
+  return wrong && `CloudHSM has no data with the unit ${wrong}. Leave the unit out.`
+}
+
 /** The defects of an alarm on CloudHSM or KMS metrics. Without `clusters`, the ids in its dimensions are not checked. */
 export const alarmDefectsOf = (alarm: Alarm, clusters?: ReadonlyArray<ClusterHsms>): ReadonlyArray<AlarmDefect> => {
   const own = clusters?.filter(({ account, region }) => account === alarm.account && region === alarm.region)
   const defects = queriesOf(alarm.settings).flatMap(
     ({ MetricStat }) => (MetricStat && metricDefect(alarm, MetricStat, own)) ?? [],
   )
-  const ofRule = defects.some(({ kind }) => kind === 'no-metric') ? undefined : ruleDefect(alarm, own ?? [])
+  const found = defects.some(({ kind }) => kind === 'no-metric') ? undefined : ruleDefect(alarm, own ?? [])
+  // A rule without data fails for that reason first.
+  const ofRule = found && { ...found, cure: defects[0]?.cure ?? unitHint(alarm) ?? found.cure }
   return [...new Map([...defects, ...(ofRule ? [ofRule] : [])].map((defect) => [defect.message, defect])).values()]
 }

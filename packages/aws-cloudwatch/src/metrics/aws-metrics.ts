@@ -64,5 +64,7 @@ export const AWS_METRICS: ReadonlyMap<string, ReadonlyMap<string, AwsMetric>> = 
 ])
 
 /** AWS documents no unit for the metrics of CloudHSM. They are stored with None, and Dynatrace's reference says Count, so both match. */
-export const matchesUnit = ({ namespace, unit }: SeriesId, wanted: string | undefined): boolean =>
-  wanted === undefined || wanted === unit || (namespace === CLOUDHSM_NAMESPACE && wanted === 'Count')
+export const matchesUnit = (
+  { namespace, unit }: Pick<SeriesId, 'namespace' | 'unit'>,
+  wanted: string | undefined,
+): boolean => wanted === undefined || wanted === unit || (namespace === CLOUDHSM_NAMESPACE && wanted === 'Count')
