@@ -73,7 +73,7 @@ test.serial('every rule about keys and users gives the same findings after a res
 
   // No restore undoes these uses and exports, although the backup is older.
   await cli(USER1, 'key wrap aes-no-pad --payload-filter attr.label=archived --wrapping-filter attr.label=vault')
-  const script = join(root, 'test/support/audit/read-unwrapped.py')
+  const script = join(root, 'test/support/audit/unwrap-readable.py')
   t.is(await succeeds(toolOf(t, 'pytest with PyKCS11'), script, USER1.pin, 'kek', 'payroll'), '32')
   const before = await until(
     () => reportOf(instance),

@@ -1,4 +1,4 @@
-"""Wraps a key, unwraps it as a readable session key, and prints the length of its value. Usage: read-unwrapped.py PIN KEK KEY"""
+"""Wraps a key, unwraps it as a readable session key, and prints its length, without reading it. Usage: unwrap-readable.py PIN KEK KEY"""
 import os
 import sys
 
@@ -13,4 +13,4 @@ session = library.openSession(library.getSlotList()[0], p.CKF_RW_SESSION)
 session.login(sys.argv[1])
 kek, key = (session.findObjects([(p.CKA_LABEL, label)])[0] for label in sys.argv[2:])
 copy = session.unwrapKey(kek, session.wrapKey(kek, key, NO_PAD), READABLE, NO_PAD)
-print(len(session.getAttributeValue(copy, [p.CKA_VALUE])[0]))
+print(session.getAttributeValue(copy, [p.CKA_VALUE_LEN])[0])
