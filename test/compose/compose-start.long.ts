@@ -2,7 +2,7 @@ import test, { type ExecutionContext } from 'ava'
 import { COMPOSE } from '../install/readme-sections.ts'
 import { historyOf } from '../support/audit/key-history.ts'
 import { agreement } from '../support/cluster.ts'
-import { type Composition, startComposition } from '../support/compose/composition.ts'
+import { type Composition, PROJECT, startComposition } from '../support/compose/composition.ts'
 import { firstMissing, readSteps, sectionOf } from '../support/page.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { read } from '../support/repository.ts'
@@ -50,8 +50,9 @@ const statusFindsKilledContainer = async (t: ExecutionContext, { compose, status
   t.deepEqual([steps[0]?.command, steps.at(-1)?.command], ['docker compose up --wait', 'docker compose down'])
   for (const { command, documented } of steps.slice(1, -1).filter((step) => step.command.startsWith('docker'))) {
     const { text } = await compose(...command.replace(' exec ', ' exec -T ').split(' ').slice(2))
-    // The fix repeats the variables of the test's composition.
-    t.is(firstMissing(documented, text.replaceAll(/\b[A-Z_]+=\S+ /g, '')), undefined, text)
+    // The fix repeats the variables and the project of the test's composition.
+    const usual = text.replaceAll(/\b[A-Z_]+=\S+ /g, '').replaceAll(`-p ${PROJECT} `, '-p hsmlab ')
+    t.is(firstMissing(documented, usual), undefined, text)
   }
   await compose('restart', 'controller')
   await until(status, ({ diagnosis }) => diagnosis?.causes.length === 0)
