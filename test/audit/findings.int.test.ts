@@ -126,8 +126,10 @@ test.serial(
       const Statement = [own, { ...open, Condition: { [operator]: { 'aws:CurrentTime': tomorrow } } }]
       const { KeyMetadata } = await owner.createKey({ Policy: JSON.stringify({ ...policy, Statement }) })
       await owner.createAlias({ AliasName: `alias/${operator}`, TargetKeyId: KeyMetadata?.KeyId })
-      const encrypted = await stranger.encrypt({ KeyId: KeyMetadata?.Arn, Plaintext: HELLO }).catch(() => undefined)
-      if (encrypted !== undefined) succeeded.push(`open-key-policy/alias/${operator}`)
+      await stranger.encrypt({ KeyId: KeyMetadata?.Arn, Plaintext: HELLO }).then(
+        () => succeeded.push(`open-key-policy/alias/${operator}`),
+        ({ name }: Error) => t.is(name, 'AccessDeniedException'),
+      )
     }
     t.deepEqual(succeeded, ['open-key-policy/alias/DateLessThan'])
     t.deepEqual(namesOf(await reportOf(instance), /policy/), succeeded)

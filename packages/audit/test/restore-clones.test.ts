@@ -5,15 +5,15 @@ import { removedClonesIn } from '../src/replay/restore-clones.ts'
 import { replayReportText } from '../src/replay/verify-text.ts'
 import { verifyLogs } from '../src/replay/verify.ts'
 import { listing } from './support/listing.ts'
-import { CLUSTER, provisioned } from './support/memory-logs.ts'
+import { provisioned } from './support/memory-logs.ts'
 import { right } from './support/results.ts'
 import {
+  cloneSettings,
   control,
   generate,
   hsm,
   logsOf,
   NEW,
-  PLACE,
   record,
   restore,
   type Script,
@@ -30,25 +30,7 @@ const SUBNET = { availabilityZone: 'us-east-1a', networkPrefix: '10.0.0.', subne
 const cloneWith = (middle: Script, tags = [tag('hsmlab:restore', 'replace')]): Script => [
   generate(1, 'cards'),
   generate(2, 'kek'),
-  ofClone('ClusterCreationStarted', {
-    ...PLACE,
-    backupRetentionDays: 90,
-    hsmType: 'hsm2m.medium',
-    mode: 'FIPS',
-    networkType: 'IPV4',
-    securityGroup: 'sg-00000000000000001',
-    subnets: [SUBNET],
-    tags,
-    vpcId: 'vpc-00000000000000001',
-    source: {
-      backupId: 'backup-aaaaaaaaaaa',
-      certificate: 'PEM',
-      lineage: CLUSTER,
-      digest: 'AAAA',
-      size: 1,
-      trustAnchor: 'PEM',
-    },
-  }),
+  ofClone('ClusterCreationStarted', cloneSettings(tags)),
   ofClone('HsmCreationStarted', {
     ...SUBNET,
     lane: 3,

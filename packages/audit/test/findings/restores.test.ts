@@ -7,12 +7,12 @@ import { ONE_RESET } from '../support/data-folder.ts'
 import { CLUSTER, FIRST, provisioned, SECOND } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
 import {
+  cloneSettings,
   control,
   generate,
   hsm,
   logsOf,
   NEW,
-  PLACE,
   record,
   restore,
   type Script,
@@ -28,25 +28,7 @@ const REPLACES = { key: 'hsmlab:replaces', value: CLUSTER }
 const ofClone = (type: string, data: object = {}) => control(type, { clusterId: CLONE, hsmId: NEW, ...data })
 
 const cloneWith = (keys: ReadonlyArray<object>, tags: ReadonlyArray<object> = []): Script => [
-  ofClone('ClusterCreationStarted', {
-    ...PLACE,
-    backupRetentionDays: 90,
-    hsmType: 'hsm2m.medium',
-    mode: 'FIPS',
-    networkType: 'IPV4',
-    securityGroup: 'sg-00000000000000001',
-    subnets: [SUBNET],
-    tags,
-    vpcId: 'vpc-00000000000000001',
-    source: {
-      backupId: 'backup-aaaaaaaaaaa',
-      certificate: 'PEM',
-      lineage: CLUSTER,
-      digest: 'AAAA',
-      size: 1,
-      trustAnchor: 'PEM',
-    },
-  }),
+  ofClone('ClusterCreationStarted', cloneSettings(tags)),
   ofClone('ClusterRestored'),
   ofClone('HsmCreationStarted', {
     ...SUBNET,

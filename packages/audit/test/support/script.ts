@@ -159,20 +159,37 @@ const SUBNETS = ['a', 'b'].map((zone, index) => ({
   subnetId: `subnet-0000000000000000${index}`,
 }))
 
+const SETTINGS = {
+  ...PLACE,
+  backupRetentionDays: 90,
+  hsmType: 'hsm2m.medium',
+  mode: 'FIPS',
+  networkType: 'IPV4',
+  securityGroup: 'sg-00000000000000001',
+  subnets: SUBNETS,
+  tags: [],
+  vpcId: 'vpc-00000000000000001',
+}
+
+/** The data of `ClusterCreationStarted` for a cluster from a backup of the first one. */
+export const cloneSettings = (tags: ReadonlyArray<object>) => ({
+  ...SETTINGS,
+  subnets: SUBNETS.slice(0, 1),
+  tags,
+  source: {
+    backupId: 'backup-aaaaaaaaaaa',
+    certificate: 'PEM',
+    lineage: CLUSTER,
+    digest: 'AAAA',
+    size: 1,
+    trustAnchor: 'PEM',
+  },
+})
+
 /** An active cluster with an HSM in each of two zones. user1 is logged in. */
 const START: Script = [
   step('key-uses', 'RecordingBegan'),
-  control('ClusterCreationStarted', {
-    ...PLACE,
-    backupRetentionDays: 90,
-    hsmType: 'hsm2m.medium',
-    mode: 'FIPS',
-    networkType: 'IPV4',
-    securityGroup: 'sg-00000000000000001',
-    subnets: SUBNETS,
-    tags: [],
-    vpcId: 'vpc-00000000000000001',
-  }),
+  control('ClusterCreationStarted', SETTINGS),
   control('ClusterCreated'),
   ...[FIRST, SECOND].flatMap((hsmId, index): Script => [
     control('HsmCreationStarted', {

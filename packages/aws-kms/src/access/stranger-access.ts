@@ -68,10 +68,11 @@ const callersOf = ({ context, patternsOf, textsFor }: Sampler, partition: string
       return { identity: { account, kind, name }, arn: prefix + path, id: idOf(name) }
     })
   const [iam, root] = [`arn:${partition}:iam::${account}:`, { account, kind: 'root', name: 'root' } as const]
-  const roleId = `AROA${account}XXXXX:`
+  // IAM assigns the unique ids, so a stranger cannot choose them. One id of the right form stands for all.
+  const [userId, roleId] = [`AIDA${account}00000`, `AROA${account}00000:`]
   return [
     { identity: root, arn: identityArn(root, partition), id: account },
-    ...named('user', `${iam}user/`, patternsOf('aws:username'), () => `AIDA${account}XXXXX`),
+    ...named('user', `${iam}user/`, patternsOf('aws:username'), () => userId),
     ...textsFor(ids, { prefix: roleId, letters: NAME }).flatMap((session) =>
       named('role', `${iam}role/`, [], () => roleId + session),
     ),
@@ -127,7 +128,7 @@ const contextChoices = (keys: ReadonlyArray<string>): ReadonlyArray<Choice> => {
   return [...names.map(ofName), others]
 }
 
-/** The statements of the key's `policy` through which a stranger can call it at that time, whatever the state of the key. */
+/** The statements of the key's `policy` through which a stranger can call it, whatever the state of the key. `nowMicros` is Unix time on the machine's clock. */
 export const strangerAccess = (
   key: KmsKey,
   policy: ResourcePolicy,
