@@ -34,7 +34,7 @@ withOpenssl('the CSR has the subject of AWS, its own signature, and the key of t
   openssl.write('cluster.csr', identity.clusterCsr)
   openssl.write('hsm.crt', identity.hsmCertificate)
   t.is(
-    openssl.run('req', '-in', 'cluster.csr', '-noout', '-subject').trim(),
+    openssl.run('req', '-in', 'cluster.csr', '-noout', '-subject', '-nameopt', 'oneline').trim(),
     'subject=C = US, ST = CA, O = Cavium, OU = N3FIPS, L = SanJose, CN = "HSM:5.0:1:PARTN:12, for FIPS mode"',
   )
   t.notThrows(() => openssl.run('req', '-in', 'cluster.csr', '-noout', '-verify'))
