@@ -73,6 +73,9 @@ const checkPlace = (scenario: Scenario, step: number, path: Mistake['path'], pla
   }
 }
 
+const randomFaultsAtMost = ({ duration }: Scenario, step: Step): number =>
+  step._tag === 'random' ? (Math.min(step.for ?? Infinity, duration - step.at) * 1.2) / (step.every ?? EVERY_MILLIS) : 0
+
 const checkStep = (scenario: Scenario, step: Step, i: number): Mistake[] => {
   const path = ['timeline', String(i)]
   const checkPlaces = (values: object): Mistake[] =>
@@ -81,10 +84,9 @@ const checkStep = (scenario: Scenario, step: Step, i: number): Mistake[] => {
     )
   if (step._tag === 'fault') return checkPlaces(step.fault)
   if (step._tag === 'random') {
-    const faults = (Math.min(step.for ?? Infinity, scenario.duration - step.at) * 1.2) / (step.every ?? EVERY_MILLIS)
+    const faults = randomFaultsAtMost(scenario, step)
     return [
       ...mistakeIf(!(faults > 0), path, 'this step has no time for a fault; start it before the end of the scenario'),
-      ...mistakeIf(faults > STEPS_MAX, path, `this step could make more than ${STEPS_MAX} faults; raise every`),
       ...mistakeIf(
         step.name !== undefined,
         [...path, 'name'],
@@ -128,14 +130,22 @@ const checkStep = (scenario: Scenario, step: Step, i: number): Mistake[] => {
 
 const checkTimeline = (scenario: Scenario): Mistake[] => {
   const { timeline = [], duration } = scenario
-  let before = 0
+  let [before, faults] = [0, 0]
   return timeline.flatMap((step, i) => {
     const path = ['timeline', String(i)]
     const isEarly = step.at < before
     before = Math.max(before, step.at)
+    const earlierFaults = faults
+    faults += Math.max(0, randomFaultsAtMost(scenario, step))
+    const steps = earlierFaults === 0 ? 'this step' : 'this step and the random steps before it'
     return [
       ...mistakeIf(isEarly, path, 'this step is earlier than the one before it; order the steps by at'),
       ...mistakeIf(step.at > duration, path, 'this step is later than the duration of the scenario'),
+      ...mistakeIf(
+        earlierFaults <= STEPS_MAX && faults > STEPS_MAX,
+        path,
+        `${steps} could make more than ${STEPS_MAX} faults; raise every`,
+      ),
       ...checkStep(scenario, step, i),
     ]
   })

@@ -91,6 +91,20 @@ for (const [step, duration, message] of [
   })
 }
 
+test('the cap on random faults applies to the sum of all steps, and is reported once', (t) => {
+  const mistakesOf = (steps: number): ReadonlyArray<string> => {
+    const timeline = '  - { at: 0s, random: all, every: 600ms }\n'.repeat(steps)
+    const read = readScenario(`name: mine\nduration: 10m\ntimeline:\n${timeline}`)
+    return JSON.stringify(E.isLeft(read) ? read.left : '').match(/[\w ]+ more than 5000 faults/g) ?? []
+  }
+  t.deepEqual(mistakesOf(4), [])
+  for (const steps of [5, 900])
+    t.deepEqual(
+      mistakesOf(steps).map((text) => text.trim()),
+      ['this step and the random steps before it could make more than 5000 faults'],
+    )
+})
+
 test("the user's command may fail during random faults", (t) => {
   const scenario = withCommand(right(readScenario(sourceOf('random: all'))), { command: 'true' })
   t.deepEqual(scenario.assertions, [])
