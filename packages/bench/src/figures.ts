@@ -86,6 +86,13 @@ export type ListingSpeed = Readonly<
   >
 >
 
+/** The times of short commands after `sessionKeys` session keys, and after `largeSessionKeys`. */
+export type HistoryGrowth = Readonly<{
+  sessionKeys: number
+  largeSessionKeys: number
+  commands: ReadonlyArray<Readonly<{ command: string; millis: number; largeMillis: number }>>
+}>
+
 /** Processor time to count one use of a key, and to write one key's count. */
 export type CountingCost = Readonly<{ useMicros: number; writeMicros: number }>
 
@@ -271,6 +278,7 @@ export type Measurements = Readonly<{
   largeCluster: LargeCluster
   replay: ReplaySpeed
   listing: ListingSpeed
+  growth: HistoryGrowth
   report: ReportSpeed
   story: KeyHistorySpeed
   counting: CountingCost

@@ -9,6 +9,7 @@ import { measureClient } from './measure-client.ts'
 import { measureCounting } from './measure-counting.ts'
 import { measureDatabases } from './measure-databases.ts'
 import { measureDistributed } from './measure-distributed.ts'
+import { measureGrowth } from './measure-growth.ts'
 import { fullLoad, measureHalfLoad } from './measure-half-load.ts'
 import { measureHandshakes } from './measure-handshakes.ts'
 import { measureIdle } from './measure-idle.ts'
@@ -59,6 +60,7 @@ const RESET_KEYS = 1000
 const IDLE_SECONDS = { quick: 5, full: 60 }
 const MEMORY_KEYS = { quick: 1000, full: 4000 }
 const REPORT_KEYS = { quick: 500, full: 5000 }
+const GROWTH_KEYS = { quick: 200, full: 3000 }
 const ZONE_LOSSES = 6
 const FEW_KEYS: ClusterSize = { keys: 1600, records: 0 }
 /** The last size is CloudHSM's quota of keys, with a long history. */
@@ -232,7 +234,16 @@ const audit: Measure = async ({ folder, quick }) => ({
 
 const report: Measure = async (context) => {
   const count = context.quick ? REPORT_KEYS.quick : REPORT_KEYS.full
-  return { report: await measureReport(await context.generator(), context.folder, count, times(context, ROUNDS)) }
+  const [load, rounds] = [await context.generator(), times(context, ROUNDS)]
+  return {
+    report: await measureReport(load, context.folder, count, rounds),
+    growth: await measureGrowth(
+      load,
+      join(context.folder, 'growth'),
+      context.quick ? GROWTH_KEYS.quick : GROWTH_KEYS.full,
+      rounds,
+    ),
+  }
 }
 
 const keys: Measure = async ({ generator, folder, quick }) => ({

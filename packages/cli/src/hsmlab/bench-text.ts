@@ -5,6 +5,7 @@ import {
   type CountingCost,
   type IdleCost,
   type KeyHistorySpeed,
+  type HistoryGrowth,
   type ListingSpeed,
   type OwnProgram,
   type PublishRate,
@@ -94,6 +95,11 @@ const mebibytes = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} Mi
 const listingRow = (listing: ListingSpeed): ReadonlyArray<string> => [
   `Listing ${whole(listing.events)} events`,
   `${whole(listing.listMillis)} ms, with --all ${whole(listing.allMillis)} ms, into head ${whole(listing.headMillis)} ms; replay ${whole(listing.replayMillis)} ms; ${mebibytes(listing.peakBytes)}, and ${mebibytes(listing.largePeakBytes)} for ${whole(listing.largeEvents)} events`,
+]
+
+const growthRow = ({ sessionKeys, largeSessionKeys, commands }: HistoryGrowth): ReadonlyArray<string> => [
+  `Ratio of ${whole(largeSessionKeys)} to ${whole(sessionKeys)} session keys`,
+  commands.map(({ command, millis, largeMillis }) => `${command} ${(largeMillis / millis).toFixed(1)}`).join(', '),
 ]
 
 const MANY_KEYS_HEADER =
@@ -324,6 +330,7 @@ const measureRows = (figures: Figures): ReadonlyArray<Row> => [
   ...lossRows(figures),
   ...ifMeasured(figures.replay, replayRow),
   ...ifMeasured(figures.listing, listingRow),
+  ...ifMeasured(figures.growth, growthRow),
   ...ifMeasured(figures.report, ({ keys, reportMillis, replayMillis }) => [
     `Audit report on ${whole(keys)} keys`,
     `${whole(reportMillis)} ms, replay ${whole(replayMillis)} ms, ratio ${(reportMillis / replayMillis).toFixed(2)}`,
