@@ -2,6 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
+import { setTimeout } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { bin, type Home, makeHome, startInstance } from '../support/instance.ts'
@@ -30,6 +31,14 @@ const CALLS = {
   'an unwrapped key':   [2, 2, 2, 4],
   'a logout and login': [2, 6, 6, 12],
 }
+/** The kilobytes that a command may receive from an instance whose HSM logs have 6,000 records. `events` needs more than 1,500. */
+const SHORT_COMMANDS = {
+  'events -n 10': 700,
+  'events --since LATE': 700,
+  'replay --at EARLY': 300,
+  'backup list': 100,
+  'backup create': 250,
+}
 const LIGHT_COMMANDS = ['--version', 'status', 'env', 'why', 'run -- true']
 const LIGHT_BYTES_MAX = 1_000_000
 
@@ -52,6 +61,60 @@ test('each kind of PKCS#11 call has its known cost', async (t) => {
     costs[name] = (await totalsAfter(name)).map((total, column) => total - (before[column] ?? 0))
   }
   t.deepEqual(costs, CALLS)
+})
+
+const RECEIVED = `
+const [fs, { Socket }] = ['fs', 'net'].map(require)
+const { push } = Socket.prototype
+let bytes = 0
+Socket.prototype.push = function (chunk, ...rest) {
+  bytes += chunk?.length ?? 0
+  return push.call(this, chunk, ...rest)
+}
+process.on('exit', () => fs.writeFileSync('received', String(bytes)))`
+
+test('a short command receives only the records that its answer needs, and lists the same events', async (t) => {
+  if (!hasTools(t, 'pytest with PyKCS11', 'libhsmlab_pkcs11.so')) return
+  const instance = await startInstance(t)
+  const { folder: cwd, file, data } = instance
+  await writeFile(file('received.cjs'), RECEIVED)
+  const costOf = async (command: string) => {
+    const env = { PATH: process.env['PATH'], HSMLAB_DATA: data, NODE_OPTIONS: `--require ${file('received.cjs')}` }
+    const {
+      status,
+      stdout,
+      text: output,
+    } = await run(NODE, [bin('hsmlab'), ...command.split(' '), '--json'], { cwd, env })
+    t.is(status, 0, output)
+    return {
+      lines: String(stdout).trimEnd().split('\n'),
+      kilobytes: Number(await readFile(file('received'), 'utf8')) / 1000,
+    }
+  }
+  const args = [join(root, 'test/costs/calls.py'), toolOf(t, 'libhsmlab_pkcs11.so')]
+  const python = launch(toolOf(t, 'pytest with PyKCS11'), args, { cwd, env: instance.env })
+  t.teardown(() => killGroup(python))
+  const [lines, errors] = [createInterface(python.stdout)[Symbol.asyncIterator](), text(python.stderr)]
+  const timeAfter = async (calls: string, count: number): Promise<string> => {
+    python.stdin.write(calls.repeat(count))
+    for (let done = 0; done < 2 * count; done += 1) if ((await lines.next()).done === true) t.fail(await errors)
+    await setTimeout(2)
+    return new Date().toISOString()
+  }
+  const EARLY = await timeAfter('a wrap\na token key\n', 1)
+  const LATE = await timeAfter('a wrap\na session key\n', 2000)
+  await timeAfter('a wrap\na token key\n', 2)
+  const whole = await costOf('events')
+  t.true(whole.kilobytes > 1500, `events receives ${whole.kilobytes} kB`)
+  const expected: Record<string, ReadonlyArray<string>> = {
+    'events -n 10': whole.lines.slice(-10),
+    'events --since LATE': whole.lines.filter((line) => JSON.parse(line).atMicros >= Date.parse(LATE) * 1000),
+  }
+  for (const [command, limit] of Object.entries(SHORT_COMMANDS)) {
+    const { kilobytes, lines: listed } = await costOf(command.replace('EARLY', EARLY).replace('LATE', LATE))
+    t.true(kilobytes > 0 && kilobytes < limit, `${command} receives ${kilobytes} kB`)
+    if (command in expected) t.deepEqual(listed, expected[command])
+  }
 })
 
 /** Records each module that a process requires, and the length of each bundle that it compiles. */

@@ -121,7 +121,13 @@ export { activeClusters, isLiving, obstacleOf } from './backups/choose-backup.ts
 export { type BackupComparison, compareBackup } from './backups/compare-backup.ts'
 export { lastContents } from './backups/last-contents.ts'
 export { changesBetween } from './diff/changes.ts'
-export { type BackupList, controlPlaneOf, listBackups, type ListedBackup } from './backups/list-backups.ts'
+export {
+  type BackupList,
+  controlPlaneOf,
+  listBackups,
+  liveStatesOf,
+  type ListedBackup,
+} from './backups/list-backups.ts'
 export { namesIn, type RestoreEffects } from './backups/restore-effects.ts'
 export type { ReturningAccess } from './backups/returning-access.ts'
 export type { FieldValue, Item } from './diff/item.ts'

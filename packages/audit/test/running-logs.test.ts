@@ -29,11 +29,15 @@ const recordsOf = async (count: number): Promise<ReadonlyArray<string>> => {
 /** Reads an HSM's log that had 3 records at the cut and has since grown to `now`. The HSM stops after streaming `stopsAfter` records. */
 const read = async ({ now = 5, stopsAfter = Infinity, length = undefined as number | undefined }) => {
   const records = await recordsOf(now)
-  const call = async (method: string, { to }: { to?: number }, receive: (event: object) => void) => {
+  const call = async (
+    method: string,
+    { from, to }: { from?: number; to?: number },
+    receive: (event: object) => void,
+  ) => {
     if (method === 'logs') return E.right({ logs: [{ log: FIRST, length: 3 }] })
     if (method === 'logKey') return E.right({ macKey: toBase64(macKey) })
     const isStored = method === 'storedLog'
-    receive({ records: isStored ? records : records.slice(0, Math.min(to ?? 0, stopsAfter)) })
+    receive({ records: isStored ? records.slice(from, to) : records.slice(0, Math.min(to ?? 0, stopsAfter)) })
     return isStored || stopsAfter === Infinity ? E.right({}) : E.left({ code: 'SwitchedOff', message: 'stopped' })
   }
   const [source] = right(await runningLogs({ call } as unknown as ControlClient, HASHES)).sources
@@ -70,7 +74,7 @@ test('a damaged log that offers no records is not read as an empty one', async (
   t.deepEqual(await sources.find(({ log }) => log === 'kms')?.read(undefined, () => true), damage)
 })
 
-test('a paced read asks for one batch at a time, and for none after its reader has stopped', async (t) => {
+test('a paced read asks for one growing batch at a time, and for none after its reader has stopped', async (t) => {
   const records = await recordsOf(2500)
   const requested: number[] = []
   const call = async (method: string, { from, to }: { from: number; to: number }, receive: (event: object) => void) => {
@@ -90,5 +94,5 @@ test('a paced read asks for one batch at a time, and for none after its reader h
       ),
       { _tag: 'Right' },
     )
-  t.deepEqual(requested, [1000, 2000, 2500, 1000])
+  t.deepEqual(requested, [32, 64, 128, 256, 512, 1024, 2024, 2500, 32])
 })

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
@@ -50,4 +50,24 @@ test('a stored log waits for its pace, and an early stop succeeds', async (t) =>
     [500, 500],
     [500, 1000, 1200],
   ])
+})
+
+test('a stored log is read from a position, and a part of it still reveals a lost end', async (t) => {
+  const script = Array.from({ length: 1200 }, () => kms('KeyDisabled'))
+  const [folder, shorter] = [await dataFolder(t, script), await dataFolder(t, script.slice(100))]
+  const source = right(await storedLogs(folder, HASHES)).sources.find(({ log }) => log === 'kms')
+  const positions: number[] = []
+  t.like(await source?.read(undefined, (position) => positions.push(position) > 0, 1197), { _tag: 'Right' })
+  t.deepEqual(positions, [1197, 1198, 1199])
+  await rm(join(folder, 'kms', 'log'), { recursive: true })
+  await rename(join(shorter, 'kms', 'log'), join(folder, 'kms', 'log'))
+  t.like(
+    await source?.read(
+      undefined,
+      () => false,
+      0,
+      async () => false,
+    ),
+    { left: { code: 'LogRolledBack' } },
+  )
 })

@@ -63,8 +63,20 @@ for (const [state, script, positions, own, code] of [
     const witnessed = await witnessedLogs(HASHES, withOwn(script, own), E.right(positions))
     for (const point of [undefined, pointAt(0)])
       t.is(right(await historyIn(witnessed, point)).broken.find(({ log }) => log === FIRST)?.code, code)
-    const start = await witnessed.sources.find(({ log }) => log === FIRST)?.read(1, (at) => t.is(at, 0))
-    t.is(start !== undefined && E.isLeft(start) ? start.left.code : undefined, code)
+    const source = witnessed.sources.find(({ log }) => log === FIRST)
+    const parts = {
+      start: await source?.read(1, (at) => t.is(at, 0)),
+      'early stop': await source?.read(
+        undefined,
+        () => false,
+        0,
+        async () => false,
+      ),
+      end: await source?.read(undefined, () => true, position.length - 1),
+      'after the witness': await source?.read(undefined, () => true, position.length),
+    }
+    for (const [name, read] of Object.entries(parts))
+      t.is(read !== undefined && E.isLeft(read) ? read.left.code : undefined, code, name)
   })
 }
 

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { fromBase64, toBase64, type Tagged } from '@hsmlab/event-sourcing'
-import type { Backup } from '@hsmlab/domain/cluster'
+import type { Backup, TakenBackup } from '@hsmlab/domain/cluster'
 import type { BackupId, CommandId, HsmId, AvailabilityZone } from '@hsmlab/domain'
 import { BACKUP_CHUNK_SIZE_MAX, BACKUP_SIZE_MAX } from '@hsmlab/protocol'
 import type { ControlFailure } from '@hsmlab/control-channel'
@@ -43,19 +43,19 @@ const fetchBytes = async (
 }
 
 /** Makes the HSM encrypt its content, and stores the result in the vault. */
-export const takeBackup = async (carrier: Carrier, source: Source, backupId: BackupId): Outcome<Backup> => {
+export const takeBackup = async (carrier: Carrier, source: Source, backupId: BackupId): Outcome<TakenBackup> => {
   const { hsmId, zone } = source
   const commandId = backupId as string as CommandId
   const taken = await carrier.hsmNodes.ask(zone, 'takeBackup', { commandId, hsmId, backupId })
   if (E.isLeft(taken)) return taken
-  const { size, digest, position } = taken.right
+  const { size, digest, position, counts } = taken.right
   const failed = E.left({ _tag: 'BackupTransferFailed', backupId } as const)
   if (!Number.isSafeInteger(size) || size < 1 || size > BACKUP_SIZE_MAX) return failed
   const bytes = await fetchBytes(carrier, source, backupId, size)
   if (E.isLeft(bytes)) return bytes
   if (toBase64(carrier.engine.sha256(bytes.right)) !== digest) return failed
   const kept = await carrier.vault.put(backupId, bytes.right)()
-  return E.isLeft(kept) ? kept : E.right({ backupId, hsmId, size, digest, position })
+  return E.isLeft(kept) ? kept : E.right({ backupId, hsmId, size, digest, position, counts })
 }
 
 /** Sends a backup from the vault to an HSM, which restores it. */

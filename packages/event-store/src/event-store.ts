@@ -23,6 +23,8 @@ export type Replay = Readonly<{
   /** Called first, starting with the newest snapshot. Returning false requests an older snapshot, and finally the whole history. */
   fromSnapshot: (revision: number, state: Uint8Array) => boolean
   record: (position: number, record: LogRecord) => void
+  /** For `inspectLog`, without snapshots: reads only the records `from` to `to` (exclusive), and compares the last record with the head. */
+  range?: Readonly<{ from: number; to: number }>
 }>
 
 /** Records `from`, `from + 1` … as they became durable. */

@@ -26,7 +26,7 @@ import type { KeyValueStore, StoreFailure } from '@hsmlab/ports'
 import type { Replay, VisitRecord } from './event-store.ts'
 import type { HeadFileDamaged, LogDamaged, LogForeign, LogRolledBack, OpenFailure } from './failure.ts'
 import { compareWithHeadCopy } from './head-copy.ts'
-import { HEAD_KEY, recordKey, recordsFrom } from './layout.ts'
+import { HEAD_KEY, recordKey, recordsBetween, recordsFrom } from './layout.ts'
 import { claimedIdentity, type Mark, openMark, sealMark } from './mark.ts'
 import type { LogContext } from './log-context.ts'
 import { genesisHash, type Head, previousHashOf } from './record.ts'
@@ -128,12 +128,20 @@ const verifyToHead = async (
   replay: Replay | undefined,
 ): Opening<void> => {
   const { mac, genesis } = context
-  const base = chooseSnapshot(snapshots, replay)
-  const verifier = recordVerifier(context, mac, { revision: base?.revision ?? 0, hash: base?.hash ?? genesis })
+  const { from = 0, to = Infinity } = replay?.range ?? {}
+  const [first, last] = [Math.min(from, head.revision - 1), head.revision - 1]
+  const start = chooseSnapshot(snapshots, replay) ?? (first > 0 ? { revision: first } : { revision: 0, hash: genesis })
+  let verifier = recordVerifier(context, mac, start)
   const visit: VisitRecord = (position, record) => {
-    if (position < head.revision) replay?.record(position, record)
+    if (from <= position && position < Math.min(to, head.revision)) replay?.record(position, record)
   }
-  const walked = await walk(store, recordsFrom(base?.revision ?? 0), verifier, visit)
+  if (to < last) {
+    const part = await walk(store, recordsBetween(start.revision, to), verifier, visit)
+    if (E.isLeft(part)) return part
+    if (verifier.revision() < to) return damaged(verifier.revision(), 'gap')
+    verifier = recordVerifier(context, mac, { revision: last })
+  }
+  const walked = await walk(store, recordsFrom(verifier.revision()), verifier, visit)
   if (E.isLeft(walked)) return walked
   const verified = verifier.head()
   if (verified.revision < head.revision) return damaged(verified.revision, 'gap')

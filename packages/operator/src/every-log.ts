@@ -22,7 +22,10 @@ export type EveryLogDeps = Omit<ServiceApis, 'audit'> &
 type LogApi = ServiceApi<LogMethods>
 /** `logNames` are reported as `away` while the service is unreachable. */
 type Owner = Readonly<{ api: LogApi; logNames: ReadonlyArray<LogName> }>
-type Handlers = Pick<LocalHandlers<ControlMethods>, 'logs' | 'streamLog' | 'liveState' | 'storedLog' | 'logKey'>
+type Handlers = Pick<
+  LocalHandlers<ControlMethods>,
+  'logs' | 'streamLog' | 'liveState' | 'storedLog' | 'logEnd' | 'logKey'
+>
 
 /** Routes each call about a log to the service that owns the log. */
 export const everyLogHandlers = ({
@@ -69,19 +72,19 @@ export const everyLogHandlers = ({
     return owner === undefined ? E.left({ code: 'LogUnknown', message: `There is no log of ${log} here.` }) : use(owner)
   }
   const nodeOf = (owner: LogApi): HsmNodeHandle | undefined => hsmNodes.find((node) => node === owner)
+  const withNode = <A>(log: LogName, use: (node: HsmNodeHandle) => CallResult<A>): CallResult<A> =>
+    withOwner(log, async (owner) => {
+      const node = nodeOf(owner)
+      return node === undefined ? E.left({ code: 'LogUnknown', message: `${log} is no log of an HSM.` }) : use(node)
+    })
 
   return {
     logs: async ({ all = false, cut = false }) =>
       E.right({ logs: (await allOffers(cut)).filter(({ is }) => all || is === undefined) }),
     streamLog: (params, events) => withOwner(params.log, (owner) => owner.streamLog(params, events)),
     liveState: (params, events) => withOwner(params.log, (owner) => owner.liveState(params, events)),
-    storedLog: ({ log }, events) =>
-      withOwner(
-        log,
-        async (owner) =>
-          nodeOf(owner)?.storedLog({ log }, events) ??
-          E.left({ code: 'LogUnknown', message: `${log} is no log of an HSM.` }),
-      ),
+    storedLog: (params, events) => withNode(params.log, (node) => node.storedLog(params, events)),
+    logEnd: (params, events) => withNode(params.log, (node) => node.logEnd(params, events)),
     logKey: ({ log }) =>
       withOwner(log, async (owner) => {
         const node = nodeOf(owner)

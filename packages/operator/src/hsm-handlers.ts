@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import type { Hsm, HsmNode } from '@hsmlab/hsm-node'
-import type { LogName } from '@hsmlab/protocol/local'
+import { LOG_EVENT_RECORDS_MAX, type LogName } from '@hsmlab/protocol/local'
 import type { HsmNodeHandle, LogOwner } from './services.ts'
 import { readStore } from './read-store.ts'
 
@@ -10,7 +10,7 @@ type NodeGetter = () => HsmNode | undefined
 
 type HsmCalls = Pick<
   HsmNodeHandle,
-  'describe' | 'keyHandles' | 'quorumTokens' | 'loginState' | 'crashHsm' | 'restartHsm'
+  'describe' | 'keyHandles' | 'quorumTokens' | 'loginState' | 'logEnd' | 'crashHsm' | 'restartHsm'
 >
 
 const switchedOff = (name: string) => E.left({ code: 'SwitchedOff', message: `${name} is not running here.` })
@@ -39,6 +39,14 @@ export const hsmHandlers = (running: NodeGetter): HsmCalls => {
     loginState: async ({ hsmId, ...login }) => {
       const state = await running()?.hsm(hsmId)?.loginState(login)
       return E.right(state === undefined ? {} : { state })
+    },
+    logEnd: async ({ log }, { emit }) => {
+      const end = HsmIdCodec.is(log) ? await running()?.hsm(log)?.logEnd() : undefined
+      if (end === undefined) return switchedOff(log)
+      const { labels, ...facts } = end
+      for (let at = 0; at < labels.length; at += LOG_EVENT_RECORDS_MAX)
+        if (!(await emit({ labels: labels.slice(at, at + LOG_EVENT_RECORDS_MAX) }))) break
+      return E.right(facts)
     },
     crashHsm: ({ hsmId }) => switchPower('crashHsm', hsmId),
     restartHsm: ({ hsmId }) => switchPower('restartHsm', hsmId),

@@ -17,11 +17,12 @@ export type StoredHsmsDeps = Readonly<{
   whileOff: <A>(hsmId: HsmId, work: () => Promise<A>) => Promise<A | undefined>
 }>
 
-/** The whole log is read into `runs`, so that a slow reader does not keep the HSM from starting. */
+/** The whole range is read into `runs`, so that a slow reader does not keep the HSM from starting. */
 const readRuns = async (
   { engine, storage }: StoredHsmsDeps,
   hsmId: HsmId,
   macKey: Uint8Array,
+  range: Readonly<{ from: number; to: number }>,
   runs: Base64[][],
 ): CallResult<object> => {
   let bytes = Infinity
@@ -33,7 +34,12 @@ const readRuns = async (
     }
     runs.at(-1)?.push(toBase64(stored))
   }
-  const owner = { macKey, identity: hsmId, replaysRolledBack: true, replay: { fromSnapshot: () => false, record } }
+  const owner = {
+    macKey,
+    identity: hsmId,
+    replaysRolledBack: true,
+    replay: { fromSnapshot: () => false, record, range },
+  }
   const read = await inspectLog({ disk: storage.home(hsmId).disk, primitives: engine }, owner)()
   return E.isRight(read)
     ? E.right({})
@@ -63,16 +69,16 @@ export const storedHsmLogs = (deps: StoredHsmsDeps): StoredHsmLogs => {
         const key = await macKeyOf(log)
         return E.isLeft(key) ? key : E.right({ macKey: toBase64(key.right.macKey) })
       },
-      storedLog: async ({ log }, { emit }) => {
+      storedLog: async ({ log, from = 0, to = Infinity }, { emit }) => {
         const key = await macKeyOf(log)
         if (E.isLeft(key)) return key
         const { hsmId, macKey } = key.right
         const runs: Base64[][] = []
-        const read = await whileOff(hsmId, () => readRuns(deps, hsmId, macKey, runs))
+        const read = await whileOff(hsmId, () => readRuns(deps, hsmId, macKey, { from, to }, runs))
         // The HSM has started since it was listed.
         if (read === undefined) {
           return E.map(() => ({}))(
-            await running.readLog(log, 0, Infinity, (_from, records) => emit({ records: records.map(toBase64) })),
+            await running.readLog(log, from, to, (_from, records) => emit({ records: records.map(toBase64) })),
           )
         }
         // A damaged log is returned up to the first damaged record.

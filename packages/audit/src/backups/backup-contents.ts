@@ -6,7 +6,7 @@ import { agreed, keyItem, mergedKeys, settingFields, userItems } from '../diff/c
 import type { Item } from '../diff/item.ts'
 import { labelText } from '../keys/hsm-key.ts'
 import { isOfHsms } from '../logs/log-names.ts'
-import type { Logs } from '../logs/log-source.ts'
+import type { Logs, LogSource } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { foldLog, hsmFold } from '../replay/fold.ts'
 
@@ -44,15 +44,20 @@ export const contentItems = (hsms: ReadonlyArray<HsmState>): ReadonlyArray<Item>
   ...certificateItems(hsms),
 ]
 
+/** The state of an HSM after `length` records. A replay that begins there changes it. */
+export type HsmBase = Readonly<{ length: number; state: HsmState }>
+
 /**
  * Replays the HSMs' logs, and returns those that cannot be read. A backup is encrypted, but its content is the state of an HSM that has just
  * created or restored it. `onBackup` gets that state, which changes afterwards. `onEnd` gets the last state of each HSM.
+ * A log in `bases` is replayed only from there.
  */
 export const replayHsms = async (
   { sources }: Logs,
   onBackup: (backupId: string, state: HsmState) => void,
   onEnd?: (hsmId: string, state: HsmState) => void,
   onFact?: (state: HsmState, fact: HsmFact) => void,
+  bases?: ReadonlyMap<string, HsmBase>,
 ): Promise<ReadonlyArray<BrokenLog>> => {
   const evolve: typeof hsmFold.evolve = (before, fact) => {
     const [state, { event }] = [hsmFold.evolve(before, fact), fact]
@@ -62,7 +67,9 @@ export const replayHsms = async (
   }
   const broken: BrokenLog[] = []
   for (const source of sources.filter(({ log }) => isOfHsms(log))) {
-    const folded = await foldLog({ ...hsmFold, evolve }, source)
+    const { length: from = 0, state = hsmFold.empty() } = bases?.get(source.log) ?? {}
+    const rest: LogSource = { ...source, read: (length, visit) => source.read(length, visit, from) }
+    const folded = await foldLog({ ...hsmFold, empty: () => state, evolve }, from === 0 ? source : rest)
     if (E.isLeft(folded)) broken.push({ log: source.log, ...folded.left })
     else onEnd?.(source.log, folded.right.state)
   }

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
 import { foldOf } from '@hsmlab/aws-kit'
 import { KMS, type KmsState } from '@hsmlab/aws-kms'
+import { HsmIdCodec } from '@hsmlab/domain'
 import {
   allClusters,
   type Cluster,
@@ -16,10 +17,10 @@ import type { AsyncResult } from '@hsmlab/protocol/local'
 import { clusterContents } from '../diff/cluster-contents.ts'
 import { membersOf } from '../diff/cluster-items.ts'
 import type { Item } from '../diff/item.ts'
-import type { Logs } from '../logs/log-source.ts'
+import type { Logs, LogSource } from '../logs/log-source.ts'
 import { withLogs } from '../open/with-logs.ts'
 import { foldLog } from '../replay/fold.ts'
-import { contentItems, replayHsms } from './backup-contents.ts'
+import { contentItems, type HsmBase, replayHsms } from './backup-contents.ts'
 import { chooseBackup, chooseOriginal } from './choose-backup.ts'
 import { catalogueIn, countsOf, type ListedBackup } from './list-backups.ts'
 import { restoreEffects, type RestoreEffects } from './restore-effects.ts'
@@ -59,6 +60,7 @@ export const compareIn = async (
   control: ControlClient | undefined,
   name: string,
   clusterId?: string,
+  bases?: ReadonlyMap<string, HsmBase>,
 ): AsyncResult<BackupComparison> => {
   const catalogue = await catalogueIn(logs, control)
   if (E.isLeft(catalogue)) return catalogue
@@ -79,11 +81,14 @@ export const compareIn = async (
     if (digest === digestOf.get(backupId) || digest === last?.digest) contents.set(digest, copyHsmState(state))
   }
   const lastStates: LastStates = { keys: new Map(), users: new Map(), deletedAt: new Map() }
+  const isNeeded = ({ log }: LogSource): boolean =>
+    bases === undefined || !HsmIdCodec.is(log) || [...hsmIds, chosen.right.hsmId].includes(log)
   const broken = await replayHsms(
-    logs,
+    { ...logs, sources: logs.sources.filter(isNeeded) },
     onBackup,
     (hsmId, state) => hsmIds.includes(hsmId) && states.set(hsmId, state),
     (state, fact) => noteLastStates(lastStates, state, fact),
+    bases,
   )
   const members = original === undefined ? [] : membersOf(original, states)
   const [content, lastContent] = [contents.get(digestOf.get(backupId)), contents.get(last?.digest)]
@@ -130,9 +135,14 @@ export const compareIn = async (
   })
 }
 
-/** Compares a backup, or `latest`, with its cluster. The instance may be stopped. Fails if either cannot be chosen. */
+/**
+ * Compares a backup, or `latest`, with its cluster. The instance may be stopped. Fails if either cannot be chosen. `bases` are states from
+ * before the backup. With them, the earlier history is not read, so `effects.access` is incomplete.
+ */
 export const compareBackup = (
   instance: InstanceAddress,
   name: string,
   clusterId?: string,
-): AsyncResult<BackupComparison> => withLogs(instance, (logs, control) => compareIn(logs, control, name, clusterId))
+  bases?: ReadonlyMap<string, HsmBase>,
+): AsyncResult<BackupComparison> =>
+  withLogs(instance, (logs, control) => compareIn(logs, control, name, clusterId, bases))

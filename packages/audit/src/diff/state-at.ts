@@ -4,6 +4,7 @@ import type { ControlPlane } from '@hsmlab/domain/cluster'
 import type { HsmState } from '@hsmlab/domain/hsm'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
+import { stoppingEarly } from '../logs/stopping-early.ts'
 import { stateLogs, withAllLogs } from '../open/with-logs.ts'
 import { type Disruptions, disruptionsAt } from '../replay/fault-history.ts'
 import type { HistoryPoint } from '../replay/history-point.ts'
@@ -61,7 +62,7 @@ export const stateAt = (
   place?: HistoryPoint,
 ): AsyncResult<ReplayedInstance & Readonly<{ disruptions: Disruptions }>> =>
   withAllLogs(instance, async (logs) => {
-    const state = await stateIn(stateLogs(logs), place)
+    const state = await stateIn(stateLogs(place === undefined ? logs : stoppingEarly(logs)), place)
     return E.isLeft(state)
       ? state
       : E.right({ ...state.right, disruptions: await disruptionsAt(logs, place && state.right.atMicros) })

@@ -14,6 +14,7 @@ import { EVENT_LINES, logKindOf } from './lines/all-lines.ts'
 import { type ListedEvent, listedEvent } from './listed-event.ts'
 import { type CursorItem, type LogCursor, logCursor } from './log-cursor.ts'
 import { hasMachineTime, type LogEntry } from './log-decoder.ts'
+import type { LogTail } from './log-tail.ts'
 import { mergeLogs, type PacedLog } from './merge-logs.ts'
 import { type RestoreSteps, restoreSteps } from './restore-steps.ts'
 import {
@@ -47,6 +48,8 @@ export interface EventReader {
   readonly lengthOf: (log: LogName) => number | undefined
   readonly isSelected: (log: LogName) => boolean
   readonly moves: () => ReadonlyArray<TimeMove>
+  /** The Region's time from which the logs must be read, to list the events from `atMicros` on. */
+  readonly neededFrom: (atMicros: number) => number
 }
 
 type Period = { fromMicros: number; toMicros: number }
@@ -97,12 +100,12 @@ const overviewOf = async (source: LogSource | undefined): Promise<Overview> => {
 
 type MergedItem = Readonly<{ atMicros: number; emit: () => void }>
 
-/** Prepares a listing. Fails if the filter names a log, a type, a key or a point that does not exist. */
+/** Prepares a listing. A log in `tails` is read only from there. Fails if the filter names a log, a type, a key or a point that does not exist. */
 export const eventReader = async (
   first: Logs,
   filter: EventFilter,
   output: EventOutput,
-  isFollowing = false,
+  { isFollowing = false, tails }: Readonly<{ isFollowing?: boolean; tails?: ReadonlyMap<LogName, LogTail> }> = {},
 ): AsyncResult<EventReader> => {
   let overview = await overviewOf(controllerOf(first))
   const present = [...first.sources.map(({ log }) => log), ...[...overview.zones].flat()]
@@ -145,6 +148,7 @@ export const eventReader = async (
       log,
       (entry) => (types ??= typesOf(entry)).has(entry.event.type),
       isFollowing ? onReset : undefined,
+      tails?.get(log),
     )
   }
 
@@ -202,5 +206,8 @@ export const eventReader = async (
     return selected.some(isOfHsms) ? withWitnesses(logs, unread) : unread
   }
 
-  return E.right({ read, lengthOf, isSelected, moves: () => overview.moves })
+  const neededFrom = (atMicros: number): number =>
+    overview.restores.startAt(Math.max(atMicros, bounds.right.from?.atMicros ?? 0))
+
+  return E.right({ read, lengthOf, isSelected, moves: () => overview.moves, neededFrom })
 }

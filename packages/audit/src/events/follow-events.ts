@@ -14,6 +14,7 @@ import type { Logs } from '../logs/log-source.ts'
 import { askResetRecord } from '../open/instance-resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { type EventOutput, type EventReader, eventReader } from './event-reader.ts'
+import { lastEvents } from './last-events.ts'
 import { lossNotes, unreadText } from './list-events.ts'
 import type { EventFilter } from './selection.ts'
 
@@ -141,10 +142,11 @@ const followedInstance = (instance: InstanceAddress): FollowedInstance => {
 export const followEvents = async (
   instance: InstanceAddress,
   filter: EventFilter,
-  output: EventOutput,
+  sink: EventOutput,
 ): AsyncResult<never> => {
+  const output = lastEvents(sink, filter.last)
   const reader = await withAllLogs(instance, async (logs) => {
-    const opened = await eventReader(logs, filter, output, true)
+    const opened = await eventReader(logs, filter, output, { isFollowing: true })
     if (E.isLeft(opened)) return opened
     const broken = await opened.right.read(logs)
     await output.caughtUp?.()

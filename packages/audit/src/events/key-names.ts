@@ -1,11 +1,17 @@
 import type { KmsEvent } from '@hsmlab/aws-kms'
 import { handleText } from '@hsmlab/domain'
+import type { Base64 } from '@hsmlab/event-sourcing'
 import { labelText } from '../keys/hsm-key.ts'
 import type { KeyId } from './lines/line.ts'
 import type { LogEntry } from './log-decoder.ts'
 
-/** `id` is a key reference or an ARN. `names` has the key's label, or its aliases. `isUnique`: no other key has had the first name so far. */
-export type NamedKey = Readonly<{ id: string; names: ReadonlyArray<string>; isUnique: boolean }>
+/** `id` is a key reference or an ARN. `names` has the key's label, or its aliases. `isUnique`: no other key has had the first name in the records that were read. */
+export type NamedKey = Readonly<{
+  id: string
+  names: ReadonlyArray<string>
+  isUnique: boolean
+  /** A record has told the label, even an empty one. */ isKnown: boolean
+}>
 
 /** The labels and aliases that keys have at the current event. A deleted key keeps its last names. */
 export interface KeyNames {
@@ -15,8 +21,9 @@ export interface KeyNames {
 }
 
 /** Whether `KeyNames` needs this event. */
-export const setsName = ({ position, event, sightings }: LogEntry): boolean =>
-  sightings?.some(({ record }) => record !== undefined) ?? (position === 1 || event.type.startsWith('Alias'))
+export const setsName = ({ position, event, sightings, labels }: LogEntry): boolean =>
+  labels !== undefined ||
+  (sightings?.some(({ record }) => record !== undefined) ?? (position === 1 || event.type.startsWith('Alias')))
 
 export const keyNames = (): KeyNames => {
   const labels = new Map<string, string>()
@@ -27,6 +34,13 @@ export const keyNames = (): KeyNames => {
 
   const noteName = (name: string, key: KeyId): void =>
     void bearers.set(name, bearers.has(name) && bearers.get(name) !== key ? undefined : key)
+
+  const setLabel = (clusterId: string | undefined, handle: number, encoded: Base64 | undefined): void => {
+    if (encoded === undefined) return void labels.delete(`${clusterId} ${handle}`)
+    const label = labelText(encoded)
+    labels.set(`${clusterId} ${handle}`, label)
+    noteName(label, handle)
+  }
 
   const applyKms = (event: KmsEvent): ReadonlyArray<KeyId> => {
     if (!('aliasArn' in event)) return []
@@ -43,23 +57,20 @@ export const keyNames = (): KeyNames => {
   }
 
   return {
-    apply: ({ log, position, event, clusterId, sightings = [] }) => {
+    apply: ({ log, position, event, clusterId, sightings = [], labels: earlier = [] }) => {
       // After a reset, a log is read again from its start.
       if (log === 'kms' && position === 1) for (const each of [targets, aliases]) each.clear()
       if (log === 'kms') return applyKms(event as KmsEvent)
-      for (const { handle, record } of sightings) {
-        if (record === undefined) continue
-        const label = labelText(record.mutable.CKA_LABEL)
-        labels.set(`${clusterId} ${handle}`, label)
-        noteName(label, handle)
-      }
+      for (const [handle, label] of earlier) setLabel(clusterId, handle, label)
+      for (const { handle, record } of sightings)
+        if (record !== undefined) setLabel(clusterId, handle, record.mutable.CKA_LABEL)
       return sightings.map(({ handle }) => handle)
     },
     named: (key, clusterId) => {
       const label = labels.get(`${clusterId} ${key}`)
       const names = typeof key === 'string' ? (aliases.get(key) ?? []) : label ? [label] : []
       const isUnique = names[0] !== undefined && bearers.get(names[0]) === key
-      return { id: typeof key === 'string' ? key : handleText(key), names, isUnique }
+      return { id: typeof key === 'string' ? key : handleText(key), names, isUnique, isKnown: label !== undefined }
     },
   }
 }

@@ -12,6 +12,8 @@ import type { BrokenLog } from '../replay/departures.ts'
 import { hasFaultRecord, NO_FAULT_RECORD } from '../replay/fault-history.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { type EventOutput, type EventReader, eventReader } from './event-reader.ts'
+import { findTails } from './find-tails.ts'
+import { lastEvents } from './last-events.ts'
 import type { EventFilter } from './selection.ts'
 
 export const unreadText = ({ log, message, departure }: BrokenLog): string =>
@@ -39,9 +41,11 @@ export const lossNotes = (logs: Logs, { moves, isSelected }: EventReader): Reado
 export const listEventsIn = async (
   logs: Logs,
   filter: EventFilter,
-  output: EventOutput,
+  sink: EventOutput,
+  firstTailRecords?: number,
 ): AsyncResult<ReadonlyArray<BrokenLog>> => {
-  const reader = await eventReader(logs, filter, output)
+  const output = lastEvents(sink, filter.last)
+  const reader = await eventReader(logs, filter, output, { tails: await findTails(logs, filter, firstTailRecords) })
   if (E.isLeft(reader))
     return reader.left.code === 'InvalidArgument'
       ? reader

@@ -4,7 +4,7 @@ import type { Description, EventLine, KeyId, LineContext } from './lines/line.ts
 import type { LogEntry } from './log-decoder.ts'
 
 /** An event as it may be printed. `atMicros` is on the Region's clock. `keys` are all keys that take part in it. */
-export type ListedEvent = Omit<LogEntry, 'at' | 'event' | 'sightings'> &
+export type ListedEvent = Omit<LogEntry, 'at' | 'event' | 'sightings' | 'labels'> &
   Readonly<{ atMicros: number; type: string; description: Description; keys: ReadonlyArray<NamedKey> }> &
   Readonly<{ /** More than one cluster existed at the event, or that is unknown. */ hasSeveralClusters?: boolean }>
 

@@ -13,6 +13,7 @@ import type { LogSource, Pace } from '../logs/log-source.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { setsName } from './key-names.ts'
 import { logDecoder, type LogEntry } from './log-decoder.ts'
+import type { LogTail } from './log-tail.ts'
 
 /** An event that is not `isNew` is passed on only for its names, or to tell the merge how far the log was read. */
 export type CursorItem = Readonly<{ entry: LogEntry; isNew: boolean }>
@@ -24,10 +25,16 @@ export interface LogCursor {
   readonly take: () => Generator<CursorItem>
 }
 
-/** `onReset` is called if the log no longer has the records that were read. Without it, the cursor reads once and keeps no checksums. */
-export const logCursor = (log: LogName, isSelected: (entry: LogEntry) => boolean, onReset?: () => void): LogCursor => {
+/** `onReset` is called if the log no longer has the records that were read. Without it, the cursor reads once and keeps no checksums. It can then begin at a `tail`. */
+export const logCursor = (
+  log: LogName,
+  isSelected: (entry: LogEntry) => boolean,
+  onReset?: () => void,
+  tail?: LogTail,
+): LogCursor => {
   const selected: number[] = []
-  let [decode, length, selectedCount, lastChecksum] = [logDecoder(log), 0, 0, 0]
+  const first = tail?.from ?? 0
+  let [decode, length, selectedCount, lastChecksum] = [logDecoder(log, tail?.start), first, 0, 0]
   let batch: Array<CursorItem | (() => ReadonlyArray<CursorItem>)> = []
   let skipped: LogEntry | undefined
 
@@ -54,15 +61,15 @@ export const logCursor = (log: LogName, isSelected: (entry: LogEntry) => boolean
 
   const read: LogCursor['read'] = async (source, pace) => {
     const known = length
-    let isSameHistory = known === 0
+    let isSameHistory = known === first
     let unreadable: Problem | undefined
     const visit = (index: number, payload: Uint8Array): boolean => {
-      if (index < known - 1) return true
+      if (index < Math.max(first, known - 1)) return true
       if (index < known) return (isSameHistory = crc32(payload) === lastChecksum)
       if (!add(payload)) unreadable = unreadableRecord(log, index)
       return unreadable === undefined
     }
-    const from = Math.max(0, Math.min(known, source.length ?? 0) - 1)
+    const from = Math.max(first, Math.min(known, source.length ?? 0) - 1)
     const result = await source.read(undefined, visit, from, async () => !isSameHistory || pace())
     if (E.isLeft(result)) return result.left
     if (isSameHistory) return unreadable

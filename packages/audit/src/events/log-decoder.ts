@@ -2,11 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { useFacts } from '@hsmlab/client-proxy/key-uses'
 import { decodeHsmFact } from '@hsmlab/domain/hsm'
-import type { FactCodec } from '@hsmlab/event-sourcing'
+import type { Base64, FactCodec } from '@hsmlab/event-sourcing'
 import { operatorFacts } from '@hsmlab/operator/journal'
 import { type LogName, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { isUnauditedChange } from '../actions/unaudited-changes.ts'
-import { hsmFollower, type Sighting } from '../keys/hsm-key-sightings.ts'
+import { type FollowerState, hsmFollower, type Sighting } from '../keys/hsm-key-sightings.ts'
 import { changesLogOf, type Reference, referenceTo } from '../keys/reference.ts'
 import { trailEventAt, visitBatch } from '../keys/scan-trail.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
@@ -29,7 +29,13 @@ export type LogEntry = Readonly<{
   /** The HSM user who was logged in on the event's session. */
   by?: string | undefined
   sightings?: ReadonlyArray<Sighting>
+  /** Only in the first entry of a tail. */
+  labels?: HsmStart['labels'] | undefined
 }>
+
+/** The facts before the tail of an HSM's log. A label is `undefined` if it is unknown. */
+export type HsmStart = Partial<FollowerState> &
+  Readonly<{ zone: string; labels: ReadonlyMap<number, Base64 | undefined> }>
 
 /**
  * Receives the records of one log in order, with their positions from 0. Returns `undefined` if this version cannot decode the record. A
@@ -39,9 +45,9 @@ export type LogDecoder = (index: number, payload: Uint8Array) => LogEntry | (() 
 
 export const hasMachineTime = (log: LogName): boolean => isOfHsms(log) || isUsesLog(log) || log === OPERATOR_LOG
 
-const hsmDecoder = (log: LogName): LogDecoder => {
-  const follower = hsmFollower(log)
-  let zone: string | undefined
+const hsmDecoder = (log: LogName, start?: HsmStart): LogDecoder => {
+  const follower = hsmFollower(log, start)
+  let { zone, labels } = start ?? {}
   let changes = 0
   return (index, payload) => {
     const fact = decodeHsmFact(payload)
@@ -50,7 +56,20 @@ const hsmDecoder = (log: LogName): LogDecoder => {
     const { by, sightings, reference: audited } = follower.follow(fact.right)
     if (event.type === 'HsmProvisioned') zone = event.availabilityZone
     const reference = isUnauditedChange(event) ? referenceTo(changesLogOf(log), changes++) : audited
-    return { log, position: index + 1, at, event, reference, clusterId: follower.clusterId(), zone, by, sightings }
+    const entry = {
+      log,
+      position: index + 1,
+      at,
+      event,
+      reference,
+      clusterId: follower.clusterId(),
+      zone,
+      by,
+      sightings,
+      labels,
+    }
+    labels = undefined
+    return entry
   }
 }
 
@@ -79,8 +98,8 @@ const callDecoder = (log: LogName): LogDecoder => {
   }
 }
 
-export const logDecoder = (log: LogName): LogDecoder => {
-  if (isOfHsms(log)) return hsmDecoder(log)
+export const logDecoder = (log: LogName, start?: HsmStart): LogDecoder => {
+  if (isOfHsms(log)) return hsmDecoder(log, start)
   if (isUsesLog(log)) return usesDecoder(log)
   if (log === EVENTS_LOG) return callDecoder(log)
   const facts: Pick<FactCodec<unknown>, 'decode'> = log === OPERATOR_LOG ? operatorFacts : kindOf(log).facts

@@ -21,7 +21,13 @@ const STEPS: ReadonlySet<string> = new Set<(ControlEvent | HsmEvent)['type']>([
 ])
 
 /** One run of `hsmlab backup restore`. From `finalMicros` on, it deletes the cluster `replaces`. */
-type Restore = { clone: Cluster; toMicros: number; finalMicros: number; replaces?: string | undefined }
+type Restore = {
+  clone: Cluster
+  fromMicros: number
+  toMicros: number
+  finalMicros: number
+  replaces?: string | undefined
+}
 
 /** The role of an event in a restore. A default listing leaves out a step, and adds `remark` to another event. */
 type Role = Readonly<{ isStep: boolean; remark?: string }>
@@ -31,6 +37,8 @@ export interface RestoreSteps {
   readonly watch: (fact: ControlFact) => void
   /** Receives the events in the order of the listing. With `isOfKey`, a cluster that has stayed keeps its steps. */
   readonly roleOf: (entry: LogEntry, atMicros: number, isOfKey: boolean) => Role
+  /** The start of the first restore that is under way at `atMicros`, or else that time. */
+  readonly startAt: (atMicros: number) => number
 }
 
 export const restoreSteps = (): RestoreSteps => {
@@ -45,7 +53,7 @@ export const restoreSteps = (): RestoreSteps => {
       const clone = 'clusterId' in event ? plane.clusters[event.clusterId] : undefined
       if (clone === undefined) return
       if (event.type === 'ClusterCreationStarted' && isClone(clone))
-        restores.set(clone.clusterId, { clone, toMicros: Infinity, finalMicros: Infinity })
+        restores.set(clone.clusterId, { clone, fromMicros: at, toMicros: Infinity, finalMicros: Infinity })
       const restore = restores.get(clone.clusterId)
       if (restore?.toMicros !== Infinity) return
       restore.clone = clone
@@ -54,6 +62,8 @@ export const restoreSteps = (): RestoreSteps => {
         restore.finalMicros = Math.min(restore.finalMicros, at)
       if (clone.phase === 'DELETED' || !isClone(clone)) restore.toMicros = at
     },
+    startAt: (atMicros) =>
+      Math.min(atMicros, [...restores.values()].find(({ toMicros }) => atMicros <= toMicros)?.fromMicros ?? atMicros),
     roleOf: ({ event, clusterId, sightings }, atMicros, isOfKey) => {
       if (restores.size === 0) return { isStep: false }
       const [{ type }, handle] = [event, sightings?.[0]?.handle]

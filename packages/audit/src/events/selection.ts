@@ -24,6 +24,8 @@ export type EventFilter = Readonly<{
   from?: TypedPoint | undefined
   to?: TypedPoint | undefined
   hasRoutine?: boolean | undefined
+  /** Of the events that exist at the start, only this many are listed. */
+  last?: number | undefined
 }>
 
 export type EventTest = (event: ListedEvent) => boolean

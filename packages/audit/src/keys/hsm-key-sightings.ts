@@ -2,6 +2,7 @@ import {
   type AuditCursor,
   auditOf,
   firstAuditCursor,
+  followLogins,
   type HsmEvent,
   type HsmFact,
   type KeyOrigin,
@@ -134,7 +135,7 @@ const sightingsOf = (event: HsmEvent, held: KeysByHandle, backupId: string): Rea
   }
 }
 
-type FollowerState = Readonly<{
+export type FollowerState = Readonly<{
   held: KeysByHandle
   users: ReadonlyMap<number, string>
   ownSessions: ReadonlySet<number>
@@ -170,12 +171,8 @@ export const hsmFollower = (hsmId: string, start: Partial<FollowerState> = {}): 
     }
     if (event.type === 'HsmProvisioned') clusterId = event.clusterId
     else if (event.type === 'BackupRestoreStarted') restore = { backupId: event.backupId, reference: own }
-    else if (event.type === 'OwnChannelOpened') ownSessions.add(event.session)
-    else if (event.type === 'ChannelOpened') ownSessions.delete(event.session)
-    else if (event.type === 'LoginSucceeded') users.set(event.session, event.username)
-    else if (event.type === 'LoggedOut' || event.type === 'ApplicationFinalized') users.delete(event.session)
-    else if (event.type === 'HsmBooted') users.clear()
     else if (event.type === 'HsmZeroized') held.clear()
+    else followLogins({ users, ownSessions }, event)
     const isRestored = event.type === 'KeyInserted' && event.source === 'backup'
     const effect = { sightings, by, credentials, reference: isRestored ? restore.reference : own }
     if (event.type !== 'BackupTaken' && event.type !== 'BackupRestoreFinished') return effect

@@ -1,11 +1,11 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { LogRecord } from '@hsmlab/event-store'
-import type { AsyncResult, BackupCheck, HostLoss, LogName, Problem, ResetRecord } from '@hsmlab/protocol/local'
+import type { AsyncResult, BackupCheck, HostLoss, LogEnd, LogName, Problem, ResetRecord } from '@hsmlab/protocol/local'
 
 /** Receives the payload of each record in order. Return false to stop reading. Only the logs of a running instance give `mac`. */
 export type VisitPayload = (position: number, payload: Uint8Array, mac?: () => string, record?: LogRecord) => boolean
 
-/** Awaited between batches of some hundred records. If it resolves to false, the read succeeds at once, and the rest stays unchecked. */
+/** Awaited between batches of some hundred records. If it resolves to false, the read ends, and the records up to the log's end stay unchecked. */
 export type Pace = () => Promise<boolean>
 
 /** The state of a scan after `length` records, and the MAC of the last of them. See `scan-log.ts`. */
@@ -22,7 +22,9 @@ export type LogSource = Readonly<{
   log: LogName
   /** The number of records at the cut, if it is known without reading them. */
   length?: number
-  /** A source that gives `visit` the MACs also supports `from`, the position of the first record to visit. */
+  /** The number of records that a witness has seen in an HSM's log. */
+  witnessedLength?: number
+  /** `from` is the position of the first record to visit. Only a source that is cached in memory may ignore it. */
   read: (length: number | undefined, visit: VisitPayload, from?: number, pace?: Pace) => AsyncResult<void>
   /** The bookmarks of each scan, oldest first, and the lengths at which to keep one. */
   bookmarks?: Readonly<{ byScan: Map<unknown, ReadonlyArray<Bookmark>>; lengths: ReadonlyArray<number> }>
@@ -30,6 +32,8 @@ export type LogSource = Readonly<{
   absent?: Problem
   /** For a buffered log that is read from its folder: the start of a run of its service that has not stopped cleanly. */
   openSinceMicros?: number | undefined
+  /** Only for the log of a running HSM. */
+  end?: () => AsyncResult<LogEnd>
   /** `undefined` if the instance or the HSM is not running. */
   live: (() => AsyncResult<LiveState>) | undefined
 }>

@@ -16,6 +16,12 @@ import type { LogSource } from './log-source.ts'
 
 export type Control = Pick<ControlClient, 'call'>
 
+/** The batches grow with the records that were read, so an early stop wastes little. Each batch of a stored log opens its folder. */
+const BATCH_SIZES = {
+  streamLog: (done: number) => Math.min(LOG_EVENT_RECORDS_MAX, Math.max(32, done)),
+  storedLog: (done: number) => Math.max(256, 8 * done),
+}
+
 const damaged = (log: LogName, position: number, what: string): E.Either<Problem, never> =>
   E.left({ code: 'LogDamaged', message: `The log of ${log} is damaged at record ${position} (${what}).` })
 
@@ -51,22 +57,22 @@ export const readRunningLog = (
       }
     }
     /** A stream cannot be paused, so a paced read asks for one batch at a time. */
-    const stream = async (): AsyncResult<unknown> => {
+    const stream = async (method: keyof typeof BATCH_SIZES): AsyncResult<unknown> => {
       for (;;) {
         const first = verifier.revision()
-        const end = pace === undefined ? to : Math.min(to, first + LOG_EVENT_RECORDS_MAX)
-        const answer = await control.call('streamLog', { log, from: first, to: end }, receiver(first))
+        const end = pace === undefined ? to : Math.min(to, first + BATCH_SIZES[method](first - from))
+        const answer = await control.call(method, { log, from: first, to: end }, receiver(first))
         if (E.isLeft(answer) || end === to || verifier.revision() < end) return answer
         wanted &&= (await pace?.()) !== false
         if (!wanted) return answer
       }
     }
-    const streamed = is === 'stored' ? undefined : await stream()
+    const streamed = is === 'stored' ? undefined : await stream('streamLog')
     // An HSM may have stopped since the cut. Its node still has the log.
     const isOff =
       streamed === undefined ||
       (HsmIdCodec.is(log) && E.isLeft(streamed) && !isDamage(streamed.left) && !isAway(streamed.left))
-    const answer: E.Either<Problem, unknown> = isOff ? await control.call('storedLog', { log }, receiver(0)) : streamed
+    const answer: E.Either<Problem, unknown> = isOff ? await stream('storedLog') : streamed
     if (damage !== undefined) return damage
     if (E.isLeft(answer)) return answer
     const missing = is === undefined && wanted && verifier.revision() < (length === Infinity ? cut : length)

@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { HsmIdCodec } from '@hsmlab/domain'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import type { HasSha256 } from '@hsmlab/event-store'
-import type { AsyncResult, LogName, LogOffer } from '@hsmlab/protocol/local'
+import type { AsyncResult, LogEnd, LogName, LogOffer } from '@hsmlab/protocol/local'
 import type { Logs, LogSource } from './log-source.ts'
 import { absentLog, serviceAway } from './out-of-reach.ts'
 import { type Control, readRunningLog } from './read-running-log.ts'
@@ -15,11 +16,24 @@ const liveOf = (control: Control, log: LogName): LogSource['live'] => {
   }
 }
 
+const endOf = async (control: Control, log: LogName): AsyncResult<LogEnd> => {
+  const labels: Array<LogEnd['labels'][number]> = []
+  const answer = await control.call('logEnd', { log }, (event) => labels.push(...event.labels))
+  return E.isLeft(answer) ? answer : E.right({ ...answer.right, labels })
+}
+
 const sourceOf = (control: Control, env: HasSha256, offer: LogOffer): LogSource => {
   const { log, length, is } = offer
   if (is === 'away') return absentLog(log, serviceAway)
   const read = readRunningLog(control, env, offer)
-  return is === 'stored' ? { log, read, live: undefined } : { log, length, read, live: liveOf(control, log) }
+  if (is === 'stored') return { log, read, live: undefined }
+  return {
+    log,
+    length,
+    read,
+    live: liveOf(control, log),
+    ...(HsmIdCodec.is(log) && { end: () => endOf(control, log) }),
+  }
 }
 
 /** The logs that the services of a running instance stream, cut at this moment. Those with a live state come first. */

@@ -12,7 +12,7 @@ import { type AsyncResult, type LogName, LogsKept, OPERATOR_LOG, type Problem } 
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { foreignKeysProblem } from './foreign-keys.ts'
 import { isOfHsms, logsOf, serviceOf } from './log-names.ts'
-import type { Logs, LogSource } from './log-source.ts'
+import type { Logs, LogSource, Pace } from './log-source.ts'
 import { noHistory } from './no-history.ts'
 import { absentLog, keptElsewhere, servicesElsewhere } from './out-of-reach.ts'
 import { serviceMacKey } from './service-mac-key.ts'
@@ -28,31 +28,34 @@ const storedLog = (
 ): LogSource => ({
   log,
   live: undefined,
-  read: async (length = Infinity, visit, _from, pace) => {
+  read: async (length = Infinity, visit, from = 0, pace) => {
     const key = await macKey()
     if (key === undefined) {
       return E.left({ code: 'MacKeyMissing', message: `The MAC key of ${log}'s log cannot be read.` })
     }
     let wanted = true
     let goesOn = true
-    const disk = readOnlyDisk(folder, pace && (async () => (goesOn &&= await pace())), env.mayBeOpen)
-    const inspected = await inspectLog(
-      { disk, ...env },
-      {
-        macKey: key,
-        identity: log,
-        // Other logs are repaired. An HSM is replaced instead, and its log stays the only record of its wraps.
-        replaysRolledBack: HsmIdCodec.is(log),
-        replay: {
-          fromSnapshot: () => false, // Snapshots are skipped, because the caller needs every record.
-          record: (position, record) => {
-            if (goesOn && wanted && position < length) wanted = visit(position, payloadOf(record), undefined, record)
+    const inspect = (first: number, pause?: Pace) =>
+      inspectLog(
+        { disk: readOnlyDisk(folder, pause, env.mayBeOpen), ...env },
+        {
+          macKey: key,
+          identity: log,
+          // Other logs are repaired. An HSM is replaced instead, and its log stays the only record of its wraps.
+          replaysRolledBack: HsmIdCodec.is(log),
+          replay: {
+            fromSnapshot: () => false, // Snapshots are skipped, because the caller needs every record.
+            range: { from: first, to: Infinity },
+            record: (position, record) => {
+              if (goesOn && wanted && position < length) wanted = visit(position, payloadOf(record), undefined, record)
+            },
           },
         },
-      },
-    )()
-    // After an early stop, the verification misses the records that were not read.
-    if (!goesOn || E.isRight(inspected)) return E.right(undefined)
+      )()
+    const paced = await inspect(from, pace && (async () => (goesOn &&= await pace())))
+    // After an early stop, the verification misses the records that were not read, so only the end of the log is checked.
+    const inspected = goesOn ? paced : await inspect(Infinity)
+    if (E.isRight(inspected)) return E.right(undefined)
     const { left } = inspected
     const problem: Problem = { code: left._tag, message: describeOpenFailure(left, log) }
     return E.left(problem)

@@ -37,7 +37,8 @@ const comparedLog = (
   const { log, length: cut } = source
   const needed = Math.max(taken?.length ?? 0, backedUpLength)
   const read: LogSource['read'] = async (length, visit, from, pace) => {
-    let [count, isWanted, goesOn, isRewritten] = [0, true, true, false]
+    let [count, isWanted, goesOn] = [0, true, true]
+    let isRewritten: boolean | undefined
     // The hash also covers the earlier records, so the read continues when the visitor has enough.
     const compare: VisitPayload = (position, payload, mac, record) => {
       count = position + 1
@@ -48,8 +49,20 @@ const comparedLog = (
     }
     const end = length === undefined ? undefined : Math.max(length, Math.min(needed, cut ?? Infinity))
     const result = await source.read(end, compare, from, pace && (async () => (goesOn = await pace())))
-    if (E.isLeft(result) || !goesOn) return result
-    if (isRewritten) {
+    if (E.isLeft(result)) return result
+    // A read of a part fetches the witnessed records by themselves.
+    if ((!goesOn || (from ?? 0) > 0) && (count < needed || (taken !== undefined && isRewritten === undefined))) {
+      isWanted = false
+      const rest = await source.read(
+        Math.min(needed, cut ?? Infinity),
+        compare,
+        Math.max(1, Math.min(taken?.length ?? needed, cut ?? needed)) - 1,
+      )
+      if (E.isLeft(rest)) return rest
+      // Only a whole read finds the length of a stored log that is too short.
+      if (count < needed && cut === undefined) return read(length, () => false)
+    }
+    if (isRewritten === true) {
       const message = `The log of ${log} was rewritten or rolled back: its first ${taken?.length} records are not those that the audit sink has seen.`
       return E.left({ code: 'LogDamaged', message })
     }
@@ -59,7 +72,7 @@ const comparedLog = (
     const message = `The log of ${log} is an older copy: it has ${countText(found, 'record')}, and ${witness} has seen ${needed}.`
     return E.left({ code: 'LogRolledBack', message })
   }
-  return { ...source, read }
+  return { ...source, read, witnessedLength: needed }
 }
 
 /** Adds a failing source for each missing HSM log, and makes the others compare themselves with their witnesses. */

@@ -2,9 +2,12 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { HSM_RETURN } from '@hsmlab/domain/hsm'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import type { HsmBase } from '../../src/backups/backup-contents.ts'
 import { obstacleOf } from '../../src/backups/choose-backup.ts'
 import { compareIn } from '../../src/backups/compare-backup.ts'
 import { catalogueIn } from '../../src/backups/list-backups.ts'
+import type { LogSource } from '../../src/logs/log-source.ts'
+import { foldLog, hsmFold } from '../../src/replay/fold.ts'
 import { CLUSTER, FIRST, logs, SECOND } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
 import {
@@ -187,4 +190,29 @@ test('the list has the end, the integrity and the obstacle of each backup', asyn
   t.regex(await obstacles([], [BACKUP]), /is damaged/)
   t.regex(await obstacles([pending(BACKUP)]), /restore-backup/)
   t.regex(await obstacles([COPYING]), /still being copied/)
+})
+
+test('a comparison from the states before the backup finds the same changes, without the earlier records', async (t) => {
+  const before = [...key(1), ...key(2)]
+  const script = [...before, ...key(3), ...backUp(), destroy(1), destroy(1, SECOND), ...key(4)]
+  const bases = new Map<string, HsmBase>()
+  for (const source of logsOf(before).sources.filter(({ log }) => log === FIRST || log === SECOND))
+    bases.set(source.log, right(await foldLog(hsmFold, source)))
+  const instance = instanceOf(script)
+  const sources = instance.sources.map((source): LogSource => {
+    const read: LogSource['read'] = (length, visit, from = 0) => {
+      t.is(from, bases.get(source.log)?.length ?? 0, source.log)
+      return source.read(length, visit, from)
+    }
+    return { ...source, read }
+  })
+  const { effects, backup } = right(await compareIn({ ...instance, sources }, undefined, BACKUP, undefined, bases))
+  t.deepEqual(effects?.changes, (await compared(script)).effects?.changes)
+  t.like([effects?.changes.length, backup], [2, { keys: 3 }])
+})
+
+test("the catalogue has the controller's counts of a backup, also for its copy", async (t) => {
+  const counts = { keys: 7, users: 4 }
+  const taken = control('BackupTaken', { hsmId: FIRST, backupId: BACKUP, size: 1, digest: 'AAAA', position: 1, counts })
+  t.like(right(await catalogueIn(instanceOf([taken, ...COPIED]), undefined)).backups, [counts, counts])
 })

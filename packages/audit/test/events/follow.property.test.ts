@@ -36,7 +36,11 @@ const followed = async (filter: EventFilter = {}) => {
     withLogs: async (use) => (model.isDown ? down() : use(logs([...model.logs].map(sourceOf)))),
   }
   const { events, notes, output } = collector()
-  const poll = eventFollower(instance, right(await eventReader(logs([]), filter, output, true)), output.note)
+  const poll = eventFollower(
+    instance,
+    right(await eventReader(logs([]), filter, output, { isFollowing: true })),
+    output.note,
+  )
   const logOf = (log: string): ModelLog => {
     const found = model.logs.get(log) ?? { state: 'running', records: [] }
     model.logs.set(log, found)

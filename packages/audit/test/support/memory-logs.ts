@@ -19,8 +19,9 @@ export const memoryLog = (
   { live, broken }: Options = {},
 ): LogSource => ({
   log,
-  read: async (length = Infinity, visit, _from, pace) => {
+  read: async (length = Infinity, visit, from = 0, pace) => {
     for (const [position, payload] of payloads.entries()) {
+      if (position < from) continue
       if (position >= length || !visit(position, payload)) break
       if (pace !== undefined && position % 4 === 3 && !(await pace())) return E.right(undefined)
     }

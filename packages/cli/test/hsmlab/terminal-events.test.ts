@@ -18,7 +18,7 @@ const event = (text: string, more: Partial<ListedEvent> = {}): ListedEvent => ({
 })
 
 const ofKey = (id: string, more: Partial<ListedEvent> = {}) =>
-  event(`${id} "orders" deleted`, { keys: [{ id, names: ['orders'], isUnique: id === '0x1' }], ...more })
+  event(`${id} "orders" deleted`, { keys: [{ id, names: ['orders'], isKnown: true, isUnique: id === '0x1' }], ...more })
 
 const screen = (events: ReadonlyArray<ListedEvent>, columns = 80, isColoured = false) =>
   events.map(terminalEvents(() => columns, colourFor(isColoured, {}))).flatMap((text) => text.split('\n'))

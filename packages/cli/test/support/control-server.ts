@@ -150,6 +150,7 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   streamLog: notHere,
   liveState: notHere,
   storedLog: notHere,
+  logEnd: notHere,
   logKey: notHere,
   verifyFiles: notHere,
   backUp: notHere,

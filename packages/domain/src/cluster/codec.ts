@@ -75,6 +75,10 @@ const HsmInterfaceAssignedV1 = eventStruct({ ...OfHsm, eniId: t.string, eniIp: t
 
 const HsmTypeRollbackStartedV1 = eventStruct(OfCluster, { reason: t.string })
 
+/** The numbers of token keys and users in a backup. */
+export const BackupCounts = t.strict({ keys: t.number, users: t.number })
+export type BackupCounts = t.TypeOf<typeof BackupCounts>
+
 /** `clusterId` is always the cluster that was backed up, even for a copy, which belongs to no cluster. */
 const OfBackup = { ...OfCluster, backupId: BackupIdCodec }
 /** A backup of the cluster, or the cluster itself. */
@@ -111,7 +115,11 @@ export const CLUSTER_EVENTS = {
   ClusterInitialized: t.strict(OfCluster),
   ClusterInitializationFailed: t.strict({ ...OfCluster, reason: t.string }),
   ClusterActivated: t.strict(OfHsm),
-  BackupTaken: t.strict({ ...OfHsm, backupId: BackupIdCodec, size: t.number, digest: Base64Codec, position: t.number }),
+  /** `counts` is missing in the logs of 0.9.0 and earlier. */
+  BackupTaken: eventStruct(
+    { ...OfHsm, backupId: BackupIdCodec, size: t.number, digest: Base64Codec, position: t.number },
+    { counts: BackupCounts },
+  ),
   HsmDeletionStarted: t.strict(OfHsm),
   HsmHandedOver: t.strict(OfHsm),
   HsmDeleted: t.strict(OfHsm),

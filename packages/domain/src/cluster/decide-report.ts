@@ -131,8 +131,17 @@ const decideOnHsm = (report: HsmReport, plane: ControlPlane, cluster: Cluster): 
   // A backup belongs to the cluster, so it is recorded even if its HSM has been deleted.
   if (report.type === 'RecordBackup') {
     if (cluster.backups.some(({ backupId }) => backupId === report.backupId)) return nothingNew
-    const { backupId, size, digest, position } = report
-    return facts(at, { type: 'BackupTaken', clusterId, hsmId, backupId, size, digest, position })
+    const { backupId, size, digest, position, counts } = report
+    return facts(at, {
+      type: 'BackupTaken',
+      clusterId,
+      hsmId,
+      backupId,
+      size,
+      digest,
+      position,
+      ...(counts && { counts }),
+    })
   }
   if (hsm === undefined) return nothingNew
   switch (report.type) {

@@ -1,5 +1,6 @@
 export { backupArn, readBackupReference } from './backup-arn.ts'
 export { isSharedByPolicy, policyPrincipals } from './backup-policy.ts'
+export type { BackupCounts } from './codec.ts'
 export type { BackupReport, BackupRequest, ResourceId } from './backup-messages.ts'
 export {
   allBackups,
@@ -65,6 +66,7 @@ export type {
   Tag,
   Vpc,
   AccountRegion,
+  TakenBackup,
 } from './messages.ts'
 export { canonicalCidr } from '../cidr.ts'
 export { derivedId } from '../derived-id.ts'

@@ -2,7 +2,7 @@ import type { TypeOf } from 'io-ts'
 import type { Base64, EventOf, Fact, Message, Tagged } from '@hsmlab/event-sourcing'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '../identifiers.ts'
 import type { BackupRejection, BackupReport, BackupRequest } from './backup-messages.ts'
-import type { Certificates, CLUSTER_EVENTS, Source } from './codec.ts'
+import type { BackupCounts, Certificates, CLUSTER_EVENTS, Source } from './codec.ts'
 
 /** As DescribeClusters prints it (API Reference: Cluster). */
 export type ClusterState =
@@ -57,6 +57,7 @@ export type HsmPlace = Readonly<{
 export type HsmNaming = Readonly<{ hsmId: HsmId; eniId: string; lane: number }>
 /** `digest` (SHA-256) and `size` describe the encrypted bytes. `position` is the log position of `hsmId` at the time of the backup. */
 export type Backup = Readonly<{ backupId: BackupId; hsmId: HsmId; size: number; digest: Base64; position: number }>
+export type TakenBackup = Backup & Readonly<{ counts?: BackupCounts | undefined }>
 /** API Reference: Backup, `BackupState`. */
 export type BackupState = 'CREATE_IN_PROGRESS' | 'READY' | 'PENDING_DELETION' | 'DELETED'
 /** A reference to a backup. A bare id means the caller's own backup, and an ARN also names the owner. */
@@ -124,7 +125,7 @@ export type ClusterReport =
   | Message<'CompleteInitialization', Moment & OfCluster>
   | Message<'FailInitialization', Moment & OfCluster & { reason: string }>
   | Message<'RecordActivation', Moment & OfHsm>
-  | Message<'RecordBackup', Moment & OfCluster & Backup>
+  | Message<'RecordBackup', Moment & OfCluster & TakenBackup>
   | Message<'RecordHandOver', Moment & OfHsm>
   | Message<'DismissHsm', Moment & OfHsm>
   | Message<'CompleteHsmDeletion', Moment & OfHsm>

@@ -149,6 +149,7 @@ export {
 } from './decide-users.ts'
 export { adoptionRefusal, compareReplicas, decideReplicateUser, replicableUser } from './decide-replicate.ts'
 export { entriesIn } from './entries-in.ts'
+export { followLogins, type Logins } from './logins.ts'
 export { HSM_RETURN } from './hsm-return.ts'
 export { accountChangedAt, hasAccount, isOverruled } from './latest-account.ts'
 export { inLimitedWrite } from './limited-write.ts'

@@ -64,9 +64,10 @@ export const contentOperations = (
     const position = log.revision()
     const label = { backupId, clusterId, hsmId, maskingKeyId: state.maskingKeyId, position }
     const backup = writeBackup(env, label, content)
+    const counts = { keys: content.keys.length, users: content.users.length }
     // The backup is returned only when all of its content is durable.
     const stored = await commitEvents(log, [{ type: 'BackupTaken', backupId }])
-    return E.isLeft(stored) ? stored : E.right({ backup, position })
+    return E.isLeft(stored) ? stored : E.right({ backup, position, counts })
   }
 
   const restoreBackup: Hsm['restoreBackup'] = async (backup) => {

@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '@hsmlab/domain'
+import type { BackupCounts } from '@hsmlab/domain/cluster'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { ControlRefusal, HsmDescription, Role } from '@hsmlab/protocol'
-import type { HeldToken, LoginState } from '@hsmlab/protocol/local'
+import type { HeldToken, LogEnd, LoginState } from '@hsmlab/protocol/local'
 import type { EventStore } from '@hsmlab/event-store'
 
 export type HsmResult<A> = Promise<E.Either<ControlRefusal, A>>
@@ -21,7 +22,9 @@ export interface Hsm {
   readonly installClusterCertificate: (certificate: string, trustAnchor: string) => HsmResult<void>
   readonly installMembership: (document: string, signature: Base64) => HsmResult<void>
   /** Refused (`unready`) until the HSM serves, because it may lack keys of its peers. */
-  readonly takeBackup: (backupId: BackupId) => HsmResult<Readonly<{ backup: Uint8Array; position: number }>>
+  readonly takeBackup: (
+    backupId: BackupId,
+  ) => HsmResult<Readonly<{ backup: Uint8Array; position: number; counts: BackupCounts }>>
   readonly restoreBackup: (backup: Uint8Array) => HsmResult<void>
   /** Stops serving clients, and replicates the HSM's keys to every peer that responds. At least one peer must respond. */
   readonly handOver: () => HsmResult<Readonly<{ position: number }>>
@@ -41,6 +44,8 @@ export interface Hsm {
    * may then be ahead of the log.
    */
   readonly canonicalState: () => HsmResult<Readonly<{ revision: number; state: string }>>
+  /** `undefined` if the log cannot be read or written. */
+  readonly logEnd: () => Promise<LogEnd | undefined>
   /** Closes all sessions, waits for pending writes, and closes the log. */
   readonly stop: () => Promise<void>
   /** Stops at once, as after a power cut. The HSM sends nothing after that. */

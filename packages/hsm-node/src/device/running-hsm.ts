@@ -28,6 +28,7 @@ import {
   rootDigest,
 } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
+import type { LogEnd } from '@hsmlab/protocol/local'
 import { type Base64, fromBase64, mutex, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type DeviceHome, inTime, type StoreFailure, type Unsubscribe } from '@hsmlab/ports'
 import type { ControlNotification, HsmCondition, HsmDescription, Member, SessionRequest } from '@hsmlab/protocol'
@@ -379,6 +380,17 @@ class RunningHsm {
       : E.right(live)
   }
 
+  async logEnd(): ReturnType<Hsm['logEnd']> {
+    // A reader ignores the labels of the keys that change before `length`, so the labels may be older than the rest.
+    const labels = [...this.#state.keys.values()].map(({ handle, mutable }): LogEnd['labels'][number] => [
+      handle,
+      mutable.CKA_LABEL,
+    ])
+    const end =
+      (await this.#log.settled()) === false ? undefined : await this.#publisher?.auditEnd().catch(() => undefined)
+    return end && { ...end, labels, clusterId: this.#identity.clusterId, zone: this.#identity.availabilityZone }
+  }
+
   async stop(): Promise<void> {
     if (this.#ended) return
     this.#draining = true
@@ -420,6 +432,7 @@ export const runHsm = (env: HsmEnv, options: RunningHsmOptions): Hsm => {
     loginState: ({ username, role, password }) =>
       loginState(hsm.core, log.state.users.get(username as Username), role, password),
     canonicalState: () => hsm.canonicalState(),
+    logEnd: () => hsm.logEnd(),
     stop: () => hsm.stop(),
     crash: () => hsm.crash(),
   }

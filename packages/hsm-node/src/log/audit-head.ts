@@ -1,9 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CryptoEngine } from '@hsmlab/crypto'
-import { auditHeadStatement, auditOf, chainAuditRecord, emptyAuditHead, firstAuditCursor } from '@hsmlab/domain/hsm'
+import {
+  auditHeadStatement,
+  auditOf,
+  chainAuditRecord,
+  emptyAuditHead,
+  firstAuditCursor,
+  followLogins,
+  type Logins,
+} from '@hsmlab/domain/hsm'
 import type { HsmId } from '@hsmlab/domain'
 import { type Base64, canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { SignedAuditHead } from '@hsmlab/protocol/local'
+import { type LogEnd, SignedAuditHead } from '@hsmlab/protocol/local'
 import type { HsmLog } from './hsm-log.ts'
 import type { AuditProgress } from './hsm-snapshot.ts'
 
@@ -19,6 +27,8 @@ export interface AuditHeadSigner {
   readonly sign: () => Promise<Uint8Array>
   /** The progress for a snapshot. The next start continues from it. */
   readonly progress: () => Promise<AuditProgress>
+  /** The progress, with the logins at its position. */
+  readonly end: () => Promise<Omit<LogEnd, 'clusterId' | 'zone' | 'labels'>>
 }
 
 /**
@@ -33,6 +43,8 @@ export const auditHeadSigner = (
   let position = audited?.position ?? 0
   let cursor = audited?.cursor ?? firstAuditCursor
   let head = audited?.head ?? emptyAuditHead(hsmId)
+  // No session outlasts a start, so a snapshot needs no logins.
+  const logins: Logins = { users: new Map(), ownSessions: new Set() }
   let following: Promise<void> = Promise.resolve()
 
   const follow = async (): Promise<void> => {
@@ -40,6 +52,7 @@ export const auditHeadSigner = (
       const audited = auditOf(cursor, fact)
       cursor = audited.cursor
       for (const each of audited.records) head = chainAuditRecord(head, each, engine.sha256).head
+      followLogins(logins, fact.event)
       position += 1
     })
     if (E.isLeft(followed)) throw new Error(followed.left._tag)
@@ -53,6 +66,15 @@ export const auditHeadSigner = (
 
   return {
     progress,
+    end: async () => {
+      await progress()
+      return {
+        length: position,
+        sequence: cursor.sequence,
+        users: [...logins.users],
+        ownSessions: [...logins.ownSessions],
+      }
+    },
     sign: async () => {
       const { head: reached } = await progress()
       const signature = toBase64(engine.ed25519.sign(identityPrivateKey, utf8Bytes(auditHeadStatement(reached))))

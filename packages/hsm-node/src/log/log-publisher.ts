@@ -14,7 +14,7 @@ import {
   subjects,
 } from '@hsmlab/protocol'
 import { type CommittedRun, type Head, hashRecord } from '@hsmlab/event-store'
-import { auditHeadSigner } from './audit-head.ts'
+import { type AuditHeadSigner, auditHeadSigner } from './audit-head.ts'
 import type { HsmEnv } from '../device/hsm-env.ts'
 import type { HsmLog } from './hsm-log.ts'
 import type { AuditProgress } from './hsm-snapshot.ts'
@@ -38,6 +38,7 @@ export type LogPublisherOptions = Readonly<{
 
 export interface LogPublisher {
   readonly auditProgress: () => Promise<AuditProgress>
+  readonly auditEnd: AuditHeadSigner['end']
   /** Publishes the waiting records at once. Resolves when the feed has accepted or refused them. */
   readonly flush: () => Promise<void>
   readonly close: () => void
@@ -171,6 +172,7 @@ export const publishLog = (env: HsmEnv, options: LogPublisherOptions): LogPublis
 
   return {
     auditProgress: auditHead.progress,
+    auditEnd: auditHead.end,
     flush,
     close: () => {
       // After an injected power loss, the HSM's log may be damaged next. The audit sink must know the records to notice their loss.

@@ -67,9 +67,9 @@ export const startHsmNode = async (env: HsmEnv, options: HsmNodeOptions): Promis
       slots.use(hsmId, async (hsm) => {
         const taken = await hsm.takeBackup(backupId)
         if (E.isLeft(taken)) return taken
-        const { backup, position } = taken.right
+        const { backup, ...facts } = taken.right
         transfers.offer(hsmId, backupId, backup)
-        return E.right({ backupId, size: backup.length, digest: digestOf(backup), position })
+        return E.right({ backupId, size: backup.length, digest: digestOf(backup), ...facts })
       }),
     readBackup: async ({ backupId, offset }) =>
       E.map((piece: Uint8Array) => ({ bytes: toBase64(piece) }))(transfers.read(backupId, offset)),

@@ -137,7 +137,7 @@ export const CONTROL_OPERATIONS = {
   /** Encrypts the HSM's content; the hsm-node keeps the bytes until it has been read, replaced by a newer one or restarted. */
   takeBackup: {
     request: t.strict({ ...One, backupId: BackupIdCodec }),
-    reply: t.strict({ ...BackupFacts, position: t.number }),
+    reply: struct({ ...BackupFacts, position: t.number }, { counts: t.strict({ keys: t.number, users: t.number }) }),
   },
   readBackup: {
     request: t.strict({ hsmId: HsmIdCodec, backupId: BackupIdCodec, offset: t.number }),

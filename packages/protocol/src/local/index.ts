@@ -232,7 +232,13 @@ export {
   VERSION_HEADER,
 } from './network-access.ts'
 export { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
-export { type BackupCheck, type ClientSettings, type FileDefect, type SinkPosition } from './stored-methods.ts'
+export {
+  type BackupCheck,
+  type ClientSettings,
+  type FileDefect,
+  type LogEnd,
+  type SinkPosition,
+} from './stored-methods.ts'
 export { Watermark, FolderReport, HostLoss, HostLosses, type MissingRecords, missingRecordsText } from './watermarks.ts'
 export {
   FILE_PART_BYTES_MAX,

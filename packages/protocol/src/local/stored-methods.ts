@@ -3,10 +3,32 @@ import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 
 const OneLog = t.strict({ log: t.string })
 
+/**
+ * The facts that let a reader begin near the end of an HSM's log. They hold after `length` records. `sequence` is that of the next audit
+ * record. `users` has the sessions that are logged in, and `ownSessions` those that hsmlab has opened since the HSM's start.
+ */
+const LogEndFacts = t.strict({
+  length: t.number,
+  clusterId: t.string,
+  zone: t.string,
+  sequence: t.number,
+  users: t.readonlyArray(t.tuple([t.number, t.string])),
+  ownSessions: t.readonlyArray(t.number),
+})
+/** The handles of token keys, and their labels. */
+const KeyLabels = t.strict({ labels: t.readonlyArray(t.tuple([t.number, Base64Codec])) })
+export type LogEnd = t.TypeOf<typeof LogEndFacts> & t.TypeOf<typeof KeyLabels>
+
 /** Methods that read an hsm-node's stored logs, including those of HSMs that are switched off or removed. */
 export const STORED_LOG_METHODS = {
-  /** All records of an HSM's log, after a check against its MAC key and its head file. */
-  storedLog: { params: OneLog, event: t.strict({ records: t.readonlyArray(Base64Codec) }), result: t.strict({}) },
+  /** The records `from` to `to` (exclusive) of an HSM's log, by default all, after a check against its MAC key and its head file. */
+  storedLog: {
+    params: struct({ log: t.string }, { from: t.number, to: t.number }),
+    event: t.strict({ records: t.readonlyArray(Base64Codec) }),
+    result: t.strict({}),
+  },
+  /** Fails unless the HSM is running. */
+  logEnd: { params: OneLog, event: KeyLabels, result: LogEndFacts },
   /** The MAC key of a log. It cannot decrypt any sealed data. */
   logKey: { params: OneLog, result: t.strict({ macKey: Base64Codec }) },
 } as const

@@ -5,9 +5,9 @@ import {
   activeClusters,
   type BackupComparison,
   compareBackup,
-  controlPlaneOf,
   isLiving,
   listBackups,
+  liveStatesOf,
   obstacleOf,
 } from '@hsmlab/audit'
 import { hsmsOf } from '@hsmlab/domain/cluster'
@@ -46,9 +46,9 @@ export const createBackup = (
   warn: Context['warn'],
 ): Promise<Outcome> =>
   withControl(instance, async ({ call }): Promise<Outcome> => {
-    const plane = await controlPlaneOf(instance)
-    if (E.isLeft(plane)) return plane
-    const active = activeClusters(plane.right)
+    const before = await liveStatesOf(instance, named)
+    if (E.isLeft(before)) return before
+    const active = activeClusters(before.right.plane)
     const [cluster, other] = active.filter(({ clusterId }) => named === undefined || clusterId === named)
     const ids = active.map(({ clusterId }) => clusterId).join(', ')
     if (active.length === 0) return refuse('NoCluster', 'There is no active cluster. See: hsmlab status')
@@ -60,7 +60,7 @@ export const createBackup = (
     const taken = await call('backUp', { clusterId })
     if (E.isLeft(taken)) return taken
     const { backupId } = taken.right
-    const compared = await compareBackup(instance, backupId)
+    const compared = await compareBackup(instance, backupId, undefined, before.right.bases)
     const warnings = E.isRight(compared)
       ? warningsOf(compared.right)
       : [`The backup could not be compared with the HSMs. ${compared.left.message}`]

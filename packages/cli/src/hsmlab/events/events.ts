@@ -1,14 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
-import {
-  type EventFilter,
-  type EventOutput,
-  followEvents,
-  hidesRoutine,
-  failsView,
-  type ListedEvent,
-  listEvents,
-} from '@hsmlab/audit'
+import { type EventFilter, type EventOutput, followEvents, hidesRoutine, failsView, listEvents } from '@hsmlab/audit'
 import { type AsyncResult, OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
@@ -53,23 +45,6 @@ const bufferedOutput = (
   }
 }
 
-/** Passes on only the last `count` of the events that exist at the start, and then each new one. */
-const lastEvents = (output: EventOutput, count: number): EventOutput => {
-  let held: ListedEvent[] | undefined = []
-  return {
-    ...output,
-    event: (event) => {
-      if (held === undefined) output.event(event)
-      else if (held.push(event) > 2 * count) held = held.slice(held.length - count)
-    },
-    caughtUp: async () => {
-      for (const event of held?.slice(Math.max(0, held.length - count)) ?? []) output.event(event)
-      held = undefined
-      await output.flush()
-    },
-  }
-}
-
 const formatOf = ({ json }: EventsOptions, { io, colour }: Context): typeof eventText => {
   if (json) return eventJson
   const width = fittedWidth(io.output)
@@ -92,9 +67,8 @@ export const events = async (
     typesTitled(name).length > 0 ? OPERATOR_LOG : name.replace(/^hsm-node-/, ''),
   )
   const types = options.type?.flatMap((name) => (typesTitled(name).length > 0 ? typesTitled(name) : name))
-  const filter: EventFilter = { logs, types, key, hasRoutine, from: from.right, to: to.right }
-  const buffered = bufferedOutput(context, formatOf(options, context))
-  const output = options.lines === undefined ? buffered : lastEvents(buffered, options.lines)
+  const filter: EventFilter = { logs, types, key, hasRoutine, from: from.right, to: to.right, last: options.lines }
+  const output = bufferedOutput(context, formatOf(options, context))
   if (options.follow) {
     // A call to a paused instance cannot be cancelled, and a reader has nothing to save.
     context.io.onStopSignal(() => process.exit(EXIT.done))
@@ -103,7 +77,7 @@ export const events = async (
   }
   const broken = await listEvents(instance, filter, output)
   if (E.isLeft(broken)) return broken
-  if (buffered.count() === 0 && options.lines !== 0 && broken.right.length === 0) output.note('No event matches.')
+  if (output.count() === 0 && options.lines !== 0 && broken.right.length === 0) output.note('No event matches.')
   if (hidesRoutine(filter)) output.note(routineNote)
   return E.right(broken.right.some(failsView) ? EXIT.failed : EXIT.done)
 }

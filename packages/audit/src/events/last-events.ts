@@ -1,0 +1,20 @@
+import type { EventOutput } from './event-reader.ts'
+import type { ListedEvent } from './listed-event.ts'
+
+/** Passes on only the last `count` of the events that exist at the start, and then each new one. Without `count`, it passes on all. */
+export const lastEvents = (output: EventOutput, count: number | undefined): EventOutput => {
+  if (count === undefined) return output
+  let held: ListedEvent[] | undefined = []
+  return {
+    ...output,
+    event: (event) => {
+      if (held === undefined) output.event(event)
+      else if (held.push(event) > 2 * count) held = held.slice(held.length - count)
+    },
+    caughtUp: async () => {
+      for (const event of held?.slice(Math.max(0, held.length - count)) ?? []) output.event(event)
+      held = undefined
+      await output.flush()
+    },
+  }
+}

@@ -1,0 +1,218 @@
+import test from 'ava'
+import * as fc from 'fast-check'
+import * as E from 'fp-ts/lib/Either.js'
+import type { HsmId } from '@hsmlab/domain'
+import { auditOf, blankHsm, decodeHsmFact, evolveHsm, firstAuditCursor, followLogins } from '@hsmlab/domain/hsm'
+import { listEventsIn } from '../../src/events/list-events.ts'
+import type { EventFilter } from '../../src/events/selection.ts'
+import type { Logs, LogSource } from '../../src/logs/log-source.ts'
+import { collector } from '../support/listing.ts'
+import { CLUSTER, FIRST, memoryLog, SECOND } from '../support/memory-logs.ts'
+import { right } from '../support/results.ts'
+import * as S from '../support/script.ts'
+
+const FIRST_TAIL = 2
+
+const endOf = (payloads: ReadonlyArray<Uint8Array>): LogSource['end'] => {
+  const [state, logins] = [blankHsm(), { users: new Map<number, string>(), ownSessions: new Set<number>() }]
+  let cursor = firstAuditCursor
+  for (const fact of payloads.map((payload) => right(decodeHsmFact(payload)))) {
+    evolveHsm(state, fact)
+    followLogins(logins, fact.event)
+    cursor = auditOf(cursor, fact).cursor
+  }
+  return async () =>
+    E.right({
+      length: payloads.length,
+      clusterId: CLUSTER,
+      zone: 'us-east-1a',
+      sequence: cursor.sequence,
+      users: [...logins.users],
+      ownSessions: [...logins.ownSessions],
+      labels: [...state.keys.values()].map(({ handle, mutable }) => [handle, mutable.CKA_LABEL]),
+    })
+}
+
+/** The logs of a running instance, whose HSM `stopped` is off. `counts.read` is the number of records that were read from the HSMs. */
+const runningLogs = (script: S.Script, stopped?: string) => {
+  const counts = { read: 0 }
+  const sources = [...S.payloadsOf(script)].map(([log, payloads]): LogSource => {
+    const source = memoryLog(log, payloads)
+    if (!log.startsWith('hsm-')) return { ...source, length: payloads.length }
+    const read: LogSource['read'] = (length, visit, ...rest) =>
+      source.read(length, (...record) => ++counts.read > 0 && visit(...record), ...rest)
+    const end = endOf(payloads)
+    return log === stopped || end === undefined
+      ? { ...source, read, witnessedLength: payloads.length }
+      : { ...source, read, end, length: payloads.length }
+  })
+  return { logs: { isRunning: true, sources }, counts }
+}
+
+/** `isUnique` depends on the records that were read. */
+const listed = async (logs: Logs, filter: EventFilter, firstTail: number) => {
+  const { events, output } = collector()
+  right(await listEventsIn(logs, filter, output, firstTail))
+  return events.map(({ description: { text, data }, keys, ...rest }) => ({
+    ...rest,
+    text,
+    data,
+    keys: keys.map(({ id, names }) => ({ id, names })),
+  }))
+}
+
+const ACTS = [
+  'open',
+  'open own',
+  'login',
+  'logout',
+  'finalize',
+  'generate',
+  'unlabelled',
+  'rename',
+  'delete',
+  'insert again',
+  'wrap',
+  'wrap',
+  'session key',
+  'session key',
+  'use',
+  'setting',
+  'refusal',
+  'boot',
+  'kms',
+] as const
+const acts = fc.array(
+  fc.record({
+    act: fc.constantFrom(...ACTS),
+    hsmId: fc.constantFrom(FIRST, SECOND),
+    session: fc.integer({ min: 1, max: 3 }),
+    pick: fc.nat(9),
+  }),
+  { minLength: 80, maxLength: 400, size: 'max' },
+)
+type Acts = typeof acts extends fc.Arbitrary<infer A> ? A : never
+
+/** A history that HSMs can write: only a session without a user logs in, and only keys that exist are used. */
+const scriptOf = (all: Acts): S.Script => {
+  const users = new Map([FIRST, SECOND].map((hsmId) => [`${hsmId} 1`, 'user1']))
+  const keys = new Map<number, ReturnType<typeof S.record>>()
+  let handles = 0
+  return all.flatMap(({ act, hsmId, session, pick }, index): S.Script => {
+    const [id, other] = [`${hsmId} ${session}`, hsmId === FIRST ? SECOND : FIRST]
+    const on = (type: string, data: object = {}, where: HsmId = hsmId) => S.hsm(type, { session, ...data }, where)
+    const [username, key] = [users.get(id), [...keys.values()].at(-1 - (pick % 3))]
+    const store = (type: string, record: ReturnType<typeof S.record>): S.Script => {
+      keys.set(record.handle, record)
+      const origin = pick % 2 === 0 ? { source: 'peer', session: 0 } : {}
+      return [on(type, { what: 'attributes', record }), on('KeyInserted', { record, ...origin }, other)]
+    }
+    switch (act) {
+      case 'open':
+      case 'open own':
+        return username === undefined ? [on(act === 'open' ? 'ChannelOpened' : 'OwnChannelOpened')] : []
+      case 'login':
+        if (username !== undefined) return []
+        users.set(id, `user${pick}`)
+        return [on('LoginSucceeded', S.user(`user${pick}`))]
+      case 'logout':
+      case 'finalize':
+        users.delete(id)
+        return username === undefined
+          ? []
+          : [on(act === 'logout' ? 'LoggedOut' : 'ApplicationFinalized', S.user(username))]
+      case 'generate':
+      case 'unlabelled':
+        return store('KeyGenerated', S.record(++handles, act === 'generate' ? `key ${index}` : ''))
+      case 'rename':
+        return key === undefined ? [] : store('KeyChanged', S.record(key.handle, `name ${index}`, {}, index + 2))
+      case 'delete':
+        return key !== undefined && keys.delete(key.handle)
+          ? [S.destroy(key.handle), S.destroy(key.handle, SECOND)]
+          : []
+      case 'insert again':
+        return key === undefined ? [] : [on('KeyInserted', { record: key })]
+      case 'wrap':
+        return key === undefined
+          ? []
+          : [on('KeyWrapped', { handle: key.handle, through: [...keys.keys()][0], aesWrap: true })]
+      case 'session key':
+        return ['SessionKeyGenerated', 'SessionKeyDestroyed'].map((type, at) =>
+          on(type, { handle: (handles += 1 - at), keyType: 31 }),
+        )
+      case 'use':
+        return key === undefined ? [] : [S.use(key.handle)]
+      case 'setting':
+        return pick < 3 ? [on('MtlsLevelSet', { ...S.user('admin', 'admin'), level: 'cluster' })] : []
+      case 'refusal':
+        return [on('LoginRefused', { ...S.user('bob'), hsmReturn: 163 })]
+      case 'boot':
+        if (pick > 2) return []
+        for (const each of [1, 2, 3]) users.delete(`${hsmId} ${each}`)
+        return [
+          on('HsmBooted', { bootCounter: index }),
+          ...[1, 2, 3].map((each) => on('ChannelOpened', { session: each })),
+        ]
+      case 'kms':
+        return [S.kms('KeyDisabled')]
+    }
+  })
+}
+
+const selections = fc.constantFrom<EventFilter>(
+  {},
+  { hasRoutine: true },
+  { types: ['KeyWrapped'] },
+  { types: ['KeyInserted', 'KeyDeleted'] },
+  { logs: [SECOND] },
+  { logs: ['key-uses'] },
+)
+
+test('a listing from the end equals the end of the whole listing', async (t) => {
+  let shortReads = 0
+  await fc.assert(
+    fc.asyncProperty(
+      acts,
+      selections,
+      fc.option(fc.nat(4), { nil: undefined }),
+      fc.option(fc.nat(12), { nil: undefined }),
+      fc.constantFrom(undefined, undefined, SECOND),
+      async (all, selection, last, back, stopped) => {
+        const script = scriptOf(all)
+        const from = back === undefined ? undefined : S.pointAt(script.length - back)
+        const [whole, tail] = [runningLogs(script, stopped), runningLogs(script, stopped)]
+        const expected = (await listed(whole.logs, selection, Infinity)).filter(
+          ({ atMicros }) => atMicros >= (from?.atMicros ?? 0),
+        )
+        const actual = await listed(tail.logs, { ...selection, last, from }, FIRST_TAIL)
+        t.deepEqual(actual, expected.slice(Math.max(0, expected.length - (last ?? Infinity))))
+        if (actual.length > 0 && tail.counts.read < whole.counts.read) shortReads += 1
+      },
+    ),
+    { numRuns: 100 },
+  )
+  t.true(shortReads > 5, `${shortReads} listings have read only the end`)
+})
+
+const envelopes = (count: number): S.Script => [
+  S.generate(1, 'kek'),
+  ...Array.from({ length: count }, (_, index) => index + 2).flatMap((handle) => [
+    S.hsm('SessionKeyGenerated', { handle, keyType: 31 }),
+    S.wrap(handle, 1),
+    S.hsm('SessionKeyDestroyed', { handle }),
+  ]),
+]
+
+test('the last events of a long session with an old key cost the same after ten times the history', async (t) => {
+  const costs = []
+  for (const script of [envelopes(100), envelopes(1000)]) {
+    for (const filter of [{ last: 3 }, { from: S.pointAt(script.length - 9) }]) {
+      const { logs, counts } = runningLogs(script)
+      const events = await listed(logs, filter, FIRST_TAIL)
+      t.is(events.length, 3)
+      for (const { text } of events) t.regex(text, /wrapped under 0x0000000000000001 "kek" by user1$/)
+      costs.push(counts.read)
+    }
+  }
+  t.deepEqual(costs.slice(2), costs.slice(0, 2))
+})
