@@ -13,8 +13,11 @@ export type Action = Readonly<{
   reference: Reference
   /** The records of the other HSMs, and those of the replication of a new key. */
   moreReferences?: ReadonlyArray<Reference>
-  /** An `export` discloses this key, wrapped or in the clear, or its public key, or another key wrapped under it. A `read` returns only metadata. */
-  kind: 'change' | 'export' | 'use' | 'refusal' | 'read' | 'login'
+  /**
+   * An `export` discloses this key, wrapped or in the clear, or its public key, or another key wrapped under it. A `read` returns only metadata.
+   * A `session` is a count of changes or exports of session keys. Only the views for people have it.
+   */
+  kind: 'change' | 'export' | 'use' | 'refusal' | 'read' | 'login' | 'session'
   /** The handle of an HSM key, `session keys`, or the ARN of a KMS key. Empty if the action concerns no key. */
   key: string
   /** Set for actions in HSMs. */
@@ -39,7 +42,7 @@ export type Action = Readonly<{
   /** The AWS operation, if `what` describes its effect instead. */
   operation?: string
   detail: string
-  /** Greater than 1 only for the records of the log of key uses. */
+  /** Greater than 1 only for the records of the log of key uses, and for the kind `session`. */
   count: number
   /** An action on two keys has a line in the history of each. Lists of all actions leave out the line with this mark. */
   isSecondLine?: true
@@ -68,7 +71,7 @@ export type Coverage = Readonly<{
   resets?: Resets | undefined
 }>
 
-/** The `key` of the uses of all session keys, which are counted together. */
+/** The `key` of the counts for all session keys together. */
 export const ALL_SESSION_KEYS = 'session keys'
 
 export const referencesOf = ({ reference, moreReferences = [] }: Action): ReadonlyArray<Reference> => [

@@ -11,6 +11,7 @@ import type { ActionTotal, Coverage } from './action.ts'
 import { activityIn } from './activity.ts'
 import { OBJECT_CALLS } from './blind-spots.ts'
 import type { HistoryScope } from './clone-routine.ts'
+import { countSessionKeys } from './count-session-keys.ts'
 import { type KeyNames, type NamedAction, namedAction } from './hsm-activity.ts'
 import { isHsmUser, namesOfPerson, personText } from './person.ts'
 import { totalsOf } from './totals.ts'
@@ -58,14 +59,15 @@ export const userHistoryIn = async (logs: Logs, name: string, period: HistorySco
     return isMatch(by) || isTarget
   })
   if (E.isLeft(found)) return found
-  const { actions, span, namesOf, secondLines: _lines, index: _index, keys: _keys, ...coverage } = found.right
+  const { actions, span, namesOf, secondLines: _lines, index, keys: _keys, ...coverage } = found.right
   const everybody = [...matches.keys()].filter((by) => by !== '')
   const users = everybody.filter((by) => matches.get(by) === true).sort()
   if (users.length === 0) return E.left(withResetNote(unknownUser(name, everybody, coverage), coverage))
   const blindSpots = (coverage.blindSpots ?? []).filter((text) =>
     users.some((by) => isHsmUser(by) !== (text === OBJECT_CALLS)),
   )
-  const lines = actions.map((action) => namedAction({ namesOf }, action))
+  const listed = period.isWhole === true ? actions : countSessionKeys(index, actions)
+  const lines = listed.map((action) => namedAction({ namesOf }, action))
   return E.right({ users, ...span, totals: totalsOf(lines), ...coverage, blindSpots, lines })
 }
 

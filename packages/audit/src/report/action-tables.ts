@@ -88,7 +88,7 @@ export const actionTable = <A extends Subject>(
   )
 }
 
-const TITLES = { use: 'Used', refusal: 'Refused', login: 'Logins' } as const
+const TITLES = { use: 'Used', refusal: 'Refused', login: 'Logins', session: 'Session keys' } as const
 
 /** One row for each total of this kind. */
 export const totalTable = <A extends Subject>(
@@ -103,6 +103,7 @@ export const totalTable = <A extends Subject>(
       ...columnsOf(view),
       ['Through', throughText],
       ['What', view.what ?? (({ what }) => what)],
+      ...(kind === 'session' ? [['Detail', ({ detail }: Subject) => detail] as const] : []),
       ['Times', ({ count }) => String(count)],
       ['First', ({ firstMicros, isMinute }) => knownTimeText(firstMicros, isMinute)],
       ['Last', ({ lastMicros, isMinute }) => knownTimeText(lastMicros, isMinute)],

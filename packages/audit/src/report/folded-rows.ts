@@ -43,7 +43,7 @@ const foldedRow = ({ name, kind, facts, custody, actions, view: own }: Row): Mar
   const tables = [
     ...(custody === undefined ? [] : [custody]),
     actionTable('Changes', actions.filter(isChange), view),
-    ...(['use', 'refusal', 'login'] as const).map((each) => totalTable(each, totals, view)),
+    ...(['session', 'use', 'refusal', 'login'] as const).map((each) => totalTable(each, totals, view)),
   ].filter(({ rows }) => rows.length > 0)
   const counts = (['change', 'use', 'refusal'] as const).map((each) => {
     const count = countOf(actions, each)
@@ -104,7 +104,7 @@ const kindText = (keys: KeyHistory['keys']): string => {
 }
 
 /** One row for each key with an action in the period, in the order of their first actions. */
-export const keyRows = ({ activity, custodyOf }: AuditPeriod): Readonly<{ count: number; markup: Markup }> => {
+export const keyRows = ({ summary: activity, custodyOf }: AuditPeriod): Readonly<{ count: number; markup: Markup }> => {
   const wholes = new Map(activity.keys.map((key) => [key.id, key]))
   const rows = [
     ...groupedBy(activity, [...activity.actions, ...activity.secondLines].sort(byTime), ({ keyNames }) => keyNames?.id),

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { html, type Markup } from '@hsmlab/html-report'
 import { timeText } from '../format.ts'
 import { actionTable, clusterColumns, countedText, emptyText, timeNotes } from './action-tables.ts'
@@ -37,12 +38,17 @@ const disruptionSection = (period: AuditPeriod): Markup => {
         <p class="notice">${table.left}</p>`
 }
 
+const sessionKeysText = (count: number): string =>
+  count === 0
+    ? ''
+    : `The changes leave out ${groupedCountText(count, 'action')} on session keys, which each person's row counts.`
+
 const TOGGLE =
   "const all = [...document.querySelectorAll('details:not(td *)')], open = all.some((each) => !each.open); for (const each of all) each.open = open"
 
 /** The report on all keys and people. It begins with a summary. */
 export const auditPage = (period: AuditPeriod, csv: CsvNames): string => {
-  const { activity, fromMicros, toMicros, madeAtMicros } = period
+  const { summary: activity, fromMicros, toMicros, madeAtMicros } = period
   const { actions } = activity
   const [from, to] = [timeText(fromMicros), timeText(toMicros - 1)]
   const [keys, people] = [keyRows(period), personRows(activity)]
@@ -59,7 +65,7 @@ export const auditPage = (period: AuditPeriod, csv: CsvNames): string => {
     ${findingsSection(period)}
     <h2>Activity</h2>
     ${activityChart(actions, fromMicros, toMicros)}
-    <p class="faint">${countedText(activity)}</p>
+    <p class="faint">${countedText(activity)} ${sessionKeysText(countOf(actions, 'session'))}</p>
     ${disruptionSection(period)} ${deviceTable(period)}
     <h2>Keys</h2>
     <p class="controls">

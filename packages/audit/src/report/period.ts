@@ -4,6 +4,7 @@ import type { JournalState } from '@hsmlab/operator/journal'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { LogGap } from '../actions/action.ts'
 import { type Activity, activityIn } from '../actions/activity.ts'
+import { countSessionKeys } from '../actions/count-session-keys.ts'
 import type { FindingsReport } from '../findings/finding.ts'
 import { findings } from '../findings/findings.ts'
 import { hsmUsers } from '../findings/hsm-users.ts'
@@ -31,7 +32,10 @@ export type AuditPeriod = Checkpoints &
     /** Exclusive. */
     toMicros: number
     madeAtMicros: number
+    /** Every action, for the CSV files. */
     activity: Activity
+    /** The actions for the page, in which session keys are counted. */
+    summary: Activity
     custodyOf: (key: WholeKey) => Custody
     /** The audit records of the HSMs. */
     records: ReadonlyArray<AttributedRecord & Readonly<{ atMicros: number }>>
@@ -111,5 +115,19 @@ export const auditPeriod = async (
   )
   const { toMicros = Math.max(clock.fromMachine(cutMicros), lastMicros + 1) } = span
   const { fromMicros = Math.min(records[0]?.atMicros ?? toMicros, actions[0]?.atMicros ?? toMicros) } = span
-  return E.right({ fromMicros, toMicros, madeAtMicros: clock.nowMicros, clock, records, ...read.right, ...checkpoints })
+  const summary = {
+    ...activity,
+    actions: countSessionKeys(index, actions),
+    secondLines: countSessionKeys(index, activity.secondLines),
+  }
+  return E.right({
+    fromMicros,
+    toMicros,
+    madeAtMicros: clock.nowMicros,
+    clock,
+    records,
+    summary,
+    ...read.right,
+    ...checkpoints,
+  })
 }

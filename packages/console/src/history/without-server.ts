@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import {
   byTime,
+  countSessionKeys,
   hsmActivityIn,
   hsmKeyHistoryIn,
   isCloneRoutine,
@@ -34,9 +35,9 @@ export const keyHistoryOf = async (call: Call, name: string, period: Period): Pr
 
 export const allActionsOf = async (call: Call, period: Period): Promise<Answers['allActions']> => {
   const activity = await hsmActivityIn(await logsOf(call))
-  const lines = activity.actions
+  const actions = activity.actions
     .filter((action) => !action.isSecondLine && !isCloneRoutine(activity.index, action) && isIn(period)(action))
     .sort(byTime)
-    .map((action) => namedAction(activity, action))
+  const lines = countSessionKeys(activity.index, actions).map((action) => namedAction(activity, action))
   return { lines, usesCountedSinceMicros: null, gaps: [], broken: activity.index.broken }
 }

@@ -45,12 +45,13 @@ const actionTexts = (
   if (isWhole) return [tableText(actionTable('Records', lines, { ...view, allReferences: true }))]
   const changes = lines.filter(isChange)
   const listed = changes.length <= ROWS_MAX ? changes : [...changes.slice(0, 1), ...changes.slice(1 - ROWS_MAX)]
-  const logins = totalTable('login', totals, view)
+  const unlessEmpty = (table: Table): string => (table.rows.length === 0 ? '' : tableText(table))
   return [
     tableText(actionTable('Changes', listed, view), changes.length - listed.length, ' after the first'),
+    unlessEmpty(totalTable('session', totals, view)),
     tableText(totalTable('use', totals, view)),
     tableText(totalTable('refusal', totals, view)),
-    logins.rows.length === 0 ? '' : tableText(logins),
+    unlessEmpty(totalTable('login', totals, view)),
   ]
 }
 

@@ -89,7 +89,7 @@ export const auditReport = async (
   if (options.key !== undefined) return keyReport(instance, options.key, options, progress)
   const period = await auditPeriod(instance, options, progress)
   if (E.isLeft(period)) return period
-  const { records, logs, verified, activity, fromMicros, toMicros } = period.right
+  const { records, logs, verified, activity, summary, fromMicros, toMicros } = period.right
   const page = options.out ?? `audit-${dayOf(fromMicros)}-to-${dayOf(toMicros - 1)}.html`
   const [csv, usesCsv, allCsv] = [csvBeside(page), csvBeside(page, '-uses'), csvBeside(page, '-actions')]
   const actions = activity.actions.map((action) => namedAction(activity, action))
@@ -102,7 +102,9 @@ export const auditReport = async (
   ])
   if (E.isLeft(written)) return written
   const refusals = countOf(actions, 'refusal')
-  const counts = (['change', 'use', 'refusal'] as const).map((kind) => countText(countOf(actions, kind), kind))
+  const counts = (['change', 'use', 'refusal'] as const).map((kind) => countText(countOf(summary.actions, kind), kind))
+  const ofSessionKeys = countOf(summary.actions, 'session')
+  if (ofSessionKeys > 0) counts.push(`${countText(ofSessionKeys, 'action')} on session keys`)
   const broken = logs.filter(({ findings }) => findings.length > 0).map(({ name }) => name)
   const contradicted = contradictions(logs)
   const gaps = [...activity.gaps, ...unobservedIn(period.right)]

@@ -1,0 +1,103 @@
+/**
+ * Replaces the actions on session keys by counts. A program that wraps a data key for each message creates, exports and deletes thousands of
+ * them. These actions change nothing that the cluster stores, and a list of them hides the actions that do.
+ *
+ * A session key is still listed if it can give access to a token key:
+ *
+ * 1. It has the value of a token key, or is the other half of one.
+ * 2. A token key was wrapped under it, or was unwrapped or derived with it. The same applies to the keys that protect such a session key.
+ * 3. It was unwrapped after a token key was wrapped, so it may have that key's value. In this case only its exports are listed.
+ *
+ * A key without a record is a session key only if its creation says so. Otherwise its record may be in a log that cannot be read.
+ */
+
+import type { HsmKey } from '../keys/hsm-key.ts'
+import type { KeyIndex } from '../keys/key-index.ts'
+import type { Material } from '../keys/material.ts'
+import { type Action, ALL_SESSION_KEYS, byTime } from './action.ts'
+import { keyText } from './hsm-key-actions.ts'
+
+const MINUTE_MICROS = 60_000_000
+
+const isSessionKey = ({ record, made }: HsmKey): boolean => record === undefined && made !== undefined
+
+/** The token keys, and the session keys of the cases 1 and 2. */
+const listedKeys = ({ hsmKeys, hsmKey, materialOf }: KeyIndex): ReadonlySet<HsmKey> => {
+  const listed = new Set(hsmKeys.filter((key) => !isSessionKey(key)))
+  const materials = new Set<Material>()
+  for (const key of listed) {
+    const wrappers = key.steps.flatMap(({ event }) => (event._tag === 'Wrapped' ? event.under : []))
+    const related = [key.otherHalf, key.made?.event.through, ...wrappers].map((each) =>
+      hsmKey(key.clusterId, each ?? 0),
+    )
+    const copies = materials.has(materialOf(key)) ? [] : materialOf(key)
+    materials.add(materialOf(key))
+    for (const each of [...related, ...copies]) if (each !== undefined) listed.add(each)
+  }
+  return listed
+}
+
+/** Returns a function that gives the `key` and the `detail` of the count to which an action belongs, or `undefined` if it is listed. */
+const subjectsIn = (index: KeyIndex): ((action: Action) => Pick<Action, 'key' | 'detail'> | undefined) => {
+  const listed = listedKeys(index)
+  const firstWrapMicros = [...listed]
+    .flatMap(({ steps }) => steps.filter(({ event }) => event._tag === 'Wrapped'))
+    .reduce((first, { atMicros }) => Math.min(first, atMicros), index.broken.length > 0 ? 0 : Infinity)
+  const unwrapped = index.hsmKeys.filter(({ made }) => made?.event.how === 'unwrap' && made.atMicros >= firstWrapMicros)
+  const mayBeTokenKey = new Set(unwrapped.map(index.materialOf))
+  const isCounted = (key: HsmKey | undefined, isExport: boolean): key is HsmKey =>
+    key !== undefined && !listed.has(key) && !(isExport && mayBeTokenKey.has(index.materialOf(key)))
+  const otherText = (clusterId: string, handle: number): string =>
+    isCounted(index.hsmKey(clusterId, handle), false) ? 'a session key' : keyText(index, clusterId, handle)
+  const wraps = new Map<string, Readonly<{ key: HsmKey; under: number }>>()
+  for (const key of index.hsmKeys)
+    for (const { event, reference } of key.steps)
+      if (event._tag === 'Wrapped') wraps.set(reference, { key, under: event.under })
+
+  return ({ kind, key: handle, clusterId = '', reference, what, isSecondLine }) => {
+    if (kind !== 'change' && kind !== 'export') return undefined
+    const [own, wrap] = [index.hsmKey(clusterId, Number(handle)), wraps.get(reference)]
+    const key = wrap?.key ?? own
+    if (!isCounted(key, kind === 'export')) return undefined
+    if (isSecondLine) return { key: isCounted(own, false) ? ALL_SESSION_KEYS : handle, detail: 'a session key' }
+    if (wrap !== undefined)
+      return { key: ALL_SESSION_KEYS, detail: `wrapped under ${otherText(clusterId, wrap.under)}` }
+    const through = reference === key.made?.reference ? key.made.event.through : undefined
+    const source = through === undefined ? '' : otherText(clusterId, through)
+    return { key: ALL_SESSION_KEYS, detail: source && `${what === 'unwrapped' ? 'under' : 'from'} ${source}` }
+  }
+}
+
+/**
+ * `actions` must be sorted oldest first, and already be limited to the period. The result has one action of the kind `session` for each
+ * user, operation and minute, with the reference of the last record. Uses and refusals stay as they are.
+ */
+export const countSessionKeys = (index: KeyIndex, actions: ReadonlyArray<Action>): ReadonlyArray<Action> => {
+  const subjectOf = subjectsIn(index)
+  const listed: Action[] = []
+  const counts = new Map<string, { readonly first: Action; last: Action; lastMicros: number; count: number }>()
+  for (const action of actions) {
+    const subject = subjectOf(action)
+    if (subject === undefined) {
+      listed.push(action)
+      continue
+    }
+    const { atMicros, lastMicros = atMicros, clusterId, by, credentials, script, what, isSecondLine } = action
+    const through = index.clusterOf.has(action.through) ? 'HSM' : action.through
+    const minute = Math.floor(atMicros / MINUTE_MICROS)
+    const name = [minute, clusterId, by, credentials, through, script, what, subject.key, subject.detail, isSecondLine]
+    const id = name.join('\0')
+    const sum = counts.get(id) ?? { first: { ...action, ...subject, through }, last: action, lastMicros, count: 0 }
+    counts.set(id, sum)
+    sum.last = action
+    sum.lastMicros = Math.max(sum.lastMicros, lastMicros)
+    sum.count += action.count
+  }
+  for (const {
+    first: { moreReferences: _more, ...first },
+    last,
+    ...sum
+  } of counts.values())
+    listed.push({ ...first, ...sum, kind: 'session', reference: last.reference })
+  return listed.sort(byTime)
+}
