@@ -105,6 +105,7 @@ test('a label stays text in the report and in its CSV file', async (t) => {
       toMicros: 2 * MINUTE,
       madeAtMicros: 0,
       activity,
+      summary: activity,
       custodyOf: await custodyIn(story(label), activity.index, activity.keys),
       records: [],
       verified: {

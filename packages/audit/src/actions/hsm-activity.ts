@@ -35,9 +35,10 @@ const namesOfKey = (whole: WholeKey): KeyNames => {
     kms,
     hsm: [key],
   } = whole
-  const id = uniqueName(whole)
-  if (kms !== undefined) return { id, name: kms.aliases[0] ?? kms.key.keyId }
-  return key?.record === undefined ? SESSION_KEY_NAMES : { id, name: labelOf(key) || handleText(key.handle) }
+  if (kms !== undefined) return { id: uniqueName(whole), name: kms.aliases[0] ?? kms.key.keyId }
+  return key?.record === undefined
+    ? SESSION_KEY_NAMES
+    : { id: uniqueName(whole), name: labelOf(key) || handleText(key.handle) }
 }
 
 /** Reads the logs of the HSMs, the controller and KMS. This also runs in a browser. */
@@ -52,7 +53,10 @@ export const hsmActivityIn = async (logs: Logs, watch?: WatchHsms): Promise<HsmA
     watch?.(...seen)
   })
   const ofDevices = await devices.actionsIn(logs, index.removedClones)
-  const keys = wholeKeys(index).map((whole) => ({ ...whole, ...namesOfKey(whole) }))
+  const keys = wholeKeys(index).map((whole) => {
+    const { id, name } = namesOfKey(whole)
+    return { kms: whole.kms, hsm: whole.hsm, id, name }
+  })
   const names = new Map<string, KeyNames>()
   for (const { kms, hsm, id, name } of keys) {
     if (kms !== undefined) names.set(` ${kms.key.arn}`, { id, name })

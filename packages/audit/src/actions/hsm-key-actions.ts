@@ -125,6 +125,7 @@ const actionsOn = (index: KeyIndex, copy: HsmKey): ReadonlyArray<Action> => {
   const copies = new Map<Reference, Reference[]>()
   let ownCopies: Reference[] = []
   let isPresent = false
+  const key = handleText(handle)
   for (const step of steps) {
     const { atMicros, reference, hsmId: through, by = '', credentials, event } = step
     if (isPresent && (event._tag === 'Replicated' || event._tag === 'Restored') && event.record === undefined) {
@@ -142,7 +143,6 @@ const actionsOn = (index: KeyIndex, copy: HsmKey): ReadonlyArray<Action> => {
         atMicros,
       )
     const description = isOriginLost ? FIRST_COPY : describe(event, (each) => keyText(index, clusterId, each), origin)
-    const key = handleText(handle)
     const action = {
       atMicros,
       reference,

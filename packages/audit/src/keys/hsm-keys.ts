@@ -59,7 +59,8 @@ const isMade = (step: HsmKeyStep): step is HsmKeyStep<KeyCreation> => step.event
  */
 const finished = (drafts: ReadonlyArray<KeyDraft>, hasAllHsms: boolean): ReadonlyArray<HsmKey> => {
   const gathered = drafts
-    .map((key) => ({ ...key, ...keyVersions(key.changes, hasAllHsms) }))
+    // A copy of each draft would be slow and large for thousands of session keys.
+    .map((key) => Object.assign(key, keyVersions(key.changes, hasAllHsms)))
     // A backup also contains tombstones of keys that this cluster never held.
     .filter(({ record, steps }) => record !== undefined || steps.length > 0)
   const originals = new Map(gathered.filter(({ steps }) => steps.some(isMade)).map((key) => [identityOf(key), key]))

@@ -5,9 +5,9 @@ import type { AuditOpcode, AuditRecord, ChainedAuditRecord } from '@hsmlab/domai
 export type AttributedRecord = Readonly<{
   record: AuditRecord
   /** The user who was logged in on the session, or who tried to log in. */
-  by?: string
+  by?: string | undefined
   /** The user whose account was affected, for operations on accounts. */
-  about?: string
+  about?: string | undefined
 }>
 
 const ENDS: ReadonlyArray<AuditOpcode> = ['CN_LOGOUT', 'CN_APP_FINALIZE', 'CN_CLOSE_SESSION']
@@ -36,11 +36,7 @@ const attributedOfHsm = (records: ReadonlyArray<AuditRecord>): ReadonlyArray<Att
     const by = isOwn ? userName : users.get(session)
     if (isOwn && opcode === 'CN_LOGIN' && responseCode === 0) users.set(session, userName)
     if (ENDS.includes(opcode)) users.delete(session)
-    return {
-      record,
-      ...(by === undefined ? {} : { by }),
-      ...(userName === undefined || isOwn ? {} : { about: userName }),
-    }
+    return { record, by, about: isOwn ? undefined : userName }
   })
 }
 

@@ -1,6 +1,7 @@
 import { isoTime } from '@hsmlab/event-sourcing'
 import type { Action } from '../actions/action.ts'
-import type { NamedAction } from '../actions/hsm-activity.ts'
+import type { Activity } from '../actions/activity.ts'
+import { type KeyNames, type NamedAction, namedAction } from '../actions/hsm-activity.ts'
 import type { HistoryDependant } from '../key-history/history.ts'
 import { csvHead, csvLine } from './csv.ts'
 
@@ -24,16 +25,18 @@ const COLUMNS = [
 const knownTime = (micros: number, { isMinute }: Action): string =>
   isMinute ? `${isoTime(micros).slice(0, 16)}Z` : isoTime(micros)
 
-/** Yields a CSV row for each action, and then for each resource that depends on the key. */
+/** Yields a CSV row for each action, and then for each resource that depends on the key. `namesOf` saves a named copy of a long list. */
 export function* actionsCsv(
   actions: Iterable<NamedAction>,
   dependants: ReadonlyArray<HistoryDependant> = [],
+  namesOf = ({ keyNames }: NamedAction): KeyNames | undefined => keyNames,
 ): Generator<string> {
   yield csvHead(COLUMNS)
   for (const action of actions) {
     const { atMicros, lastMicros = atMicros, reference, kind, key, by, through, what, count, detail } = action
-    const { moreReferences = [], clusterId = '', keyNames } = action
-    const [first, last] = [knownTime(atMicros, action), knownTime(lastMicros, action)]
+    const { moreReferences = [], clusterId = '' } = action
+    const first = knownTime(atMicros, action)
+    const last = lastMicros === atMicros ? first : knownTime(lastMicros, action)
     yield csvLine([
       first,
       reference,
@@ -47,7 +50,7 @@ export function* actionsCsv(
       last,
       moreReferences.join(' '),
       clusterId,
-      keyNames?.name ?? '',
+      namesOf(action)?.name ?? '',
       action.script ?? '',
     ])
   }
@@ -56,9 +59,13 @@ export function* actionsCsv(
 }
 
 /** The counts of uses and the calls to KMS keys. An HSM's key is named `CLUSTER/HANDLE`, and a call by its operation. */
-export const usesAmong = (actions: ReadonlyArray<NamedAction>): ReadonlyArray<NamedAction> =>
-  actions.flatMap((action) => {
+export const usesAmong = (activity: Pick<Activity, 'actions' | 'namesOf'>): ReadonlyArray<NamedAction> =>
+  activity.actions.flatMap((action) => {
     const { key, clusterId, reference, what, operation = what } = action
     if (key === '' || !/^(?:cloudtrail|key-uses)/.test(reference)) return []
-    return { ...action, key: clusterId === undefined ? key : `${clusterId}/${key}`, what: operation }
+    return {
+      ...namedAction(activity, action),
+      key: clusterId === undefined ? key : `${clusterId}/${key}`,
+      what: operation,
+    }
   })

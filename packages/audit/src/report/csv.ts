@@ -3,8 +3,11 @@ import { visible } from '@hsmlab/user-files'
 /** Spreadsheets treat a cell that starts with one of these characters as a formula (OWASP, "CSV Injection"). */
 const BEGINS_FORMULA = /^\s*[=+\-@＝＋－＠]/u
 
+/** Printable ASCII that has no quotation mark and starts no formula. Most cells match, and need no escaping. */
+const PLAIN = /^(?:\w[ !#-~]*)?$/
+
 const cellText = (cell: string | number): string => {
-  if (typeof cell === 'number') return String(cell)
+  if (typeof cell === 'number' || PLAIN.test(cell)) return String(cell)
   const escaped = visible(cell)
   return `${BEGINS_FORMULA.test(escaped) ? "'" : ''}${escaped.replaceAll('"', '""')}`
 }

@@ -106,7 +106,7 @@ export const auditPeriod = async (
   const { span, actions, index } = activity
   const clock = regionClock(index.moves)
   const records = attributedRecords(audit.records)
-    .map((each) => ({ ...each, atMicros: clock.fromMachine(each.record.timeMicros) }))
+    .map(({ record, by, about }) => ({ record, by, about, atMicros: clock.fromMachine(record.timeMicros) }))
     .filter(({ atMicros }) => isWithin(span, atMicros))
   // Records that were written while the logs were read are not in the report, so its period must not include them.
   const lastMicros = actions.reduce(

@@ -14,7 +14,6 @@ import {
   keyHistory,
   keyPage,
   lackTexts,
-  namedAction,
   type Period,
   type Progress,
   resetNotes,
@@ -92,12 +91,12 @@ export const auditReport = async (
   const { records, logs, verified, activity, summary, fromMicros, toMicros } = period.right
   const page = options.out ?? `audit-${dayOf(fromMicros)}-to-${dayOf(toMicros - 1)}.html`
   const [csv, usesCsv, allCsv] = [csvBeside(page), csvBeside(page, '-uses'), csvBeside(page, '-actions')]
-  const actions = activity.actions.map((action) => namedAction(activity, action))
-  const uses = usesAmong(actions)
+  const { actions } = activity
+  const uses = usesAmong(activity)
   const written = await writeAll([
     [csv, auditCsv(period.right)],
     [usesCsv, actionsCsv(uses)],
-    [allCsv, actionsCsv(actions)],
+    [allCsv, actionsCsv(actions, [], activity.namesOf)],
     [page, [auditPage(period.right, { records: basename(csv), uses: basename(usesCsv), actions: basename(allCsv) })]],
   ])
   if (E.isLeft(written)) return written
