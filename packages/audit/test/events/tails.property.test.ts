@@ -1,5 +1,5 @@
+import { fc } from '@fast-check/ava'
 import test from 'ava'
-import * as fc from 'fast-check'
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import { auditOf, blankHsm, decodeHsmFact, evolveHsm, firstAuditCursor, followLogins } from '@hsmlab/domain/hsm'
