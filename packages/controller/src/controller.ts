@@ -109,7 +109,7 @@ export interface Controller extends BackupRequests {
   readonly causes: () => ReadonlyArray<Cause>
   /** Compares the stored backups with their recorded digests. Fails if their store is unavailable. */
   readonly verifyBackups: () => AsyncResult<BackupCheck>
-  /** Takes a backup that begins after this call. Resolves to `undefined` if no HSM of an active cluster delivers one in time. */
+  /** Takes a backup that begins after this call. Resolves to `undefined` if no HSM of an active cluster delivers one in time, or if it is too large. */
   readonly backUp: (clusterId: ClusterId) => Promise<BackupId | undefined>
   /** The current problems of the controller's log. */
   readonly problems: () => ReadonlyArray<LogProblem>

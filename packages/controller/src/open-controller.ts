@@ -132,8 +132,10 @@ const runController = (
       pace = { ...pace, backupsWanted: new Map(pace.backupsWanted).set(clusterId, count) }
       runner.follow(planNow())
     }
+    const isRefused = (): boolean =>
+      Object.values(cluster()?.hsms ?? {}).some(({ hsmId }) => sight(hsmId).description?.isBackupTooLarge)
     want(wanted)
-    await until(clock, onChange, BACKUP_COMMANDS_MAX * settings.commandMillis, isDone)
+    await until(clock, onChange, BACKUP_COMMANDS_MAX * settings.commandMillis, () => isDone() || isRefused())
     if (pace.backupsWanted.get(clusterId) === wanted) want(0)
     return isDone() ? newestBackup(cluster() ?? { backups: [] })?.backupId : undefined
   }

@@ -12,6 +12,7 @@ export {
   isDataFolder,
   markDataFolder,
   releaseDataFolder,
+  unusableFolder,
 } from './data-folder/data-folder-problem.ts'
 export { watchCrashes } from './launch/watch-crashes.ts'
 export { prepareSharedFolder } from './launch/shared-folder.ts'

@@ -98,6 +98,7 @@ export type ClustersStatus = Readonly<{
   controllerAway?: boolean
   controllerProblems: ReadonlyArray<LogProblem>
   unchecked: ReadonlyArray<UncheckedPart>
+  running: ReadonlyArray<HsmDescription>
 }>
 
 /** The controller's clusters, with current counters from the HSMs and the client proxies. */
@@ -134,6 +135,7 @@ export const clustersStatus = async (
       namedPrograms: named,
       keysInOneZone: 0,
       clusters: [],
+      running: [...all.values()],
       unchecked: [{ service: 'controller', subject: 'the clusters and their keys' }, ...unchecked],
     }
   }
@@ -184,5 +186,6 @@ export const clustersStatus = async (
     }),
     ...(clientClusters && { clientClusters }),
     unchecked,
+    running: clusters.flatMap((cluster) => cluster.hsms.flatMap(({ hsmId }) => all.get(hsmId) ?? [])),
   }
 }

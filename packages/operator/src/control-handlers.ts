@@ -27,6 +27,7 @@ import { joinedRefusals } from './refusals.ts'
 import { type RestoreDeps, restoreHandlers } from './restore-handlers.ts'
 import type { HistoryReader, ScenarioRunner } from './services.ts'
 import { type StatusDeps, statusHandler, withTimeouts } from './status-handler.ts'
+import { diskMetrics } from './metrics/disk-metrics.ts'
 import { watchHandler } from './watch-handler.ts'
 
 export type OperatorDeps = StatusDeps &
@@ -176,7 +177,8 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
     ...joinedProfile(() => [region, ...proxies]),
     metrics: async () => {
       const measured = await Promise.all(deps.metrics.map(async (source) => source()))
-      return E.right({ metrics: mergedMetrics(measured.flat()) })
+      const ofDisk = deps.measureDisk === undefined ? [] : diskMetrics(await deps.measureDisk())
+      return E.right({ metrics: mergedMetrics([...measured.flat(), ...ofDisk]) })
     },
     runKeyTask: deps.runKeyTask ?? noCommandLineHere,
     scenarios: async () => {

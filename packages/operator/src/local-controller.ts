@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { allClusters, canonicalControlPlane, type Cluster, hsmsOf, isClone, stateOf } from '@hsmlab/domain/cluster'
 import type { Controller } from '@hsmlab/controller'
 import type { Primitives } from '@hsmlab/crypto'
+import { backupTooLargeText, DELETED_KEYS_HINT } from '@hsmlab/protocol'
 import { type ClusterSummary, CONTROLLER_METHODS, failingApi, type LogProblem } from '@hsmlab/protocol/local'
 import { dueWorkHandlers } from './clock/due-work-handlers.ts'
 import { logHandlers } from './log-handlers.ts'
@@ -49,7 +50,13 @@ export const localController = (
   verifyBackups: controller.verifyBackups,
   backUp: async ({ clusterId }) => {
     const backupId = await controller.backUp(clusterId)
-    const message = `No HSM of ${clusterId} has delivered a backup in time. See: hsmlab status`
+    const full = Object.values(controller.state().plane.clusters[clusterId]?.hsms ?? {})
+      .map(({ hsmId }) => controller.sighting(hsmId)?.description)
+      .find((description) => description?.isBackupTooLarge)
+    const message =
+      full?.deletedKeys === undefined
+        ? `No HSM of ${clusterId} has delivered a backup in time. See: hsmlab status`
+        : `${backupTooLargeText(full.deletedKeys)} ${DELETED_KEYS_HINT}`
     return backupId === undefined ? E.left({ code: 'BackupFailed', message }) : E.right({ backupId })
   },
   backupSettings: async () => {

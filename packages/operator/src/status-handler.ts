@@ -2,12 +2,14 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Clock, Leniency } from '@hsmlab/ports'
 import {
   type ControlMethods,
+  type DiskUsage,
   type InstanceStatus,
   LOCAL_ERROR,
   type LogProblem,
   type LogStatus,
   type ResultOf,
   type UncheckedPart,
+  warningsOf,
 } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
 import { clustersStatus } from './clusters-status.ts'
@@ -47,6 +49,8 @@ export type StatusDeps = ServiceApis &
     ownLog?: Readonly<{ problems: () => ReadonlyArray<LogProblem>; loaded: () => Promise<unknown> }> | undefined
     /** Only a temporary instance has its logs in memory, and this call to write them. */
     writeLogs?: unknown
+    /** Missing for a temporary instance, and in the playground. */
+    measureDisk?: (() => Promise<DiskUsage>) | undefined
     /** Missing if all services are in this process. */
     hosts?: Hosts | undefined
     hostLosses: () => CallResult<ResultOf<ControlMethods['hostLosses']>>
@@ -59,7 +63,7 @@ const WAIT_STEPS = 40
 /** A working audit sink waits up to 5 seconds after a repair, and 5 more for silent HSMs. */
 const REFRESH_STEPS = 60
 
-/** `wait`: no diagnosis, and a service that restarts is awaited. `follow`: the caller polls, and accepts the latest diagnosis. */
+/** `wait`: no diagnosis or disks, and a service that restarts is awaited. `follow`: the caller polls, and accepts the latest diagnosis. */
 type StatusMode = 'wait' | 'diagnose' | 'follow'
 
 const LATE = E.left({ code: LOCAL_ERROR.serviceAway, message: 'The service did not answer in time.' })
@@ -109,16 +113,23 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
     const url = facts.console()
     const apis = withTimeouts(deps, mode === 'wait' ? WAIT_STEPS : ANSWER_STEPS)
     const regionSteps = mode === 'wait' ? REGION_STEPS : ANSWER_STEPS
-    const [{ controllerProblems, unchecked: ofClusters, ...clusters }, audit, ofRegion, ofProxies, fresh] =
-      await Promise.all([
-        clustersStatus(apis, chaos.killed(), chaos.active(), mode === 'follow'),
-        apis.audit.auditRepairs(),
-        inSteps(deps.clock, regionSteps, Promise.all([apis.region.logStatus(), apis.region.awsPrograms()])),
-        callEach(apis.proxies, (proxy) => proxy.logProblems()),
-        mode === 'wait' ? undefined : monitor?.[mode](),
-        // The log opens in the background, and its losses belong into the first status too.
-        deps.ownLog?.loaded(),
-      ])
+    const [
+      { controllerProblems, unchecked: ofClusters, running, ...clusters },
+      audit,
+      ofRegion,
+      ofProxies,
+      fresh,
+      disk,
+    ] = await Promise.all([
+      clustersStatus(apis, chaos.killed(), chaos.active(), mode === 'follow'),
+      apis.audit.auditRepairs(),
+      inSteps(deps.clock, regionSteps, Promise.all([apis.region.logStatus(), apis.region.awsPrograms()])),
+      callEach(apis.proxies, (proxy) => proxy.logProblems()),
+      mode === 'wait' ? undefined : monitor?.[mode](),
+      mode === 'wait' ? undefined : deps.measureDisk?.(),
+      // The log opens in the background, and its losses belong into the first status too.
+      deps.ownLog?.loaded(),
+    ])
     // The calls above may have taken seconds.
     const diagnosis = mode === 'follow' ? await monitor?.follow() : fresh
     const unchecked: UncheckedPart[] = [...ofClusters]
@@ -144,6 +155,9 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       logProblems.push({ log: 'host-losses', kind: 'history-damaged', message: hostLosses.left.message })
     }
     const outdatedVolumes = (await hosts?.outdatedVolumes())?.map(({ note }) => note) ?? []
+    const ofServices = diagnosis?.services.flatMap((each) => (each.disk ? { service: each.name, ...each.disk } : []))
+    const disks = [...(disk ? [disk] : []), ...(ofServices ?? [])]
+    const warnings = warningsOf(disks, running)
     const status: InstanceStatus = {
       version,
       pid,
@@ -166,6 +180,8 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       ...(region.losses.length > 0 && { callsLost: region.losses }),
       ...(region.repairs.length > 0 && { logRepairs: region.repairs }),
       ...(logProblems.length > 0 && { logProblems }),
+      ...(disks.length > 0 && { disks }),
+      ...(warnings.length > 0 && { warnings }),
       ...(url !== undefined && { console: url }),
       ...(unchecked.length > 0 && { unchecked }),
     }

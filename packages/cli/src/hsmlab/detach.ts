@@ -14,7 +14,7 @@ import {
   systemReason,
 } from '@hsmlab/adapter-node/local'
 import { decodeJson, unlessThrown } from '@hsmlab/event-sourcing'
-import { dataFolderProblem } from '@hsmlab/instance'
+import { dataFolderProblem, unusableFolder } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { StartSummary } from './start-text.ts'
 import { startedOn } from './started-on.ts'
@@ -47,6 +47,16 @@ const openReserved = (path: string): number => {
     throw cause
   }
   return file
+}
+
+const openOutputs = (dataDirectory: string): E.Either<Problem, readonly [result: number, errors: number]> => {
+  try {
+    return E.right([openReserved(resultPath(dataDirectory)), openReserved(errorsPath(dataDirectory))])
+  } catch (cause) {
+    const problem = unusableFolder(dataDirectory, systemReason(cause))
+    for (const pathOf of [resultPath, errorsPath]) rmSync(pathOf(dataDirectory), { force: true })
+    return E.left(problem)
+  }
 }
 
 const keepErrors = (dataDirectory: string): void => {
@@ -111,8 +121,9 @@ export const runDetached = async <A>(
   const begin = performance.now()
   const problem = await dataFolderProblem(dataDirectory, false)
   if (problem !== undefined) return E.left(problem)
-  const result = openReserved(resultPath(dataDirectory))
-  const errors = openReserved(errorsPath(dataDirectory))
+  const files = openOutputs(dataDirectory)
+  if (E.isLeft(files)) return files
+  const [result, errors] = files.right
   const child = spawn(process.execPath, [BIN, ...args, '--json'], {
     detached: true,
     env: { ...MEMORY_ENVIRONMENT, ...process.env, ...variables },

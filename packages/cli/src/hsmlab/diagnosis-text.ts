@@ -32,8 +32,8 @@ const stepLines = (step: string, at: number): ReadonlyArray<string> => {
   return command === undefined ? [text] : [text, `       ${visible(command)}`]
 }
 
-export const causeText = ({ text, fix }: OutageCause, colour: Colour): string =>
-  [colour.bad(wrapped(`Outage: ${visible(text)}`)), ...(fix?.split('\n') ?? []).flatMap(stepLines)].join('\n')
+export const causeText = ({ text, fix }: Pick<OutageCause, 'text' | 'fix'>, colour: Colour, title = 'Outage'): string =>
+  [colour.bad(wrapped(`${title}: ${visible(text)}`)), ...(fix?.split('\n') ?? []).flatMap(stepLines)].join('\n')
 
 /** The causes of an outage, and their effect on each kind of call. Empty if there is no outage. */
 export const outageTexts = ({ causes, capabilities }: Diagnosis, colour: Colour): ReadonlyArray<string> => {

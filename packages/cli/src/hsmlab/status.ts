@@ -15,6 +15,7 @@ import {
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
 import { outdatedVolumes } from '@hsmlab/instance'
 import {
+  bytesText,
   type ClusterStatus,
   type ComponentState,
   type HsmStatus,
@@ -27,7 +28,7 @@ import { awsCommand, visible } from '@hsmlab/user-files'
 import type { WatchOutput } from './calls/calls.ts'
 import { activeFaultsText } from './chaos/faults.ts'
 import { type Colour, ownCode } from './colour.ts'
-import { durationText, outageTexts, stateText, systemTexts } from './diagnosis-text.ts'
+import { causeText, durationText, outageTexts, stateText, systemTexts } from './diagnosis-text.ts'
 import { type MovedClock, type StatusOnClock, statusOnClock } from './moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 import { LINE_WIDTH, narrowTable, titledTable, wrapped } from './table.ts'
@@ -161,6 +162,16 @@ const singleZoneText = ({ keysInOneZone, clusters }: InstanceStatus): string =>
     ? `Keys that only one running zone has: ${keysInOneZone}. The HSMs that are down may have further copies.`
     : `Keys in one zone only, which would be lost with it: ${keysInOneZone}`
 
+/** Sums up the folders that were measured. A service that does not answer has reported none. */
+const diskText = (disks: NonNullable<InstanceStatus['disks']>): string => {
+  const sizes = disks.flatMap(({ folderBytes }) => folderBytes ?? [])
+  const frees = disks.flatMap(({ freeBytes }) => freeBytes ?? [])
+  const used = sizes.length === 0 ? 'size not measured' : `${bytesText(sizes.reduce((sum, bytes) => sum + bytes))} used`
+  const free = frees.length < disks.length ? 'free space not measured' : `${bytesText(Math.min(...frees))} free`
+  const isOne = disks.length === 1
+  return `Disk: ${used}${isOne ? '' : ` by ${sizes.length} measured folders`}, ${free}${isOne || frees.length < disks.length ? '' : ' on the fullest disk'}`
+}
+
 /** The text of `hsmlab status`. */
 const statusText = (
   instance: InstanceAddress,
@@ -182,8 +193,9 @@ const statusText = (
   const onPurpose = status.faults.length === 0 ? [] : [`Active faults:\n${wrong}`]
   const lost = lossTexts(status).map(colour.bad)
   return [
-    `${first}${first.length + where.length + 2 > LINE_WIDTH ? '\n' : '  '}${where}`,
+    `${first}${first.length + where.length + 2 > LINE_WIDTH ? '\n' : '  '}${where}${status.disks === undefined ? '' : `\n${diskText(status.disks)}`}`,
     ...(status.diagnosis === undefined ? [] : outageTexts(status.diagnosis, colour)),
+    ...(status.warnings ?? []).map((warning) => causeText(warning, colour, 'Warning')),
     ...(clusters.length === 0 && !isControllerStopped(status) ? [none] : clusters),
     ...systemTexts(status, nowMillis, colour),
     ...programsText(status, colour),
@@ -271,12 +283,16 @@ export const watchStatus = (
     const show = (dated: StatusOnClock): void => {
       if (json) return print(`${JSON.stringify(statusJson(dated))}\n`)
       // Compares the text at a fixed time, so that neither elapsed time nor traffic counts as a change.
-      // A terminal is redrawn in place, so it also follows the counts of calls.
+      // A terminal is redrawn in place, so it also follows the counts of calls and bytes.
       const steady = <A extends Readonly<{ failed: number }>>(programs: ReadonlyArray<A> = []): ReadonlyArray<A> =>
         isTerminal ? programs : programs.map((each) => ({ ...each, calls: 0, failed: Math.sign(each.failed) }))
       const programs = {
         namedPrograms: steady(dated.status.namedPrograms),
         awsPrograms: steady(dated.status.awsPrograms),
+        ...(!isTerminal && {
+          disks: [],
+          warnings: (dated.status.warnings ?? []).map((each) => ({ ...each, text: each.subject })),
+        }),
       }
       const timeless = statusText(instance, { ...dated, status: { ...dated.status, ...programs } }, 0, colour)
       if (timeless === lastPrinted) return

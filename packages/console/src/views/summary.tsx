@@ -38,6 +38,14 @@ const Locks = (): JSX.Element | null => {
   return locked.length === 0 ? null : <b class="bad" title={locked[0]?.fix}>{`${who} locked. `}</b>
 }
 
+const Warnings = (): JSX.Element => (
+  <>
+    {status.value?.warnings?.map(({ subject, summary, text, fix }) => (
+      <b key={subject} class="bad" title={`${text} ${fix}`}>{`${summary}. `}</b>
+    ))}
+  </>
+)
+
 const hsmsText = (clusters: ReadonlyArray<DrawnCluster>): string => {
   const hsms = clusters.flatMap((cluster) => cluster.hsms)
   if (hsms.length === 0) return 'There is no HSM.'
@@ -89,6 +97,7 @@ export const Summary = (): JSX.Element => {
       {diagnosis && <b class="bad">{`Outage: ${causesText(diagnosis, CAUSES_MAX)}. `}</b>}
       <Outcome /> <Restarts />
       <Locks />
+      <Warnings />
       {clusters && isCountUseful(clusters) && hsmsText(clusters)}
       {diagnosis && <Effects diagnosis={diagnosis} />}
     </>

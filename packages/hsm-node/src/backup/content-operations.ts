@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyMaterial } from '@hsmlab/crypto'
 import { HSM_RETURN, type HsmEvent, type HsmIdentity } from '@hsmlab/domain/hsm'
 import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { BACKUP_SIZE_MAX, backupTooLargeText, DELETED_KEYS_HINT } from '@hsmlab/protocol'
 import { readBackup, writeBackup } from './backup.ts'
 import { decodeClusterKey, privateBytesOf, signStaticKey } from '../keys/cluster-key.ts'
 import { clusterKeyOf, contentOf, restoreEvents } from './content.ts'
@@ -29,7 +30,8 @@ export type ContentOptions = Readonly<{
 export const contentOperations = (
   env: HsmEnv,
   { log, identity, sealer, isServing }: ContentOptions,
-): Pick<Hsm, 'installClusterCertificate' | 'takeBackup' | 'restoreBackup'> => {
+): Pick<Hsm, 'installClusterCertificate' | 'takeBackup' | 'restoreBackup'> &
+  Readonly<{ isBackupTooLarge: () => boolean }> => {
   const { state } = log
   const { clusterId, hsmId, staticKey } = identity
 
@@ -55,15 +57,23 @@ export const contentOperations = (
     ])
   }
 
+  /** The controller retries, and a full backup takes seconds to encode. Tombstones stay, so only fewer keys can make it fit again. */
+  let keysAtRefusal = Infinity
+  const isBackupTooLarge = (): boolean => state.keys.size >= keysAtRefusal
+  const tooLarge = () => refusal('wrongCondition', `${backupTooLargeText(state.tombstones.size)} ${DELETED_KEYS_HINT}`)
+
   const takeBackup: Hsm['takeBackup'] = async (backupId) => {
     if (state.phase !== 'ACTIVE' || !isServing()) {
       return refusal('unready', 'The HSM has not caught up with its peers yet.')
     }
+    if (isBackupTooLarge()) return tooLarge()
     const content = contentOf(state, sealer)
     if (content === undefined || state.maskingKeyId === undefined) return refusal('damaged', 'The HSM has no content.')
     const position = log.revision()
     const label = { backupId, clusterId, hsmId, maskingKeyId: state.maskingKeyId, position }
     const backup = writeBackup(env, label, content)
+    keysAtRefusal = backup.length > BACKUP_SIZE_MAX ? state.keys.size : Infinity
+    if (isBackupTooLarge()) return tooLarge()
     const counts = { keys: content.keys.length, users: content.users.length }
     // The backup is returned only when all of its content is durable.
     const stored = await commitEvents(log, [{ type: 'BackupTaken', backupId }])
@@ -82,5 +92,5 @@ export const contentOperations = (
     return commitEvents(log, restoreEvents(opened, sealer, staticSignature))
   }
 
-  return { installClusterCertificate, takeBackup, restoreBackup }
+  return { installClusterCertificate, takeBackup, restoreBackup, isBackupTooLarge }
 }

@@ -292,6 +292,8 @@ class RunningHsm {
       lag: this.#sync.takenIn(),
       sessions: this.#sessions.count(),
       sessionKeys: this.#sessions.keyCount().keys,
+      handlesUsed: this.#state.reservedUpTo,
+      deletedKeys: this.#state.tombstones.size,
       ...(this.#channels === undefined ? {} : { served: this.#channels.served() }),
       ...(lockedUsers.length > 0 && { lockedUsers }),
     }
@@ -417,12 +419,18 @@ export const runHsm = (env: HsmEnv, options: RunningHsmOptions): Hsm => {
   const { log, identity, sealer } = options
   const hsm = new RunningHsm(env, options)
   void hsm.openForClients()
+  const { isBackupTooLarge, ...content } = contentOperations(env, {
+    log,
+    identity,
+    sealer,
+    isServing: () => hsm.isServing(),
+  })
   return {
     hsmId: identity.hsmId,
     clusterId: identity.clusterId,
     store: log.store,
-    ...contentOperations(env, { log, identity, sealer, isServing: () => hsm.isServing() }),
-    describe: () => hsm.describe(),
+    ...content,
+    describe: () => Object.assign(hsm.describe(), isBackupTooLarge() && { isBackupTooLarge: true }),
     installMembership: (document, signature) => hsm.installMembership(document, signature),
     handOver: () => hsm.handOver(),
     takeIn: (from) => hsm.takeIn(from),

@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmState } from '@hsmlab/domain/hsm'
 import { type KeyHandle, LANE_SIZE } from '@hsmlab/domain'
-import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import { type Rejection, refuse } from '@hsmlab/pkcs11'
+import { handlesHint } from '@hsmlab/protocol'
 import type { HsmLog } from '../log/hsm-log.ts'
 import { busy } from '../operations/reply.ts'
 
@@ -16,7 +17,8 @@ export interface HandleAllocator {
   readonly take: (count: 1 | 2) => E.Either<Rejection, KeyHandle>
 }
 
-const LANE_SPENT = E.left(rejection('CKR_DEVICE_MEMORY', 'The HSM has no key handle left.'))
+const LANE_SPENT =
+  'The HSM has used all of its 16.7 million key handles. Each new token key or session key takes one for good.'
 const NOT_NOW = busy('The HSM can reserve no key handles now.')
 
 /**
@@ -31,10 +33,10 @@ export const handleAllocator = (log: HsmLog): HandleAllocator => {
     [state.keys, state.certificates, state.tombstones].some((known) => known.has(handle as KeyHandle))
   return {
     take: (count) => {
-      const lane = state.identity?.lane
-      if (lane === undefined) return LANE_SPENT
+      if (state.identity === undefined) return NOT_NOW
+      const { lane, hsmId } = state.identity
       while (isKnown(lane * LANE_SIZE + next) || isKnown(lane * LANE_SIZE + next + count - 1)) next += 1
-      if (next + count > LANE_SIZE) return LANE_SPENT
+      if (next + count > LANE_SIZE) return refuse('CKR_DEVICE_MEMORY', LANE_SPENT, handlesHint(hsmId))
       if (next + count > state.reservedUpTo) {
         const upTo = Math.min(Math.max(state.reservedUpTo, next) + BLOCK, LANE_SIZE)
         // An unreserved handle would be given a second time after the next start.

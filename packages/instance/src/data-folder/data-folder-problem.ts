@@ -13,6 +13,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { isResetUnfinished } from './checkpoint-stages.ts'
 import { composeBackupProblem } from './compose-backup.ts'
 import { pathsText } from './data-contents.ts'
+import { withSpaceNeeded } from './disk-usage.ts'
 import { contentsOf, FOLDER_MARKER, isOwnName, namesIn, RESTORE_DRAFT } from './own-files.ts'
 
 /** The client tools, and commands that do not hold the folder, write these before a first start. */
@@ -51,11 +52,12 @@ export const releaseDataFolder = async (root: string): Promise<void> => {
   if (takenNames(root).length === 0) await rm(join(root, FOLDER_MARKER), { force: true })
 }
 
-const unusable = (root: string, why: string): Problem => {
+export const unusableFolder = (root: string, why: string): Problem => {
   const fix = /\((?:ENOSPC|EDQUOT)\)$/.test(why)
     ? 'Make room, or name another folder with --data.'
     : 'Name another folder with --data, or HSMLAB_DATA.'
-  return { code: 'DataFolderUnusable', message: `The data folder ${root} cannot be used: ${why}. ${fix}` }
+  const cause = `The data folder ${root} cannot be used: ${why}.`
+  return { code: 'DataFolderUnusable', message: withSpaceNeeded(cause, root, fix) }
 }
 
 /** Creates the data folder, and marks it if `isClaimed`. Resolves to a problem when it cannot be used. */
@@ -72,11 +74,11 @@ export const dataFolderProblem = async (root: string, isClaimed = true): Promise
       return { code: 'ForeignFile', message }
     }
     const usable = await usableFolder(root)
-    if (E.isLeft(usable)) return unusable(root, usable.left)
+    if (E.isLeft(usable)) return unusableFolder(root, usable.left)
     if (isClaimed && !isStarted) await markDataFolder(root)
     return undefined
   } catch (cause) {
     const usable = await usableFolder(root)
-    return unusable(root, E.isLeft(usable) ? usable.left : systemReason(cause))
+    return unusableFolder(root, E.isLeft(usable) ? usable.left : systemReason(cause))
   }
 }

@@ -38,6 +38,7 @@ import {
 import { allowedRulesOf } from '../allowed-rules.ts'
 import { draftOf } from '../saved-state/restore-draft.ts'
 import type { EmbeddedInstance, startEmbedded } from '../start-embedded.ts'
+import { withSpaceNeeded } from '../data-folder/disk-usage.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { prepareSharedFolder } from './shared-folder.ts'
 import { watchCrashes } from './watch-crashes.ts'
@@ -388,7 +389,8 @@ export const startHere = async (options: UpOptions, isInterrupted = (): boolean 
   const started = await startOnFolder(options, iam.right?.iam, isInterrupted, (regional) =>
     startServices(resolved, regional, iam.right, listen),
   )
+  if (E.isRight(started)) return started
   // A marker that stays does no harm, and the start's own failure matters more.
-  if (E.isLeft(started)) await releaseDataFolder(dataDirectory).catch(() => undefined)
-  return started
+  await releaseDataFolder(dataDirectory).catch(() => undefined)
+  return E.left({ ...started.left, message: withSpaceNeeded(started.left.message, dataDirectory) })
 }

@@ -37,6 +37,7 @@ import { READY_MADE_LOGINS } from '../ready-made/facts.ts'
 import { followReadyMade } from '../restore/follow-cluster.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { handlerSwitch } from './handler-switch.ts'
+import { diskMeter } from '../data-folder/disk-usage.ts'
 import { historyReader } from './history-reader.ts'
 import { holdWrites } from './hold-writes.ts'
 import { keyTaskRunner } from './key-task-runner.ts'
@@ -193,6 +194,7 @@ const openOperator = async (
     checkpointHint: runMode === 'compose' ? COMPOSE_CHECKPOINT_HINT : undefined,
     holdWrites: runMode === 'compose' ? undefined : (pid) => holdWrites(options.root, pid),
     writeLogs: options.writeLogs,
+    measureDisk: options.writeLogs === undefined ? diskMeter(options.root) : undefined,
     ...historyReader(options.root),
     macKeyOf: (log) => serviceMacKey(options.root, log),
     scenarios: runMode === 'compose' ? undefined : scenarioRunner(options.root, file().region),

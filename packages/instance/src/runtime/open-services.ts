@@ -9,10 +9,12 @@ import {
 } from '@hsmlab/adapter-node'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { fromBase64, invariant } from '@hsmlab/event-sourcing'
+import { diskMetrics } from '@hsmlab/operator'
 import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
 import { memoryBus } from '@hsmlab/ports/memory'
 import { type FaultState, HsmNodeKeys } from '@hsmlab/protocol/local'
 import { closeAll, type Closers } from '../closers.ts'
+import { diskMeter } from '../data-folder/disk-usage.ts'
 import { type Instance, openInstance } from '../data-folder/instance-folder.ts'
 import { type ServiceHost, type ServiceOptions, type OpenService, readOwnKeys } from '../services/open-service.ts'
 import type { Service } from '../services/service.ts'
@@ -83,6 +85,8 @@ export const openServices = async (
   const bus = memoryBus({ clock, turn: turnWhenStuck(), feedRetention: FEED_RETENTION })
   const open = new Map<Service, OpenService>()
   const sources: MetricSource[] = [processMetrics()]
+  const measureDisk = diskMeter(paths.root)
+  if (options.isTemporary !== true) sources.push(async () => diskMetrics(await measureDisk()))
   const killed = new WeakSet<OpenService>()
   const all = (): ReadonlyArray<OpenService> => [...open.values()]
   const live: OpenServices['live'] = (service) => {

@@ -15,10 +15,11 @@ import {
   serveMetrics,
 } from '@hsmlab/adapter-node/service'
 import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
-import { faultHandlers, healthHandlers, metricsRoute, observeHandler } from '@hsmlab/operator'
+import { diskMetrics, faultHandlers, healthHandlers, metricsRoute, observeHandler } from '@hsmlab/operator'
 import { type Logger, type MetricSource, sleep } from '@hsmlab/ports'
 import type { NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from '../closers.ts'
+import { diskMeter, withSpaceNeeded } from '../data-folder/disk-usage.ts'
 import { readCredentials, servicePaths } from '../link/credentials.ts'
 import { type GreetingOptions, STREAMS } from '../link/greet-operator.ts'
 import { keepLinked } from '../link/keep-linked.ts'
@@ -158,10 +159,17 @@ const runService = async (
     metrics: () => sources,
   }
   const opened = await service.open(host)
-  if (E.isLeft(opened)) return abandon(closers, describeStartFailure(opened.left, root))
+  if (E.isLeft(opened)) {
+    const message = describeStartFailure(opened.left, root)
+    return abandon(closers, hasOwnFolder ? withSpaceNeeded(message, root) : message)
+  }
   const running = opened.right
   closers.push(running.close)
-  sources.push(running.metrics)
+  // The operator measures a shared folder. The AWS endpoint serves that figure too, because the operator has no `/metrics`.
+  const measureDisk = diskMeter(root)
+  const ofDisk = async () => diskMetrics(await measureDisk(), hasOwnFolder ? credentials.title : undefined)
+  const ownMetrics: MetricSource = async () => [...(await running.metrics()), ...(await ofDisk())]
+  sources.push(hasOwnFolder || service.hasEndpoint === true ? ownMetrics : running.metrics)
   if (logsToMake.length > 0) await writeLogsToMake(root, service, [])
 
   const served = await running.serve?.()
@@ -190,9 +198,9 @@ const runService = async (
   } as const
   const lostNetworks = environment['HSMLAB_HEALTH_SOCKET'] ? watchNetworks() : undefined
   const common = {
-    ...healthHandlers(bus.isConnected, running.metrics),
+    ...healthHandlers(bus.isConnected, hasOwnFolder ? ownMetrics : running.metrics),
     ...faultHandlers(running.setFaults),
-    observe: observeHandler(systemClock, running, { ...bus, lostNetworks }),
+    observe: observeHandler(systemClock, running, { ...bus, lostNetworks }, hasOwnFolder ? measureDisk : undefined),
   }
   const servers = {
     [STREAMS.methods]: servingLines(running.forOperator(common)),

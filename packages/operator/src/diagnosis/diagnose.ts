@@ -149,6 +149,7 @@ export const diagnose = (evidence: Evidence): RawDiagnosis => {
   const services = evidence.services.map(({ name, observation }) => ({
     ...timed(evidence, name, stateIn(findings, name)),
     ...(observation?.nats && { nats: observation.nats }),
+    ...(observation?.disk && { disk: observation.disk }),
   }))
   const mayBeSlow = services.some(
     ({ state, sinceMicros, nats = [] }) =>

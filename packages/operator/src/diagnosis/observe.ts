@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Bus, type Clock, type Subject, subject } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import type {
+  DiskUsage,
   ExpectedHsm,
   FeedProblem,
   LogProblem,
@@ -81,11 +82,12 @@ const ownFacts = async (apis: Partial<ServiceApis>): CallResult<Partial<Observat
   return logs._tag === 'Left' ? logs : E.right(failingLogsOf(logs.right.problems))
 }
 
-/** Implements `observe` for a service in this process. `network` is missing if the bus is in memory. */
+/** Implements `observe` for a service in this process. `network` is missing if the bus is in memory, `measureDisk` without an own folder. */
 export const observeHandler = (
   clock: Clock,
   { apis, vantage }: Readonly<{ apis: Partial<ServiceApis>; vantage: Vantage }>,
   network?: NetworkBus,
+  measureDisk?: () => Promise<DiskUsage>,
 ): Observe => {
   const probeOn = (bus: Bus): ((target: Target) => Promise<Probe>) => {
     const isAnswered = prober(clock, bus, network === undefined)
@@ -99,11 +101,12 @@ export const observeHandler = (
   const probeForwarding = apis.region && network && probeOn(network)
   return async (params) => {
     const [isPaused, facts] = [vantage.gate.isClosed(), vantage.facts?.()]
-    const [own, probes, nats, forwarding] = await Promise.all([
+    const [own, probes, nats, forwarding, disk] = await Promise.all([
       ownFacts(apis),
       isPaused ? [] : Promise.all(targetsOf(apis, params).map(probe)),
       network?.probeServers(),
       probeForwarding && Promise.all(FORWARDED.map(probeForwarding)),
+      measureDisk?.(),
     ])
     if (E.isLeft(own)) return own
     const lostNetworks = network?.lostNetworks?.()
@@ -114,6 +117,6 @@ export const observeHandler = (
       ...(nats && { nats }),
       ...(forwarding && { forwarding }),
     }
-    return E.right({ isPaused, probes, ...own.right, ...facts, ...ofNetwork })
+    return E.right({ isPaused, probes, ...own.right, ...facts, ...ofNetwork, ...(disk && { disk }) })
   }
 }

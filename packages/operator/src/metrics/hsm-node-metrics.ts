@@ -1,6 +1,6 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
 import type { Metric } from '@hsmlab/ports'
-import type { HsmDescription } from '@hsmlab/protocol'
+import { type HsmDescription, limitSharesOf } from '@hsmlab/protocol'
 import { isRunning } from '../diagnosis/evidence.ts'
 
 /** The metrics of the HSMs in one zone. */
@@ -43,5 +43,17 @@ export const hsmNodeMetrics = (
     ofEach('hsmlab_hsm_token_keys', 'gauge', 'Token keys on the HSM.', ({ keys }) => keys),
     ofEach('hsmlab_hsm_session_keys', 'gauge', 'Session keys on the HSM.', ({ sessionKeys }) => sessionKeys),
     ofEach('hsmlab_hsm_sessions', 'gauge', 'Client sessions on the HSM.', ({ sessions }) => sessions),
+    ofEach(
+      'hsmlab_hsm_key_handles_ratio',
+      'gauge',
+      'Share of its key handles that the HSM has used.',
+      (hsm) => limitSharesOf(hsm)['key-handles'],
+    ),
+    ofEach(
+      'hsmlab_hsm_deleted_keys_ratio',
+      'gauge',
+      'Share of their room in a backup that deleted keys take.',
+      (hsm) => limitSharesOf(hsm)['deleted-keys'],
+    ),
   ]
 }

@@ -27,7 +27,7 @@ export const CONTROL_OPERATION = {
 
 /** Bytes of a backup in one `readBackup` or `writeBackup`: with base64 it fits into a frame. */
 export const BACKUP_CHUNK_SIZE_MAX = 524_288
-/** The largest backup of one HSM: 16,666 keys of the largest kind and 1,024 users stay far below. */
+/** The largest backup of one HSM: 16,666 keys of the largest kind and 1,024 users stay below. Deleted keys fill the rest. */
 export const BACKUP_SIZE_MAX = 134_217_728
 
 /**
@@ -85,6 +85,11 @@ export const HsmDescription = struct(
     /** The numbers of client sessions and session keys; missing while no log is open. */
     sessions: t.number,
     sessionKeys: t.number,
+    /** The key handles that the HSM has used or reserved, and its tombstones; missing while no log is open. */
+    handlesUsed: t.number,
+    deletedKeys: t.number,
+    /** The HSM has found that its backup exceeds `BACKUP_SIZE_MAX`. */
+    isBackupTooLarge: t.boolean,
     /** Missing if no user is locked. `hasAdmin`: this HSM has an unlocked admin, who can set a new password. */
     lockedUsers: t.readonlyArray(t.strict({ username: t.string, role: t.string, hasAdmin: t.boolean })),
   },

@@ -15,6 +15,7 @@ import { Fault, FAULT_MILLIS_MAX } from './faults.ts'
 import { HISTORY_METHODS } from './history-methods.ts'
 import { LockedUser } from './locked-users.ts'
 import { KeyTaskParams } from './key-task.ts'
+import { LIMIT_MEMBERS } from './warnings.ts'
 import { HostLoss, HostLosses } from './watermarks.ts'
 import { HOST_METHODS, ServiceStatus } from './link-methods.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
@@ -46,12 +47,11 @@ export const LogName = t.string
 export type LogName = t.TypeOf<typeof LogName>
 
 /**
- * One HSM in `status`. `state` is as in DescribeClusters. `chaos` has its active faults. `position` is the number of
- * records in its log. `lag` is the number of its peers' records whose keys it has not compared yet. `digest` is SHA-256
- * (hex) over its canonical token keys and tombstones; it is equal on HSMs with equal keys. `served` is the number of
- * client requests answered since its start. These five are missing when the HSM does not answer, and `served` while it
- * takes no clients. `traffic` comes from the client proxy. It is missing while the proxy does not answer or does not
- * know the HSM.
+ * One HSM in `status`. `state` is as in DescribeClusters. `chaos` has its active faults. `position` is the number of records in its log.
+ * `lag` is the number of its peers' records whose keys it has not compared yet. `digest` is SHA-256 (hex) over its canonical token keys and
+ * tombstones; it is equal on HSMs with equal keys. `served` is the number of client requests answered since its start. These five are
+ * missing when the HSM does not answer, and `served` while it takes no clients. `traffic` comes from the client proxy. It is missing while
+ * the proxy does not answer or does not know the HSM.
  */
 export const HsmStatus = t.intersection([
   t.strict({
@@ -160,6 +160,7 @@ export const ApiStatus = t.intersection([
     logProblems: t.readonlyArray(LogProblem),
     /** Logs that `hsmlab repair` has replaced, if there are any. */
     logRepairs: t.readonlyArray(LogRepair),
+    ...LIMIT_MEMBERS,
   }),
 ])
 

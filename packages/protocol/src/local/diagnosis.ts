@@ -2,6 +2,7 @@ import * as t from 'io-ts'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { struct } from '@hsmlab/event-sourcing'
 import { NatsConnection } from './observation.ts'
+import { DiskUsage } from './warnings.ts'
 
 /** The state of a service, a NATS server or an HSM. docs/reference/status.md defines each one. */
 export const ComponentState = t.keyof({
@@ -52,8 +53,8 @@ export const Diagnosis = struct(
     causes: t.readonlyArray(OutageCause),
     /** Calls that need a cluster are left out while there is no active one. */
     capabilities: t.readonlyArray(Capability),
-    /** `nats` is missing in one process, and for a service that does not answer. */
-    services: t.readonlyArray(struct(COMPONENT, { nats: t.readonlyArray(NatsConnection) })),
+    /** `nats` is missing in one process, and for a service that does not answer. Only a service with its own folder reports a `disk`. */
+    services: t.readonlyArray(struct(COMPONENT, { nats: t.readonlyArray(NatsConnection), disk: DiskUsage })),
     /** The lists have the services that do and do not get an answer from the server. */
     natsServers: t.readonlyArray(
       t.strict({ ...COMPONENT, reachedBy: t.readonlyArray(t.string), missedBy: t.readonlyArray(t.string) }),

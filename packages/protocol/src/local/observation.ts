@@ -2,6 +2,7 @@ import * as t from 'io-ts'
 import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
 import { struct } from '@hsmlab/event-sourcing'
 import { HsmDescription } from '../control/commands.ts'
+import { DiskUsage } from './warnings.ts'
 
 /** An HSM that should be running. `isOfClone`: its cluster belongs to a restore that has not ended. */
 export const ExpectedHsm = struct(
@@ -57,6 +58,8 @@ export const Observation = struct(
     failingLogs: t.readonlyArray(t.string),
     /** From a container: the subnets that it has left since its start. */
     lostNetworks: t.readonlyArray(t.string),
+    /** From a service with its own folder or volume. */
+    disk: DiskUsage,
     /** From an HSM node. */
     hsms: t.readonlyArray(HsmDescription),
     /** From an HSM node whose zone has lost its simulated power. */

@@ -1,0 +1,70 @@
+import { existsSync, statfsSync } from 'node:fs'
+import { lstat, readdir } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { systemClock } from '@hsmlab/adapter-node'
+import { unlessThrown } from '@hsmlab/event-sourcing'
+import { type Clock, inTime } from '@hsmlab/ports'
+import { bytesText, DISK_HINT, type DiskUsage, START_BYTES } from '@hsmlab/protocol/local'
+
+const PAUSE_MILLIS_MIN = 5000
+/** The pause after a measurement is this many times its duration, so a folder with many files costs no more than a small one. */
+const PAUSE_FACTOR = 100
+const WAIT_MILLIS_MAX = 500
+const BLOCK_BYTES = 512
+
+/** A watcher gets each change of the status, and the exact free space of a shared disk changes all the time. */
+const rounded = (bytes: number): number => Number(bytes.toPrecision(3))
+
+/** Some file systems report no sizes. */
+const spaceAt = (path: string): DiskUsage => {
+  const { bavail = 0, blocks = 0, bsize = 0 } = unlessThrown(() => statfsSync(path)) ?? {}
+  return blocks === 0 ? {} : { freeBytes: rounded(bavail * bsize), totalBytes: blocks * bsize }
+}
+
+/** Counts like `du`: allocated blocks, no targets of symbolic links, and a file once although checkpoints link to it. */
+const bytesUnder = async (path: string, linked: Set<bigint>): Promise<number> => {
+  try {
+    const stats = await lstat(path, { bigint: true })
+    if (linked.has(stats.ino)) return 0
+    if (stats.isFile() && stats.nlink > 1) linked.add(stats.ino)
+    let bytes = Number(stats.blocks) * BLOCK_BYTES
+    if (stats.isDirectory()) for (const name of await readdir(path)) bytes += await bytesUnder(join(path, name), linked)
+    return bytes
+  } catch (cause) {
+    // Logs remove files while they compact.
+    if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return 0
+    throw cause
+  }
+}
+
+/**
+ * Measures the data folder on demand. The free space is always current. The size is cached, and is measured again in the background. Only
+ * a call after a long time without calls waits for that, and gets the previous size, or none, if the folder has too many files.
+ */
+export const diskMeter = (root: string, clock: Clock = systemClock): (() => Promise<DiskUsage>) => {
+  let [size, dueMillis]: [DiskUsage, number] = [{}, -Infinity]
+  const measure = async (startMillis: number): Promise<void> => {
+    dueMillis = Infinity
+    const folderBytes = await bytesUnder(`${root}/`, new Set()).catch(() => undefined)
+    size = folderBytes ? { folderBytes: rounded(folderBytes) } : {}
+    const now = clock.monotonicMillis()
+    dueMillis = now + Math.max((now - startMillis) * PAUSE_FACTOR, PAUSE_MILLIS_MIN)
+  }
+  let firstWait: Promise<unknown> | undefined
+  return async () => {
+    const now = clock.monotonicMillis()
+    if (now > dueMillis + PAUSE_MILLIS_MIN) firstWait = inTime(clock, WAIT_MILLIS_MAX, measure(now))
+    else if (now >= dueMillis) void measure(now)
+    await firstWait
+    return { ...size, ...spaceAt(root) }
+  }
+}
+
+/** Adds the free and the needed space to the message of a failed start, if the disk has too little, and otherwise `otherHint`. */
+export const withSpaceNeeded = (message: string, root: string, otherHint?: string): string => {
+  if (!existsSync(root) && dirname(root) !== root) return withSpaceNeeded(message, dirname(root), otherHint)
+  const { freeBytes = Infinity } = spaceAt(root)
+  return freeBytes >= START_BYTES
+    ? `${message}${otherHint === undefined ? '' : ` ${otherHint}`}`
+    : `${message}\nThe disk has ${bytesText(freeBytes)} free, and a start needs up to ${bytesText(START_BYTES)}. ${DISK_HINT}`
+}

@@ -1,0 +1,90 @@
+import * as t from 'io-ts'
+import { groupedCountText } from '@hsmlab/event-sourcing'
+import type { HsmDescription } from '../control/commands.ts'
+import { backupTooLargeText, DELETED_KEYS_HINT, handlesHint, limitSharesOf } from '../control/lifetime-limits.ts'
+
+/** The size of a data folder, and the free and total bytes of its file system. A value that could not be measured is missing. */
+export const DiskUsage = t.exact(t.partial({ folderBytes: t.number, freeBytes: t.number, totalBytes: t.number }))
+export type DiskUsage = t.TypeOf<typeof DiskUsage>
+
+/** A limit that is near or reached. `subject` is a service, an HSM or a cluster. `summary` has a few words, and `text` whole sentences. */
+export const LimitWarning = t.strict({
+  kind: t.keyof({ disk: null, 'key-handles': null, 'deleted-keys': null }),
+  subject: t.string,
+  summary: t.string,
+  text: t.string,
+  fix: t.string,
+})
+export type LimitWarning = t.TypeOf<typeof LimitWarning>
+
+/** The disk of the operator's data folder, or of a `service` with its own folder. */
+export const FolderUsage = t.exact(t.partial({ service: t.string, ...DiskUsage.type.props }))
+export type FolderUsage = t.TypeOf<typeof FolderUsage>
+
+/** Members of the status. A temporary instance has no `disks`, and `warnings` is missing if there are none. */
+export const LIMIT_MEMBERS = { disks: t.readonlyArray(FolderUsage), warnings: t.readonlyArray(LimitWarning) }
+
+const WARNING_SHARE = 0.8
+/** A large disk has room for a long time when it is 80 % full. */
+const LOW_BYTES_MAX = 1e9
+/** A start rewrites the newest records of each log, which take up to 4 MB, and sets some space aside. */
+export const START_BYTES = 32e6
+
+export const DISK_HINT = 'Make room outside the data folder, or stop hsmlab and move the whole folder to a larger disk.'
+
+/** `640 kB`, `4.8 MB`, `120 GB`. */
+export const bytesText = (bytes: number): string => {
+  const rounded = Number(bytes.toPrecision(2))
+  const power = [12, 9, 6].find((each) => rounded >= 10 ** each) ?? 3
+  return `${rounded / 10 ** power} ${'kMGT'[power / 3 - 1]}B`
+}
+
+/** `undefined`: the free space could not be measured. */
+export const isDiskLow = ({ freeBytes, totalBytes = 0 }: DiskUsage): boolean | undefined =>
+  freeBytes === undefined
+    ? undefined
+    : freeBytes < Math.max(Math.min(totalBytes - totalBytes * WARNING_SHARE, LOW_BYTES_MAX), START_BYTES)
+
+/** Volumes are often on the same disk, so they share one warning. */
+const diskWarnings = (disks: ReadonlyArray<FolderUsage>): ReadonlyArray<LimitWarning> => {
+  const low = disks.filter(isDiskLow)
+  if (low.length === 0) return []
+  const free = bytesText(Math.min(...low.flatMap(({ freeBytes }) => freeBytes ?? [])))
+  const subject = low.map(({ service = 'operator' }) => service).join(', ')
+  const text = `The disk of ${disks.length === 1 ? 'the data folder' : subject} has only ${free} free. On a full disk, HSMs stop and hsmlab cannot start.`
+  const fix = disks.length === 1 ? DISK_HINT : 'Make room on that disk, or enlarge it. Do not delete files of hsmlab.'
+  return [{ kind: 'disk', subject, summary: `The disk has only ${free} free`, text, fix }]
+}
+
+const percentText = (share: number): string => `${Math.floor(share * 100)} %`
+
+const hsmWarnings = (hsm: HsmDescription): ReadonlyArray<LimitWarning> => {
+  const { hsmId, clusterId = hsmId, deletedKeys = 0, isBackupTooLarge } = hsm
+  const { 'key-handles': handles = 0, 'deleted-keys': backup = 0 } = limitSharesOf(hsm)
+  const ofHandles: LimitWarning = {
+    kind: 'key-handles',
+    subject: hsmId,
+    summary: `${hsmId} has used ${percentText(handles)} of its key handles`,
+    text: `${hsmId} has used ${percentText(handles)} of its key handles. Without handles, it creates no token keys or session keys.`,
+    fix: handlesHint(hsmId),
+  }
+  const ofBackup: LimitWarning = {
+    kind: 'deleted-keys',
+    subject: clusterId,
+    summary: 'Deleted keys fill the backups',
+    text: isBackupTooLarge
+      ? `${backupTooLargeText(deletedKeys)} ${clusterId} cannot be backed up, and cannot add, replace or delete HSMs.`
+      : `${clusterId} has ${groupedCountText(deletedKeys, 'deleted key')}, which take about ${percentText(backup)} of their room in a backup. Without backups, it cannot add, replace or delete HSMs.`,
+    fix: DELETED_KEYS_HINT,
+  }
+  return [...(handles >= WARNING_SHARE ? [ofHandles] : []), ...(backup >= WARNING_SHARE ? [ofBackup] : [])]
+}
+
+/** The warnings for the measured disks and the running HSMs. A cluster gets one warning, from an HSM that has refused a backup if any has. */
+export const warningsOf = (
+  disks: ReadonlyArray<FolderUsage>,
+  hsms: ReadonlyArray<HsmDescription>,
+): ReadonlyArray<LimitWarning> => {
+  const ofHsms = [...hsms, ...hsms.filter(({ isBackupTooLarge }) => isBackupTooLarge)].flatMap(hsmWarnings)
+  return [...diskWarnings(disks), ...new Map(ofHsms.map((warning) => [warning.subject, warning])).values()]
+}
