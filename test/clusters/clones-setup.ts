@@ -9,11 +9,19 @@ export const onBoth = (as: CliLogin): CliLogin => ({ ...as, there: as })
 export const makeClone = async (
   instance: Instance & Pick<InstanceWithAwsCli, 'aws'>,
   source = instance.ready.clusters[0]?.clusterId ?? '',
+  backupId?: string,
 ): Promise<readonly [source: string, clone: string]> => {
   const { aws, configure } = instance
   const { Backups } = await aws<Backups>('describe-backups', '--filters', 'states=READY')
   const subnets = await subnetsIn(instance, 'us-east-1')
-  const kind = ['--hsm-type', 'hsm2m.medium', '--mode', 'FIPS', '--source-backup-id', Backups[0]?.BackupId ?? '']
+  const kind = [
+    '--hsm-type',
+    'hsm2m.medium',
+    '--mode',
+    'FIPS',
+    '--source-backup-id',
+    backupId ?? Backups[0]?.BackupId ?? '',
+  ]
   const created = await aws<Readonly<{ Cluster: Readonly<{ ClusterId: string }> }>>(
     'create-cluster',
     ...kind,

@@ -1,0 +1,67 @@
+import test from 'ava'
+import { LANE_SIZE } from '@hsmlab/domain'
+import type { HsmDescription } from '../../src/control/commands.ts'
+import { limitSharesOf } from '../../src/control/lifetime-limits.ts'
+import { bytesText, isDiskLow, warningsOf } from '../../src/local/warnings.ts'
+
+const hsm = (facts: Partial<HsmDescription>, name = 'a') =>
+  ({ hsmId: `hsm-${name}`, clusterId: 'cluster-a', keys: 0, ...facts }) as HsmDescription
+const kindsOf = (facts: Partial<HsmDescription>) => warningsOf([], [hsm(facts)]).map(({ kind }) => kind)
+
+test('a disk is low below a fifth of its size, but always below 32 MB and never above 1 GB', (t) => {
+  for (const [totalBytes, limit] of [
+    [64e6, 32e6],
+    [1e9, 200e6],
+    [1e12, 1e9],
+  ] as const)
+    t.deepEqual(
+      [limit - 1, limit].map((freeBytes) => isDiskLow({ freeBytes, totalBytes })),
+      [true, false],
+    )
+})
+
+test('a value that was not measured is neither fine nor a warning', (t) => {
+  t.is(isDiskLow({ folderBytes: 1 }), undefined)
+  t.deepEqual(limitSharesOf(hsm({})), { 'key-handles': undefined, 'deleted-keys': undefined })
+  t.deepEqual(warningsOf([{}], [hsm({})]), [])
+})
+
+test('full volumes share one warning, which names them and the least free space', (t) => {
+  const disks = [{ freeBytes: 3e6 }, { service: 'region', freeBytes: 2e6 }, { service: 'controller', freeBytes: 2e9 }]
+  const [warning, ...others] = warningsOf(disks, [])
+  t.deepEqual([warning?.subject, others], ['operator, region', []])
+  t.regex(`${warning?.text} ${warning?.fix}`, /^The disk of operator, region has only 2 MB free.*enlarge it/)
+  t.like(warningsOf([{ freeBytes: 0 }], []), [{ summary: 'The disk has only 0 kB free' }])
+})
+
+test('the warning about key handles begins at 80 %', (t) => {
+  t.deepEqual(
+    [kindsOf({ handlesUsed: LANE_SIZE * 0.8 - 1 }), kindsOf({ handlesUsed: LANE_SIZE * 0.8 })],
+    [[], ['key-handles']],
+  )
+  t.regex(warningsOf([], [hsm({ handlesUsed: LANE_SIZE - 1 })])[0]?.text ?? '', / 99 % /)
+})
+
+test('the warning about deleted keys begins at 80 % of the room that the keys leave', (t) => {
+  t.deepEqual([kindsOf({ deletedKeys: 620_000 }), kindsOf({ deletedKeys: 621_000 })], [[], ['deleted-keys']])
+  t.deepEqual(
+    [230_000, 240_000].map((deletedKeys) => kindsOf({ deletedKeys, keys: 16_666 })),
+    [[], ['deleted-keys']],
+  )
+  t.is(limitSharesOf(hsm({ deletedKeys: 900_000 }))['deleted-keys'], 1)
+})
+
+test('a cluster gets one warning, which says that backups fail if any HSM has refused one', (t) => {
+  const [near, refusing] = [hsm({ deletedKeys: 700_000 }, 'b'), hsm({ deletedKeys: 1000, isBackupTooLarge: true })]
+  t.regex(
+    warningsOf([], [near, near])
+      .map(({ text }) => text)
+      .join(),
+    /^cluster-a has 700,000 deleted keys, which take about 90 %[^,]*,[^,]*,[^,]*$/,
+  )
+  t.regex(warningsOf([], [refusing, near])[0]?.text ?? '', /1,000 deleted keys\. cluster-a cannot be backed up/)
+})
+
+test('sizes have two digits', (t) => {
+  t.deepEqual([4096, 999_999, 4_830_000, 123e9, 2e12].map(bytesText), ['4.1 kB', '1 MB', '4.8 MB', '120 GB', '2 TB'])
+})
