@@ -15,9 +15,9 @@ import {
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
 import { outdatedVolumes } from '@hsmlab/instance'
 import {
-  bytesText,
   type ClusterStatus,
   type ComponentState,
+  diskText,
   type HsmStatus,
   LOCAL_ERROR,
   isAnswering,
@@ -161,16 +161,6 @@ const singleZoneText = ({ keysInOneZone, clusters }: InstanceStatus): string =>
   clusters.some(({ hsms }) => hsms.some(({ digest }) => digest === undefined))
     ? `Keys that only one running zone has: ${keysInOneZone}. The HSMs that are down may have further copies.`
     : `Keys in one zone only, which would be lost with it: ${keysInOneZone}`
-
-/** Sums up the folders that were measured. A service that does not answer has reported none. */
-const diskText = (disks: NonNullable<InstanceStatus['disks']>): string => {
-  const sizes = disks.flatMap(({ folderBytes }) => folderBytes ?? [])
-  const frees = disks.flatMap(({ freeBytes }) => freeBytes ?? [])
-  const used = sizes.length === 0 ? 'size not measured' : `${bytesText(sizes.reduce((sum, bytes) => sum + bytes))} used`
-  const free = frees.length < disks.length ? 'free space not measured' : `${bytesText(Math.min(...frees))} free`
-  const isOne = disks.length === 1
-  return `Disk: ${used}${isOne ? '' : ` by ${sizes.length} measured folders`}, ${free}${isOne || frees.length < disks.length ? '' : ' on the fullest disk'}`
-}
 
 /** The text of `hsmlab status`. */
 const statusText = (

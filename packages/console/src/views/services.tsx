@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { type Diagnosis, STATE_LABELS } from '@hsmlab/protocol/local'
+import { type Diagnosis, diskText, STATE_LABELS } from '@hsmlab/protocol/local'
 import { Why } from '../components/why.tsx'
 import { auditLagText, natsText, toneOf } from '../diagnosis-texts.ts'
 import { connection, status } from '../live.ts'
@@ -45,11 +45,12 @@ const Cells = ({ diagnosis }: Readonly<{ diagnosis: Diagnosis }>): JSX.Element =
 
 /** The services, the NATS servers and the audit sink's lag in one row. The playground has none. */
 export const Services = (): JSX.Element | undefined => {
-  const { diagnosis, services } = status.value ?? {}
+  const { diagnosis, services, disks } = status.value ?? {}
   if (diagnosis === undefined) return undefined
-  if (services === undefined) return <p class="services f">All services run in one process.</p>
+  const disk = disks && isLive.value && <span class="f"> {diskText(disks)}.</span>
+  if (services === undefined) return <p class="services f">All services run in one process.{disk}</p>
   return (
-    <section class="services card" aria-label="Services">
+    <section class="services card" aria-label="Services" title={disks && diskText(disks)}>
       {isLive.value && connection.value === 'live' ? (
         <Cells diagnosis={diagnosis} />
       ) : (

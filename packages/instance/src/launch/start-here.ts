@@ -247,7 +247,7 @@ const failureText = (failure: StartFailure, { dataDirectory, clientPlace, stateF
   if (failure._tag === 'OtherMode' && stateFile !== undefined) {
     return `${stateFile} has a cluster in ${failure.mode} mode, and a cluster cannot change its mode. Leave out the mode, or save a state that was started with --mode ${failure.wanted}.`
   }
-  const text = describeStartFailure(failure, dataDirectory)
+  const text = withSpaceNeeded(describeStartFailure(failure, dataDirectory), dataDirectory)
   // With a wrong subnet or security group no HSM is reachable, so the ready-made cluster cannot be created.
   return failure._tag === 'ReadyMadeFailed' && clientPlace !== undefined
     ? `${text} Its programs are in ${clientPlace.subnetId}: check that this subnet exists and has their address, and that its routes and their security groups lead to the HSMs.`
@@ -389,8 +389,7 @@ export const startHere = async (options: UpOptions, isInterrupted = (): boolean 
   const started = await startOnFolder(options, iam.right?.iam, isInterrupted, (regional) =>
     startServices(resolved, regional, iam.right, listen),
   )
-  if (E.isRight(started)) return started
   // A marker that stays does no harm, and the start's own failure matters more.
-  await releaseDataFolder(dataDirectory).catch(() => undefined)
-  return E.left({ ...started.left, message: withSpaceNeeded(started.left.message, dataDirectory) })
+  if (E.isLeft(started)) await releaseDataFolder(dataDirectory).catch(() => undefined)
+  return started
 }

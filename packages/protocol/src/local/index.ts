@@ -48,15 +48,7 @@ export {
   type UncheckedPart,
   WorkDone,
 } from './control-methods.ts'
-export {
-  bytesText,
-  DISK_HINT,
-  type DiskUsage,
-  type FolderUsage,
-  isDiskLow,
-  START_BYTES,
-  warningsOf,
-} from './warnings.ts'
+export { bytesText, DISK_HINT, type DiskUsage, diskText, isDiskLow, START_BYTES, warningsOf } from './warnings.ts'
 export { lockedUsersOf } from './locked-users.ts'
 export { clusterOfTool, LOGIN_CAUSES, PUBLISHED_LOGINS, publishedLoginProblem } from './published-logins.ts'
 export {

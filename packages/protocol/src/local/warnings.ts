@@ -8,18 +8,18 @@ export const DiskUsage = t.exact(t.partial({ folderBytes: t.number, freeBytes: t
 export type DiskUsage = t.TypeOf<typeof DiskUsage>
 
 /** A limit that is near or reached. `subject` is a service, an HSM or a cluster. `summary` has a few words, and `text` whole sentences. */
-export const LimitWarning = t.strict({
+const LimitWarning = t.strict({
   kind: t.keyof({ disk: null, 'key-handles': null, 'deleted-keys': null }),
   subject: t.string,
   summary: t.string,
   text: t.string,
   fix: t.string,
 })
-export type LimitWarning = t.TypeOf<typeof LimitWarning>
+type LimitWarning = t.TypeOf<typeof LimitWarning>
 
 /** The disk of the operator's data folder, or of a `service` with its own folder. */
-export const FolderUsage = t.exact(t.partial({ service: t.string, ...DiskUsage.type.props }))
-export type FolderUsage = t.TypeOf<typeof FolderUsage>
+const FolderUsage = t.exact(t.partial({ service: t.string, ...DiskUsage.type.props }))
+type FolderUsage = t.TypeOf<typeof FolderUsage>
 
 /** Members of the status. A temporary instance has no `disks`, and `warnings` is missing if there are none. */
 export const LIMIT_MEMBERS = { disks: t.readonlyArray(FolderUsage), warnings: t.readonlyArray(LimitWarning) }
@@ -30,13 +30,26 @@ const LOW_BYTES_MAX = 1e9
 /** A start rewrites the newest records of each log, which take up to 4 MB, and sets some space aside. */
 export const START_BYTES = 32e6
 
-export const DISK_HINT = 'Make room outside the data folder, or stop hsmlab and move the whole folder to a larger disk.'
+export const DISK_HINT =
+  'Make room outside the data folder, or move the whole folder to a larger disk while hsmlab is stopped.'
 
 /** `640 kB`, `4.8 MB`, `120 GB`. */
 export const bytesText = (bytes: number): string => {
   const rounded = Number(bytes.toPrecision(2))
   const power = [12, 9, 6].find((each) => rounded >= 10 ** each) ?? 3
   return `${rounded / 10 ** power} ${'kMGT'[power / 3 - 1]}B`
+}
+
+/** One line on the folders that were measured. A service that does not answer has reported none. */
+export const diskText = (disks: ReadonlyArray<DiskUsage>): string => {
+  const sizes = disks.flatMap(({ folderBytes }) => folderBytes ?? [])
+  const frees = disks.flatMap(({ freeBytes }) => freeBytes ?? [])
+  const [by, on] =
+    disks.length === 1 ? ['', ''] : [` by ${groupedCountText(sizes.length, 'measured folder')}`, ' on the fullest disk']
+  const used =
+    sizes.length === 0 ? 'size not measured' : `${bytesText(sizes.reduce((sum, bytes) => sum + bytes))} used${by}`
+  const free = frees.length < disks.length ? 'free space not measured' : `${bytesText(Math.min(...frees))} free${on}`
+  return `Disk: ${used}, ${free}`
 }
 
 /** `undefined`: the free space could not be measured. */

@@ -2,7 +2,7 @@ import test from 'ava'
 import { LANE_SIZE } from '@hsmlab/domain'
 import type { HsmDescription } from '../../src/control/commands.ts'
 import { limitSharesOf } from '../../src/control/lifetime-limits.ts'
-import { bytesText, isDiskLow, warningsOf } from '../../src/local/warnings.ts'
+import { bytesText, diskText, isDiskLow, warningsOf } from '../../src/local/warnings.ts'
 
 const hsm = (facts: Partial<HsmDescription>, name = 'a') =>
   ({ hsmId: `hsm-${name}`, clusterId: 'cluster-a', keys: 0, ...facts }) as HsmDescription
@@ -60,6 +60,19 @@ test('a cluster gets one warning, which says that backups fail if any HSM has re
     /^cluster-a has 700,000 deleted keys, which take about 90 %[^,]*,[^,]*,[^,]*$/,
   )
   t.regex(warningsOf([], [refusing, near])[0]?.text ?? '', /1,000 deleted keys\. cluster-a cannot be backed up/)
+})
+
+test('the line on the disk says what was measured', (t) => {
+  const [small, large] = [
+    { folderBytes: 1e6, freeBytes: 5e9 },
+    { folderBytes: 2e6, freeBytes: 9e9 },
+  ]
+  t.deepEqual([[small], [small, large], [small, { freeBytes: 1e9 }], [{}]].map(diskText), [
+    'Disk: 1 MB used, 5 GB free',
+    'Disk: 3 MB used by 2 measured folders, 5 GB free on the fullest disk',
+    'Disk: 1 MB used by 1 measured folder, 1 GB free on the fullest disk',
+    'Disk: size not measured, free space not measured',
+  ])
 })
 
 test('sizes have two digits', (t) => {
