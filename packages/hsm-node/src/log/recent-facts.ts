@@ -42,7 +42,8 @@ export const recentFacts = (store: EventStore): RecentFacts => {
 
   return {
     add: (facts) => {
-      recent.push(...facts)
+      // A restore has an event for each deleted key, which can be more than a call takes as arguments.
+      for (const fact of facts) recent.push(fact)
       if (recent.length <= 2 * RECENT_FACTS) return
       first += recent.length - RECENT_FACTS
       recent = recent.slice(-RECENT_FACTS)
