@@ -42,6 +42,17 @@ test('polls get the cached size without waiting, and a call after a long time ge
   t.is(await megabytes(), 3)
 })
 
+test('a folder with many files is measured less often', async (t) => {
+  const { root, time, megabytes, add } = await setUp(t)
+  for (let count = 0; count < 1100; count += 1) await writeFile(join(root, `empty-${count}`), '')
+  t.is(await megabytes(), 1)
+  await add('second')
+  time.millis = 11_000
+  t.is(await megabytes(), 1)
+  time.millis = 17_000
+  t.is(await megabytes(), 2)
+})
+
 test('a missing folder has no figures', async (t) => {
   const { root, measure } = await setUp(t)
   await rm(root, { recursive: true })

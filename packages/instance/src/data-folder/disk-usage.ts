@@ -7,8 +7,8 @@ import { type Clock, inTime } from '@hsmlab/ports'
 import { bytesText, DISK_HINT, type DiskUsage, START_BYTES } from '@hsmlab/protocol/local'
 
 const PAUSE_MILLIS_MIN = 5000
-/** The pause after a measurement is this many times its duration, so a folder with many files costs no more than a small one. */
-const PAUSE_FACTOR = 100
+/** The pause after a measurement grows with the number of files, so that polling a large folder costs no more than polling a small one. */
+const PAUSE_MILLIS_PER_FILE = 10
 const WAIT_MILLIS_MAX = 500
 const BLOCK_BYTES = 512
 
@@ -22,13 +22,13 @@ const spaceAt = (path: string): DiskUsage => {
 }
 
 /** Counts like `du`: allocated blocks, no targets of symbolic links, and a file once although checkpoints link to it. */
-const bytesUnder = async (path: string, linked: Set<bigint>): Promise<number> => {
+const bytesUnder = async (path: string, seen: Set<bigint>): Promise<number> => {
   try {
     const stats = await lstat(path, { bigint: true })
-    if (linked.has(stats.ino)) return 0
-    if (stats.isFile() && stats.nlink > 1) linked.add(stats.ino)
+    if (stats.isFile() && stats.nlink > 1 && seen.has(stats.ino)) return 0
+    seen.add(stats.ino)
     let bytes = Number(stats.blocks) * BLOCK_BYTES
-    if (stats.isDirectory()) for (const name of await readdir(path)) bytes += await bytesUnder(join(path, name), linked)
+    if (stats.isDirectory()) for (const name of await readdir(path)) bytes += await bytesUnder(join(path, name), seen)
     return bytes
   } catch (cause) {
     // Logs remove files while they compact.
@@ -43,18 +43,18 @@ const bytesUnder = async (path: string, linked: Set<bigint>): Promise<number> =>
  */
 export const diskMeter = (root: string, clock: Clock = systemClock): (() => Promise<DiskUsage>) => {
   let [size, dueMillis]: [DiskUsage, number] = [{}, -Infinity]
-  const measure = async (startMillis: number): Promise<void> => {
+  const measure = async (): Promise<void> => {
     dueMillis = Infinity
-    const folderBytes = await bytesUnder(`${root}/`, new Set()).catch(() => undefined)
+    const seen = new Set<bigint>()
+    const folderBytes = await bytesUnder(`${root}/`, seen).catch(() => undefined)
     size = folderBytes ? { folderBytes: rounded(folderBytes) } : {}
-    const now = clock.monotonicMillis()
-    dueMillis = now + Math.max((now - startMillis) * PAUSE_FACTOR, PAUSE_MILLIS_MIN)
+    dueMillis = clock.monotonicMillis() + Math.max(seen.size * PAUSE_MILLIS_PER_FILE, PAUSE_MILLIS_MIN)
   }
   let firstWait: Promise<unknown> | undefined
   return async () => {
     const now = clock.monotonicMillis()
-    if (now > dueMillis + PAUSE_MILLIS_MIN) firstWait = inTime(clock, WAIT_MILLIS_MAX, measure(now))
-    else if (now >= dueMillis) void measure(now)
+    if (now > dueMillis + PAUSE_MILLIS_MIN) firstWait = inTime(clock, WAIT_MILLIS_MAX, measure())
+    else if (now >= dueMillis) void measure()
     await firstWait
     return { ...size, ...spaceAt(root) }
   }
