@@ -9,6 +9,7 @@ import {
   dataOf,
   type Home,
   makeHome,
+  type PermanentOptions,
   startInstance,
   up,
   USER1,
@@ -24,11 +25,11 @@ const startScaled = async (t: ExecutionContext, constant: string, scaled: string
     `const vm = require('node:vm')
     vm.Script = class extends vm.Script { constructor(source, options) { super(${source}, options) } }`,
   )
-  return startInstance(t, {
-    permanent: true,
-    args,
-    enter: (node, rest) => ['env', ['NODE_DISABLE_COMPILE_CACHE=1', node, '--require', patch, ...rest]],
-  })
+  const enter: PermanentOptions['enter'] = (node, rest) => [
+    'env',
+    ['NODE_DISABLE_COMPILE_CACHE=1', node, '--require', patch, ...rest],
+  ]
+  return startInstance(t, { permanent: true, args, enter })
 }
 
 const cliOf =

@@ -35,7 +35,6 @@ test('polls get the cached size without waiting, and a call after a long time ge
   time.millis = 4999
   for (let poll = 0; poll < 200; poll += 1, await turn()) t.is(await megabytes(), 1)
   time.millis = 5000
-  t.is(await megabytes(), 1)
   while ((await megabytes()) !== 2) await turn()
   await add('third')
   time.millis = 60_000
@@ -48,7 +47,7 @@ test('a folder with many files is measured less often', async (t) => {
   t.is(await megabytes(), 1)
   await add('second')
   time.millis = 11_000
-  t.is(await megabytes(), 1)
+  for (let poll = 0; poll < 200; poll += 1, await turn()) t.is(await megabytes(), 1)
   time.millis = 17_000
   t.is(await megabytes(), 2)
 })

@@ -1,6 +1,6 @@
-import { existsSync, statfsSync } from 'node:fs'
-import { lstat, readdir } from 'node:fs/promises'
+import { existsSync, lstatSync, readdirSync, statfsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { systemClock } from '@hsmlab/adapter-node'
 import { unlessThrown } from '@hsmlab/event-sourcing'
 import { type Clock, inTime } from '@hsmlab/ports'
@@ -10,6 +10,7 @@ const PAUSE_MILLIS_MIN = 5000
 /** The pause after a measurement grows with the number of files, so that polling a large folder costs no more than polling a small one. */
 const PAUSE_MILLIS_PER_FILE = 10
 const WAIT_MILLIS_MAX = 500
+const FILES_PER_TURN = 128
 const BLOCK_BYTES = 512
 
 /** A watcher gets each change of the status, and the exact free space of a shared disk changes all the time. */
@@ -21,20 +22,23 @@ const spaceAt = (path: string): DiskUsage => {
   return blocks === 0 ? {} : { freeBytes: rounded(bavail * bsize), totalBytes: blocks * bsize }
 }
 
-/** Counts like `du`: allocated blocks, no targets of symbolic links, and a file once although checkpoints link to it. */
-const bytesUnder = async (path: string, seen: Set<bigint>): Promise<number> => {
-  try {
-    const stats = await lstat(path, { bigint: true })
-    if (stats.isFile() && stats.nlink > 1 && seen.has(stats.ino)) return 0
-    seen.add(stats.ino)
-    let bytes = Number(stats.blocks) * BLOCK_BYTES
-    if (stats.isDirectory()) for (const name of await readdir(path)) bytes += await bytesUnder(join(path, name), seen)
-    return bytes
-  } catch (cause) {
+/**
+ * Counts like `du`: allocated blocks, no targets of symbolic links, and a file once although checkpoints link to it. The calls are
+ * synchronous, because asynchronous ones would queue with the signatures and writes in the thread pool.
+ */
+const sizeOf = async (root: string): Promise<Readonly<{ bytes: number; files: number }>> => {
+  const [paths, linked] = [[`${root}/`], new Set<bigint>()]
+  let [bytes, files] = [0, 0]
+  for (let path = paths.pop(); path !== undefined; path = paths.pop()) {
+    if ((files += 1) % FILES_PER_TURN === 0) await setImmediate()
     // Logs remove files while they compact.
-    if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return 0
-    throw cause
+    const stats = lstatSync(path, { bigint: true, throwIfNoEntry: false })
+    if (stats === undefined || linked.has(stats.ino)) continue
+    if (stats.isDirectory()) for (const name of readdirSync(path)) paths.push(join(path, name))
+    else if (stats.nlink > 1) linked.add(stats.ino)
+    bytes += Number(stats.blocks) * BLOCK_BYTES
   }
+  return { bytes, files }
 }
 
 /**
@@ -45,10 +49,9 @@ export const diskMeter = (root: string, clock: Clock = systemClock): (() => Prom
   let [size, dueMillis]: [DiskUsage, number] = [{}, -Infinity]
   const measure = async (): Promise<void> => {
     dueMillis = Infinity
-    const seen = new Set<bigint>()
-    const folderBytes = await bytesUnder(`${root}/`, seen).catch(() => undefined)
-    size = folderBytes ? { folderBytes: rounded(folderBytes) } : {}
-    dueMillis = clock.monotonicMillis() + Math.max(seen.size * PAUSE_MILLIS_PER_FILE, PAUSE_MILLIS_MIN)
+    const found = await sizeOf(root).catch(() => undefined)
+    size = found?.bytes ? { folderBytes: rounded(found.bytes) } : {}
+    dueMillis = clock.monotonicMillis() + Math.max((found?.files ?? 0) * PAUSE_MILLIS_PER_FILE, PAUSE_MILLIS_MIN)
   }
   let firstWait: Promise<unknown> | undefined
   return async () => {
