@@ -9,7 +9,6 @@ import {
   dataOf,
   type Home,
   makeHome,
-  type PermanentOptions,
   startInstance,
   up,
   USER1,
@@ -22,14 +21,11 @@ const startScaled = async (t: ExecutionContext, constant: string, scaled: string
   const source = `source.replace(${JSON.stringify(constant)}, ${JSON.stringify(scaled)})`
   await writeFile(
     patch,
-    `const vm = require('node:vm')
+    `process.env.NODE_DISABLE_COMPILE_CACHE = '1'
+    const vm = require('node:vm')
     vm.Script = class extends vm.Script { constructor(source, options) { super(${source}, options) } }`,
   )
-  const enter: PermanentOptions['enter'] = (node, rest) => [
-    'env',
-    ['NODE_DISABLE_COMPILE_CACHE=1', node, '--require', patch, ...rest],
-  ]
-  return startInstance(t, { permanent: true, args, enter })
+  return startInstance(t, { permanent: true, args, enter: (node, rest) => [node, ['--require', patch, ...rest]] })
 }
 
 const cliOf =
