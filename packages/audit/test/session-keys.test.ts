@@ -159,7 +159,9 @@ test('the counts of each user and period are those of what was done, and the who
         const { totals, lines, gaps } = right(await userHistoryIn(logs, by, { from, to }))
         const counts = totals.filter(({ kind }) => kind === 'session')
         t.deepEqual(
-          counts.map(({ what, count, firstMicros, lastMicros }) => [what, count, firstMicros, lastMicros]).sort(),
+          counts
+            .map(({ what, count, firstMicros, lastMicros }) => [what, count, firstMicros, lastMicros])
+            .sort((a, b) => String(a).localeCompare(String(b))),
           ['deleted', 'exported', 'generated'].map((what) => {
             const times = own.flatMap((each) => (each.what === what ? each.atMicros : []))
             return [what, times.length, times[0], times.at(-1)]
