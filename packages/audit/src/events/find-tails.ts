@@ -16,7 +16,7 @@ import { eventReader } from './event-reader.ts'
 import { lastEvents } from './last-events.ts'
 import type { ListedEvent } from './listed-event.ts'
 import { hasMachineTime } from './log-decoder.ts'
-import { keyIn, logTail, type LogTail } from './log-tail.ts'
+import { logTail, type LogTail } from './log-tail.ts'
 import { type EventFilter, isLogSelected, namesKeysOf, typesIn } from './selection.ts'
 
 const FIRST_TAIL_RECORDS = 128
@@ -31,14 +31,14 @@ type Tails = ReadonlyMap<LogName, LogTail>
 
 /** Lists the tails without output, and returns those that must grow. */
 const tooShort = async (logs: Logs, filter: EventFilter, tails: Tails): Promise<ReadonlyArray<LogName>> => {
-  const creations = new Map([...tails.values()].flatMap((tail) => [...tail.creations]))
   const short = new Set<LogName>()
   let [count, firstMicros] = [0, Infinity]
-  const event = ({ log, position, atMicros, clusterId, keys }: ListedEvent): void => {
+  const event = (listed: ListedEvent): void => {
+    const { log, atMicros, keys } = listed
     ;[count, firstMicros] = [count + 1, Math.min(firstMicros, atMicros)]
-    if (tails.get(log)?.isExact(position, creations) === false) short.add(log)
+    if (tails.get(log)?.isExact(listed) === false) short.add(log)
     for (const { id, isKnown } of keys) {
-      if (isKnown || creations.get(keyIn(clusterId, id))?.isSessionKey === true) continue
+      if (isKnown || tails.get(log)?.sessionKeys.has(id) === true) continue
       // The label is before the tail of the event's HSM, or before a tail that changes the key.
       for (const [each, { start }] of tails)
         if (isOfHsms(each) && (each === log || namesKeysOf(each, log) || start?.labels.has(Number(id)) === true))

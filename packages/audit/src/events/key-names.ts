@@ -5,12 +5,16 @@ import { labelText } from '../keys/hsm-key.ts'
 import type { KeyId } from './lines/line.ts'
 import type { LogEntry } from './log-decoder.ts'
 
-/** `id` is a key reference or an ARN. `names` has the key's label, or its aliases. `isUnique`: no other key has had the first name in the records that were read. */
+/** `id` is a key reference or an ARN. `names` has the key's label, or its aliases. The other members cover the records that were read. */
 export type NamedKey = Readonly<{
   id: string
   names: ReadonlyArray<string>
+  /** No other key has had the first name so far. */
   isUnique: boolean
-  /** A record has told the label, even an empty one. */ isKnown: boolean
+  /** The label is known, even if it is empty. */
+  isKnown: boolean
+  /** When a token key was created, on the machine's clock. */
+  createdMicros?: number | undefined
 }>
 
 /** The labels and aliases that keys have at the current event. A deleted key keeps its last names. */
@@ -26,7 +30,7 @@ export const setsName = ({ position, event, sightings, labels }: LogEntry): bool
   (sightings?.some(({ record }) => record !== undefined) ?? (position === 1 || event.type.startsWith('Alias')))
 
 export const keyNames = (): KeyNames => {
-  const labels = new Map<string, string>()
+  const [labels, creations] = [new Map<string, string>(), new Map<string, number>()]
   const targets = new Map<string, string>()
   const aliases = new Map<string, ReadonlyArray<string>>()
   /** The only key that has had a name, or `undefined` if several have. */
@@ -57,20 +61,24 @@ export const keyNames = (): KeyNames => {
   }
 
   return {
-    apply: ({ log, position, event, clusterId, sightings = [], labels: earlier = [] }) => {
+    apply: ({ log, position, at, event, clusterId, sightings = [], labels: earlier = [] }) => {
       // After a reset, a log is read again from its start.
       if (log === 'kms' && position === 1) for (const each of [targets, aliases]) each.clear()
       if (log === 'kms') return applyKms(event as KmsEvent)
       for (const [handle, label] of earlier) setLabel(clusterId, handle, label)
-      for (const { handle, record } of sightings)
-        if (record !== undefined) setLabel(clusterId, handle, record.mutable.CKA_LABEL)
+      for (const { handle, record, event: effect } of sightings) {
+        if (record === undefined) continue
+        setLabel(clusterId, handle, record.mutable.CKA_LABEL)
+        if (effect?._tag === 'Made') creations.set(`${clusterId} ${handle}`, at)
+      }
       return sightings.map(({ handle }) => handle)
     },
     named: (key, clusterId) => {
       const label = labels.get(`${clusterId} ${key}`)
       const names = typeof key === 'string' ? (aliases.get(key) ?? []) : label ? [label] : []
       const isUnique = names[0] !== undefined && bearers.get(names[0]) === key
-      return { id: typeof key === 'string' ? key : handleText(key), names, isUnique, isKnown: label !== undefined }
+      const id = typeof key === 'string' ? key : handleText(key)
+      return { id, names, isUnique, isKnown: label !== undefined, createdMicros: creations.get(`${clusterId} ${key}`) }
     },
   }
 }

@@ -14,13 +14,8 @@ import type { LogEnd } from '@hsmlab/protocol/local'
 import { isUnauditedChange } from '../actions/unaudited-changes.ts'
 import { hsmFollower } from '../keys/hsm-key-sightings.ts'
 import type { LogSource } from '../logs/log-source.ts'
+import type { ListedEvent } from './listed-event.ts'
 import type { HsmStart } from './log-decoder.ts'
-
-/** The keys that were created in a tail, by `keyIn`. */
-export type Creations = ReadonlyMap<string, Creation>
-type Creation = Readonly<{ atMicros: number; isSessionKey: boolean }>
-
-export const keyIn = (clusterId: string | undefined, reference: string): string => `${clusterId} ${reference}`
 
 export type LogTail = Readonly<{
   /** The position of the first record, from 0. */
@@ -28,9 +23,10 @@ export type LogTail = Readonly<{
   /** The time at which that record was written, on the log's own clock. */
   atMicros: number
   start?: HsmStart
-  creations: Creations
-  /** Whether the event at this position, from 1, is listed as if the whole log was read. `creations` are those of all tails. */
-  isExact: (position: number, creations: Creations) => boolean
+  /** The references of the session keys that were created in the tail. They have no label. */
+  sessionKeys: ReadonlySet<string>
+  /** Whether the event is listed as if the whole log was read, apart from its labels. */
+  isExact: (event: ListedEvent) => boolean
 }>
 
 /** What an event needs from before the tail: the user of a session, the earlier record of a key, or a fact that cannot be undone. */
@@ -50,7 +46,7 @@ const hsmTail = async (
     new Map<number, Base64 | undefined>(end.labels),
   ]
   const [opened, undone, stored] = [new Set<number>(), new Set<number>(), new Set<number>()]
-  const [creations, dependencies] = [new Map<string, Creation>(), new Map<number, Dependency>()]
+  const [sessionKeys, dependencies] = [new Set<string>(), new Map<number, Dependency>()]
   let cursor: AuditCursor = { hsmId, sequence: 0, rebootCounter: 0 }
   let [hasBooted, isDecoded] = [false, true]
 
@@ -76,7 +72,7 @@ const hsmTail = async (
   const visit = (position: number, payload: Uint8Array): boolean => {
     const fact = decodeHsmFact(payload)
     if (E.isLeft(fact)) return (isDecoded = false)
-    const { at, event } = fact.right
+    const { event } = fact.right
     cursor = auditOf(cursor, fact.right).cursor
     hasBooted ||= event.type === 'HsmBooted'
     if (event.type === 'ChannelOpened' || event.type === 'OwnChannelOpened') opened.add(event.session)
@@ -84,8 +80,7 @@ const hsmTail = async (
     dependencies.set(position + 1, dependencyOf(event))
     for (const { handle } of entriesIn(event)) stored.add(handle)
     for (const { handle, event: effect } of follower.follow(fact.right).sightings)
-      if (effect?._tag === 'Made')
-        creations.set(keyIn(clusterId, handleText(handle)), { atMicros: at, isSessionKey: !stored.has(handle) })
+      if (effect?._tag === 'Made' && !stored.has(handle)) sessionKeys.add(handleText(handle))
     return true
   }
   if (E.isLeft(await source.read(end.length, visit, first.from)) || !isDecoded) return undefined
@@ -94,13 +89,14 @@ const hsmTail = async (
   cursor = { ...cursor, sequence: end.sequence - cursor.sequence }
   return {
     ...first,
-    creations,
+    sessionKeys,
     start: { clusterId, zone, labels, users, ownSessions: new Set(end.ownSessions), cursor },
-    isExact: (position, all) => {
+    isExact: ({ position, keys }) => {
       const { session, handle, isUnknown = false } = dependencies.get(position) ?? {}
       // A key that is younger than the tail has no earlier record.
       const isKeyKnown =
-        handle === undefined || (all.get(keyIn(clusterId, handleText(handle)))?.atMicros ?? 0) > first.atMicros
+        handle === undefined ||
+        keys.some(({ id, createdMicros = 0 }) => Number(id) === handle && createdMicros > first.atMicros)
       // The HSM knows only the sessions since its last start, and only the last use of a session's number.
       return !isUnknown && isKeyKnown && (session === undefined || (!hasBooted && !opened.has(session)))
     },
@@ -121,5 +117,5 @@ export const logTail = async (source: LogSource, from: number): Promise<LogTail 
   if (HsmIdCodec.is(log) && end !== undefined && E.isRight(end) && end.right.length >= length)
     return hsmTail(source, log, { from, atMicros }, end.right)
   // The events of other logs stand alone. Those of an HSM that is not running lack all earlier facts.
-  return { from, atMicros, creations: new Map(), isExact: () => !HsmIdCodec.is(log) }
+  return { from, atMicros, sessionKeys: new Set(), isExact: () => !HsmIdCodec.is(log) }
 }

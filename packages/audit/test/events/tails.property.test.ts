@@ -216,3 +216,19 @@ test('the last events of a long session with an old key cost the same after ten 
   }
   t.deepEqual(costs.slice(2), costs.slice(0, 2))
 })
+
+test('a new key from an HSM with a short log does not make the long log of another be read whole', async (t) => {
+  const record = S.record(5000, 'new')
+  const script = [
+    ...envelopes(1000),
+    S.hsm('KeyGenerated', { record }, SECOND),
+    S.hsm('KeyInserted', { record }, FIRST),
+  ]
+  const { logs, counts } = runningLogs(script)
+  const events = await listed(logs, { last: 2 }, FIRST_TAIL)
+  t.deepEqual(
+    events.map(({ type }) => type),
+    ['KeyGenerated', 'KeyInserted'],
+  )
+  t.true(counts.read < 100, `${counts.read} records were read`)
+})
