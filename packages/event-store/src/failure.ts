@@ -136,8 +136,8 @@ export const describeOpenFailure = (failure: OpenFailure | RecordUnreadable, ide
   }
 }
 
-/** Why a log that is open could not be read. */
-export const describeReadFailure = (failure: ReadFailure): string => {
-  if (failure._tag !== 'StoreStopped') return `The log could not be read: ${describeOpenFailure(failure, 'its owner')}`
+/** Why the open log of `identity` could not be read. */
+export const describeReadFailure = (failure: ReadFailure, identity: string): string => {
+  if (failure._tag !== 'StoreStopped') return describeOpenFailure(failure, identity)
   return 'The log could not be read: it stopped when a write failed, as on a full disk.'
 }

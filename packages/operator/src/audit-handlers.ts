@@ -1,11 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AuditSink, sinkPositions } from '@hsmlab/audit-sink'
+import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { AuditReader } from '@hsmlab/protocol/local'
 import type { AuditHandle } from './services.ts'
 
 /** The maximum number of audit records per event, so that an event fits into one line of the socket protocol. */
 const EVENT_RECORDS_MAX = 500
+
+const forkedIn = ({ state }: Pick<AuditSink, 'state'>): ReadonlyArray<HsmId> =>
+  [...state.logs.values()].flatMap(({ hsmId, forkedAt }) => (forkedAt === undefined ? [] : hsmId))
 
 /** The API of an audit sink in this process. `reader` reads its stored records. */
 export const auditHandlers = (
@@ -51,9 +55,11 @@ export const auditHandlers = (
   },
   auditHeads: async ({ fresh = false }) => {
     if (fresh) await sink.refresh()
-    const forked = [...sink.state.logs.values()].flatMap(({ hsmId, forkedAt }) => (forkedAt === undefined ? [] : hsmId))
-    return E.right({ heads: sink.signedHeads(), forked })
+    return E.right({ heads: sink.signedHeads(), forked: forkedIn(sink) })
   },
   sinkPositions: async () => E.right({ positions: sinkPositions(sink.state), isStopped: sink.isStopped?.() === true }),
-  auditRepairs: async () => E.right({ repairs: sink.repairs(), lost: sink.lost() }),
+  auditRepairs: async () => {
+    const forked = forkedIn(sink)
+    return E.right({ repairs: sink.repairs(), lost: sink.lost(), ...(forked.length > 0 && { forked }) })
+  },
 })

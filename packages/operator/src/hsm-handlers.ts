@@ -65,7 +65,7 @@ export const runningHsmLogs = (running: NodeGetter): LogOwner => {
       }),
     readLog: async (log, from, to, visit) => {
       const hsm = hsmOf(log)
-      return hsm === undefined ? switchedOff(log) : readStore(hsm.store, from, to, visit)
+      return hsm === undefined ? switchedOff(log) : readStore(log, hsm.store, from, to, visit)
     },
     liveState: async (log) => {
       const hsm = hsmOf(log)

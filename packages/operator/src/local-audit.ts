@@ -15,7 +15,8 @@ export const localAuditReader = (sink: ReadableSink): AuditReader => ({
     if (!isStored(sink, range)) await sink.flush()
     const runs: Array<ReadonlyArray<ChainedAuditRecord>> = []
     const read = await sink.read(range, (records) => void runs.push(records))
-    if (E.isLeft(read)) return E.left({ code: read.left._tag, message: describeReadFailure(read.left) })
+    if (E.isLeft(read))
+      return E.left({ code: read.left._tag, message: describeReadFailure(read.left, 'the audit sink') })
     for (const records of runs) if (!(await visit(records))) break
     return E.right(undefined)
   },

@@ -31,7 +31,7 @@ const summaryOf =
 /** The log of a controller in this process. */
 export const controllerLog = (controller: Controller): LogOwner => ({
   logs: async () => [{ log: 'controller', length: controller.store.durableHead().revision }],
-  readLog: (_log, from, to, visit) => readStore(controller.store, from, to, visit),
+  readLog: (log, from, to, visit) => readStore(log, controller.store, from, to, visit),
   liveState: async () => {
     const { plane, position } = controller.state()
     return E.right({ length: position, state: canonicalControlPlane(plane) })

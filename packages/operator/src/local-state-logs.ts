@@ -36,7 +36,7 @@ export const localStateLogs = (logs: ReadonlyMap<LogName, StateLogSource>): LogO
     readLog: (log, from, to, visit) =>
       withLog(log, async ({ store, flush }) => {
         const isFlushed = (await flush?.()) ?? true
-        const read = await readStore(store, from, to, visit)
+        const read = await readStore(log, store, from, to, visit)
         return isFlushed || E.isLeft(read) ? read : E.left(notWritable(log))
       }),
     liveState: (log) => withLog(log, async ({ live }) => E.fromNullable(notWritable(log))(await live())),

@@ -5,6 +5,7 @@ import type { CallResult, VisitLog } from './services.ts'
 
 /** Reads a log in batches that each fit into one event of the control socket. Only one batch is in memory at a time. */
 export const readStore = async (
+  log: string,
   store: Pick<EventStore, 'durableHead' | 'read'>,
   from: number,
   to: number,
@@ -21,7 +22,7 @@ export const readStore = async (
       records.push(record.slice())
       return true
     })()
-    if (E.isLeft(read)) return E.left({ code: read.left._tag, message: describeReadFailure(read.left) })
+    if (E.isLeft(read)) return E.left({ code: read.left._tag, message: describeReadFailure(read.left, log) })
     if (records.length === 0 || !(await visit(position, records))) return E.right(length)
     position += records.length
   }

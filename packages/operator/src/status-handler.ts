@@ -157,7 +157,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
     const outdatedVolumes = (await hosts?.outdatedVolumes())?.map(({ note }) => note) ?? []
     const ofServices = diagnosis?.services.flatMap((each) => (each.disk ? { service: each.name, ...each.disk } : []))
     const disks = [...(disk ? [disk] : []), ...(ofServices ?? [])]
-    const warnings = warningsOf(disks, running)
+    const warnings = warningsOf(disks, running, E.isRight(audit) ? audit.right.forked : [])
     const status: InstanceStatus = {
       version,
       pid,

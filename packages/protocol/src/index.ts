@@ -83,7 +83,7 @@ export {
 export { ApprovalSignature, SecondFactor, TokenView } from './session/quorum-bodies.ts'
 export { areHsm2m, HsmInfo, KeyView, Role, UserRole, UserView, userView } from './session/views.ts'
 export { type HsmPlace, KMS_PROXY_ID_PREFIX, subjects } from './subjects.ts'
-export { backupTooLargeText, DELETED_KEYS_HINT, handlesHint, limitSharesOf } from './control/lifetime-limits.ts'
+export { backupTooLargeText, DELETED_KEYS_HINT, replaceHsmHint, limitSharesOf } from './control/lifetime-limits.ts'
 export {
   BACKUP_CHUNK_SIZE_MAX,
   BACKUP_SIZE_MAX,

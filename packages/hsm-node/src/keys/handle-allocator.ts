@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { HsmState } from '@hsmlab/domain/hsm'
 import { type KeyHandle, LANE_SIZE } from '@hsmlab/domain'
 import { type Rejection, refuse } from '@hsmlab/pkcs11'
-import { handlesHint } from '@hsmlab/protocol'
+import { replaceHsmHint } from '@hsmlab/protocol'
 import type { HsmLog } from '../log/hsm-log.ts'
 import { busy } from '../operations/reply.ts'
 
@@ -36,7 +36,7 @@ export const handleAllocator = (log: HsmLog): HandleAllocator => {
       if (state.identity === undefined) return NOT_NOW
       const { lane, hsmId } = state.identity
       while (isKnown(lane * LANE_SIZE + next) || isKnown(lane * LANE_SIZE + next + count - 1)) next += 1
-      if (next + count > LANE_SIZE) return refuse('CKR_DEVICE_MEMORY', LANE_SPENT, handlesHint(hsmId))
+      if (next + count > LANE_SIZE) return refuse('CKR_DEVICE_MEMORY', LANE_SPENT, replaceHsmHint(hsmId))
       if (next + count > state.reservedUpTo) {
         const upTo = Math.min(Math.max(state.reservedUpTo, next) + BLOCK, LANE_SIZE)
         // An unreserved handle would be given a second time after the next start.

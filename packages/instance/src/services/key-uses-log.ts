@@ -21,11 +21,11 @@ export const keyUsesLog = (uses: KeyUses): LogOwner => {
       if (cut) await uses.flush()
       return [{ log: KEY_USES_LOG, length: length() }]
     },
-    readLog: async (_, from, to, visit) => {
+    readLog: async (name, from, to, visit) => {
       const isFlushed = await uses.flush()
       const log = uses.log()
       if (E.isLeft(log)) return E.left({ code: log.left._tag, message: describeOpenFailure(log.left, KEY_USES_LOG) })
-      const read = await readStore(log.right.store, from, to, visit)
+      const read = await readStore(name, log.right.store, from, to, visit)
       return isFlushed || E.isLeft(read) ? read : UNWRITTEN
     },
     // This log has no derived state.

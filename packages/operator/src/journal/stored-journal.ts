@@ -202,12 +202,12 @@ export const storedJournal = (deps: JournalDeps): StoredJournal => {
         if (cut) await flush()
         return [{ log: OPERATOR_LOG, length: length() }]
       },
-      readLog: async (_, from, to, visit) => {
+      readLog: async (log, from, to, visit) => {
         const isFlushed = await flush()
         if (opened === undefined) return UNWRITTEN
         if (E.isLeft(opened))
           return E.left({ code: opened.left._tag, message: describeOpenFailure(opened.left, OPERATOR_LOG) })
-        const read = await readStore(opened.right.store, from, to, visit)
+        const read = await readStore(log, opened.right.store, from, to, visit)
         return isFlushed || E.isLeft(read) ? read : UNWRITTEN
       },
       // No service decides by this log, so there is no live state to compare.

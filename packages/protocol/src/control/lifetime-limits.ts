@@ -22,7 +22,7 @@ export const limitSharesOf = ({
 }
 
 /** The successor gets all token keys, and handles of its own, before the old HSM leaves. That holds for a cluster's only HSM too. */
-export const handlesHint = (hsmId: string): string =>
+export const replaceHsmHint = (hsmId: string): string =>
   `Replace the HSM, which keeps the token keys: hsmlab chaos replace-hsm ${hsmId}`
 
 /** A new HSM does not help, because it needs a backup, and would get the tombstones from its peers. */

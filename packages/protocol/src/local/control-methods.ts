@@ -36,6 +36,8 @@ import { AwsProgram, NamedProgram } from './named-programs.ts'
 const Nothing = t.strict({})
 const optional = <Members extends t.Props>(members: Members) => t.exact(t.partial(members))
 
+const AUDIT_DAMAGE = { repairs: t.readonlyArray(AuditRepair), lost: t.readonlyArray(AuditGap) }
+
 /** Records in one event of `streamLog`, and their bytes before base64: an event stays below the longest line. */
 export const LOG_EVENT_RECORDS_MAX = 1000
 export const LOG_EVENT_BYTES_MAX = 500_000
@@ -417,11 +419,8 @@ export const CONTROL_METHODS = {
     params: optional({ fresh: t.boolean }),
     result: struct({ heads: t.readonlyArray(SignedAuditHead) }, { forked: t.readonlyArray(HsmIdCodec) }),
   },
-  /** The number of times that the audit log was damaged, and the lost records. */
-  auditRepairs: {
-    params: Nothing,
-    result: t.strict({ repairs: t.readonlyArray(AuditRepair), lost: t.readonlyArray(AuditGap) }),
-  },
+  /** The number of times that the audit log was damaged, the lost records, and the forked HSMs if there are any. */
+  auditRepairs: { params: Nothing, result: struct(AUDIT_DAMAGE, { forked: t.readonlyArray(HsmIdCodec) }) },
   /** The settings of each client proxy that answers. `silent` counts the others. */
   clientSettings: { params: Nothing, result: t.strict({ proxies: t.readonlyArray(ClientSettings), silent: t.number }) },
   /**

@@ -1,15 +1,15 @@
 import * as t from 'io-ts'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { HsmDescription } from '../control/commands.ts'
-import { backupTooLargeText, DELETED_KEYS_HINT, handlesHint, limitSharesOf } from '../control/lifetime-limits.ts'
+import { backupTooLargeText, DELETED_KEYS_HINT, replaceHsmHint, limitSharesOf } from '../control/lifetime-limits.ts'
 
 /** The size of a data folder, and the free and total bytes of its file system. A value that could not be measured is missing. */
 export const DiskUsage = t.exact(t.partial({ folderBytes: t.number, freeBytes: t.number, totalBytes: t.number }))
 export type DiskUsage = t.TypeOf<typeof DiskUsage>
 
-/** A limit that is near or reached. `subject` is a service, an HSM or a cluster. `summary` has a few words, and `text` whole sentences. */
+/** A limit that is near or reached, or another problem that stops no call yet. `subject` is a service, an HSM or a cluster. `summary` has a few words, and `text` whole sentences. */
 const LimitWarning = t.strict({
-  kind: t.keyof({ disk: null, 'key-handles': null, 'deleted-keys': null }),
+  kind: t.keyof({ disk: null, 'key-handles': null, 'deleted-keys': null, 'rolled-back': null }),
   subject: t.string,
   summary: t.string,
   text: t.string,
@@ -79,7 +79,7 @@ const hsmWarnings = (hsm: HsmDescription): ReadonlyArray<LimitWarning> => {
     subject: hsmId,
     summary: `${hsmId} has used ${percentText(handles)} of its key handles`,
     text: `${hsmId} has used ${percentText(handles)} of its key handles. Without handles, it creates no token keys or session keys.`,
-    fix: handlesHint(hsmId),
+    fix: replaceHsmHint(hsmId),
   }
   const ofBackup: LimitWarning = {
     kind: 'deleted-keys',
@@ -93,11 +93,21 @@ const hsmWarnings = (hsm: HsmDescription): ReadonlyArray<LimitWarning> => {
   return [...(handles >= WARNING_SHARE ? [ofHandles] : []), ...(backup >= WARNING_SHARE ? [ofBackup] : [])]
 }
 
+const rollbackWarning = (hsmId: string): LimitWarning => ({
+  kind: 'rolled-back',
+  subject: hsmId,
+  summary: `The audit records of ${hsmId} are not collected`,
+  text: `The storage of ${hsmId} was rolled back or replaced, so the audit sink no longer collects its records.`,
+  fix: replaceHsmHint(hsmId),
+})
+
 /** The warnings for the measured disks and the running HSMs. A cluster gets one warning, from an HSM that has refused a backup if any has. */
 export const warningsOf = (
   disks: ReadonlyArray<FolderUsage>,
   hsms: ReadonlyArray<HsmDescription>,
+  forked: ReadonlyArray<string> = [],
 ): ReadonlyArray<LimitWarning> => {
   const ofHsms = [...hsms, ...hsms.filter(({ isBackupTooLarge }) => isBackupTooLarge)].flatMap(hsmWarnings)
-  return [...diskWarnings(disks), ...new Map(ofHsms.map((warning) => [warning.subject, warning])).values()]
+  const ofForks = hsms.flatMap(({ hsmId }) => (forked.includes(hsmId) ? rollbackWarning(hsmId) : []))
+  return [...diskWarnings(disks), ...new Map(ofHsms.map((warning) => [warning.subject, warning])).values(), ...ofForks]
 }

@@ -78,3 +78,11 @@ test('the line on the disk says what was measured', (t) => {
 test('sizes have two digits', (t) => {
   t.deepEqual([4096, 999_999, 4_830_000, 123e9, 2e12].map(bytesText), ['4.1 kB', '1 MB', '4.8 MB', '120 GB', '2 TB'])
 })
+
+test('an HSM whose log was rolled back has a warning for as long as it runs', (t) => {
+  const warnings = warningsOf([], [hsm({}), hsm({}, 'b')], ['hsm-b', 'hsm-gone'])
+  t.deepEqual(
+    warnings.map(({ kind, subject }) => `${kind} ${subject}`),
+    ['rolled-back hsm-b'],
+  )
+})
