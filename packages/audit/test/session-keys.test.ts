@@ -3,6 +3,8 @@ import type { Action } from '../src/actions/action.ts'
 import { activityIn } from '../src/actions/activity.ts'
 import { countSessionKeys } from '../src/actions/count-session-keys.ts'
 import { userHistoryIn } from '../src/actions/user-history.ts'
+import { evaluateFacts } from '../src/findings/evaluate-facts.ts'
+import { factsIn } from '../src/findings/facts-in.ts'
 import { keyHistoryIn } from '../src/key-history/key-history.ts'
 import { FIRST, SECOND } from './support/memory-logs.ts'
 import { right } from './support/results.ts'
@@ -109,12 +111,66 @@ const CASES: Record<string, readonly [Script, ...string[]]> = {
     'export: read in the clear 4',
     '1× deleted',
   ],
+  'a session key that may have been unwrapped as a token key': [
+    [generate(2, 'other'), session(3), wrap(3, 2), wrap(3, KEK), tokenFrom(4, 'unwrap', KEK), read(3)],
+    'change: generated 2',
+    '1× generated',
+    'export: exported 3',
+    '1× exported wrapped under 1 "kek"',
+    'change: unwrapped 4',
+    'export: read in the clear 3',
+  ],
+  'a session key that is wrapped only after the unwrap of a token key': [
+    [tokenFrom(2, 'unwrap', KEK), session(3), wrap(3, KEK), read(3)],
+    'change: unwrapped 2',
+    '1× generated',
+    '1× exported wrapped under 1 "kek"',
+    '1× read in the clear',
+  ],
+  'a session key that may have been unwrapped again to wrap a token key': [
+    [session(2), wrap(2, KEK), read(2), sessionFrom(3, 'unwrap', KEK), wrap(KEK, 3)],
+    '1× generated',
+    '1× exported wrapped under 1 "kek"',
+    'export: read in the clear 2',
+    'change: unwrapped 3',
+    'export: exported 1',
+  ],
   'a key whose creation is in no log': [[wrap(2, KEK)], 'export: exported 2'],
 }
 
 for (const [name, [script, ...lines]] of Object.entries(CASES))
   test(`a summary lists only the session keys that concern a token key: ${name}`, async (t) => {
     t.deepEqual((await summaryOf(script)).lines.map(lineOf), lines)
+  })
+
+const ORIGINS: Record<string, readonly [Script, isPossible: boolean]> = {
+  'under the same key': [[wrap(2, KEK), tokenFrom(9, 'unwrap', KEK)], true],
+  'under the other half of a pair': [
+    [hsm('SessionKeyPairGenerated', { privateHandle: 3, publicHandle: 4 }), wrap(2, 4), tokenFrom(9, 'unwrap', 3)],
+    true,
+  ],
+  'through a second session key': [
+    [session(3), wrap(2, 3), sessionFrom(4, 'unwrap', 3), wrap(4, KEK), tokenFrom(9, 'unwrap', KEK)],
+    true,
+  ],
+  'under another key': [[session(3), wrap(2, 3), tokenFrom(9, 'unwrap', KEK)], false],
+  'before the wrap': [[tokenFrom(9, 'unwrap', KEK), wrap(2, KEK)], false],
+}
+
+for (const [name, [steps, isPossible]] of Object.entries(ORIGINS))
+  test(`a token key ${isPossible ? 'may be' : 'is not'} a disclosed session key if it was unwrapped ${name}`, async (t) => {
+    const script = [session(2), read(2), ...steps]
+    const logs = logsOf([generate(KEK, 'kek'), ...script])
+    const { custody } = right(await keyHistoryIn(logs, 'token', {}))
+    const { findings } = evaluateFacts(right(await factsIn(logs)))
+    t.deepEqual(
+      [
+        custody?.unknown.some((text) => /0x0+2, which user1 read in the clear/.test(text)),
+        findings.some(({ message }) => /key token .* may have the value of a session key that was read/.test(message)),
+        (await summaryOf(script)).lines.map(lineOf).includes('export: read in the clear 2'),
+      ],
+      [isPossible, isPossible, isPossible],
+    )
   })
 
 test('an unreadable log may have the wrap of a token key, so the export of an unwrapped key is listed', async (t) => {

@@ -7,6 +7,8 @@
  * 1. It has the value of a token key, or is the other half of one.
  * 2. A token key was wrapped under it, or was unwrapped or derived with it. The same applies to the keys that protect such a session key.
  * 3. It was unwrapped after a token key was wrapped, so it may have that key's value. In this case only its exports are listed.
+ * 4. It was wrapped under a key K, under which a token key or a key of the cases 1 and 2 was later unwrapped (`session-origins.ts`). In
+ *    this case only its exports other than the wraps under K are listed.
  *
  * A key without a record is a session key only if its creation says so. Otherwise its record may be in a log that cannot be read.
  */
@@ -14,6 +16,7 @@
 import type { HsmKey } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Material } from '../keys/material.ts'
+import { originFinder } from '../keys/session-origins.ts'
 import { type Action, ALL_SESSION_KEYS, byTime } from './action.ts'
 import { keyText } from './hsm-key-actions.ts'
 
@@ -21,26 +24,40 @@ const MINUTE_MICROS = 60_000_000
 
 const isSessionKey = ({ record, made }: HsmKey): boolean => record === undefined && made !== undefined
 
-/** The token keys, and the session keys of the cases 1 and 2. */
-const listedKeys = ({ hsmKeys, hsmKey, materialOf }: KeyIndex): ReadonlySet<HsmKey> => {
+/** `listed` has the token keys, and the session keys of the cases 1 and 2. `origins` has the values of case 4, with the keys K. */
+const keysToList = (index: KeyIndex) => {
+  const { hsmKeys, hsmKey, materialOf } = index
   const listed = new Set(hsmKeys.filter((key) => !isSessionKey(key)))
+  const origins = new Map<Material, Set<Material>>()
+  const originsOf = originFinder(index)
+  const list = ({ clusterId, steps, made }: HsmKey, otherHalf?: number): void => {
+    const wrappers = steps.flatMap(({ event }) => (event._tag === 'Wrapped' ? event.under : []))
+    for (const handle of [otherHalf, made?.event.through, ...wrappers]) {
+      const related = hsmKey(clusterId, handle ?? 0)
+      if (related !== undefined) listed.add(related)
+    }
+  }
   const materials = new Set<Material>()
   for (const key of listed) {
-    const wrappers = key.steps.flatMap(({ event }) => (event._tag === 'Wrapped' ? event.under : []))
-    const related = [key.otherHalf, key.made?.event.through, ...wrappers].map((each) =>
-      hsmKey(key.clusterId, each ?? 0),
-    )
-    const copies = materials.has(materialOf(key)) ? [] : materialOf(key)
+    list(key, key.otherHalf)
+    if (materials.has(materialOf(key))) continue
     materials.add(materialOf(key))
-    for (const each of [...related, ...copies]) if (each !== undefined) listed.add(each)
+    for (const copy of materialOf(key)) listed.add(copy)
+    const pending = new Set([materialOf(key)])
+    for (const each of pending)
+      for (const { material, wrapping } of originsOf(each)) {
+        if (!origins.has(material)) for (const origin of material) list(origin)
+        origins.set(material, (origins.get(material) ?? new Set<Material>()).add(wrapping))
+        pending.add(material)
+      }
   }
-  return listed
+  return { listed, origins }
 }
 
 /** Returns a function that gives the `key` and the `detail` of the count to which an action belongs, or `undefined` if it is listed. */
 const subjectsIn = (index: KeyIndex): ((action: Action) => Pick<Action, 'key' | 'detail'> | undefined) => {
-  const listed = listedKeys(index)
-  const firstWrapMicros = [...listed]
+  const { listed, origins } = keysToList(index)
+  const firstWrapMicros = [...listed, ...[...origins.keys()].flat()]
     .flatMap(({ steps }) => steps.filter(({ event }) => event._tag === 'Wrapped'))
     .reduce((first, { atMicros }) => Math.min(first, atMicros), index.broken.length > 0 ? 0 : Infinity)
   const unwrapped = index.hsmKeys.filter(({ made }) => made?.event.how === 'unwrap' && made.atMicros >= firstWrapMicros)
@@ -59,6 +76,10 @@ const subjectsIn = (index: KeyIndex): ((action: Action) => Pick<Action, 'key' | 
     const [own, wrap] = [index.hsmKey(clusterId, Number(handle)), wraps.get(reference)]
     const key = wrap?.key ?? own
     if (!isCounted(key, kind === 'export')) return undefined
+    const links = kind === 'export' ? origins.get(index.materialOf(key)) : undefined
+    const under = wrap && index.hsmKey(clusterId, wrap.under)
+    if (links !== undefined && (links.size > 1 || under === undefined || !links.has(index.materialOf(under))))
+      return undefined
     if (isSecondLine) return { key: isCounted(own, false) ? ALL_SESSION_KEYS : handle, detail: 'a session key' }
     if (wrap !== undefined)
       return { key: ALL_SESSION_KEYS, detail: `wrapped under ${otherText(clusterId, wrap.under)}` }

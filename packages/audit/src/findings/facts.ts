@@ -45,6 +45,8 @@ export type HsmKeyFacts = Readonly<{
   materialVersions: ReadonlyArray<MaterialRef & Readonly<{ mutable: MutableAttributes }>>
   /** The exports of this value, from any copy in any cluster. */
   exports: ReadonlyArray<ExportRef>
+  /** Exports of the session keys whose value this key may have, because it was unwrapped. */
+  originExports?: ReadonlyArray<ExportRef>
   /** The unwraps with this value, or with the private key of a public key. Keys with the same value share the list. */
   unwraps: ReadonlyArray<UnwrapRef>
   otherHalf?: number | undefined

@@ -8,6 +8,7 @@ import { type HsmKey, type HsmKeyStep, labelOf } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Material } from '../keys/material.ts'
 import { referenceTo } from '../keys/reference.ts'
+import { originExports } from '../keys/session-origins.ts'
 import { gapsOf, readAllUses, type VisitUse } from '../keys/uses.ts'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
@@ -217,6 +218,11 @@ export const hsmKeyFactsIn = (
     return facts
   }
   const unwraps = unwrapsIn(index, factsOf)
+  const ofOrigins = originExports(
+    index,
+    (material) => factsOf(material).exports,
+    ({ under }) => under,
+  )
   return (key, hasHsms) => {
     const { record, clusterId, handle, otherHalf, identity } = key
     if (record === undefined) return undefined
@@ -246,6 +252,7 @@ export const hsmKeyFactsIn = (
       origin: how === 'generate' ? undefined : how,
       versions: versions.length > 0 ? versions : [{ ...made, mutable: record.mutable }],
       ...factsOf(material),
+      originExports: ofOrigins(material),
       unwraps: unwraps.get(material) ?? [],
       lastUse: uses.last.get(material),
       hasAllUses: key.made !== undefined && made.atMicros >= uses.wholeSinceMicros && !mayHaveUnrecordedReads,

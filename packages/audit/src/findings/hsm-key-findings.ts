@@ -94,7 +94,7 @@ const readInTheClear = (cluster: ClusterFacts, key: HsmKeyFacts, reads: HsmKeyFa
 
 /** `unwrap` is the later unwrap without protection, if there is one. */
 type UnsafeWrap = MaterialRef & Readonly<{ name: string; unwrap?: RecordRef | undefined }>
-type UnsafeWraps = (key: HsmKeyFacts) => ReadonlyArray<UnsafeWrap>
+type UnsafeWraps = (key: Pick<HsmKeyFacts, 'exports'>) => ReadonlyArray<UnsafeWrap>
 
 /** Evaluates each wrap in the cluster where it took place, which may be deleted by now. */
 export const unsafeWrapsIn = (facts: Facts, keyManagers: RuleContext['keyManagers']): UnsafeWraps => {
@@ -150,6 +150,29 @@ const exported = (cluster: ClusterFacts, key: HsmKeyFacts, unsafe: ReadonlyArray
         .slice(0, EVIDENCE_MAX)
         .map((wrap) => evidenceOf(wrap, `wrapped under ${wrap.name}${placeText(key, wrap)}`)),
       ...unwraps,
+    ],
+    mend: newKeyFix('Its value may be known outside the HSMs.'),
+  })
+}
+
+/** The logs do not show which of the wrapped session keys was unwrapped. */
+const exportedAsSessionKey = (
+  cluster: ClusterFacts,
+  key: HsmKeyFacts,
+  unsafeWrapsOf: UnsafeWraps,
+): Finding | undefined => {
+  const { originExports: exports = [] } = key
+  const unsafe = [
+    ...exports.filter(({ under }) => under === undefined).map((ref) => ({ ref, how: 'read in the clear' })),
+    ...unsafeWrapsOf({ exports }).map((ref) => ({ ref, how: `wrapped under ${ref.name}` })),
+  ].slice(0, EVIDENCE_MAX)
+  if (unsafe.length === 0) return undefined
+  return finding('exported-key', hsmKeySubject(cluster, key), {
+    message: `The key ${hsmKeyName(key)} was unwrapped, and may have the value of a session key that was ${listText([...new Set(unsafe.map(({ how }) => how))])}. The logs have no check values of session keys.`,
+    who: 'whoever has the value of that session key, or can unwrap it',
+    evidence: [
+      ...unsafe.map(({ ref, how }) => evidenceOf(ref, `${how}${placeText(key, ref)}`)),
+      evidenceOf(key.made, originText(key)),
     ],
     mend: newKeyFix('Its value may be known outside the HSMs.'),
   })
@@ -246,6 +269,8 @@ export const hsmKeyFindings = (
     if (reads.length > 0) return [readInTheClear(cluster, key, reads)]
     const unsafe = unsafeWrapsOf(key)
     if (unsafe.length > 0) return [exported(cluster, key, unsafe)]
+    const ofOrigin = exportedAsSessionKey(cluster, key, unsafeWrapsOf)
+    if (ofOrigin !== undefined) return [ofOrigin]
     return isExposed(key) ? [] : onceExtractable(cluster, key)
   }
   const secrets = all.filter((key) => !key.isDeleted && !isPublic(key))

@@ -193,7 +193,7 @@ export const custodyIn = async (
   keys: ReadonlyArray<WholeKey>,
 ): Promise<(key: WholeKey) => Custody> => {
   const materials = new Set(keys.flatMap(({ hsm }) => hsm).map(index.materialOf))
-  const exportsOf = await exportsIn(logs, index, [...materials].flat())
+  const exportsOf = await exportsIn(logs, index, materials)
   const backups = await backupsIn(logs, index)
   const storedOf =
     E.isRight(backups) && backups.right.clusters.length > 0

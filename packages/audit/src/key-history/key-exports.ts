@@ -1,13 +1,17 @@
 import { handleText } from '@hsmlab/domain'
+import { personText } from '../actions/person.ts'
 import { timeText } from '../format.ts'
 import { type HsmKey, labelOf } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import { firstMicrosOf, type Material } from '../keys/material.ts'
 import { referenceTo } from '../keys/reference.ts'
+import { originExports, withOrigins } from '../keys/session-origins.ts'
 import { readAllUses } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
 import type { Custody, KeyExport, KeyName } from './custody.ts'
+
+const ORIGIN_EXPORTS_MAX = 20
 
 export const keyNameOf = ({ hsmKey }: KeyIndex, clusterId: string, handle: number): KeyName => ({
   key: handleText(handle),
@@ -26,13 +30,27 @@ const wrapsOf = (index: KeyIndex, { clusterId, handle, steps }: HsmKey): Readonl
     return { ...keyNameOf(index, clusterId, handle), clusterId, atMicros, reference, by, count: 1, wrappingKey }
   })
 
-/** Finds the exports of the materials among `keys`. The logs of key uses are read only if one of the keys could be read in the clear. */
+const originTexts = (exports: ReadonlyArray<KeyExport>): ReadonlyArray<string> => {
+  if (exports.length === 0) return []
+  const examples = exports.slice(0, ORIGIN_EXPORTS_MAX).map(({ key, by, wrappingKey, reference }) => {
+    const name = [wrappingKey?.key, wrappingKey?.label && JSON.stringify(wrappingKey.label)].join(' ').trim()
+    const how = wrappingKey === undefined ? 'read in the clear' : `wrapped under ${name}`
+    return `It may have the value of ${key}, which ${personText(by)} ${how}, ${reference}.`
+  })
+  return [
+    'The key may be any session key that was wrapped under its unwrapping key before. For all their exports, see: hsmlab audit report',
+    ...examples,
+  ]
+}
+
+/** Finds the exports of `materials`. The logs of key uses are read only if one of the keys could be read in the clear. */
 export const exportsIn = async (
   logs: Logs,
   index: KeyIndex,
-  keys: ReadonlyArray<HsmKey>,
+  materials: Iterable<Material>,
 ): Promise<(material: Material) => Pick<Custody, 'exports' | 'unknown'>> => {
   const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
+  const keys = [...withOrigins(index, materials)].flat()
   const reads = new Map<HsmKey | undefined, KeyExport[]>(keys.filter(mayBeReadable).map((key) => [key, []]))
   const { requestsSinceMicros, losses, broken } = await readAllUses(
     reads.size === 0 ? { ...logs, sources: [] } : logs,
@@ -62,10 +80,16 @@ export const exportsIn = async (
         .map(({ log }) => `Reads in the clear: the log ${log} has a gap.`),
     ]
   }
-  return (material) => ({
-    exports: material
+  const exportsOf = (material: Material): ReadonlyArray<KeyExport> =>
+    material
       .flatMap((key) => [...wrapsOf(index, key), ...(reads.get(key) ?? [])])
-      .sort((a, b) => a.atMicros - b.atMicros),
-    unknown: material.some(mayBeReadable) ? unknownSince(firstMicrosOf(material)) : [],
+      .sort((a, b) => a.atMicros - b.atMicros)
+  const ofOrigins = originExports(index, exportsOf, ({ wrappingKey }) => wrappingKey && Number(wrappingKey.key))
+  return (material) => ({
+    exports: exportsOf(material),
+    unknown: [
+      ...(material.some(mayBeReadable) ? unknownSince(firstMicrosOf(material)) : []),
+      ...originTexts([...new Set(material.map(index.materialOf))].flatMap(ofOrigins)),
+    ],
   })
 }
