@@ -5,6 +5,7 @@ import { countSessionKeys } from '../src/actions/count-session-keys.ts'
 import { userHistoryIn } from '../src/actions/user-history.ts'
 import { evaluateFacts } from '../src/findings/evaluate-facts.ts'
 import { factsIn } from '../src/findings/facts-in.ts'
+import { hsmKeyHistoryIn } from '../src/key-history/build-key-history.ts'
 import { keyHistoryIn } from '../src/key-history/key-history.ts'
 import { FIRST, SECOND } from './support/memory-logs.ts'
 import { right } from './support/results.ts'
@@ -187,6 +188,28 @@ test('a wrapping key has a count of the session keys that it wrapped, and a line
   ])
 })
 
+test("a wrapping key's history counts the session keys, and keeps the token keys", async (t) => {
+  const dataKeys = [2, 3, 4].flatMap((handle) => [session(handle), wrap(handle, KEK)])
+  const logs = logsOf([generate(KEK, 'kek'), ...dataKeys, wrap(4, KEK), generate(5, 'pay'), wrap(5, KEK), wrap(KEK, 5)])
+  const history = right(await keyHistoryIn(logs, 'kek', { withUncounted: true }))
+  for (const { lines, totals, dependants } of [history, right(await hsmKeyHistoryIn(logs, 'kek'))]) {
+    t.deepEqual(lines.map(lineOf), [
+      'change: generated 1',
+      '4× wrapped another key a session key',
+      'export: wrapped another key 1',
+      'export: exported 1',
+    ])
+    t.like(totals, [{ kind: 'session', count: 4 }])
+    t.deepEqual(
+      dependants.map(({ name }) => name),
+      ['0x0000000000000005 "pay"', '3 session keys'],
+    )
+  }
+  const { lines, dependants } = right(await keyHistoryIn(logs, 'kek', { isWhole: true }))
+  t.deepEqual([lines.length, dependants.length], [7, 4])
+  t.deepEqual(history.uncounted, { lines, dependants })
+})
+
 test('the counts of each user and period are those of what was done, and the whole histories have each action', async (t) => {
   const sessions = { user1: 1, bob: 2 }
   const script: Step[] = [
@@ -238,7 +261,8 @@ test('the counts of each user and period are those of what was done, and the who
         for (const { what, reference } of counts)
           t.is(reference, listed.findLast((each) => each.what === what)?.reference ?? '')
       }
-  const verbsOf = async (name: string) => right(await keyHistoryIn(logs, name, {})).lines.map(({ what }) => what)
+  const verbsOf = async (name: string, isWhole = false) =>
+    right(await keyHistoryIn(logs, name, { isWhole })).lines.map(({ what }) => what)
   t.deepEqual(await verbsOf('6'), ['generated', 'exported', 'exported', 'deleted'])
-  t.is((await verbsOf('kek')).length, 1 + done.filter(({ what }) => what === 'exported').length)
+  t.is((await verbsOf('kek', true)).length, 1 + done.filter(({ what }) => what === 'exported').length)
 })

@@ -3,7 +3,7 @@ import type { KeyIndex } from '../keys/key-index.ts'
 import type { Period } from '../replay/when.ts'
 import type { Action } from './action.ts'
 
-/** With `isWhole`, a history also has the routine actions of removed clones, and a person's history lists each session key. */
+/** With `isWhole`, a history also has the routine actions of removed clones, and lists each session key. */
 export type HistoryScope = Period & Readonly<{ isWhole?: boolean }>
 
 /** Whether a removed clone has this key only because the backup had it. */

@@ -25,9 +25,9 @@ const MINUTE_MICROS = 60_000_000
 const isSessionKey = ({ record, made }: HsmKey): boolean => record === undefined && made !== undefined
 
 /** `listed` has the token keys, and the session keys of the cases 1 and 2. `origins` has the values of case 4, with the keys K. */
-const keysToList = (index: KeyIndex) => {
+const keysToList = (index: KeyIndex, selected: ReadonlyArray<HsmKey>) => {
   const { hsmKeys, hsmKey, materialOf } = index
-  const listed = new Set(hsmKeys.filter((key) => !isSessionKey(key)))
+  const listed = new Set([...hsmKeys.filter((key) => !isSessionKey(key)), ...selected])
   const origins = new Map<Material, Set<Material>>()
   const originsOf = originFinder(index)
   const list = ({ clusterId, steps, made }: HsmKey, otherHalf?: number): void => {
@@ -55,8 +55,11 @@ const keysToList = (index: KeyIndex) => {
 }
 
 /** Returns a function that gives the `key` and the `detail` of the count to which an action belongs, or `undefined` if it is listed. */
-const subjectsIn = (index: KeyIndex): ((action: Action) => Pick<Action, 'key' | 'detail'> | undefined) => {
-  const { listed, origins } = keysToList(index)
+const subjectsIn = (
+  index: KeyIndex,
+  selected: ReadonlyArray<HsmKey>,
+): ((action: Action) => Pick<Action, 'key' | 'detail'> | undefined) => {
+  const { listed, origins } = keysToList(index, selected)
   const firstWrapMicros = [...listed, ...[...origins.keys()].flat()]
     .flatMap(({ steps }) => steps.filter(({ event }) => event._tag === 'Wrapped'))
     .reduce((first, { atMicros }) => Math.min(first, atMicros), index.broken.length > 0 ? 0 : Infinity)
@@ -91,10 +94,15 @@ const subjectsIn = (index: KeyIndex): ((action: Action) => Pick<Action, 'key' | 
 
 /**
  * `actions` must be sorted oldest first, and already be limited to the period. The result has one action of the kind `session` for each
- * user, operation and minute, with the reference of the last record. Uses and refusals stay as they are.
+ * user, operation and minute, with the reference of the last record. Uses and refusals stay as they are. The keys in `selected` are
+ * treated like token keys.
  */
-export const countSessionKeys = (index: KeyIndex, actions: ReadonlyArray<Action>): ReadonlyArray<Action> => {
-  const subjectOf = subjectsIn(index)
+export const countSessionKeys = (
+  index: KeyIndex,
+  actions: ReadonlyArray<Action>,
+  selected: ReadonlyArray<HsmKey> = [],
+): ReadonlyArray<Action> => {
+  const subjectOf = subjectsIn(index, selected)
   const listed: Action[] = []
   const counts = new Map<string, { readonly first: Action; last: Action; lastMicros: number; count: number }>()
   for (const action of actions) {

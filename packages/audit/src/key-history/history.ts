@@ -64,6 +64,8 @@ export type KeyHistory = Coverage &
     lines: ReadonlyArray<Action>
     totals: ReadonlyArray<ActionTotal>
     dependants: ReadonlyArray<HistoryDependant>
+    /** `lines` and `dependants` with each session key, for a CSV file. Set only with the option `withUncounted`. */
+    uncounted?: Readonly<{ lines: ReadonlyArray<Action>; dependants: ReadonlyArray<HistoryDependant> }>
     /** Other keys that have or had the requested name. */
     namesakes: ReadonlyArray<string>
     /** The requested name, if it names a dependant and not the key. */

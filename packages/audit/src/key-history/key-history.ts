@@ -14,8 +14,10 @@ import { type Progress, withProgress } from '../logs/progress.ts'
 import { resetsOf, withResetNote } from '../open/resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { spanOf } from '../replay/when.ts'
-import { buildKeyHistory } from './build-key-history.ts'
+import { buildKeyHistory, withSessionKeyCounts } from './build-key-history.ts'
 import type { KeyHistory } from './history.ts'
+
+type KeyHistoryScope = HistoryScope & Readonly<{ withUncounted?: boolean }>
 
 type SelectedKey = FoundKey & Pick<KeyHistory, 'askedDependant'>
 
@@ -42,7 +44,7 @@ const withSessionOriginals = ({ hsmKey }: KeyIndex, parts: FoundKey['hsm']): Fou
 }
 
 /** Like `keyHistory`, on logs that are already open. */
-export const keyHistoryIn = async (logs: Logs, name: string, period: HistoryScope): AsyncResult<KeyHistory> => {
+export const keyHistoryIn = async (logs: Logs, name: string, period: KeyHistoryScope): AsyncResult<KeyHistory> => {
   const approvals = keyApprovals()
   const index = await keyIndexIn(logs, undefined, approvals.watch)
   const span = spanOf(period, index.moves)
@@ -71,7 +73,11 @@ export const keyHistoryIn = async (logs: Logs, name: string, period: HistoryScop
     { ...list, broken: [...list.broken, ...broken] },
     listed,
   )
-  return E.right({ ...history, ...(askedDependant !== undefined && { askedDependant }) })
+  return E.right({
+    ...(period.isWhole === true ? history : withSessionKeyCounts(index, key, history)),
+    ...(period.withUncounted === true && { uncounted: { lines: history.lines, dependants: history.dependants } }),
+    ...(askedDependant !== undefined && { askedDependant }),
+  })
 }
 
 /**
@@ -81,6 +87,6 @@ export const keyHistoryIn = async (logs: Logs, name: string, period: HistoryScop
 export const keyHistory = (
   instance: InstanceAddress,
   name: string,
-  period: HistoryScope = {},
+  period: KeyHistoryScope = {},
   progress?: Progress,
 ): AsyncResult<KeyHistory> => withAllLogs(instance, (logs) => keyHistoryIn(withProgress(logs, progress), name, period))

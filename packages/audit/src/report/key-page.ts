@@ -27,6 +27,7 @@ export const keyPage = (history: KeyHistory, name: string, csvName: string, evid
     ${[
       custodyTable(history),
       actionTable('Changes', history.lines.filter(isChange), view),
+      ...[totalTable('session', history.totals, view)].filter(({ rows }) => rows.length > 0),
       totalTable('use', history.totals, view),
       totalTable('refusal', history.totals, view),
       dependantTable(history, history.dependants),

@@ -110,7 +110,10 @@ export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; as
           <>
             <Remarks story={story} omitted={omitted} />
             <Custody history={story} />
-            <Uses history={story} omitted={omitted.totals} />
+            <Uses
+              history={{ ...story, totals: story.totals.filter(({ kind }) => kind !== 'session') }}
+              omitted={omitted.totals}
+            />
             <KeyTimeline lines={story.lines} />
             <div class="split">
               <Lines history={story} omitted={omitted.lines} />

@@ -47,20 +47,21 @@ const keyReport = async (
   options: ReportOptions,
   progress?: Progress,
 ): Promise<Outcome> => {
-  const found = await keyHistory(instance, name, options, progress)
+  const found = await keyHistory(instance, name, { ...options, withUncounted: true }, progress)
   if (E.isLeft(found)) return found
   const history = found.right
+  const { lines, dependants } = history.uncounted ?? history
   const evidence = await checkEvidence(instance, progress)
   if (E.isLeft(evidence)) return evidence
   const isWhole = evidence.right.state === 'intact'
   const page = options.out ?? `audit-key-${name.replaceAll(/[^\w-]+/g, '-').slice(-60)}.html`
   const csv = csvBeside(page)
   const written = await writeAll([
-    [csv, actionsCsv(history.lines, history.dependants)],
+    [csv, actionsCsv(lines, dependants)],
     [page, [keyPage(history, name, basename(csv), evidence.right)]],
   ])
   if (E.isLeft(written)) return written
-  const records = history.lines.length
+  const records = lines.length
   const refusals = countOf(history.lines, 'refusal')
   const text = [
     `Wrote ${page} and ${csv}: ${records} records, ${refusals} refusals`,
