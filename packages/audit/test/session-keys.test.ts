@@ -266,3 +266,19 @@ test('the counts of each user and period are those of what was done, and the who
   t.deepEqual(await verbsOf('6'), ['generated', 'exported', 'exported', 'deleted'])
   t.is((await verbsOf('kek', true)).length, 1 + done.filter(({ what }) => what === 'exported').length)
 })
+
+test('an imported key is not accused because data keys were wrapped under its unwrapping key', async (t) => {
+  const isAccused = async (script: Script): Promise<boolean> => {
+    const logs = logsOf([
+      generate(KEK, 'kek'),
+      generate(3, 'other'),
+      session(2),
+      ...script,
+      tokenFrom(9, 'unwrap', KEK),
+    ])
+    return evaluateFacts(right(await factsIn(logs))).findings.some(({ message }) =>
+      /key token .* may have the value/.test(message),
+    )
+  }
+  t.deepEqual([await isAccused([wrap(2, KEK)]), await isAccused([wrap(2, KEK), wrap(2, 3)])], [false, true])
+})

@@ -226,6 +226,8 @@ export const hsmKeyFactsIn = (
   return (key, hasHsms) => {
     const { record, clusterId, handle, otherHalf, identity } = key
     if (record === undefined) return undefined
+    const through = key.made?.event.through
+    const unwrapping = [through, index.hsmKey(clusterId, through ?? 0)?.otherHalf]
     const material = index.materialOf(key)
     const life = lifeOf(key, relatives.get(identity) ?? [])
     const first = key.made ?? life[0]
@@ -252,7 +254,8 @@ export const hsmKeyFactsIn = (
       origin: how === 'generate' ? undefined : how,
       versions: versions.length > 0 ? versions : [{ ...made, mutable: record.mutable }],
       ...factsOf(material),
-      originExports: ofOrigins(material),
+      // Any unwrapped key has existed as a blob under its unwrapping key, so other blobs under that key are no evidence.
+      originExports: ofOrigins(material).filter(({ under }) => under === undefined || !unwrapping.includes(under)),
       unwraps: unwraps.get(material) ?? [],
       lastUse: uses.last.get(material),
       hasAllUses: key.made !== undefined && made.atMicros >= uses.wholeSinceMicros && !mayHaveUnrecordedReads,
