@@ -27,6 +27,8 @@ export type ControllerEnv = HasBus &
     replacement?: DiskReplacement
     /** Backups, encrypted by the HSMs. */
     vault: Disk
+    /** Whether the vault's disk has so little space that a write may fail. */
+    isVaultLow?: () => boolean
   }>
 
 /** Whether a resource share of AWS RAM lets an account use a backup of another one. */

@@ -1,3 +1,4 @@
+import type { Either } from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '@hsmlab/domain'
 import type {
@@ -109,8 +110,8 @@ export interface Controller extends BackupRequests {
   readonly causes: () => ReadonlyArray<Cause>
   /** Compares the stored backups with their recorded digests. Fails if their store is unavailable. */
   readonly verifyBackups: () => AsyncResult<BackupCheck>
-  /** Takes a backup that begins after this call. Resolves to `undefined` if no HSM of an active cluster delivers one in time, or if it is too large. */
-  readonly backUp: (clusterId: ClusterId) => Promise<BackupId | undefined>
+  /** Takes a backup that begins after this call. `not-delivered`: no HSM of an active cluster delivers one in time, or it is too large. */
+  readonly backUp: (clusterId: ClusterId) => Promise<Either<'disk-full' | 'not-delivered', BackupId>>
   /** The current problems of the controller's log. */
   readonly problems: () => ReadonlyArray<LogProblem>
 

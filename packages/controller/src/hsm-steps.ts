@@ -102,6 +102,10 @@ const isOutdated = (before: Cluster | undefined, now: Cluster | undefined, sourc
 
 export const backUp = async (tools: StepTools, step: StepOf<'takeBackup'>): Promise<StepOutcome> => {
   const current = (): Cluster | undefined => tools.log.speculative().clusters[step.clusterId]
+  // An HSM logs each backup that it takes, so it is asked only if the backup can be stored and recorded.
+  const writable = await tools.vault.checkWritable()
+  if (E.isLeft(writable)) return refusedBy(tools, step, writable.left)
+  if (tools.log.trouble()?.kind === 'not-writable') return 'later'
   const before = current()
   const taken = await takeBackup({ ...tools.env, ...tools }, step, drawBackupId(tools.env.random))
   tools.sightings.backup(step.hsmId, E.isRight(taken))

@@ -124,6 +124,13 @@ const runController = (
 
   const backUp: Controller['backUp'] = async (clusterId) => {
     const cluster = (): Cluster | undefined => log.durable().plane.clusters[clusterId]
+    const descriptions = () => Object.values(cluster()?.hsms ?? {}).map(({ hsmId }) => sight(hsmId).description)
+    const isDiskFull = (): boolean =>
+      vault.isFull() ||
+      log.trouble()?.cause._tag === 'StoreFull' ||
+      (descriptions().length > 0 && descriptions().every((description) => description?.isDiskFull))
+    if (env.isVaultLow?.() === true || (vault.isFull() && E.isLeft(await vault.checkWritable())))
+      return E.left('disk-full')
     // A backup in progress may lack the newest keys, so it does not count.
     const isBusy = [...planNow().values()].some((step) => step.kind === 'takeBackup' && step.clusterId === clusterId)
     const wanted = (cluster()?.backupsTaken ?? 0) + (isBusy ? 2 : 1)
@@ -132,12 +139,12 @@ const runController = (
       pace = { ...pace, backupsWanted: new Map(pace.backupsWanted).set(clusterId, count) }
       runner.follow(planNow())
     }
-    const isRefused = (): boolean =>
-      Object.values(cluster()?.hsms ?? {}).some(({ hsmId }) => sight(hsmId).description?.isBackupTooLarge)
+    const isRefused = (): boolean => isDiskFull() || descriptions().some((description) => description?.isBackupTooLarge)
     want(wanted)
     await until(clock, onChange, BACKUP_COMMANDS_MAX * settings.commandMillis, () => isDone() || isRefused())
     if (pace.backupsWanted.get(clusterId) === wanted) want(0)
-    return isDone() ? newestBackup(cluster() ?? { backups: [] })?.backupId : undefined
+    const backup = isDone() ? newestBackup(cluster() ?? { backups: [] }) : undefined
+    return backup === undefined ? E.left(isDiskFull() ? 'disk-full' : 'not-delivered') : E.right(backup.backupId)
   }
 
   const requestsTo = (to: ControllerLog) => ({

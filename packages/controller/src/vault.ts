@@ -18,6 +18,10 @@ export type VaultFailure =
 export interface Vault {
   /** Returns when the backup is durable. */
   readonly put: (backupId: BackupId, bytes: Uint8Array) => TaskEither<VaultFailure, void>
+  /** Fails while a backup as large as the last refused one still cannot be stored. Writes nothing if the last `put` succeeded. */
+  readonly checkWritable: TaskEither<VaultFailure, void>
+  /** Whether the last write found the disk full. */
+  readonly isFull: () => boolean
   readonly get: (backup: BackupDigest) => TaskEither<VaultFailure, Uint8Array>
   /** Reads the backups, and returns those that are missing or altered. */
   readonly verify: (backups: ReadonlyArray<BackupDigest>) => TaskEither<VaultFailure, ReadonlyArray<BackupId>>
@@ -40,6 +44,8 @@ const piecesOf = (backupId: BackupId) => ({
   from: utf8Bytes(`${backupId}${SEPARATOR}`),
   to: utf8Bytes(`${backupId}${AFTER_SEPARATOR}`),
 })
+
+const PROBE_KEY = utf8Bytes('probe')
 
 const EVERYTHING = { from: new Uint8Array(0), to: Uint8Array.of(0xff) }
 
@@ -92,7 +98,10 @@ export const damagedBackups = async (
 /** The problem of a reader that cannot check the backups. */
 export const vaultProblem = ({ _tag: code }: VaultFailure): Problem => ({
   code,
-  message: `The folder controller/backups cannot be read (${code}). Check its permissions, and see: hsmlab status`,
+  message:
+    code === 'StoreFull'
+      ? 'The store of backups cannot be opened, because its disk is full. Make room on that disk, and try again.'
+      : 'The folder controller/backups cannot be read. Check its permissions, and see: hsmlab status',
 })
 
 /**
@@ -142,6 +151,23 @@ export const openVault =
       return E.right(undefined)
     }
 
+    /** Needs as much space as a backup of `size` bytes, and leaves no entry. */
+    const probe = (store: KeyValueStore, size: number) =>
+      store.batch([
+        { type: 'put', key: PROBE_KEY, value: new Uint8Array(size) },
+        { type: 'del', key: PROBE_KEY },
+      ])()
+
+    let refused: Readonly<{ size: number; failure: VaultFailure }> | undefined
+    const write = async (
+      size: number,
+      use: (store: KeyValueStore, size: number) => Promise<E.Either<VaultFailure, void>>,
+    ) => {
+      const written = await withStore((open) => use(open, size))
+      refused = E.isLeft(written) ? { size, failure: written.left } : undefined
+      return written
+    }
+
     const damaged = new Set<BackupId>()
     for (const backup of ready) {
       const read = await readBackup(opened.right, primitives, backup)
@@ -150,7 +176,9 @@ export const openVault =
 
     return E.right({
       damaged,
-      put: (backupId, bytes) => () => withStore((open) => put(open, backupId, bytes)),
+      put: (backupId, bytes) => () => write(bytes.length, (open) => put(open, backupId, bytes)),
+      checkWritable: async () => (refused === undefined ? E.right(undefined) : write(refused.size, probe)),
+      isFull: () => refused?.failure._tag === 'StoreFull',
       get: (backup) => () => withStore((open) => readBackup(open, primitives, backup)),
       // A failed check leaves the store open, because a backup may be in progress.
       verify: (backups) => async () =>

@@ -160,7 +160,7 @@ test('a backup on request begins after the request, even while another one is in
     void lab
       .controller()
       .backUp(clusterId)
-      .then((id) => ids.push(id))
+      .then((taken) => ids.push(right(taken)))
   request()
   await lab.until(() => begun() > before)
   request()
@@ -180,7 +180,7 @@ test('a request for a backup ends without one if no HSM answers, and is not carr
   const lab = await virtualLab()
   const { clusterId, first } = await activeCluster(lab)
   lab.hsmNode(zoneA).down()
-  const ids: Array<BackupId | undefined> = []
+  const ids: Array<E.Either<string, BackupId>> = []
   void lab
     .controller()
     .backUp(clusterId)
@@ -190,6 +190,6 @@ test('a request for a backup ends without one if no HSM answers, and is not carr
   await lab.until(() => lab.cluster(clusterId).hsms[first]?.state === 'ACTIVE')
   const end = lab.clock.monotonicMillis() + 10_000
   await lab.until(() => lab.clock.monotonicMillis() > end)
-  t.deepEqual([ids, lab.cluster(clusterId).backups.length], [[undefined], 1])
+  t.deepEqual([ids, lab.cluster(clusterId).backups.length], [[E.left('not-delivered')], 1])
   await lab.close()
 })

@@ -1,8 +1,9 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '@hsmlab/domain'
-import { failing, IO_ERROR } from '@hsmlab/event-store/testing'
+import { failing, interfering, IO_ERROR } from '@hsmlab/event-store/testing'
 import { openController } from '../src/open-controller.ts'
+import { vaultProblem } from '../src/vault.ts'
 import { LAB_REGION, scriptedCertificates } from './lab/controller-lab.ts'
 import {
   activeCluster,
@@ -93,6 +94,52 @@ test('backups that cannot be read are neither called intact, nor used for a new 
   t.like(await controller.verifyBackups(), { left: { code: 'StoreUnavailable' } })
   t.is(tagOf(await controller.createCluster(LAB_REGION, request)()), 'ControllerUnavailable')
   await controller.close()
+})
+
+/** Reopens the controller of an active cluster on a vault whose disk can be filled. */
+const withSmallVault = async (settings: Partial<VirtualLab['identity']['settings']> = {}) => {
+  const lab = await virtualLab()
+  const { clusterId } = await activeCluster(lab)
+  const disk = { isFull: false, isLow: false }
+  const vault = interfering(lab.vault, () => (disk.isFull ? { _tag: 'StoreFull' } : undefined))
+  const identity = { settings: { ...lab.identity.settings, ...settings } }
+  const controller = right(await reopen(lab, { vault, isVaultLow: () => disk.isLow }, identity))
+  const taken = (): number => lab.hsmNode(zoneA).commands.filter((name) => name === 'takeBackup').length - 1
+  const backUp = async (): Promise<string> => {
+    let result = 'no answer in time'
+    void controller.backUp(clusterId).then((backup) => (result = E.isLeft(backup) ? backup.left : 'stored'))
+    await lab.clock.advance(2000)
+    return result
+  }
+  return { lab, controller, disk, taken, backUp }
+}
+
+test('a backup request on a full disk fails quickly, and succeeds once there is room', async (t) => {
+  const { controller, disk, taken, backUp } = await withSmallVault()
+  disk.isLow = true
+  t.deepEqual([await backUp(), taken()], ['disk-full', 0])
+  Object.assign(disk, { isLow: false, isFull: true })
+  t.deepEqual([await backUp(), await backUp(), taken()], ['disk-full', 'disk-full', 1])
+  disk.isFull = false
+  t.deepEqual([await backUp(), taken()], ['stored', 2])
+  t.deepEqual(await controller.verifyBackups(), E.right({ checked: 2, damaged: [] }))
+  await controller.close()
+})
+
+test('a daily backup that cannot be stored is not taken again until there is room', async (t) => {
+  const { lab, controller, disk, taken } = await withSmallVault({ backupDayMillis: 20_000 })
+  disk.isFull = true
+  await lab.clock.advance(60_000)
+  t.is(taken(), 1)
+  disk.isFull = false
+  await lab.clock.advance(10_000)
+  t.is(taken(), 2)
+  await controller.close()
+})
+
+test('a check of backups on a full disk gives that cause', (t) => {
+  t.regex(vaultProblem({ _tag: 'StoreFull' }).message, /its disk is full\. Make room/)
+  t.notRegex(vaultProblem({ _tag: 'StoreUnavailable' }).message, /Store/)
 })
 
 test('an initialization is retried if the HSM is only temporarily unable to store its certificate', async (t) => {

@@ -49,7 +49,12 @@ export const localController = (
   ...replacementHandlers(controller),
   verifyBackups: controller.verifyBackups,
   backUp: async ({ clusterId }) => {
-    const backupId = await controller.backUp(clusterId)
+    const taken = await controller.backUp(clusterId)
+    if (E.isRight(taken)) return E.right({ backupId: taken.right })
+    if (taken.left === 'disk-full') {
+      const message = `No backup of ${clusterId} can be stored, because the disk is full. Make room on it, and try again. See: hsmlab status`
+      return E.left({ code: 'BackupFailed', message })
+    }
     const full = Object.values(controller.state().plane.clusters[clusterId]?.hsms ?? {})
       .map(({ hsmId }) => controller.sighting(hsmId)?.description)
       .find((description) => description?.isBackupTooLarge)
@@ -57,7 +62,7 @@ export const localController = (
       full?.deletedKeys === undefined
         ? `No HSM of ${clusterId} has delivered a backup in time. See: hsmlab status`
         : `${backupTooLargeText(full.deletedKeys)} ${DELETED_KEYS_HINT}`
-    return backupId === undefined ? E.left({ code: 'BackupFailed', message }) : E.right({ backupId })
+    return E.left({ code: 'BackupFailed', message })
   },
   backupSettings: async () => {
     const { limits, backupDayMillis: dayMillis } = controller.settings

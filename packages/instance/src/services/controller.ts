@@ -67,6 +67,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const faulty = faultyService('controller', env)
   faulty.set(host.faults)
   const { disk, replacement } = logs.storageIn(paths.controller)
+  const vault = logs.storageIn(paths.vault)
   const settings = options.controllerSettings ?? DEFAULT_CONTROLLER_SETTINGS
   const opened = await openController(
     {
@@ -74,7 +75,8 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       ...answeringProbes(faulty.ports),
       disk: faulty.disk(disk),
       replacement,
-      vault: faulty.disk(logs.storageIn(paths.vault).disk),
+      vault: faulty.disk(vault.disk),
+      isVaultLow: vault.space.isLow,
     },
     {
       signingKey: rawPair(signingKey),
