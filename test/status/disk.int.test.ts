@@ -31,7 +31,7 @@ test('status and the metrics warn before the disk is full, and a start on a full
     await leave(bytes)
     const refused = await home.hsmlab('up', '--detach', '--port', '0', '--no-console')
     if (refused.status === 0) await home.hsmlab('down')
-    t.regex(refused.text, /The disk has [\d.]+ kB free, and a start needs about 32 MB\. Make room/)
+    t.regex(refused.text, /The disk has [\d.]+ kB free, and a start needs up to 32 MB\. Make room/)
   }
   await rm(other)
   await up(t, home)

@@ -6,7 +6,7 @@ import { eventWriter } from '../src/events/event-writer.ts'
 
 const call = (line: string) => ({ lines: [line], atMicros: 0 })
 
-const setUp = () => {
+const setUp = (isLow = false) => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
   const batches: string[] = []
   let isFull = false
@@ -20,8 +20,8 @@ const setUp = () => {
     {
       submit: async (decide) => {
         const decision = decide(undefined)
-        if (isFull) return E.left({ _tag: 'LogUnavailable' })
         if (E.isLeft(decision)) return decision
+        if (isFull || (isLow && !decision.right.isLastChance)) return E.left({ _tag: 'LogUnavailable' })
         for (const { lines } of decision.right.events) batches.push(utf8Text(lines) ?? '')
         return E.right(decision.right.reply)
       },
@@ -54,6 +54,14 @@ test('while the disk is full, records are queued in memory and callers are not b
   fill(false)
   await clock.advance(3000)
   t.deepEqual(batches.join('\n'), 'change\nread')
+})
+
+test('close writes the queued records although space is low', async (t) => {
+  const { batches, writer } = setUp(true)
+  await writer.add(call('change'), true)
+  t.true(writer.isFailing())
+  await writer.close()
+  t.deepEqual([batches, writer.isFailing()], [['change'], false])
 })
 
 test('long lines are split into several batches, and close flushes the rest', async (t) => {

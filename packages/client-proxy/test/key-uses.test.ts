@@ -4,6 +4,7 @@ import { createHash, createHmac } from 'node:crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { payloadOf, recordKey } from '@hsmlab/event-store'
+import { interfering } from '@hsmlab/event-store/testing'
 import { rejection } from '@hsmlab/pkcs11'
 import type { Disk, DiskReplacement } from '@hsmlab/ports'
 import { memoryDisk, memoryLogger, virtualClock } from '@hsmlab/ports/memory'
@@ -29,7 +30,7 @@ const right = <A>(answer: E.Either<unknown, A>): A => {
 /** Creates a test machine whose disk persists when the log is reopened. */
 const machine = () => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
-  const faults = { isLow: false, headFileFailures: 0, stall: Promise.resolve() }
+  const faults = { isLow: false, isFull: false, headFileFailures: 0, stall: Promise.resolve() }
   let [present, next] = [memoryDisk(), memoryDisk()]
   const disk: Disk = {
     open: (create) => present.open(create),
@@ -46,7 +47,8 @@ const machine = () => {
     recover: () => async () => E.right(undefined),
   }
   const space = { isLow: () => faults.isLow, keepReserve: () => undefined, releaseReserve: () => undefined }
-  const env = { clock, logger: memoryLogger(), primitives, disk, replacement, space }
+  const fillable = interfering(disk, () => (faults.isFull ? { _tag: 'StoreFull' } : undefined))
+  const env = { clock, logger: memoryLogger(), primitives, disk: fillable, replacement, space }
   let marked: number | undefined
   const set = async (sinceMicros: number): Promise<void> => void (marked ??= sinceMicros)
   const remove = async (): Promise<void> => void (marked = undefined)
@@ -411,7 +413,7 @@ test('a read fails on a full disk and after the stop, and is not recorded later'
   uses.counter.of(WHO)('sign', 7, undefined)
   t.like(await uses.counter.disclose(WHO, 7), { _tag: 'CKR_DEVICE_ERROR' })
   t.false(await uses.flush())
-  faults.isLow = false
+  // A stop writes the counts although space is low.
   await uses.close()
   t.like(await uses.counter.disclose(WHO, 7), { _tag: 'CKR_DEVICE_ERROR' })
   t.deepEqual(
@@ -435,12 +437,12 @@ test('a stop with unwritten counts leaves one gap from the last write, even if t
   uses.counter.of(WHO)('sign', 7, undefined)
   await clock.advance(DUE_MILLIS)
   const fromMicros = clock.wallMicros()
-  faults.isLow = true
+  faults.isFull = true
   uses.counter.of(WHO)('sign', 8, undefined)
   await clock.advance(DUE_MILLIS)
   await uses.close()
   await (await open()).close()
-  faults.isLow = false
+  faults.isFull = false
   await (await open()).close()
   const last = await open()
   t.deepEqual([(await eventsOf(last)).slice(2), last.problems()], [[{ type: 'StoppedUncleanly', fromMicros }], []])

@@ -141,9 +141,9 @@ export const openStateLog = async <State, Event>(
     const { revision } = asked.speculativeHead()
     const decision = decide(folded.state)
     if (E.isLeft(decision)) return (await isSynced(asked, revision)) ? decision : UNAVAILABLE
-    const { events, reply } = decision.right
+    const { events, reply, isLastChance = false } = decision.right
     if (events.length === 0) return (await isSynced(asked, revision)) ? E.right(reply) : UNAVAILABLE
-    if (!hasRoomFor(events)) return DISK_LOW
+    if (!isLastChance && !hasRoomFor(events)) return DISK_LOW
     const at = Math.max(folded.at, decision.right.at ?? now())
     const facts = withCause(
       events.map((event): Fact<Event> => ({ at, event })),

@@ -21,7 +21,13 @@ export type LogTrouble = Readonly<{
 }>
 
 /** The events of a command, and its reply once they are durable. `at` is the time of the events, and defaults to now. */
-export type Decision<Event, Reply> = Readonly<{ events: ReadonlyArray<Event>; reply: Reply; at?: number | undefined }>
+export type Decision<Event, Reply> = Readonly<{
+  events: ReadonlyArray<Event>
+  reply: Reply
+  at?: number | undefined
+  /** The owner is stopping and would lose the events, so they are written even if space is low. */
+  isLastChance?: boolean
+}>
 
 /** A log and its folded state. Commands are decided on the newest state, and return once their events are durable. */
 export interface StateLog<State, Event> {

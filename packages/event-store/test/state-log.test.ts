@@ -193,6 +193,14 @@ test('on a nearly full disk, only a command that frees space is written, and it 
   t.deepEqual([log.state(), storage.hasReserve], ['abcd-', false])
 })
 
+test('the last events before a stop are written although space is low', async (t) => {
+  const { start, storage } = machine(await diskWith(ABC))
+  const log = await start()
+  storage.isLow = true
+  right(await log.submit(() => E.right({ events: ['x'], reply: undefined, isLastChance: true })))
+  t.is(log.state(), 'abcx')
+})
+
 test('a log of a later version is refused at its first unknown record, and is not kept locked', async (t) => {
   const { tryStart, disk } = machine(await diskWith([...ABC, factText('?'), factText('?')]))
   t.like(await tryStart(), { left: { _tag: 'RecordUnreadable', position: 3 } })

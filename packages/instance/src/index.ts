@@ -6,6 +6,7 @@ export {
   resetProblem,
   startCommand,
   userFilesIn,
+  unwrittenLogs,
 } from './data-folder/data-contents.ts'
 export {
   dataFolderProblem,

@@ -62,7 +62,9 @@ export const eventWriter = (
     times: ReadonlyArray<number> = [],
   ): Promise<boolean> => {
     const packed = withCallTimes(await compression.gzip(utf8Bytes(lines.join('\n'))), times)
-    return E.isRight(await log.submit(() => E.right({ events: [{ lines: packed }], reply: undefined, at })))
+    return E.isRight(
+      await log.submit(() => E.right({ events: [{ lines: packed }], reply: undefined, at, isLastChance: isClosed })),
+    )
   }
 
   const takeBatch = (): ReadonlyArray<PendingCall> => {

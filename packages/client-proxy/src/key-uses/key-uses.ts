@@ -86,7 +86,7 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array, marker?: R
     const { from, events, at } = batch
     const isWritten =
       log.store.durableHead().revision > from ||
-      E.isRight(await log.submit(() => E.right({ events, reply: undefined, at })))
+      E.isRight(await log.submit(() => E.right({ events, reply: undefined, at, isLastChance: isClosed })))
     unconfirmed = isWritten ? undefined : batch
     return isWritten
   }

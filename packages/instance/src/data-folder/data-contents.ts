@@ -19,6 +19,10 @@ const STATE: ReadonlySet<string> = new Set([
 export const BUFFERED_LOGS = ['key-uses', 'cloudtrail-events']
 const RUN_MARKERS: ReadonlySet<string> = new Set(BUFFERED_LOGS.map(runMarkerName))
 
+/** For a stopped instance: the logs whose services stopped without writing all their records. */
+export const unwrittenLogs = (root: string): ReadonlyArray<string> =>
+  BUFFERED_LOGS.filter((log) => existsSync(join(root, runMarkerName(log))))
+
 /** Whether this name in a data folder belongs to a saved state. */
 export const isState = (name: string): boolean => STATE.has(name) || RUN_MARKERS.has(name)
 

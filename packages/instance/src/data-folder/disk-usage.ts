@@ -69,5 +69,5 @@ export const withSpaceNeeded = (message: string, root: string, otherHint?: strin
   const { freeBytes = Infinity } = spaceAt(root)
   return freeBytes >= START_BYTES
     ? `${message}${otherHint === undefined ? '' : ` ${otherHint}`}`
-    : `${message}\nThe disk has ${bytesText(freeBytes)} free, and a start needs about ${bytesText(START_BYTES)}. ${DISK_HINT}`
+    : `${message}\nThe disk has ${bytesText(freeBytes)} free, and a start needs up to ${bytesText(START_BYTES)}. ${DISK_HINT}`
 }

@@ -131,7 +131,9 @@ export const storedJournal = (deps: JournalDeps): StoredJournal => {
     const length = log.store.durableHead().revision
     queue.splice(0, length - (unconfirmedAt ?? length))
     unconfirmedAt = length
-    const writes = queue.map(({ at, event }) => log.submit(() => E.right({ events: [event], reply: undefined, at })))
+    const writes = queue.map(({ at, event }) =>
+      log.submit(() => E.right({ events: [event], reply: undefined, at, isLastChance: isClosed })),
+    )
     if ((await Promise.all(writes)).some(E.isLeft)) return false
     queue.splice(0, writes.length)
     unconfirmedAt = undefined

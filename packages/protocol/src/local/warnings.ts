@@ -32,6 +32,7 @@ export const START_BYTES = 32e6
 
 export const DISK_HINT =
   'Make room outside the data folder, or move the whole folder to a larger disk while hsmlab is stopped.'
+const STOP_HINT = 'Free some space before you stop it, or counts of key uses and CloudTrail events may be lost.'
 
 /** `640 kB`, `4.8 MB`, `120 GB`. */
 export const bytesText = (bytes: number): string => {
@@ -62,11 +63,15 @@ export const isDiskLow = ({ freeBytes, totalBytes = 0 }: DiskUsage): boolean | u
 const diskWarnings = (disks: ReadonlyArray<FolderUsage>): ReadonlyArray<LimitWarning> => {
   const low = disks.filter(isDiskLow)
   if (low.length === 0) return []
-  const free = bytesText(Math.min(...low.flatMap(({ freeBytes }) => freeBytes ?? [])))
+  const freeBytes = Math.min(...low.flatMap((disk) => disk.freeBytes ?? []))
+  const state = freeBytes === 0 ? 'is full' : `has only ${bytesText(freeBytes)} free`
   const subject = low.map(({ service = 'operator' }) => service).join(', ')
-  const text = `The disk of ${disks.length === 1 ? 'the data folder' : subject} has only ${free} free. On a full disk, HSMs stop and hsmlab cannot start.`
-  const fix = disks.length === 1 ? DISK_HINT : 'Make room on that disk, or enlarge it. Do not delete files of hsmlab.'
-  return [{ kind: 'disk', subject, summary: `The disk has only ${free} free`, text, fix }]
+  const text = `The disk of ${disks.length === 1 ? 'the data folder' : subject} ${state}. On a full disk, HSMs stop and hsmlab cannot start.`
+  const fix =
+    disks.length === 1
+      ? `${DISK_HINT} ${STOP_HINT}`
+      : 'Make room on that disk, or enlarge it. Do not delete files of hsmlab.'
+  return [{ kind: 'disk', subject, summary: `The disk ${state}`, text, fix }]
 }
 
 const percentText = (share: number): string => `${Math.floor(share * 100)} %`

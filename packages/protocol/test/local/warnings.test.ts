@@ -31,7 +31,8 @@ test('full volumes share one warning, which names them and the least free space'
   const [warning, ...others] = warningsOf(disks, [])
   t.deepEqual([warning?.subject, others], ['operator, region', []])
   t.regex(`${warning?.text} ${warning?.fix}`, /^The disk of operator, region has only 2 MB free.*enlarge it/)
-  t.like(warningsOf([{ freeBytes: 0 }], []), [{ summary: 'The disk has only 0 kB free' }])
+  t.like(warningsOf([{ freeBytes: 0 }], []), [{ summary: 'The disk is full' }])
+  t.regex(warningsOf([{ freeBytes: 0 }], [])[0]?.fix ?? '', /Free some space before you stop/)
 })
 
 test('the warning about key handles begins at 80 %', (t) => {
