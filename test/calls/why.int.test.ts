@@ -194,7 +194,7 @@ test.serial(
     for (const zone of ['a', 'b', 'c']) await instance.hsmlab('chaos', 'disk-full', `us-east-1${zone}`)
     const generate = () =>
       instance.cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', '--label', 'k', '--key-length-bytes', '32')
-    t.regex(dataOf<string>(await generate()), /The disk of hsm-\w+, hsm-\w+, hsm-\w+ is full\.$/)
+    t.regex(dataOf<string>(await generate()), /The disks of hsm-\w+, hsm-\w+, hsm-\w+ are full\.$/)
     t.regex((await instance.hsmlab('status')).text, /The disk that holds \S+ log is full/)
     await instance.hsmlab('chaos', 'heal')
     await until(generate, ({ status }) => status === 0)

@@ -1,7 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { Tagged } from '@hsmlab/event-sourcing'
-import type { DiskReplacement, HasBus, HasClock, HasCryptoEngine, HasLogger, HasRandom } from '@hsmlab/ports'
+import type {
+  DiskReplacement,
+  HasBus,
+  HasClock,
+  HasCryptoEngine,
+  HasLogger,
+  HasRandom,
+  StoreFailure,
+} from '@hsmlab/ports'
 import { auditDamageText } from '@hsmlab/protocol/local'
 import { describeOpenFailure, mayPass, type OpenFailure, openEventStore, type HasDisk } from '@hsmlab/event-store'
 import { AUDIT_LOG_IDENTITY, type AuditSink, startAuditSink } from './audit-sink.ts'
@@ -32,6 +40,7 @@ export type AuditSinkOptions = Readonly<{
   replacement?: DiskReplacement
 }>
 
+type OnStopped = (cause: StoreFailure) => void
 type Env = HasBus & HasClock & HasCryptoEngine & HasDisk & HasLogger & HasRandom
 type Listener = (records: ReadonlyArray<ChainedAuditRecord>) => void
 
@@ -46,7 +55,7 @@ const startOn = async (
   options: AuditSinkOptions,
   create: boolean,
   wasRepaired: boolean,
-  onStopped: () => void,
+  onStopped: OnStopped,
 ): StartResult => {
   const { logMacKey: macKey, controllerKey, periodMillis } = options
   const log = { disk: env.disk, primitives: env.engine }
@@ -92,7 +101,7 @@ const repair = async (env: Env, options: AuditSinkOptions, replacement: DiskRepl
 }
 
 /** Starts the sink on its log. A damaged log is repaired first. */
-const start = async (env: Env, options: AuditSinkOptions, create: boolean, onStopped: () => void): StartResult => {
+const start = async (env: Env, options: AuditSinkOptions, create: boolean, onStopped: OnStopped): StartResult => {
   const { replacement } = options
   if (replacement === undefined) return startOn(env, options, create, false, onStopped)
   const recovered = await replacement.recover()()
@@ -112,16 +121,18 @@ const start = async (env: Env, options: AuditSinkOptions, create: boolean, onSto
 export const openAuditSink = async (
   env: Env,
   options: AuditSinkOptions,
-): Promise<E.Either<AuditSinkOpenFailure, AuditSink & Readonly<{ isStopped: () => boolean }>>> => {
+): Promise<
+  E.Either<AuditSinkOpenFailure, AuditSink & Readonly<{ isStopped: () => boolean; isDiskFull: () => boolean }>>
+> => {
   const { clock, logger } = env
   const listeners = new Set<Listener>()
-  let [isClosed, isStopped] = [false, false]
+  let [isClosed, isStopped, isDiskFull] = [false, false, false]
   /** The next attempt to reopen the log, while its delay runs. */
   let pending: Readonly<{ attempt: number; cancel: () => void }> | undefined
   let reopening: Promise<void> = Promise.resolve()
-  let stopped = (): void => undefined
+  let stopped: OnStopped = () => undefined
 
-  const first = await start(env, options, options.create, () => stopped())
+  const first = await start(env, options, options.create, (cause) => stopped(cause))
   if (E.isLeft(first)) return first
   let sink = first.right
 
@@ -146,14 +157,15 @@ export const openAuditSink = async (
 
   const reopen = async (attempt: number): Promise<void> => {
     if (isClosed) return
-    const opened = await start(env, options, false, () => stopped())
+    const opened = await start(env, options, false, (cause) => stopped(cause))
     if (E.isRight(opened)) adopt(opened.right)
     else if (opened.left._tag === 'AuditLogFailed' && mayPass(opened.left.cause)) retry(Math.min(attempt, 30))
     else logger.log('error', 'the audit sink stays stopped', { why: describeAuditSinkFailure(opened.left) })
   }
 
-  stopped = () => {
+  stopped = (cause) => {
     isStopped = true
+    isDiskFull = cause._tag === 'StoreFull'
     logger.log('error', "the audit sink's log could not be written and is reopened")
     reopening = sink.close().then(() => retry(0))
   }
@@ -166,7 +178,7 @@ export const openAuditSink = async (
     if (replacement === undefined || isClosed) return false
     await sink.close()
     const isRepaired = await repair(env, options, replacement, why)
-    const opened = await startOn(env, options, false, isRepaired, () => stopped())
+    const opened = await startOn(env, options, false, isRepaired, (cause) => stopped(cause))
     if (E.isRight(opened)) adopt(opened.right)
     else retry(0)
     return isRepaired && E.isRight(opened)
@@ -195,6 +207,7 @@ export const openAuditSink = async (
       return sink.state
     },
     isStopped: () => isStopped,
+    isDiskFull: () => isStopped && isDiskFull,
     read: readWhole,
     streams: () => sink.streams(),
     onRecords: (listener) => {

@@ -44,7 +44,8 @@ export const closedFailure = rejection('CKR_SESSION_CLOSED', 'The application ha
 export const withFullDisks = ({ links, fullDisks }: Cluster, failure: Rejection): Rejection => {
   const full = links.filter(({ alive, member }) => !alive && fullDisks.hsmIds.includes(member.hsmId))
   if (full.length === 0) return failure
-  const message = `${failure.message} The disk of ${full.map(({ member }) => member.hsmId).join(', ')} is full.`
+  const hsmIds = full.map(({ member }) => member.hsmId).join(', ')
+  const message = `${failure.message} ${full.length === 1 ? `The disk of ${hsmIds} is` : `The disks of ${hsmIds} are`} full.`
   return { ...failure, message, cure: 'Make room on the disk. The HSMs then start again by themselves.' }
 }
 

@@ -119,7 +119,7 @@ export const clustersStatus = async (
   const named = await namedPrograms(
     proxied.results.flatMap((result) => result.named ?? []),
     faults,
-    { running: all, nodes },
+    { running: all, nodes, full: descriptions.filter(({ isDiskFull }) => isDiskFull) },
   )
   const { hsms, programs } = joinedTraffic(proxied.results)
   const unchecked = proxied.failures.map(({ target }) => ({

@@ -3,12 +3,15 @@ import { handleText, type HsmId } from '@hsmlab/domain'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { HsmDescription } from '@hsmlab/protocol'
 import type { ActiveFault, ClusterAtStart, NamedProgram, ProxyProgram, Restart } from '@hsmlab/protocol/local'
+import { MAKE_ROOM_ADVICE } from './diagnosis/fix.ts'
 import type { HsmNodeHandle } from './services.ts'
 
 /** `running` has the HSMs that answered the operator. */
 type KnownHsms = Readonly<{
   running: ReadonlyMap<HsmId, HsmDescription>
   nodes: ReadonlyMap<HsmId, HsmNodeHandle>
+  /** The HSMs that have stopped because their disk is full. */
+  full?: ReadonlyArray<HsmDescription>
 }>
 
 /** The programs' keys on each HSM that has listed them. */
@@ -30,15 +33,21 @@ const keyText = ({ handle, label }: ClusterAtStart['keys'][number]): string =>
   `Its key ${label === '' ? handleText(handle) : JSON.stringify(label)}`
 
 /** The reason why an admitted process could not log in or use its keys. */
-const obstacleIn = (start: ClusterAtStart, holdings: Holdings, { running }: KnownHsms): Restart | undefined => {
+const obstacleIn = (
+  start: ClusterAtStart,
+  holdings: Holdings,
+  { running, full = [] }: KnownHsms,
+): Restart | undefined => {
   const { clusterId, reachable, isConnecting, holdersNeeded, createsKeys, keys, availabilityFix } = start
   const answering = reachable.filter((hsmId) => holdings.has(hsmId))
+  // An HSM that could not open its log does not know its cluster.
+  const roomFix = full.some((hsm) => (hsm.clusterId ?? clusterId) === clusterId) ? MAKE_ROOM_ADVICE : undefined
   const no = (cause: string, fix: string, more: Pick<Restart, 'component'> = { component: 'hsm' }): Restart =>
     isConnecting || answering.length < reachable.length
       ? unknown(`An HSM of ${clusterId} has not answered yet.`)
       : { verdict: 'no', cause, fix, ...more }
   if (answering.length === 0)
-    return no('No HSM of the cluster can be reached, so a login would fail.', 'Add or restore an HSM.')
+    return no('No HSM of the cluster can be reached, so a login would fail.', roomFix ?? 'Add or restore an HSM.')
   if (answering.every((hsmId) => running.get(hsmId)?.activated === false))
     return no(`${clusterId} is not active yet.`, 'Set its first password with: cloudhsm-cli cluster activate', {})
 
@@ -49,9 +58,9 @@ const obstacleIn = (start: ClusterAtStart, holdings: Holdings, { running }: Know
     count: answering.filter((hsmId) => holdings.get(hsmId)?.includes(key.handle)).length,
   }))
   const short = counted.find(({ count }) => count > 0 && count < holdersNeeded)
-  if (short !== undefined) return no(`${keyText(short.key)} is on ${needs(short.count)}`, availabilityFix)
+  if (short !== undefined) return no(`${keyText(short.key)} is on ${needs(short.count)}`, roomFix ?? availabilityFix)
   if (createsKeys && answering.length < holdersNeeded)
-    return no(`It creates token keys. The cluster has ${needs(answering.length)}`, availabilityFix)
+    return no(`It creates token keys. The cluster has ${needs(answering.length)}`, roomFix ?? availabilityFix)
   // A deleted key may have a successor with the same label.
   const missing = counted.find(({ key }) =>
     counted.every((other) => other.key.label !== key.label || other.count === 0),

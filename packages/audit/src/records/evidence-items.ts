@@ -99,7 +99,8 @@ const hsmItems = (report: Results): ReadonlyArray<EvidenceItem> => {
     const kept = hsms.find((each) => each.hsmId === hsmId)
     if (kept === undefined && problems.length === 0) return []
     const state = worstState(problems)
-    const counts = kept === undefined ? '' : `${kept.records} records, ${kept.signedUpTo} of them under its signature: `
+    const counts =
+      kept === undefined ? '' : `${countText(kept.records, 'record')}, ${kept.signedUpTo} of them under its signature: `
     const text = [`${hsmId}  ${counts}${hsmStateText(report, hsmId)}`, ...problems.map((each) => each.text)].join(
       '\n  ',
     )
@@ -147,12 +148,12 @@ const logText = (
   const details = [...findings, ...gapNotes({ gaps })].join('\n').replaceAll(/^/gm, '  ')
   if (findings.length > 0) return `${log}  NOT INTACT\n${details}`
   if (gaps !== undefined && unread === undefined)
-    return `${log}  ${records} records: unaltered, with ${countText(gaps.length, 'gap')}\n${details}`
+    return `${log}  ${countText(records, 'record')}: unaltered, with ${countText(gaps.length, 'gap')}\n${details}`
   const mayLackRecords = repairs.some(
     (each) => each.log === log && (each.lost + each.dropped > 0 || each.isLossUnknown),
   )
   const state = mayLackRecords ? 'unaltered since its repair' : 'complete and unaltered'
-  return unread === undefined ? `${log}  ${records} records: ${state}` : `${log}  NOT CHECKED: ${unread}`
+  return unread === undefined ? `${log}  ${countText(records, 'record')}: ${state}` : `${log}  NOT CHECKED: ${unread}`
 }
 
 const REPAIR_HINT = 'Stop hsmlab and restore the current files, or keep the intact records with: hsmlab repair --stop'

@@ -3,7 +3,7 @@ import { brokenText, readFromFolderText } from './broken-text.ts'
 import type { ReplayedState, ReplayReport, ReplayVerdict } from './verify.ts'
 
 const stateText = ({ log, records, stateBytes, digest }: ReplayedState): string =>
-  `${log}  ${records} records, ${stateBytes} bytes of state, sha256 ${digest.slice(0, 16)}`
+  `${log}  ${countText(records, 'record')}, ${stateBytes} bytes of state, sha256 ${digest.slice(0, 16)}`
 
 const verdictText = (verdict: ReplayVerdict): string => {
   switch (verdict.state) {

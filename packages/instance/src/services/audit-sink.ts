@@ -44,6 +44,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const audit = auditHandlers(sink.right, auditReader)
   const facts = (): Partial<Observation> => ({
     failingLogs: sink.right.isStopped() ? ['audit'] : [],
+    ...(sink.right.isDiskFull() && { isDiskFull: true }),
     auditPositions: Object.fromEntries([...sink.right.state.logs].map(([hsmId, { length }]) => [hsmId, length])),
   })
   return E.right({

@@ -18,8 +18,11 @@ type Action =
   | Readonly<{ _tag: keyof typeof COMPOSE_ACTIONS; containers: ReadonlyArray<string> }>
   | Readonly<{ _tag: 'heal'; faultId: string }>
 
-/** The steps that end an outage. */
-export type Fix = ReadonlyArray<Readonly<{ advice: string; action?: Action }>>
+/** The steps that end an outage. `fullPlaces` has the names under which a fault could simulate the full disk. */
+export type Fix = ReadonlyArray<Readonly<{ advice: string; action?: Action; fullPlaces?: ReadonlyArray<string> }>>
+
+export const MAKE_ROOM_ADVICE = 'Make room on the disk. hsmlab then recovers by itself.'
+export const makeRoom = (...fullPlaces: ReadonlyArray<string>): Fix => [{ advice: MAKE_ROOM_ADVICE, fullPlaces }]
 
 /** The containers that a fix acts on. */
 export const containersOf = (fix: Fix = []): ReadonlyArray<string> =>

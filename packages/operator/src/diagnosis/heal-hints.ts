@@ -16,8 +16,14 @@ const CAUSES_OF_STATE: Readonly<Record<ComponentState, ReadonlyArray<Fault['faul
 }
 
 /** Returns a number that is higher for a better explanation, and 0 if the fault has not caused the outage. */
-const fitOf = ({ services, natsServers, hsms }: RawDiagnosis, { components, kind }: Cause, fault: Fault): number => {
+const fitOf = (
+  { services, natsServers, hsms }: RawDiagnosis,
+  { components, kind, fix }: Cause,
+  fault: Fault,
+): number => {
   const places = placesNamedBy(fault)
+  if (fault.fault === 'disk-full')
+    return fix?.some(({ fullPlaces }) => fullPlaces?.map(storedName).includes(fault.place)) ? 1 : 0
   const isDown = (component: string): boolean =>
     services.some(({ name, state }) => name === component && state === 'down')
   const ranks = components.flatMap((component) => {

@@ -55,6 +55,7 @@ const targetsOf = (
 
 const failingLogsOf = (problems: ReadonlyArray<LogProblem>): Partial<Observation> => ({
   failingLogs: problems.filter(({ kind }) => kind !== 'history-damaged').map(({ log }) => log),
+  ...(problems.some(({ kind }) => kind === 'disk-full') && { isDiskFull: true }),
 })
 
 const ownFacts = async (apis: Partial<ServiceApis>): CallResult<Partial<Observation>> => {

@@ -8,7 +8,7 @@ import {
   nodeOf,
   type ServiceEvidence,
 } from './evidence.ts'
-import type { Fix } from './fix.ts'
+import { type Fix, makeRoom } from './fix.ts'
 
 const SEE_LOG: Fix = [{ advice: 'Check its process, and read its log: hsmlab logs' }]
 
@@ -71,9 +71,9 @@ export const processFindings = (evidence: Evidence): ReadonlyArray<Finding> => {
 
 /** Finds the services that report a failure of their own logs. */
 export const logFindings = ({ services }: Evidence): ReadonlyArray<Finding> =>
-  services.flatMap(({ name, observation: { failingLogs = [] } = {} }) => {
+  services.flatMap(({ name, observation: { failingLogs = [], isDiskFull } = {} }) => {
     const summary = `${name} cannot write a log`
-    const cause = { summary, text: `${summary}: ${andList(failingLogs)}.` }
+    const cause = { summary, text: `${summary}: ${andList(failingLogs)}.`, ...(isDiskFull && { fix: makeRoom(name) }) }
     return failingLogs.length === 0 ? [] : [{ components: [name], state: 'impaired', cause }]
   })
 
@@ -98,5 +98,7 @@ export const deviceFindings = ({ services, hsms }: Evidence): ReadonlyArray<Find
     if (description && isRunning(description))
       return description.activated && description.condition !== 'serving' ? [{ components, state: 'waiting' }] : []
     const summary = `${hsm.hsmId} in ${hsm.availabilityZone} is down`
-    return [{ components, state: 'down', cause: { summary, text: `${summary}. ${description?.reason ?? ''}`.trim() } }]
+    const text = `${summary}. ${description?.reason ?? ''}`.trim()
+    const fix = description?.isDiskFull && makeRoom(hsm.hsmId, hsm.availabilityZone)
+    return [{ components, state: 'down', cause: { summary, text, ...(fix && { fix }) } }]
   })

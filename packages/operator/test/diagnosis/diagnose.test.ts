@@ -1,7 +1,7 @@
 import test from 'ava'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import type { HsmDescription } from '@hsmlab/protocol'
-import type { ExpectedHsm, Observation } from '@hsmlab/protocol/local'
+import type { ActiveFault, ExpectedHsm, Observation } from '@hsmlab/protocol/local'
 import { diagnose } from '../../src/diagnosis/diagnose.ts'
 import {
   type LastKnown,
@@ -10,6 +10,8 @@ import {
   remember,
   type ServiceEvidence,
 } from '../../src/diagnosis/evidence.ts'
+import { fixText, MAKE_ROOM_ADVICE } from '../../src/diagnosis/fix.ts'
+import { withHealHints } from '../../src/diagnosis/heal-hints.ts'
 
 const ZONES = ['a', 'b', 'c']
 const NODES = ZONES.map((zone) => `hsm-node-${zone}`)
@@ -120,6 +122,18 @@ const CAUSES: ReadonlyArray<readonly [string, World, ...string[]]> = [
   ],
 ]
 for (const [title, world, ...expected] of CAUSES) test(title, (t) => t.deepEqual(summaries(after({}, world)), expected))
+
+test('the fix for a full disk is to make room, or to heal the fault that simulates it', (t) => {
+  const stopped = described(HSMS[0], { condition: 'stopped', isDiskFull: true })
+  const facts = { 'hsm-node-a': { hsms: [stopped] }, region: { failingLogs: ['kms'], isDiskFull: true } }
+  const seen = after({}, { facts: { ...facts, 'audit-sink': { failingLogs: ['audit'] } } })
+  const fixesWith = (...places: string[]) => {
+    const faults = places.map((place) => ({ id: place, fault: { fault: 'disk-full', place } }) as ActiveFault)
+    return withHealHints(seen, faults).causes.map(({ fix = [] }) => fixText(fix, {}))
+  }
+  t.deepEqual(fixesWith(), [MAKE_ROOM_ADVICE, '', MAKE_ROOM_ADVICE])
+  t.deepEqual(fixesWith('a'), ['End the injected fault: hsmlab chaos heal a', '', MAKE_ROOM_ADVICE])
+})
 
 test('an operator that reaches no service calls everything unknown', (t) => {
   const seen = after({}, { links: Object.fromEntries(NAMES.map((name) => [name, 'open'])) })

@@ -56,6 +56,8 @@ export const Observation = struct(
     feedProblems: t.readonlyArray(FeedProblem),
     /** Its own logs that are damaged or cannot be written. */
     failingLogs: t.readonlyArray(t.string),
+    /** One of these logs fails because its disk is full. */
+    isDiskFull: t.boolean,
     /** From a container: the subnets that it has left since its start. */
     lostNetworks: t.readonlyArray(t.string),
     /** From a service with its own folder or volume. */

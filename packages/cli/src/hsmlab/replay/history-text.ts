@@ -1,6 +1,7 @@
 import { CLASS_NAMES, KEY_TYPE_NAMES } from '@hsmlab/cloudhsm-cli'
 import { incompleteTexts, type History, type ReplayedService, type ReplayedInstance } from '@hsmlab/audit'
 import { handleText } from '@hsmlab/domain'
+import { countText } from '@hsmlab/event-sourcing'
 import { textTable } from '../table.ts'
 import { clusterText } from './cluster-text.ts'
 
@@ -37,14 +38,14 @@ export const kmsKeysText = (keys: ReplayedService<'kms'>['keys']): string => {
 
 const kmsText = ({ records, keys, keyStores }: ReplayedService<'kms'>): string => {
   const storeRows = keyStores.map(({ storeId, name, clusterId, connection }) => [storeId, connection, clusterId, name])
-  return [`kms  ${records} records`, kmsKeysText(keys), textTable(storeRows, '  ')]
+  return [`kms  ${countText(records, 'record')}`, kmsKeysText(keys), textTable(storeRows, '  ')]
     .filter((section) => section !== '')
     .join('\n')
 }
 
 const s3Text = ({ records, buckets }: ReplayedService<'s3'>): string => {
   const rows = buckets.map(({ name, region, owner, keys }) => [name, region, owner, `${keys} keys`])
-  return [`s3  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
+  return [`s3  ${countText(records, 'record')}`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
 const ebsText = ({ records, volumes, snapshots }: ReplayedService<'ebs'>): string => {
@@ -61,7 +62,7 @@ const ebsText = ({ records, volumes, snapshots }: ReplayedService<'ebs'>): strin
     `${size} GiB`,
     keyArn,
   ])
-  return [`ebs  ${records} records`, textTable(volumeRows, '  '), textTable(snapshotRows, '  ')]
+  return [`ebs  ${countText(records, 'record')}`, textTable(volumeRows, '  '), textTable(snapshotRows, '  ')]
     .filter((section) => section !== '')
     .join('\n')
 }
@@ -83,14 +84,16 @@ const databasesText = ({ records, instances, snapshots }: ReplayedService<'datab
     `snapshot of ${instance}`,
     keyArn,
   ])
-  return [`databases  ${records} records`, textTable([...instanceRows, ...snapshotRows], '  ')]
+  return [`databases  ${countText(records, 'record')}`, textTable([...instanceRows, ...snapshotRows], '  ')]
     .filter((section) => section !== '')
     .join('\n')
 }
 
 const trailsText = ({ records, trails }: ReplayedService<'cloudtrail'>): string => {
   const rows = trails.map(({ arn, bucket, isLogging }) => [arn, bucket, isLogging ? 'logging' : 'stopped'])
-  return [`cloudtrail  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
+  return [`cloudtrail  ${countText(records, 'record')}`, textTable(rows, '  ')]
+    .filter((section) => section !== '')
+    .join('\n')
 }
 
 const iamText = ({ records, entities }: ReplayedService<'iam'>): string => {
@@ -99,12 +102,14 @@ const iamText = ({ records, entities }: ReplayedService<'iam'>): string => {
     `${kind}${path}${name}`,
     [...policies, ...accessKeyIds].join(' '),
   ])
-  return [`iam  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
+  return [`iam  ${countText(records, 'record')}`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
 const alarmsText = ({ records, alarms }: ReplayedService<'cloudwatch'>): string => {
   const rows = alarms.map(({ arn, state }) => [arn, state])
-  return [`cloudwatch  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
+  return [`cloudwatch  ${countText(records, 'record')}`, textTable(rows, '  ')]
+    .filter((section) => section !== '')
+    .join('\n')
 }
 
 const logGroupsText = ({ records, groups }: ReplayedService<'log-groups'>): string => {
@@ -113,7 +118,9 @@ const logGroupsText = ({ records, groups }: ReplayedService<'log-groups'>): stri
     days === undefined ? '' : `${days} days`,
     keyArn,
   ])
-  return [`log-groups  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
+  return [`log-groups  ${countText(records, 'record')}`, textTable(rows, '  ')]
+    .filter((section) => section !== '')
+    .join('\n')
 }
 
 export const historyText = ({ history, contents, unknown }: ReplayedInstance): string => {
