@@ -113,8 +113,8 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     mutant: {
       name: 'snapshot-without-tail',
       module: `${EVENT_STORE}/verify-log.ts`,
-      search: 'if (position < head.revision)',
-      replacement: 'if (base === undefined && position < head.revision)',
+      search: 'if (from <= position &&',
+      replacement: 'if (start.revision === 0 && from <= position &&',
     },
   },
   {
