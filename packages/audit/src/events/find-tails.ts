@@ -19,7 +19,7 @@ import { hasMachineTime } from './log-decoder.ts'
 import { logTail, type LogTail } from './log-tail.ts'
 import { type EventFilter, isLogSelected, namesKeysOf, typesIn } from './selection.ts'
 
-const FIRST_TAIL_RECORDS = 128
+const FIRST_TAIL_RECORDS = 64
 const GROWTH = 4
 const LOG_TO_TAIL_MIN = 8
 const CHEAP_RECORDS = 2000
