@@ -28,7 +28,7 @@ RUN mkdir -p /app/bin /app/packages/cli/dist \
     && cp -R README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE NOTICE docs examples /app/ \
     && cp scripts/container/* /app/ \
     && rm -rf /app/node_modules/@hsmlab /app/node_modules/.bin \
-    && for service in services/*; do mkdir -p "/app/$service/dist" && cp -R "$service/dist/bundle" "/app/$service/dist/"; done \
+    && for dist in services/*/dist; do mkdir -p "/app/$dist" && cp -R "$dist/bundle" "/app/$dist/"; done \
     && cp -R packages/cli/package.json packages/cli/bin /app/packages/cli/ \
     && cp -R packages/cli/dist/bundle /app/packages/cli/dist/ \
     && for name in hsmlab cloudhsm-cli configure-cli configure-pkcs11 configure-jce configure-dyn configure-openssl-provider; do \

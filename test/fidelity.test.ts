@@ -104,7 +104,7 @@ test('the rows name exactly the causes in the short list of what strict mode can
 })
 
 test('a row with a leniency states the effect of --strict, and cites a test in strict mode', (t) => {
-  const files = ['test', 'packages'].flatMap(filesUnder).filter((path) => /\.(test|long)\.ts$/.test(path))
+  const files = ['test', 'packages', 'services'].flatMap(filesUnder).filter((path) => /\.(test|long)\.ts$/.test(path))
   const runsStrict = (name: string): boolean =>
     files.some((file) => file.includes(`${name}.`) && /'--strict'|in strict mode|\bSTRICT\b/.test(read(file)))
   const isTested = (tests: string): boolean =>

@@ -5,7 +5,7 @@ import { filesUnder, read } from './support/repository.ts'
 /** `hsmlab run --profile` must report everything that works only outside strict mode. */
 
 /** These packages set or show the mode, and decide nothing about a call. */
-const PASSING_ON = /^packages\/(?:cli|explore|instance|operator|protocol|scenario|simulation|testing|console)\//
+const PASSING_ON = /^\w+\/(?:cli|explore|instance|operator|protocol|scenario|simulation|testing|console)\//
 /** The code that uses the mode as a flag, with the leniencies that it reports. */
 const WITH_FLAG: Readonly<Record<string, string>> = {
   'packages/ports/src/strictness.ts': 'strictnessOf',
@@ -16,8 +16,9 @@ const WITH_FLAG: Readonly<Record<string, string>> = {
 
 const COMMENTS_AND_TEXTS = /\/\*[^]*?\*\/|\/\/.*|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"/g
 
-const sources = filesUnder('packages')
-  .filter((path) => /^packages\/[^/]+\/(?:src|java|native)\/.*\.(?:tsx?|java|c)$/.test(path) && !PASSING_ON.test(path))
+const sources = ['packages', 'services']
+  .flatMap(filesUnder)
+  .filter((path) => /^\w+\/[^/]+\/(?:src|java|native)\/.*\.(?:tsx?|java|c)$/.test(path) && !PASSING_ON.test(path))
   .map((path) => ({ path, text: read(path) }))
 
 test('services and clients read strict mode only through Strictness, or report their leniency themselves', (t) => {

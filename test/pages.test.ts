@@ -116,9 +116,9 @@ test('a page defines awslab before it uses that function', (t) => {
 })
 
 test('every test that a page names exists', (t) => {
-  const files = ['test', 'packages'].flatMap(filesUnder)
+  const files = ['test', 'packages', 'services'].flatMap(filesUnder)
   const exists = (name: string): boolean =>
-    [name, join('packages', name)].some((path) =>
+    [name, join('packages', name), join('services', name)].some((path) =>
       files.some((file) => file.startsWith(path) && /^($|[./])/.test(file.slice(path.length))),
     )
   const missing = [

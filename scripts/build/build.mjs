@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { compile, exitAfterErrors } from './compile.mjs'
 import { isFromGit, show } from './progress.mjs'
-import { isTest, root, sources, stateOf } from './sources.mjs'
+import { isTest, root, sources, stateOf, workspacesIn } from './sources.mjs'
 
 /**
  * Builds the programs and libraries for this machine, if their sources have changed.
@@ -28,7 +28,7 @@ const BUNDLES = [
   'packages/cli/dist/bundle/light.bundle.js',
   'packages/testing/dist/bundle/index.cjs',
   'packages/testing/dist/bundle/client.js',
-  ...readdirSync(join(root, 'services')).map((name) => `services/${name}/dist/bundle/main.js`),
+  ...workspacesIn('services').map((name) => `services/${name}/dist/bundle/main.js`),
 ]
 
 const isPacking = isFromGit || process.argv.includes('--pack')

@@ -1,16 +1,15 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { generateDtsBundle } from 'dts-bundle-generator'
-import { root } from './sources.mjs'
+import { root, workspacesIn } from './sources.mjs'
 
 /**
  * Bundles the types of `hsmlab/testing` and `hsmlab/client`, because an installed hsmlab has neither the workspace packages nor their
  * libraries. The declarations come from one project. `tsc -b` would read those of the libraries again for each package.
  */
 
-const PACKAGES = join(root, 'packages')
-const TYPES = join(PACKAGES, 'testing/dist/types')
+const TYPES = join(root, 'packages/testing/dist/types')
 /** TypeScript 7 loads no package of `@types` unless it is named. */
 const NODE_TYPES = '/// <reference types="node" />\n'
 
@@ -22,12 +21,14 @@ process.on('exit', () => rmSync(outDir, { recursive: true }))
 /** Writes a project that finds our packages in `folder`, and returns its path. */
 const writeProject = (folder) => {
   const paths = {}
-  for (const each of readdirSync(PACKAGES).filter((name) => name !== 'README.md')) {
-    const { name, exports = {} } = JSON.parse(readFileSync(join(PACKAGES, each, 'package.json'), 'utf8'))
+  for (const each of ['packages', 'services'].flatMap((group) =>
+    workspacesIn(group).map((name) => join(group, name)),
+  )) {
+    const { name, exports = {} } = JSON.parse(readFileSync(join(root, each, 'package.json'), 'utf8'))
     for (const [subpath, target] of Object.entries(exports))
       paths[name + subpath.slice(1)] = [join(folder, each, target.default.replace('dist/', ''))]
   }
-  const compilerOptions = { paths, outDir, rootDir: PACKAGES, types: ['node'], composite: false, noCheck: true }
+  const compilerOptions = { paths, outDir, rootDir: root, types: ['node'], composite: false, noCheck: true }
   const project = {
     extends: join(root, 'tsconfig.base.json'),
     compilerOptions,
@@ -38,9 +39,9 @@ const writeProject = (folder) => {
 }
 
 const compiler = join(root, 'node_modules/typescript/bin/tsc')
-execFileSync(process.execPath, [compiler, '-p', writeProject(PACKAGES), '--singleThreaded'], { stdio: 'inherit' })
+execFileSync(process.execPath, [compiler, '-p', writeProject(root), '--singleThreaded'], { stdio: 'inherit' })
 const entries = ['index.d.ts', 'client/index.d.ts'].map((file) => ({
-  filePath: join(outDir, 'testing/src', file),
+  filePath: join(outDir, 'packages/testing/src', file),
   libraries: { inlinedLibraries: ['io-ts', 'fp-ts'] },
   output: { exportReferencedTypes: false, noBanner: true },
 }))

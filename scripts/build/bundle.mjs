@@ -4,7 +4,7 @@ import { dirname, join, relative } from 'node:path/posix'
 import { build } from 'esbuild'
 import { bundleOf, LIGHT_BUNDLE, OF_MAIN_BUNDLE } from '../../packages/cli/bin/start.mjs'
 import { directImports, ourFile } from './direct-imports.mjs'
-import { root } from './sources.mjs'
+import { root, workspacesIn } from './sources.mjs'
 
 /**
  * Bundles the compiled programs: the commands of packages/cli, each service, and hosts and workers. Programs share their code
@@ -17,7 +17,7 @@ const TESTING = 'packages/testing/dist'
 
 const { bin } = JSON.parse(readFileSync(native.join(root, 'package.json'), 'utf8'))
 const CLIENT_COMMANDS = Object.keys(bin).filter((command) => command !== 'hsmlab')
-const services = readdirSync(native.join(root, 'services'))
+const services = workspacesIn('services')
 
 /** The name of each program, and its compiled source. */
 const programs = {
@@ -25,7 +25,7 @@ const programs = {
   ...Object.fromEntries(
     CLIENT_COMMANDS.map((command) => [command, `packages/cloudhsm-cli/dist/src/bin/${command}.js`]),
   ),
-  ...Object.fromEntries(services.map((service) => [service, `services/${service}/dist/src/main.js`])),
+  ...Object.fromEntries(services.map((service) => [service, `packages/instance/dist/src/programs/${service}.js`])),
   'cluster-process': 'packages/testing/dist/src/cluster-process.js',
   'private-host': 'packages/instance/dist/src/private/host-process.js',
   'history-reader': 'packages/instance/dist/src/history/history-process.js',

@@ -1,11 +1,15 @@
 import { createHash } from 'node:crypto'
-import { readdirSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, statSync } from 'node:fs'
 import { dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /** What the build reads. Paths are relative to `root`, and have `/` on all systems. */
 
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
+
+/** The folders of the workspaces in `packages` or `services`. A folder that git has left behind has no package.json. */
+export const workspacesIn = (/** @type {string} */ group) =>
+  readdirSync(join(root, group)).filter((name) => existsSync(join(root, group, name, 'package.json')))
 
 const FOLDERS = ['packages', 'services', 'test', 'scripts']
 const SETTINGS = ['tsconfig.json', 'tsconfig.base.json', 'package-lock.json']

@@ -1,8 +1,7 @@
-import { readdirSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { SyntaxKind } from 'typescript/unstable/ast'
 import { API } from 'typescript/unstable/sync'
-import { root } from '../build/sources.mjs'
+import { root, workspacesIn } from '../build/sources.mjs'
 
 /**
  * Fails if a statement in `src` discards an `Either`, and with it a possible failure. Write `void (await call())` with a comment
@@ -39,9 +38,7 @@ const findingsIn = ({ rootFiles, program, checker }) =>
   })
 
 const openProjects = ['packages', 'services'].flatMap((group) =>
-  readdirSync(join(root, group))
-    .filter((name) => name !== 'README.md')
-    .map((name) => join(root, group, name, 'tsconfig.json')),
+  workspacesIn(group).map((name) => join(root, group, name, 'tsconfig.json')),
 )
 const api = new API({ cwd: root })
 const findings = api.updateSnapshot({ openProjects }).getProjects().flatMap(findingsIn)

@@ -202,7 +202,7 @@ const fixLinks = (stage, page) => {
   const fixed = (whole, text, link) => {
     if (link === undefined || /^(https?:|#)/.test(link)) return whole
     const path = join(dirname(page), link.split('#')[0])
-    if (existsSync(join(stage, path)) && !path.startsWith('packages/')) return whole
+    if (existsSync(join(stage, path)) && !/^(packages|services)\//.test(path)) return whole
     return text === `\`${path}\`` ? `${text} in the repository` : `${text} (\`${path}\` in the repository)`
   }
   const text = readFileSync(join(stage, page), 'utf8')

@@ -5,7 +5,7 @@ import { SETUP_CASES } from './setup-cases.ts'
 
 /** The sources of the HSMs and their clients. */
 const SOURCE =
-  /^packages\/(?:client[^/]*|cloudhsm-cli|crypto|domain|hsm-node|jce-provider|pkcs11[^/]*)\/(?:src|native|java)\//
+  /^\w+\/(?:client[^/]*|cloudhsm-cli|crypto|domain|hsm-node|jce-provider|pkcs11[^/]*)\/(?:src|native|java)\//
 const COMMENT = /^\s*(?:\/\*[^]*?\*\/|\/\/.*)/gm
 /** "hsmlab" is also a noun, so it counts only after a colon, a parenthesis or "run", or before "up". */
 const COMMAND =
@@ -38,7 +38,8 @@ const EXEMPT: ReadonlyArray<string> = [
 ]
 
 test('every command in a hint of the HSMs and their clients has a case in hints.long.ts', (t) => {
-  const hinted = filesUnder('packages')
+  const hinted = ['packages', 'services']
+    .flatMap(filesUnder)
     .filter((path) => SOURCE.test(path))
     .flatMap((path) =>
       (
@@ -50,7 +51,7 @@ test('every command in a hint of the HSMs and their clients has a case in hints.
           .match(COMMAND) ?? []
       )
         .filter((command) => !READ_ONLY.test(command))
-        .map((command) => `${path.slice('packages/'.length)}: ${command}`),
+        .map((command) => `${path.replace(/^\w+\//, '')}: ${command}`),
     )
   const tested = [...KEY_CASES, ...SETUP_CASES].flatMap(({ source, command }) =>
     source === undefined ? [] : `${source}: ${command}`,

@@ -1,13 +1,12 @@
 import { randomBytes } from 'node:crypto'
-import { readdirSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { NatsInstance } from './nats.ts'
 import { until } from './until.ts'
 import { files, type Programs } from './pkcs11.ts'
 import { dataOf, type Home, USER1 } from './instance.ts'
-import { root } from './repository.ts'
+import { services } from './repository.ts'
 import { run } from './run.ts'
 import { requireTool } from './tools.ts'
 
@@ -16,7 +15,8 @@ import { requireTool } from './tools.ts'
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 
 /** The operator is the process that starts the others. */
-export const SERVICES = readdirSync(join(root, 'services'))
+export const SERVICES = services
+  .map((folder) => basename(folder))
   .filter((service) => service !== 'operator')
   .flatMap((service) => (service === 'hsm-node' ? ZONES.map((zone) => `${service} ${zone}`) : [service]))
   .toSorted()

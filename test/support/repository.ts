@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
 const findRoot = (folder: string): string =>
@@ -20,12 +20,15 @@ export const filesUnder = (folder: string): ReadonlyArray<string> =>
 export const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
 const foldersIn = (folder: string): ReadonlyArray<string> =>
-  readdirSync(join(root, folder), { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(({ name }) => join(folder, name))
+  readdirSync(join(root, folder))
+    .map((name) => join(folder, name))
+    .filter((path) => existsSync(join(root, path, 'package.json')))
+
+/** The folder of each service. */
+export const services: ReadonlyArray<string> = foldersIn('services')
 
 /** The folder of each package and service. */
-export const packages: ReadonlyArray<string> = [...foldersIn('packages'), ...foldersIn('services')]
+export const packages: ReadonlyArray<string> = [...foldersIn('packages'), ...services]
 
 type Manifest = Readonly<{
   name: string

@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { nodeRuntime } from '@hsmlab/adapter-node/local'
 import { spawn, spawnSync } from '@hsmlab/ports/programs'
-import { filesUnder, root } from '../repository.ts'
+import { filesUnder, root, services } from '../repository.ts'
 import type { Docker } from './dockerd.ts'
 
 /**
@@ -137,7 +137,7 @@ export const builtContext = (): string => {
     const jar = `packages/jce-provider/dist/${name}.jar`
     if (existsSync(join(root, jar))) take(jar)
   }
-  for (const service of readdirSync(join(root, 'services'))) take(join('services', service, 'dist/bundle'))
+  for (const service of services) take(join(service, 'dist/bundle'))
   for (const name of runtimePackages()) take(join('node_modules', name))
   return withStrictModes(folder)
 }

@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
-import { clientProxy } from '@hsmlab/instance/services/client-proxy'
-import { startService } from '@hsmlab/instance/start-service'
+import { startService } from '../runtime/start-service.ts'
+import { clientProxy } from '../services/client-proxy.ts'
 
 export const exitCode = runService('client-proxy', () => startService(clientProxy, process.env))

@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
-import { hsmNode } from '@hsmlab/instance/services/hsm-node'
-import { startService } from '@hsmlab/instance/start-service'
+import { startService } from '../runtime/start-service.ts'
+import { hsmNode } from '../services/hsm-node.ts'
 
 export const exitCode = runService('hsm-node', () => startService(hsmNode, process.env))

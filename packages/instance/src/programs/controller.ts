@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
-import { controller } from '@hsmlab/instance/services/controller'
-import { startService } from '@hsmlab/instance/start-service'
+import { startService } from '../runtime/start-service.ts'
+import { controller } from '../services/controller.ts'
 
 export const exitCode = runService('controller', () => startService(controller, process.env))

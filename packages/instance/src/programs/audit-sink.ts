@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
-import { auditSink } from '@hsmlab/instance/services/audit-sink'
-import { startService } from '@hsmlab/instance/start-service'
+import { startService } from '../runtime/start-service.ts'
+import { auditSink } from '../services/audit-sink.ts'
 
 export const exitCode = runService('audit-sink', () => startService(auditSink, process.env))

@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
-import { region } from '@hsmlab/instance/services/region'
-import { startService } from '@hsmlab/instance/start-service'
+import { startService } from '../runtime/start-service.ts'
+import { region } from '../services/region.ts'
 
 export const exitCode = runService('region', () => startService(region, process.env))

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { describeStartFailure } from '@hsmlab/instance'
-import { acceptLoss } from '@hsmlab/instance/compose'
+import { acceptLoss } from '../compose/index.ts'
+import { describeStartFailure } from '../start-failure.ts'
 
 /** Implements `docker compose run --rm instance accept-loss NAME`. Returns the exit status. */
 export const acceptLossOnce = async (

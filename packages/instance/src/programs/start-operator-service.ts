@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { packageVersion } from '@hsmlab/adapter-node/local'
 import { required, type RunningService } from '@hsmlab/adapter-node/service'
-import { describeStartFailure } from '@hsmlab/instance'
-import { serveHealth, startComposeOperator } from '@hsmlab/instance/compose'
-import { allowedRulesOf, MODE_EXPECTED, readMode } from '@hsmlab/instance/facts'
+import { serveHealth, startComposeOperator } from '../compose/index.ts'
+import { allowedRulesOf, MODE_EXPECTED, readMode } from '../ready-made/facts.ts'
+import { describeStartFailure } from '../start-failure.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 

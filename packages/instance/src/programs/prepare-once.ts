@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { required } from '@hsmlab/adapter-node/service'
-import { describeStartFailure } from '@hsmlab/instance'
-import { prepareVolumes } from '@hsmlab/instance/compose'
+import { prepareVolumes } from '../compose/index.ts'
+import { describeStartFailure } from '../start-failure.ts'
 
 /** Writes the credentials of every container, before the services start. Returns the exit status. */
 export const prepareOnce = async (environment: Readonly<Record<string, string | undefined>>): Promise<number> => {
