@@ -27,7 +27,7 @@ const BUNDLES = [
   'packages/cli/dist/bundle/main.bundle.js',
   'packages/cli/dist/bundle/light.bundle.js',
   'packages/testing/dist/bundle/index.cjs',
-  'packages/testing/dist/bundle/client.js',
+  'packages/node-client/dist/bundle/client.js',
   ...workspacesIn('services').map((name) => `services/${name}/dist/bundle/main.js`),
 ]
 

@@ -9,13 +9,17 @@ import { root, workspacesIn } from './sources.mjs'
  * libraries. The declarations come from one project. `tsc -b` would read those of the libraries again for each package.
  */
 
-const TYPES = join(root, 'packages/testing/dist/types')
+/** The folder of each library's package, and the name of its types. */
+const LIBRARIES = [
+  { folder: 'packages/testing', name: 'index' },
+  { folder: 'packages/node-client', name: 'client' },
+]
 /** TypeScript 7 loads no package of `@types` unless it is named. */
 const NODE_TYPES = '/// <reference types="node" />\n'
 
 console.error("hsmlab: bundling the types of 'hsmlab/testing'")
-mkdirSync(TYPES, { recursive: true })
-const outDir = mkdtempSync(`${TYPES}-`)
+for (const { folder } of LIBRARIES) mkdirSync(join(root, folder, 'dist/types'), { recursive: true })
+const outDir = mkdtempSync(join(root, 'packages/testing/dist/types-'))
 process.on('exit', () => rmSync(outDir, { recursive: true }))
 
 /** Writes a project that finds our packages in `folder`, and returns its path. */
@@ -32,7 +36,7 @@ const writeProject = (folder) => {
   const project = {
     extends: join(root, 'tsconfig.base.json'),
     compilerOptions,
-    files: ['../../src/index.ts', '../../src/client/index.ts'],
+    files: LIBRARIES.map((library) => join(root, library.folder, 'src/index.ts')),
   }
   writeFileSync(join(outDir, 'tsconfig.json'), JSON.stringify(project))
   return join(outDir, 'tsconfig.json')
@@ -40,12 +44,13 @@ const writeProject = (folder) => {
 
 const compiler = join(root, 'node_modules/typescript/bin/tsc')
 execFileSync(process.execPath, [compiler, '-p', writeProject(root), '--singleThreaded'], { stdio: 'inherit' })
-const entries = ['index.d.ts', 'client/index.d.ts'].map((file) => ({
-  filePath: join(outDir, 'packages/testing/src', file),
+const entries = LIBRARIES.map(({ folder }) => ({
+  filePath: join(outDir, folder, 'src/index.d.ts'),
   libraries: { inlinedLibraries: ['io-ts', 'fp-ts'] },
   output: { exportReferencedTypes: false, noBanner: true },
 }))
-const [index, client] = generateDtsBundle(entries, { preferredConfigPath: writeProject(outDir) })
+const bundles = generateDtsBundle(entries, { preferredConfigPath: writeProject(outDir) })
 // One file for `import` and one for `require`. The compiler distinguishes them by their extension.
-for (const [name, types] of Object.entries({ index, client }))
-  for (const extension of ['d.ts', 'd.cts']) writeFileSync(join(TYPES, `${name}.${extension}`), NODE_TYPES + types)
+for (const [index, { folder, name }] of LIBRARIES.entries())
+  for (const extension of ['d.ts', 'd.cts'])
+    writeFileSync(join(root, folder, 'dist/types', `${name}.${extension}`), NODE_TYPES + bundles[index])

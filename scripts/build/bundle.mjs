@@ -14,6 +14,7 @@ import { root, workspacesIn } from './sources.mjs'
 const BUNDLE = 'packages/cli/dist/bundle'
 const START = 'packages/cli/bin/start.mjs'
 const TESTING = 'packages/testing/dist'
+const CLIENT = 'packages/node-client/dist'
 
 const { bin } = JSON.parse(readFileSync(native.join(root, 'package.json'), 'utf8'))
 const CLIENT_COMMANDS = Object.keys(bin).filter((command) => command !== 'hsmlab')
@@ -141,12 +142,7 @@ const READABLE = { minifyWhitespace: false, lineLimit: 0 }
 /** `hsmlab/testing` and `hsmlab/client`. */
 const bundleLibraries = () => [
   ...bundleLibrary(`${TESTING}/src/index.js`, join(BUNDLE, 'testing.js'), `${TESTING}/bundle/index.cjs`),
-  ...bundleLibrary(
-    `${TESTING}/src/client/index.js`,
-    `${TESTING}/bundle/client.js`,
-    `${TESTING}/bundle/client.cjs`,
-    READABLE,
-  ),
+  ...bundleLibrary(`${CLIENT}/src/index.js`, `${CLIENT}/bundle/client.js`, `${CLIENT}/bundle/client.cjs`, READABLE),
 ]
 
 const CONSOLE = 'packages/console/src'

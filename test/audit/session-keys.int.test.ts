@@ -4,7 +4,7 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { withControl } from '@hsmlab/adapter-node/local'
 import type { AllActions, UserHistory } from '@hsmlab/audit'
-import { connect } from '@hsmlab/testing/client'
+import { connect } from '@hsmlab/node-client'
 import { ADMIN, startInstance } from '../support/instance.ts'
 
 /** The instance derives its wall time from a monotonic clock, so the start of the period keeps this distance from the actions. */

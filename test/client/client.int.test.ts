@@ -2,9 +2,9 @@ import { once } from 'node:events'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
+import { connect } from '@hsmlab/node-client'
 import { NODE } from '@hsmlab/ports/programs'
 import { startCluster } from '@hsmlab/testing'
-import { connect } from '@hsmlab/testing/client'
 import { environmentWith, issue, runAsAdmin } from '../admission/programs.ts'
 import { hsmsOf, succeeds } from '../support/cluster.ts'
 import { bin, type Home, makeHome, startInstance } from '../support/instance.ts'
@@ -14,7 +14,7 @@ import { killGroup, launch, run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
 const USER = { username: 'user1', password: 'password1' }
-const BUNDLE = 'packages/testing/dist/bundle/client.cjs'
+const BUNDLE = 'packages/node-client/dist/bundle/client.cjs'
 
 /** Writes a program that signs three times with the options of each argument, and never closes its clients. */
 const programIn = async ({ file }: Home): Promise<string> => {

@@ -1,7 +1,7 @@
 import { verify } from 'node:crypto'
 import { readFile, symlink, writeFile } from 'node:fs/promises'
 import test from 'ava'
-import { connect } from '@hsmlab/testing/client'
+import { connect } from '@hsmlab/node-client'
 import { makeHome, startInstance } from '../support/instance.ts'
 import { read } from '../support/repository.ts'
 import { optionalTool } from '../support/tools.ts'

@@ -13,7 +13,7 @@ import { nodeMillis } from './time-commands.ts'
 import { NEW_INSTANCE_CALLS, warmUp } from './warm-up.ts'
 
 /** The file that the package exports as `hsmlab/client`. */
-const CLIENT = 'packages/testing/dist/bundle/client.js'
+const CLIENT = 'packages/node-client/dist/bundle/client.js'
 const CONCURRENT_CALLS = 8
 const IMPORTS = 9
 

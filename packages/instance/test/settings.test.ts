@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { listenAddressText, readListenAddress } from '@hsmlab/adapter-node/local'
 import { readOrigins } from '../src/addresses/allowed-origins.ts'
-import { listenAddressText, readListenAddress } from '../src/addresses/listen-address.ts'
 import { instanceFileOf } from '../src/data-folder/instance-file.ts'
 import { instanceSockets } from '../src/data-folder/instance-sockets.ts'
 import { instanceVariables } from '../src/data-folder/instance-variables.ts'

@@ -1,10 +1,15 @@
 import { createConnection } from 'node:net'
+import { type Client, HsmError } from '@hsmlab/node-client'
+import {
+  copyOf,
+  isPlainObject,
+  type KeyOperations,
+  logIn,
+  namedMethods,
+  type NamedMethods,
+} from '@hsmlab/node-client/for-kits'
 import type { KeyView } from '@hsmlab/protocol'
 import type { ApplicationMethods } from './application-methods.ts'
-import { copyOf, isPlainObject } from './arguments.ts'
-import { type Client, logIn } from './client/log-in.ts'
-import { HsmError } from './hsm-error.ts'
-import { type KeyOperations, type NamedMethods, namedMethods } from './named-methods.ts'
 import type { StaleKeys } from './stale-keys.ts'
 
 /** A key in the HSMs, as `generateKey`, `generateKeyPair` and `findKeys` return it. */

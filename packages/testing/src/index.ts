@@ -10,10 +10,11 @@ export type {
   SigningAlgorithm,
   UnwrappedKeyType,
   WrappingAlgorithm,
-} from './algorithms.ts'
-export { HsmError, type HsmErrorCode } from './hsm-error.ts'
+  KeyOptions,
+  KeyUsage,
+} from '@hsmlab/node-client'
+export { HsmError, type HsmErrorCode } from '@hsmlab/node-client'
 export type { HsmClient, HsmKey, Login } from './hsm-client.ts'
-export type { KeyOptions, KeyUsage } from './keys.ts'
 export { startCluster } from './start-cluster.ts'
 export { type IsolatedTests, isolateTests, type TestRunner } from './isolate-tests.ts'
 

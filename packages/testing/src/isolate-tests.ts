@@ -7,6 +7,7 @@
  * failures.
  */
 
+import type { HsmError } from '@hsmlab/node-client'
 import {
   checkpointIn,
   type ControlMethods,
@@ -15,7 +16,6 @@ import {
   type ResultOf,
   revisionOf,
 } from '@hsmlab/protocol/local'
-import type { HsmError } from './hsm-error.ts'
 import { openRoute, type Route } from './route.ts'
 import { fileEndOf, isTopOfNodeTest, registerLast, type RunningTest, runningTest } from './running-test.ts'
 import { internalsOf, reportMissed } from './start-cluster.ts'

@@ -1,6 +1,6 @@
 /** After a reset, the HSMs give out the same handles again. A key from before it may still exist, or its handle may name another key. */
-import { HsmError } from './hsm-error.ts'
-import type { HsmKey, StoredKey } from './keys.ts'
+import { HsmError } from '@hsmlab/node-client'
+import type { HsmKey, StoredKey } from '@hsmlab/node-client/for-kits'
 
 export interface StaleKeys {
   /** Remembers the keys in the result of a call of `method`. */

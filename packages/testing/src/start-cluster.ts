@@ -3,6 +3,8 @@ import { Socket } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type HostProcess, INSTANCE_ENDED, launchHost, SERVICE_ENDPOINTS } from '@hsmlab/instance'
+import { HsmError } from '@hsmlab/node-client'
+import { flag, method, number } from '@hsmlab/node-client/for-kits'
 import {
   type ClusterLogins,
   clusterOfTool,
@@ -18,8 +20,6 @@ import {
   type WorkDone,
   writtenArguments,
 } from '@hsmlab/protocol/local'
-import { flag, method, number } from './arguments.ts'
-import { HsmError } from './hsm-error.ts'
 import { noteCluster } from './guard/process-guard.ts'
 import { hsmClient, hsmClientOverNats } from './hsm-client.ts'
 import { CLOCK_JUMP, lostSetUp } from './lost-set-up.ts'

@@ -1,10 +1,9 @@
 import { generateKeyPairSync } from 'node:crypto'
 import test from 'ava'
-import { type Client, HsmError } from '../src/client/index.ts'
+import { type Client, HsmError } from '@hsmlab/node-client'
+import { type KeyOperations, namedMethods, type NamedMethods, type StoredKey } from '@hsmlab/node-client/for-kits'
 import { hsmClient } from '../src/hsm-client.ts'
-import { type KeyOperations, type NamedMethods, namedMethods } from '../src/named-methods.ts'
 import { staleKeys } from '../src/stale-keys.ts'
-import type { StoredKey } from '../src/keys.ts'
 import type { FaultRequest, TestCluster } from '../src/test-cluster.ts'
 
 /** Calls every method of both clients with right and wrong arguments, and records the requests that would go to the HSM. */

@@ -1,6 +1,6 @@
 import { mock } from 'node:test'
 import test from 'ava'
-import { type Client, connect, type ConnectOptions, HsmError } from '../src/client/index.ts'
+import { type Client, connect, type ConnectOptions, HsmError } from '@hsmlab/node-client'
 import { startCluster } from '../src/index.ts'
 
 const cluster = await startCluster({ strict: true })

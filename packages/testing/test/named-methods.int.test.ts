@@ -1,6 +1,6 @@
 import { constants, createHash, publicEncrypt, randomBytes, verify, webcrypto } from 'node:crypto'
 import test from 'ava'
-import { type Client, connect } from '../src/client/index.ts'
+import { type Client, connect } from '@hsmlab/node-client'
 import { startCluster } from '../src/index.ts'
 
 const cluster = await startCluster({ mode: 'NON_FIPS' })

@@ -71,3 +71,4 @@ export {
   upCommand,
 } from './of-containers.ts'
 export { dialInstance } from './dial-instance.ts'
+export { LISTEN_ADDRESS_EXPECTED, type ListenAddress, listenAddressText, readListenAddress } from './listen-address.ts'

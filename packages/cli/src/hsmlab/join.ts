@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { pinoLogger } from '@hsmlab/adapter-node'
-import { type Environment, logPath, packageVersion } from '@hsmlab/adapter-node/local'
+import { type Environment, logPath, packageVersion, readListenAddress } from '@hsmlab/adapter-node/local'
 import {
   dataFolderProblem,
   type NatsCredentialOptions,
@@ -8,7 +8,6 @@ import {
   readNatsCredentials,
   watchCrashes,
 } from '@hsmlab/instance'
-import { readListenAddress } from '@hsmlab/instance/facts'
 import { type JoinedService, type JoinOptions, startJoined } from '@hsmlab/instance/join'
 import type { Problem } from '@hsmlab/protocol/local'
 

@@ -1,7 +1,14 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { limitedFile, pinoLogger, systemClock } from '@hsmlab/adapter-node'
-import { type Environment, logPath, packageVersion, readNamedFile } from '@hsmlab/adapter-node/local'
+import {
+  type Environment,
+  LISTEN_ADDRESS_EXPECTED,
+  logPath,
+  packageVersion,
+  readListenAddress,
+  readNamedFile,
+} from '@hsmlab/adapter-node/local'
 import { openTracer, tracedLogger } from '@hsmlab/adapter-node/tracing'
 import type { Iam } from '@hsmlab/aws-front'
 import {
@@ -28,10 +35,8 @@ import {
   type ClientSwitches,
   DEFAULT_CONSOLE_PORT,
   type JoinAddress,
-  LISTEN_ADDRESS_EXPECTED,
   MODE_EXPECTED,
   ORIGIN_EXPECTED,
-  readListenAddress,
   readMode,
   readOrigins,
 } from '../ready-made/facts.ts'

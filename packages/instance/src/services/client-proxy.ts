@@ -1,5 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { clientFiles, isOfThisMachine, listenOnUnixSocket, serveUnixSocket } from '@hsmlab/adapter-node/local'
+import {
+  clientFiles,
+  isOfThisMachine,
+  LISTEN_ADDRESS_EXPECTED,
+  listenOnUnixSocket,
+  readListenAddress,
+  serveUnixSocket,
+} from '@hsmlab/adapter-node/local'
 import { clientSettingsIn } from '@hsmlab/audit'
 import { pkcs11Server, startClientProxy } from '@hsmlab/client-proxy'
 import { KEY_USES_LOG, openKeyUses, usesMacKey } from '@hsmlab/client-proxy/key-uses'
@@ -11,7 +18,6 @@ import type { ByteServer } from '@hsmlab/ports'
 import { callProfiler } from '@hsmlab/profile'
 import { ClientProxyKeys, type FaultState, faultMillisOf, PROXY_METHODS } from '@hsmlab/protocol/local'
 import { forgetRoutesExcept, placedBus, readPlaceVariables } from '@hsmlab/reachability'
-import { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../addresses/listen-address.ts'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { followCluster } from '../restore/follow-cluster.ts'
 import type { StartFailure } from '../start-failure.ts'

@@ -2,7 +2,7 @@ import type * as t from 'io-ts'
 import * as E from 'fp-ts/lib/Either.js'
 import type { LogFolders } from '@hsmlab/adapter-leveldb'
 import type { HardwareRoots, OpensslEngine } from '@hsmlab/adapter-node'
-import type { InstancePaths, serveUnixSocket, ServiceKeysFailure } from '@hsmlab/adapter-node/local'
+import type { InstancePaths, ListenAddress, serveUnixSocket, ServiceKeysFailure } from '@hsmlab/adapter-node/local'
 import type { Iam, InternalAccessKey } from '@hsmlab/aws-front'
 import type { ClusterClient } from '@hsmlab/client'
 import type { Controller, ControllerIdentity, ControllerSettings } from '@hsmlab/controller'
@@ -24,7 +24,6 @@ import {
   serveLocal,
 } from '@hsmlab/protocol/local'
 import type { ControllerSide } from '@hsmlab/region'
-import type { ListenAddress } from '../addresses/listen-address.ts'
 import type { StartFailure } from '../start-failure.ts'
 import type { Activity } from './activity.ts'
 

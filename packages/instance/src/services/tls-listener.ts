@@ -1,12 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { listenerPrivateKey, listenerSigner } from '@hsmlab/adapter-node'
-import { type SocketListener, serveTls, type TlsIdentity } from '@hsmlab/adapter-node/local'
+import { type ListenAddress, serveTls, type SocketListener, type TlsIdentity } from '@hsmlab/adapter-node/local'
 import { cliOrPrograms, type ClientProxy, pkcs11Server } from '@hsmlab/client-proxy'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import type { ByteServer } from '@hsmlab/ports'
 import { type ListenerIdentity, listenerStatement } from '@hsmlab/protocol'
 import type { KeyPair } from '@hsmlab/protocol/local'
-import type { ListenAddress } from '../addresses/listen-address.ts'
 import type { StartFailure } from '../start-failure.ts'
 import type { ServiceHost } from './open-service.ts'
 

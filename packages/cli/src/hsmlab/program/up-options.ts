@@ -1,15 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
+import { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '@hsmlab/adapter-node/local'
 import { CLUSTER_GROUP, PLACE_PATTERNS } from '@hsmlab/domain/cluster'
-import {
-  DEFAULT_PORT,
-  LISTEN_ADDRESS_EXPECTED,
-  ORIGIN_EXPECTED,
-  readAddress,
-  readListenAddress,
-  readOrigin,
-  readRules,
-  READY_MADE,
-} from '@hsmlab/instance/facts'
+import { DEFAULT_PORT, ORIGIN_EXPECTED, readAddress, readOrigin, readRules, READY_MADE } from '@hsmlab/instance/facts'
 import {
   addressArgument,
   commandUnder,

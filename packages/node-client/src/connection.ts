@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ProxySocket } from '@hsmlab/cloudhsm-cli'
 import type { CallResult } from '@hsmlab/pkcs11-server'
 import { createP11KitClient, MODULE_GENERATION, type P11KitClient } from '@hsmlab/pkcs11-server/p11-kit'
-import { HsmError } from '../hsm-error.ts'
+import { HsmError } from './hsm-error.ts'
 
 /** One program's connection to the client proxy, in the protocol of hsmlab's PKCS#11 module. */
 export interface Connection extends Pick<P11KitClient, 'call' | 'callWithInit'> {

@@ -16,7 +16,7 @@ import {
   listenerOf,
   type ProxySocket,
 } from '@hsmlab/cloudhsm-cli'
-import { HsmError } from '../hsm-error.ts'
+import { HsmError } from './hsm-error.ts'
 import type { ConnectOptions, PemSource } from './options.ts'
 
 const PORT = 2223

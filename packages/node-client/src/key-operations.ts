@@ -1,9 +1,9 @@
 import { CKA, CKA_HSMLAB_PUBLIC_KEY_INFO, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { type AttributeName, type AttributeValue, programAttribute, toKeyValue } from '@hsmlab/pkcs11-server'
 import type { RequestOf } from '@hsmlab/pkcs11-server/p11-kit'
-import { HsmError } from '../hsm-error.ts'
-import type { Attributes, StoredKey } from '../keys.ts'
-import type { KeyOperations } from '../named-methods.ts'
+import { HsmError } from './hsm-error.ts'
+import type { Attributes, StoredKey } from './keys.ts'
+import type { KeyOperations } from './named-methods.ts'
 import type { Connection } from './connection.ts'
 import type { InSession } from './session-pool.ts'
 

@@ -1,4 +1,4 @@
-import { HsmError } from '../hsm-error.ts'
+import { HsmError } from './hsm-error.ts'
 import { dial } from './dial.ts'
 import { type Client, logIn, withCallerStack } from './log-in.ts'
 import { type ConnectOptions, optionsProblem } from './options.ts'
