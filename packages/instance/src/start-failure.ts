@@ -8,7 +8,7 @@ import {
   type ServiceKeysFailure,
   systemReason,
 } from '@hsmlab/adapter-node/local'
-import { type AuditSinkOpenFailure, describeAuditSinkFailure } from '@hsmlab/audit-sink'
+import type { AuditSinkOpenFailure } from '@hsmlab/audit-sink'
 import type { ControllerOpenFailure } from '@hsmlab/controller'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import { describeOpenFailure } from '@hsmlab/event-store'
@@ -40,7 +40,7 @@ export type StartFailure =
   | SwitchesFailed
   | FixturesFailed
   | Tagged<'ControllerFailed', { cause: ControllerOpenFailure }>
-  | AuditSinkOpenFailure
+  | (AuditSinkOpenFailure & Readonly<{ message: string }>)
   | StateLogFailed
   | Tagged<'EndpointUnavailable', { host: string; port: number; cause: unknown }>
   /** A service in another process did not start. `message` is its error. */
@@ -125,7 +125,7 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
       return describeOpenFailure(failure.cause, failure.log)
     case 'AuditLogFailed':
     case 'AuditLogUnreadable':
-      return describeAuditSinkFailure(failure)
+      return failure.message
     case 'EndpointUnavailable':
       return describeEndpoint(failure.host, failure.port, failure.cause)
     case 'ConsoleUnavailable':

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { openAuditSink } from '@hsmlab/audit-sink'
+import { describeAuditSinkFailure, openAuditSink } from '@hsmlab/audit-sink'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService } from '@hsmlab/faults'
 import { auditHandlers, auditMetrics, localAuditReader } from '@hsmlab/operator'
@@ -35,7 +35,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       replacement,
     },
   )
-  if (E.isLeft(sink)) return sink
+  if (E.isLeft(sink)) return E.left({ ...sink.left, message: describeAuditSinkFailure(sink.left) })
   // The sink's own timers wait while it is paused.
   const flush = async (): Promise<void> => {
     if (!faulty.gate.isClosed()) await inTime(env.clock, FLUSH_MILLIS_MAX, sink.right.flush())

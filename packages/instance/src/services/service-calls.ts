@@ -1,17 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ServiceKeysFailure } from '@hsmlab/adapter-node/local'
-import { callClient, serveCalls } from '@hsmlab/control-channel'
+import { serveCalls } from '@hsmlab/control-channel'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { answeringProbes, remoteAuditReader } from '@hsmlab/operator'
-import { AUDIT_READER_METHODS, AWS_METHODS, CalledKeys, CallerKeys } from '@hsmlab/protocol/local'
-import { remoteControllerSide } from '@hsmlab/region'
+import { answeringProbes } from '@hsmlab/operator'
+import { CalledKeys } from '@hsmlab/protocol/local'
 import { rawPair } from './keys.ts'
-import { type Neighbours, type OpenService, type ServiceHost, readOwnKeys, type Server } from './open-service.ts'
-import { RESTART_MILLIS } from './service.ts'
+import { type OpenService, type ServiceHost, readOwnKeys, type Server } from './open-service.ts'
 
 /** The services that the region calls over the bus. Like in-process calls, these calls bypass the network faults of `hsmlab chaos`. */
 
-type CalledService = 'controller' | 'audit-sink'
+export type CalledService = 'controller' | 'audit-sink'
 
 /** Lets a service answer the region with `serve`. */
 export const answeringRegion = (
@@ -22,35 +20,4 @@ export const answeringRegion = (
   if (E.isLeft(keys)) return keys
   const [ownKey, callerKey] = [rawPair(keys.right.callKey), fromBase64(keys.right.regionCallKey)]
   return E.right((serve) => () => serveCalls(answeringProbes(host.env), { service, ownKey, callerKey, serve: serve() }))
-}
-
-/** Clients of the controller and the audit sink, for a region in its own process. */
-export const remoteNeighbours = (host: ServiceHost): E.Either<ServiceKeysFailure, Neighbours> => {
-  const keys = readOwnKeys(host, CallerKeys)
-  if (E.isLeft(keys)) return keys
-  const { env } = host
-  const common = { ownKey: rawPair(keys.right.callKey), restartMillis: RESTART_MILLIS }
-  const controller = callClient(env, {
-    ...common,
-    service: 'controller' satisfies CalledService,
-    serviceKey: fromBase64(keys.right.controllerCallKey),
-    methods: AWS_METHODS,
-    once: ['awsRun'],
-  })
-  const audit = callClient(env, {
-    ...common,
-    service: 'audit-sink' satisfies CalledService,
-    serviceKey: fromBase64(keys.right.auditCallKey),
-    methods: AUDIT_READER_METHODS,
-  })
-  const side = remoteControllerSide(env, controller)
-  return E.right({
-    controllerSide: () => side,
-    audit: () => remoteAuditReader(audit),
-    metrics: [side.metrics],
-    close: () => {
-      controller.close()
-      audit.close()
-    },
-  })
 }
