@@ -155,7 +155,7 @@ test('the index of packages names every package', (t) => {
   t.deepEqual(
     unnamedIn(
       'packages/README.md',
-      packages.map((folder) => basename(folder)),
+      packages.filter((folder) => dirname(folder) === 'packages').map((folder) => basename(folder)),
     ),
     [],
   )

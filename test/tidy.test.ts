@@ -1,7 +1,16 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import test from 'ava'
-import { dependenciesOf, filesUnder, importsOf, packages, read, referencesOf, root } from './support/repository.ts'
+import {
+  dependenciesOf,
+  filesUnder,
+  importsOf,
+  packages,
+  read,
+  referencesOf,
+  root,
+  services,
+} from './support/repository.ts'
 
 /** Repository conventions that the compiler, linter, formatter and `turbo boundaries` do not check. */
 
@@ -52,8 +61,8 @@ test('the tsconfig of the end-to-end tests references every package that they im
   )
 })
 
-/** The folders and top-level files of a package's source that remain when those without imports of the others are removed repeatedly. */
-const foldersInCycles = (source: string): ReadonlyArray<string> => {
+/** The imports between the folders and top-level files of a package's source. */
+const folderImports = (source: string): ReadonlyArray<Readonly<{ from: string; to: string }>> => {
   const folderOf = (path: string): string => relative(source, path).split(sep)[0] ?? ''
   const imports = filesUnder(source).flatMap((path) =>
     [...read(path).matchAll(/(?:from |import\()'(\.[^']+)'/g)].map(([, target = '']) => ({
@@ -61,7 +70,12 @@ const foldersInCycles = (source: string): ReadonlyArray<string> => {
       to: folderOf(join(dirname(path), target)),
     })),
   )
-  let left = imports.filter(({ from, to }) => from !== to)
+  return imports.filter(({ from, to }) => from !== to)
+}
+
+/** The imports that remain when the folders without imports of the others are removed repeatedly. */
+const foldersInCycles = (source: string): ReadonlyArray<string> => {
+  let left = folderImports(source)
   for (let before = Infinity; left.length < before;) {
     before = left.length
     const [importing, imported] = [new Set(left.map(({ from }) => from)), new Set(left.map(({ to }) => to))]
@@ -75,6 +89,43 @@ for (const name of ['audit', 'explore', 'instance', 'profile', 'scenario']) {
     t.deepEqual(foldersInCycles(`packages/${name}/src`), [])
   })
 }
+
+const ORDER_PROMISE = 'Each folder imports only from the folders above it in this table.\n\n'
+
+for (const folder of packages.filter((each) => read(join(each, 'README.md')).includes(ORDER_PROMISE))) {
+  test(`${folder}: the README lists every folder, below those that it imports`, (t) => {
+    const source = join(folder, 'src')
+    const [table = ''] = read(join(folder, 'README.md')).split(ORDER_PROMISE)[1]?.split('\n\n') ?? []
+    const listed = [...table.matchAll(/^\| `([^`]+)`/gm)].map(([, name = '']) => name)
+    const folders = filesUnder(source).flatMap((path) => relative(source, path).split(sep).slice(0, -1).slice(0, 1))
+    t.deepEqual(sorted(listed), sorted(folders))
+    const upwards = folderImports(source).filter(
+      ({ from, to }) => listed.includes(from) && listed.indexOf(to) > listed.indexOf(from),
+    )
+    t.deepEqual(sorted(upwards.map(({ from, to }) => `${from} imports ${to}`)), [])
+  })
+}
+
+test('the map of the services has a row for each, and only they have the layer "service"', (t) => {
+  const rows = [...read('services/README.md').matchAll(/^\| \[`([^`]+)`/gm)].map(([, name = '']) =>
+    join('services', name),
+  )
+  t.deepEqual(sorted(rows), sorted(services))
+  t.deepEqual(
+    packages.filter((folder) => read(join(folder, 'turbo.json')).includes('"service"')),
+    services,
+  )
+})
+
+test('hsmlab/client depends on neither the test kit nor the code that starts an instance, not even indirectly', (t) => {
+  const reached = new Set(['packages/node-client'])
+  for (const folder of reached) for (const each of dependenciesOf(folder).source) reached.add(each)
+  t.true(reached.has('packages/protocol'))
+  t.deepEqual(
+    ['packages/testing', 'packages/cli', 'packages/instance', ...services].filter((each) => reached.has(each)),
+    [],
+  )
+})
 
 const aggregates = filesUnder('packages/domain/src')
   .filter((path) => basename(path) === 'codec.ts')
