@@ -69,8 +69,10 @@ const programs = step('packages/cli/dist/bundled-from', BUNDLES, async () => {
   return true
 })
 
-const types = step('packages/testing/dist/types-from', ['packages/testing/dist/types'], () =>
-  run('scripts/build/bundle-types.mjs'),
+const types = step(
+  'packages/testing/dist/types-from',
+  ['packages/testing/dist/types', 'packages/node-client/dist/types'],
+  () => run('scripts/build/bundle-types.mjs'),
 )
 
 /** These scripts do their own up-to-date check with digests, because an installed package runs them too. */

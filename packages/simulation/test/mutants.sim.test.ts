@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { detectMutant } from './mutants/noticed.ts'
 import { PLANTED_BUGS, SEEDS_MAX } from './mutants/planted-bugs.ts'
@@ -15,7 +15,10 @@ for (const { title, promise, first, mutant } of PLANTED_BUGS) {
 
 test('every planted bug still fits its source file', (t) => {
   const mutants = [...PLANTED_BUGS.map(({ mutant }) => mutant), ...REGRESSIONS.map(({ bug }) => bug)]
-  const sourceOf = (module: string): string => readFileSync(new URL(`../../../${module}`, import.meta.url), 'utf8')
+  const sourceOf = (module: string): string => {
+    const files = ['packages', 'services'].map((group) => new URL(`../../../../${group}/${module}`, import.meta.url))
+    return readFileSync(files.find((file) => existsSync(file)) ?? module, 'utf8')
+  }
   t.deepEqual(
     mutants.filter(({ module, search }) => !sourceOf(module).includes(search)),
     [],

@@ -17,8 +17,8 @@ const GOLDEN = [
   ['ebs', 'aws-ec2/test/golden/v1'],
   ['iam', 'aws-identity/test/golden/v1'],
   ['log-groups', 'aws-cloudwatch/test/logs/golden/v1'],
-  ['operator', 'operator/test/golden/v1'],
-  ['key-uses', 'client-proxy/test/golden/key-uses-v1'],
+  ['operator', '../services/operator/test/golden/v1'],
+  ['key-uses', '../services/client-proxy/test/golden/key-uses-v1'],
 ]
 
 const SECRET_MEMBER = /^sealed|verifier$|^(?:mac|proof|keyMd5|userData|CKA_CHECK_VALUE)$|^(?:data|database|block)Key$/i

@@ -30,7 +30,7 @@ const ROOT = fileURLToPath(new URL('../../../../../', import.meta.url))
 const COMMENT = /^\s*(?:\/\*[^]*?\*\/|\/\/.*)/gm
 /** The text of these sources is for web pages, other programs or signatures. */
 const NOT_PRINTED =
-  /^(?:console|bench|cloudhsm-cli)\/|^audit\/src\/report\/|^(?:scenario\/src\/command|testing\/src\/client)\/|(?:http-api|openapi|audit-chain|call-frames|explain-refusals)\.ts$/
+  /^(?:console|bench|cloudhsm-cli|node-client)\/|^audit\/src\/report\/|^scenario\/src\/command\/|(?:http-api|openapi|audit-chain|call-frames|explain-refusals)\.ts$/
 
 /** A command in a source file, with the text of its string before and after it. */
 type Occurrence = Readonly<{ file: string; before: string; rest: string }>
