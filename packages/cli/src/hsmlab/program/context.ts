@@ -40,6 +40,8 @@ export interface Context {
   /** The arguments as they were typed. */
   readonly args: ReadonlyArray<string>
   readonly colour: Colour
+  /** Whether healthy details fold into counts: on a terminal, unless `--all` is given. A pipe gets every line. */
+  readonly isBrief: (options: Readonly<{ all?: boolean }>) => boolean
   readonly print: (text: string) => void
   /** Prints a line on standard error. */
   readonly warn: (text: string) => void
@@ -83,6 +85,7 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
     io: ask === undefined ? io : { ...io, ask: (question) => ask(withHints(question, errors)) },
     args,
     colour: colourFor(output.isTTY === true, environment),
+    isBrief: ({ all }) => output.isTTY === true && all !== true,
     print,
     fail,
     warn: (text) => writeText(errors, `hsmlab: ${text}\n`),
