@@ -35,5 +35,5 @@ test('after the loss of all zones, the HSM of the first zone to return serves wi
     () => hsmlab('audit', 'verify'),
     (text) => !text.startsWith('Error'),
   )
-  t.is(verified.match(/under its signature: complete and unaltered/g)?.length, 3, verified)
+  t.is(verified.match(/^hsm-.*: complete and unaltered/gm)?.length, 3, verified)
 })

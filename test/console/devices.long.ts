@@ -60,7 +60,7 @@ test("the console reports a changed byte in the file of a running HSM's log", as
   const { hsmlab, ready, data } = await startInstance(t, { permanent: true })
   const { page, errors } = await openPage(await openBrowser(t, chromium), ready.console)
   await openView(page, 'Audit')
-  await page.getByText('No log or backup is missing or altered.').click()
+  await page.getByText('INTACT: no record was changed or lost.').click()
 
   const zone = `${data}/hsm/us-east-1a`
   const name = (await readdir(zone, { recursive: true })).find((each) => each.endsWith('.log'))!
@@ -68,7 +68,7 @@ test("the console reports a changed byte in the file of a running HSM's log", as
   bytes.write('user2', bytes.indexOf('user1'))
   await writeFile(`${zone}/${name}`, bytes, { flag: 'r+' })
   await page.getByRole('button', { name: 'Check again' }).click()
-  await page.getByText('The evidence is NOT INTACT.').waitFor()
+  await page.getByText('NOT INTACT: records or files were changed').waitFor()
   t.regex(
     await page.getByRole('group', { name: 'Evidence' }).innerText(),
     new RegExp(`${name.split('/')[0]} .*NOT INTACT`),

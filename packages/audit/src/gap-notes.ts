@@ -1,4 +1,6 @@
+import { OPERATOR_LOG } from '@hsmlab/protocol/local'
 import { timeText } from './format.ts'
+import { isUsesLog } from './logs/log-identity.ts'
 
 type Times = Readonly<{ fromMicros?: number | undefined; toMicros?: number | undefined }>
 type Gap = Times & Readonly<{ log: string; why: string; isMisdated?: true }>
@@ -13,3 +15,28 @@ export const gapNotes = ({ gaps = [] }: Readonly<{ gaps?: ReadonlyArray<Gap> | u
     ({ log, why, isMisdated, ...span }) =>
       `INCOMPLETE: ${log} ${isMisdated ? 'has misdated records' : 'has a gap'}. ${periodText(span)}. ${why}`,
   )
+
+const shortPeriodText = ({ fromMicros = 0, toMicros }: Times): string => {
+  const from = fromMicros === 0 ? 'the first record' : timeText(fromMicros)
+  const to = toMicros === undefined ? 'now' : timeText(toMicros - 1)
+  return from === to ? from : `${from} to ${to.replace(from.slice(0, 'YYYY-MM-DD '.length), '')}`
+}
+
+/** States each cause of gaps once, followed by its periods. `listedMax`: the number of its latest periods that are listed. */
+export const gapLines = (gaps: ReadonlyArray<Gap>, listedMax = Infinity): ReadonlyArray<string> =>
+  [...new Set(gaps.map(({ why }) => why))].flatMap((why) => {
+    const own = gaps.filter((gap) => gap.why === why).toSorted((a, b) => (a.fromMicros ?? 0) - (b.fromMicros ?? 0))
+    const earlier = Math.max(0, own.length - listedMax)
+    const periods = own.slice(earlier).map(shortPeriodText)
+    const title = own.length === 1 ? 'Gap' : `${own.length} gaps`
+    return [
+      `${own[0]?.isMisdated ? 'Wrong times' : title}: ${why}`,
+      `  When (UTC): ${periods.join(', ')}${earlier === 0 ? '' : `, and ${earlier} earlier; --all lists them`}`,
+    ]
+  })
+
+/** What a gap of `audit verify` in this log may lack. */
+export const gapSubject = (log: string): string => {
+  if (isUsesLog(log)) return 'uses of HSM keys'
+  return log === OPERATOR_LOG ? 'outages' : 'AWS calls'
+}

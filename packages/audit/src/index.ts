@@ -6,7 +6,8 @@ export { type AuditPeriod, auditPeriod, unobservedIn } from './report/period.ts'
 export { auditRecords, followAudit } from './records/records.ts'
 export type { AuditSelection } from './records/kept-audit.ts'
 export { type AuditVerdict } from './records/verdicts.ts'
-export { auditReportText, evidenceItems } from './records/evidence-items.ts'
+export { evidenceItems } from './records/evidence-items.ts'
+export { auditReportText, evidenceVerdict } from './records/evidence-text.ts'
 export { checkEvidence } from './records/check-evidence.ts'
 export { isAway, isDamage } from './problem.ts'
 export { type AuditReport, verifyAudit } from './records/verify.ts'
@@ -43,7 +44,7 @@ export {
   proveGrowth,
   proveRecord,
 } from './provable/signer.ts'
-export { gapNotes, periodText } from './gap-notes.ts'
+export { gapNotes, gapSubject, periodText } from './gap-notes.ts'
 export { type ExplainedSearch, explainSearches, unexplainedSearch } from './keys/explain-searches.ts'
 export { parseReference } from './keys/reference.ts'
 export type { Proof } from './provable/prove.ts'
@@ -64,7 +65,7 @@ export {
   kmsKeyLife,
   verifyReplay,
 } from './replay.ts'
-export { replayReportText, replaySummary } from './replay/verify-text.ts'
+export { briefReplayText, replayReportText, replaySummary } from './replay/verify-text.ts'
 export type { ReplayedState, ReplayReport, ReplayVerdict } from './replay/verify.ts'
 export { instanceClock } from './replay/instance-clock.ts'
 export { type Period, type RegionClock, regionClock, type TimeExpression } from './replay/when.ts'

@@ -8,7 +8,8 @@ import { findKey } from './keys/find-key.ts'
 import { labelOf } from './keys/hsm-key.ts'
 import { keyIndexIn } from './keys/key-index.ts'
 import { withLogs } from './open/with-logs.ts'
-import { checkEvidence } from './records/check-evidence.ts'
+import { evidenceSummary, readEvidence } from './records/check-evidence.ts'
+import type { AuditReport } from './records/verify.ts'
 import type { HistoryPoint } from './replay/history-point.ts'
 import { type History, historyIn } from './replay/history.ts'
 import { type ReplayReport, verifyLogs } from './replay/verify.ts'
@@ -55,15 +56,19 @@ export const kmsKeyLife = (instance: InstanceAddress, name: string): AsyncResult
 export const compareReplay = (instance: InstanceAddress): AsyncResult<ReplayReport> => withLogs(instance, verifyLogs)
 
 /** Like `compareReplay`, and also checks that the evidence is whole. A loss that hsmlab has recorded leaves `same` true. */
-export const verifyReplay = async (instance: InstanceAddress): AsyncResult<ReplayReport> => {
+export const verifyReplay = async (
+  instance: InstanceAddress,
+): AsyncResult<ReplayReport & Readonly<{ audit: AuditReport }>> => {
   const report = await compareReplay(instance)
   if (E.isLeft(report)) return report
-  const evidence = await checkEvidence(instance)
-  if (E.isLeft(evidence)) return evidence
-  const { state } = evidence.right
+  const audit = await readEvidence(instance)
+  if (E.isLeft(audit)) return audit
+  const evidence = evidenceSummary(audit.right)
+  const { state } = evidence
   return E.right({
     ...report.right,
     same: report.right.same && (state === 'intact' || state === 'lost'),
-    evidence: evidence.right,
+    evidence,
+    audit: audit.right,
   })
 }

@@ -9,7 +9,7 @@ import { momentAtMachineTime, timeMovesIn } from '../replay/moment.ts'
 import type { Coverage, LogGap } from './action.ts'
 
 const UNCLEAN_STOP =
-  'The region service did not stop cleanly, so its last reads and uses of KMS keys may be missing. Changes are not affected.'
+  'The region service did not stop cleanly, so AWS calls that only read data or use a KMS key may be missing. Changes are not affected.'
 
 const WRONG_CLOCK =
   'A fault changed the clock of the region service, so the times and the order of AWS calls may be wrong.'

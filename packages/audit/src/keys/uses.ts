@@ -53,7 +53,7 @@ const LOST: KeyUse = { minuteMicros: 0, clusterId: '', handle: 0, user: '', prog
 
 const uncleanStop = (log: LogName, fromMicros: number, toMicros: number): UseLoss => ({
   log,
-  why: 'The client proxy did not stop cleanly, so its last uses and refusals may be missing. Changes and exports are not affected.',
+  why: 'The client proxy did not stop cleanly, so uses of keys and refused calls may be missing. Changes and exports of keys are not affected.',
   records: 0,
   fromMicros: Math.min(fromMicros, toMicros),
   toMicros,

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { tryFile } from '@hsmlab/adapter-node/local'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { countText, toBase64 } from '@hsmlab/event-sourcing'
 import {
   bundlePaths,
   entriesOf,
@@ -55,5 +55,8 @@ export const checkFolder = async (
     if (E.isLeft(content)) return fail(content.left)
     if (!content.right.equals(file.content)) return fail(`has a damaged file: ${file.path}`)
   }
-  return afterResets({ path, sound: true, message: `holds all ${size} records that ${origin} has signed` }, head.right)
+  return afterResets(
+    { path, sound: true, message: `holds all ${countText(size, 'record')} that ${origin} has signed` },
+    head.right,
+  )
 }

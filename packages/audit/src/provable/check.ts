@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile } from '@hsmlab/adapter-node/local'
 import { AuditRecord } from '@hsmlab/domain/hsm'
-import { type Json, parseJsonBytes, toBase64 } from '@hsmlab/event-sourcing'
+import { countText, type Json, parseJsonBytes, toBase64 } from '@hsmlab/event-sourcing'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import {
   type Checkpoint,
@@ -107,15 +107,23 @@ const checkGrowth = (
   const { origin, size } = checkpoint
   const before = headsOf(heads, origin, older)
   if (before.length === 0) {
-    const message = `needs the older checkpoint: name the file with that of ${older} records of ${origin}, too`
+    const message = `needs the older checkpoint: name the file with that of ${countText(older, 'record')} of ${origin}, too`
     return { path, sound: false, message }
   }
   if (before.some((each) => isConsistent(sha256, each.checkpoint, checkpoint, hashes))) {
-    return { path, sound: true, message: `proves that ${origin} has only grown, from ${older} records to ${size}` }
+    return {
+      path,
+      sound: true,
+      message: `proves that ${origin} has only grown, from ${countText(older, 'record')} to ${size}`,
+    }
   }
   const isReset = before.every((each) => resetsBefore(each) !== resetsBefore(head))
   const why = isReset ? ': a reset lies between the two checkpoints' : ''
-  return { path, sound: false, message: `does not prove that ${origin} has only grown since ${older} records${why}` }
+  return {
+    path,
+    sound: false,
+    message: `does not prove that ${origin} has only grown since ${countText(older, 'record')}${why}`,
+  }
 }
 
 /** Two checkpoints of one size may differ only if a reset lies between them. */
@@ -123,12 +131,12 @@ const checkHead = (path: string, head: NotedCheckpoint, heads: ReadonlyArray<Not
   const { origin, size } = head.checkpoint
   const twins = headsOf(heads, origin, size).filter(({ checkpoint }) => !isSameHead(checkpoint, head.checkpoint))
   if (twins.some((twin) => resetsBefore(twin) === resetsBefore(head))) {
-    const message = `contradicts another checkpoint of ${size} records: the log was signed twice`
+    const message = `contradicts another checkpoint of ${countText(size, 'record')}: the log was signed twice`
     return { path, sound: false, message }
   }
   const differs =
     twins.length === 0 ? '' : '. Another checkpoint of that size has other records: a reset lies between them'
-  return { path, sound: true, message: `is signed by ${origin}: ${size} records${differs}` }
+  return { path, sound: true, message: `is signed by ${origin}: ${countText(size, 'record')}${differs}` }
 }
 
 const check = async (

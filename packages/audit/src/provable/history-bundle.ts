@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { canonicalJson, type Json, parseJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { countText, canonicalJson, type Json, parseJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import {
   isIncluded,
@@ -65,7 +65,7 @@ export const bundleHistory = async (
   const tooLarge = (size: string) =>
     E.left({ code: 'StoryTooLong', message: `The history has ${size}. Choose a shorter period with --from and --to.` })
   if (references.length > RECORDS_MAX)
-    return tooLarge(`${references.length} records, and a bundle takes ${RECORDS_MAX}`)
+    return tooLarge(`${countText(references.length, 'record')}, and a bundle takes ${RECORDS_MAX}`)
   const proved = await proveRecords(
     dataDirectory,
     references.flatMap((each) => parseReference(each) ?? []),
@@ -134,7 +134,8 @@ export const checkBundle = (path: string, source: string, trusted: ReadonlyArray
     return error === undefined ? [] : [`${reference} ${error}`]
   })
   const [first] = errors
-  if (first !== undefined) return fail(`does not prove ${errors.length} of its ${references.length} records: ${first}`)
-  const message = `proves all ${references.length} records in the history of ${history.keys[0]?.name ?? 'a key'}`
+  if (first !== undefined)
+    return fail(`does not prove ${errors.length} of its ${countText(references.length, 'record')}: ${first}`)
+  const message = `proves all ${countText(references.length, 'record')} in the history of ${history.keys[0]?.name ?? 'a key'}`
   return { path, sound: true, message, history: bundledHistory(history), ...(trusted === undefined && { ownKey }) }
 }

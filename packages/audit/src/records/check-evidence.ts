@@ -4,10 +4,11 @@ import type { AsyncResult, HistoryMethods, ResultOf } from '@hsmlab/protocol/loc
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { isAway, isDamage } from '../problem.ts'
-import { checkedTexts, evidenceItems, worstState } from './evidence-items.ts'
+import { evidenceItems, worstState } from './evidence-items.ts'
+import { checkedTexts, evidenceVerdict } from './evidence-text.ts'
 import { type CheckedAudit, checkedAudit, withVerdicts } from './kept-audit.ts'
 import { storedAudit } from './stored-audit.ts'
-import { verifyEvidence } from './verify.ts'
+import { type AuditReport, verifyEvidence } from './verify.ts'
 
 /** `lines` has the problems, or what was checked if there are none. */
 export type EvidenceSummary = ResultOf<HistoryMethods['evidence']>
@@ -20,15 +21,22 @@ const auditFrom = async (instance: InstanceAddress, progress?: Progress): AsyncR
   return E.isRight(stored) || isDamage(stored.left) ? stored : audit
 }
 
-/** The summary of `verifyEvidence`, for a view with a result of its own. Fails if the instance cannot be read at all. */
-export const checkEvidence = async (instance: InstanceAddress, progress?: Progress): AsyncResult<EvidenceSummary> => {
+/** The result of `verifyEvidence`, for a view with a result of its own. Fails if the instance cannot be read at all. */
+export const readEvidence = async (instance: InstanceAddress, progress?: Progress): AsyncResult<AuditReport> => {
   const audit = await auditFrom(instance, progress)
-  const report = await withAllLogs(instance, (logs) => verifyEvidence(withProgress(logs, progress), audit))
-  if (E.isLeft(report)) return report
-  const items = evidenceItems(report.right)
-  const lines = items.flatMap(({ state, text, gaps }) => (state !== 'intact' || gaps !== undefined ? text : []))
-  return E.right({
-    state: worstState(items),
-    lines: [...lines, ...(report.right.sound ? checkedTexts(report.right) : [])],
-  })
+  return withAllLogs(instance, (logs) => verifyEvidence(withProgress(logs, progress), audit))
 }
+
+export const evidenceSummary = (report: AuditReport): EvidenceSummary => {
+  const items = evidenceItems(report)
+  const lines = items.flatMap(({ state, text, gaps }) => (state !== 'intact' || gaps !== undefined ? text : []))
+  return {
+    state: worstState(items),
+    verdict: evidenceVerdict(report),
+    lines: [...lines, ...(report.sound ? checkedTexts(report) : [])],
+  }
+}
+
+/** The summary of `readEvidence`. */
+export const checkEvidence = async (instance: InstanceAddress, progress?: Progress): AsyncResult<EvidenceSummary> =>
+  E.map(evidenceSummary)(await readEvidence(instance, progress))

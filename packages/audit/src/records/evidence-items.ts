@@ -1,13 +1,12 @@
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import { countText } from '@hsmlab/event-sourcing'
 import { type FileDefect, type LogRepair, OPERATOR_LOG } from '@hsmlab/protocol/local'
-import { timeText } from '../format.ts'
 import { gapNotes } from '../gap-notes.ts'
 import { isUsesLog, SINK_LOG } from '../logs/log-identity.ts'
 import { unlessBackup } from '../logs/original-paths.ts'
 import { readFromFolderText } from '../replay/broken-text.ts'
-import { NO_FAULT_RECORD } from '../replay/fault-history.ts'
 import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
+import type { AuditVerdict } from './verdicts.ts'
 import type { AuditReport } from './verify.ts'
 import type { FilesVerdict } from './verify-files.ts'
 import type { LogVerdict } from './verify-region.ts'
@@ -15,13 +14,19 @@ import type { LogVerdict } from './verify-region.ts'
 /** `lost`: records are missing, and hsmlab has recorded why, as at a repair. `damaged`: nothing explains the missing or altered data. */
 export type EvidenceState = 'intact' | 'lost' | 'unchecked' | 'damaged'
 
-/** The result for one log, or a note. `isOfFormerHsm`: only the own log of an HSM that has left its cluster is affected. `log` names a log that can have `gaps`. */
+export type EvidenceKind = 'hsm' | 'service' | 'backups' | 'files'
+
+/**
+ * The result for one log, or a note. `isOfFormerHsm`: only the own log of an HSM that has left its cluster is affected. `log` names a log
+ * that can have `gaps`. `unaltered` counts the records, backups or files of an item that has nothing else to report than its gaps.
+ */
 export type EvidenceItem = Readonly<{
   state: EvidenceState
   text: string
   isOfFormerHsm?: boolean
   log?: string
   gaps?: LogVerdict['gaps']
+  unaltered?: Readonly<{ kind: EvidenceKind; count: number }>
 }>
 
 type Results = Omit<AuditReport, 'sound'> & Partial<Pick<AuditReport, 'sound'>>
@@ -92,19 +97,26 @@ export const hsmStateText = (report: Results, hsmId: string): string => {
   return `${state === 'intact' && uncollected > 0 ? lag : STATE_TEXTS[state]}${isOfRemovedClone ? ' (temporary clone of a restore)' : ''}`
 }
 
+/** An HSM signs its log in batches, so its newest records may still lack a signature. */
+const signedText = ({ records, signedUpTo }: AuditVerdict): string =>
+  signedUpTo >= records
+    ? `${countText(records, 'record')}, signed by the HSM`
+    : `${countText(records, 'record')}, of which the HSM has signed ${signedUpTo} so far`
+
 const hsmItems = (report: Results): ReadonlyArray<EvidenceItem> => {
   const { hsms, hsmLogs } = report
-  return [...new Set([...hsms, ...hsmLogs].map(({ hsmId }) => hsmId))].sort().flatMap((hsmId) => {
+  return [...new Set([...hsms, ...hsmLogs].map(({ hsmId }) => hsmId))].sort().flatMap((hsmId): EvidenceItem | [] => {
     const problems = hsmProblems(report, hsmId)
     const kept = hsms.find((each) => each.hsmId === hsmId)
     if (kept === undefined && problems.length === 0) return []
     const state = worstState(problems)
-    const counts =
-      kept === undefined ? '' : `${countText(kept.records, 'record')}, ${kept.signedUpTo} of them under its signature: `
+    const counts = kept === undefined ? '' : `${signedText(kept)}: `
     const text = [`${hsmId}  ${counts}${hsmStateText(report, hsmId)}`, ...problems.map((each) => each.text)].join(
       '\n  ',
     )
-    return { state, text, isOfFormerHsm: problems.length > 0 && problems.every((each) => each.isOfFormerHsm) }
+    return problems.length === 0
+      ? { state, text, unaltered: { kind: 'hsm', count: kept?.records ?? 0 } }
+      : { state, text, isOfFormerHsm: problems.every((each) => each.isOfFormerHsm) }
   })
 }
 
@@ -125,7 +137,11 @@ const backupsItem = (backups: AuditReport['backups']): EvidenceItem => {
   if ('unread' in backups) return { state: 'unchecked', text: `backups  NOT CHECKED: ${backups.unread}` }
   const { checked, damaged } = backups
   if (damaged.length === 0)
-    return { state: 'intact', text: `backups  ${countText(checked, 'backup')}: present and undamaged` }
+    return {
+      state: 'intact',
+      text: `backups  ${countText(checked, 'backup')}: present and undamaged`,
+      unaltered: { kind: 'backups', count: checked },
+    }
   const lines = damaged.map(
     (backupId) => `${backupId} is missing or altered in controller/backups, and cannot be restored.`,
   )
@@ -190,7 +206,11 @@ const filesText = (name: string, verdict: FilesVerdict | undefined): ReadonlyArr
 }
 
 const filesItems = (name: string, verdict: FilesVerdict | undefined): ReadonlyArray<EvidenceItem> =>
-  itemsOf(verdict?.flaws.length ? 'damaged' : 'intact', filesText(name, verdict))
+  itemsOf(verdict?.flaws.length ? 'damaged' : 'intact', filesText(name, verdict)).map((item) =>
+    item.state === 'intact' && verdict?.unchecked === 0
+      ? { ...item, unaltered: { kind: 'files', count: verdict.files } }
+      : item,
+  )
 
 /** The result for each HSM, the backups, each other log and its files, and then the past losses. The verdict follows from their states. */
 export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
@@ -227,6 +247,7 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
         text: logText(log, verdict, logRepairs),
         log,
         gaps: verdict.gaps,
+        ...(logState(log, verdict) === 'intact' && { unaltered: { kind: 'service', count: verdict.records } }),
       }),
     ),
     ...itemsOf(
@@ -247,39 +268,3 @@ export const evidenceItems = (report: Results): ReadonlyArray<EvidenceItem> => {
     ...itemsOf(isHostDataLost ? 'lost' : 'intact', hostLosses.map(hostLossText)),
   ]
 }
-
-/** The evidence of a pass, and its limits. */
-export const checkedTexts = ({
-  hsmLogs,
-  backups,
-  repairs,
-  openFiles,
-  operator,
-}: AuditReport): ReadonlyArray<string> => {
-  const sum = (name: 'records' | 'uncollected'): number => hsmLogs.reduce((total, each) => total + each[name], 0)
-  const ofBackups = 'checked' in backups ? `, and the digests of ${countText(backups.checked, 'backup')}` : ''
-  return [
-    `Checked: the hash chain, MACs and end of each log${ofBackups}.`,
-    `Checked: the logs of ${countText(hsmLogs.length, 'HSM')} (${countText(sum('records'), 'event')}), against the controller's history and the audit sink's signed records.`,
-    ...(sum('uncollected') === 0
-      ? []
-      : [`Not compared: ${countText(sum('uncollected'), 'audit record')} that the audit sink has not collected.`]),
-    ...(repairs.length === 0
-      ? []
-      : ['The audit log was rebuilt from the HSMs, so it cannot reveal an earlier rollback of their logs.']),
-    ...(openFiles?.unread.length
-      ? [`Read only through the running services, and not from files: ${openFiles.unread.join(', ')}.`]
-      : []),
-    ...(operator === undefined ? [NO_FAULT_RECORD] : []),
-    ...(operator?.stoppedMicros === undefined
-      ? []
-      : [
-          `The record of faults and outages ends at ${timeText(operator.stoppedMicros)} (UTC), when the operator stopped.`,
-        ]),
-    'If several logs were rolled back together, or one without its current file in heads, only a checkpoint that you have kept elsewhere can show it.',
-  ]
-}
-
-/** The output of `hsmlab audit verify`. */
-export const auditReportText = (report: AuditReport): string =>
-  [...evidenceItems(report).map(({ text }) => text), ...(report.sound ? checkedTexts(report) : [])].join('\n')

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { countText } from '@hsmlab/event-sourcing'
 import type { AsyncResult, LogName } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
 import { isOfHsms } from '../logs/log-names.ts'
@@ -44,7 +45,10 @@ export const momentOf = async (logs: Logs, place: HistoryPoint): AsyncResult<Mom
   })
   if (E.isLeft(read)) return read
   if (seen < length) {
-    return E.left({ code: 'BeyondTheEnd', message: `The log of ${log} holds ${seen} records, not ${length}.` })
+    return E.left({
+      code: 'BeyondTheEnd',
+      message: `The log of ${log} holds ${countText(seen, 'record')}, not ${length}.`,
+    })
   }
   if (atMicros === undefined) return E.left(unreadableRecord(log, last))
   return E.right(hasRegionTime(log) ? momentAtRegionTime(moves, atMicros) : momentAtMachineTime(moves, atMicros))

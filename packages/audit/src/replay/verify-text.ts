@@ -1,4 +1,6 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { countText, groupedCountText } from '@hsmlab/event-sourcing'
+import { countRows, evidenceParagraphs, evidenceVerdict } from '../records/evidence-text.ts'
+import type { AuditReport } from '../records/verify.ts'
 import { brokenText, readFromFolderText } from './broken-text.ts'
 import type { ReplayedState, ReplayReport, ReplayVerdict } from './verify.ts'
 
@@ -28,31 +30,56 @@ export const replaySummary = ({ compared, logs: all, evidence }: ReplayReport): 
   const count = (state: ReplayVerdict['state']): number => logs.filter((verdict) => verdict.state === state).length
   const [different, broken, gone] = [count('different'), count('broken'), count('gone')]
   const unchecked = logs.filter(({ state, log }) => state === 'unchecked' && log.startsWith('hsm-')).length
-  if (broken > 0) return `${broken} of ${logs.length} logs cannot be replayed.`
-  if (different > 0) return `${different} of ${logs.length} states differ from what replay gives.`
+  if (broken > 0) return `${broken} of ${countText(logs.length, 'log')} cannot be replayed.`
+  if (different > 0)
+    return `${different} of ${countText(logs.length, 'live state')} ${different === 1 ? 'differs' : 'differ'} from what replay gives.`
   if (evidence?.state === 'damaged') return 'The evidence is NOT INTACT. See: hsmlab audit verify'
   if (evidence?.state === 'unchecked') return 'Some of the evidence was NOT CHECKED. See: hsmlab audit verify'
   const left =
     ['', ' One damaged log is that of an HSM that is gone.'][gone] ??
     ` ${gone} damaged logs are those of HSMs that are gone.`
   if (!compared)
-    return `hsmlab is not running, so there is no live state to compare with; chains, MACs and heads hold.${left}`
+    return `hsmlab is not running, so there is no live state to compare with. The logs can be replayed.${left}`
   const away =
-    ['', ' One HSM does not run; its log is intact.'][unchecked] ??
-    ` ${unchecked} HSMs do not run; their logs are intact.`
-  const others = count('unchecked') - unchecked
-  const ofServices = others === 0 ? '' : ` Not compared: ${countText(others, 'intact log')} without a live state.`
+    ['', ' One HSM does not run, so its log was only replayed.'][unchecked] ??
+    ` ${unchecked} HSMs do not run, so their logs were only replayed.`
+  const others = logs.flatMap(({ state, log }) => (state === 'unchecked' && !log.startsWith('hsm-') ? log : []))
+  const ofServices =
+    others.length === 0 ? '' : ` Not compared, because its service does not answer: ${others.join(', ')}.`
   return `Replay and live state are the same, byte for byte.${away}${ofServices}${left}`
 }
 
-/** One line for each log, then the summary. */
+const lossLines = ({ evidence }: ReplayReport): ReadonlyArray<string> =>
+  evidence?.state === 'lost' ? ['INCOMPLETE: The history has recorded losses. See: hsmlab audit verify'] : []
+
+/** One line for each log, and then the evidence. `replaySummary` follows it. */
 export const replayReportText = (report: ReplayReport): string =>
   [
     ...report.logs.filter(isShown).map(verdictText),
     ...(report.readFromFolder ?? []).map(readFromFolderText),
     ...(report.evidence?.lines ?? []),
-    ...(report.evidence?.state === 'lost'
-      ? ['INCOMPLETE: The history has recorded losses. See: hsmlab audit verify']
-      : []),
-    replaySummary(report),
+    ...lossLines(report),
   ].join('\n')
+
+const isReplayed = ({ state }: ReplayVerdict): boolean => state === 'same' || state === 'unchecked'
+
+const replayedRows = (logs: ReadonlyArray<ReplayVerdict>): ReadonlyArray<readonly [string, string]> =>
+  [true, false].flatMap((isOfHsms) => {
+    const own = logs.filter((each) => isReplayed(each) && each.log.startsWith('hsm-') === isOfHsms)
+    const events = own.reduce((sum, each) => sum + ('records' in each ? each.records : 0), 0)
+    const counts = `${groupedCountText(events, 'event')} in ${countText(own.length, 'log')}`
+    return own.length === 0 ? [] : [[isOfHsms ? 'HSMs' : 'Services', counts]]
+  })
+
+/** Like `replayReportText`, but the logs without a problem are only counted. */
+export const briefReplayText = (report: ReplayReport, audit: AuditReport, hasResets: boolean): string => {
+  const logs = report.logs.filter(isShown)
+  return [
+    ...countRows('Replayed', replayedRows(logs)),
+    logs.flatMap((each) => (isReplayed(each) ? [] : verdictText(each))).join('\n'),
+    ...evidenceParagraphs(audit),
+    ...(audit.sound ? [evidenceVerdict(audit, hasResets)] : lossLines(report)),
+  ]
+    .filter((paragraph) => paragraph !== '')
+    .join('\n\n')
+}

@@ -1,9 +1,11 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { countText } from '@hsmlab/event-sourcing'
 import { html, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
-import { gapNotes } from '../gap-notes.ts'
+import { gapLines } from '../gap-notes.ts'
 import type { CheckpointResult } from '../provable/signer.ts'
-import { auditReportText, checkedTexts, evidenceItems, hsmProblems, hsmStateText } from '../records/evidence-items.ts'
+import { hsmProblems, hsmStateText } from '../records/evidence-items.ts'
+import { checkedTexts, evidenceVerdict, listedTexts } from '../records/evidence-text.ts'
 import { lackTexts } from './action-tables.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
 import { notes, table } from './markup.ts'
@@ -21,31 +23,32 @@ const areIntact = ({ logs, activity, verified }: AuditPeriod): boolean =>
   lackTexts(activity).length === 0 &&
   logs.every(({ findings, published }) => findings.length === 0 && E.isRight(published))
 
-/** Evidence that is out of reach, or that has a recorded gap, is not accused of damage. */
-const defectText = ({ logs, verified }: AuditPeriod): string => {
-  const states = evidenceItems(verified).map(({ state }) => state)
-  if (states.includes('damaged') || states.includes('lost') || contradictions(logs).length > 0)
-    return 'The logs are NOT INTACT.'
-  return states.includes('unchecked')
-    ? 'Some logs were NOT CHECKED.'
-    : 'The logs are unaltered, but the evidence is INCOMPLETE.'
+/** A report also needs signed checkpoints, and has the gaps of its own period. */
+const headline = ({ logs, verified }: AuditPeriod): string => {
+  if (contradictions(logs).length > 0) return 'NOT INTACT: a log contradicts a checkpoint that was signed earlier.'
+  return verified.sound ? 'The logs are unaltered, but the evidence is INCOMPLETE.' : evidenceVerdict(verified)
 }
 
-/** Whether the logs are intact, in one sentence, and then the details if they are not. */
+/** Whether the logs are intact, in one sentence, and then each gap and problem once. */
 export const logsVerdict = (period: AuditPeriod): Markup => {
   const { logs, activity, verified } = period
   const lack = activity.resets === undefined ? 'No record' : 'Apart from the history that resets discarded, no record'
-  const [unobserved, hasAllActions] = [gapNotes({ gaps: unobservedIn(period) }), areIntact(period)]
+  const [unobserved, hasAllActions] = [unobservedIn(period), areIntact(period)]
+  const checked = verified.sound ? html`<p class="faint">${checkedTexts(verified).join(' ')}</p>` : NOTHING
   if (hasAllActions && unobserved.length === 0)
     return html`<section class="card verdict">
       <p class="held">The logs are intact. ${lack} is missing or altered.</p>
-      <p class="faint">${checkedTexts(verified).join(' ')}</p>
+      ${checked}
     </section>`
+  const problems = listedTexts(verified).join('\n')
+  const isUnstated = (text: string): boolean => !problems.includes(text)
+  const gaps = [...activity.gaps, ...unobserved].filter(({ why }) => isUnstated(why))
+  const broken = activity.broken.filter(({ message }) => isUnstated(message))
   const unsigned = logs.flatMap(({ published }) => (E.isLeft(published) ? `NOT SIGNED: ${published.left.message}` : []))
   return html`<section class="card verdict">
-    <p class="broken">${defectText(period)} This report may lack ${hasAllActions ? 'outages' : 'actions'}.</p>
-    ${notes([...lackTexts(activity), ...unobserved, ...unsigned])}
-    <pre>${multiline(auditReportText(verified))}</pre>
+    <p class="broken">${headline(period)} This report may lack ${hasAllActions ? 'outages' : 'actions'}.</p>
+    ${notes([...gapLines(gaps), ...lackTexts({ gaps: [], broken }), ...new Set(unsigned)])}
+    ${problems === '' ? NOTHING : html`<pre>${multiline(problems)}</pre>`} ${checked}
   </section>`
 }
 
@@ -59,7 +62,7 @@ const logRow = ({ records, verified }: AuditPeriod, { name: hsmId, published }: 
     <td data-label="Records">${own.length === 0 ? 'none' : `${own.length}: ${own[0]} to ${own.at(-1)}`}</td>
     <td class="${problems.length === 0 ? 'held' : 'broken'}">${state}${details}</td>
     <td data-label="Checkpoint">
-      ${E.isRight(published) ? `${published.right.records} records` : published.left.message}
+      ${E.isRight(published) ? countText(published.right.records, 'record') : published.left.message}
     </td>
   </tr>`
 }

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { checkEvidence } from '../../src/records/check-evidence.ts'
-import { auditReportText } from '../../src/records/evidence-items.ts'
+import { auditReportText, evidenceVerdict } from '../../src/records/evidence-text.ts'
 import { checkedAudit } from '../../src/records/kept-audit.ts'
 import { verifyHsmLogs } from '../../src/records/verify-hsm-logs.ts'
 import { verifyAudit } from '../../src/records/verify.ts'
@@ -40,6 +40,13 @@ const BACKUP = { hsmId: FIRST, backupId: 'backup-aaaaaaaaaaa', size: 1, digest: 
 const backup = (...types: string[]) => [...WHOLE, ...['BackupTaken', ...types].map((type) => control(type, BACKUP))]
 const removeHsm = (root: string) => rmSync(join(root, 'hsm/us-east-1a', FIRST), { recursive: true })
 const moveZone = (root: string) => put(root, 'keys/elsewhere', 'hsm-node-us-east-1a')
+
+const VERDICTS = {
+  intact: /^INTACT: no record/,
+  lost: /^NOT INTACT: hsmlab has recorded a loss/,
+  damaged: /^NOT INTACT: records or files were changed/,
+  unchecked: /^NOT CHECKED: /,
+}
 
 for (const [title, script, state, text, change] of [
   ['all logs', WHOLE, 'intact', /Checked: the logs of 2 HSMs/],
@@ -101,6 +108,11 @@ for (const [title, script, state, text, change] of [
     t.is(report.sound, state === 'intact')
     t.is(right(await verifyReplay(root)).same, state === 'intact' || state === 'lost')
     for (const output of [summary.lines.join('\n'), auditReportText(report)]) t.regex(output, text)
+    for (const verdict of [summary.verdict, evidenceVerdict(report)]) t.regex(verdict, VERDICTS[state])
+    const brief = auditReportText(report, true)
+    t.notRegex(brief, /complete and unaltered/)
+    if (state !== 'intact') t.regex(brief, text)
+    t.is(brief.includes('older copy. To detect that'), state === 'intact')
   })
 }
 
@@ -136,4 +148,23 @@ test('an HSM that leaves after the cut of the logs is no loss', async (t) => {
   }))
   const [verdict] = await verifyHsmLogs({ ...whole, sources }, audit)
   t.like(verdict, { hasLeft: true, uncollected: 2, uncollectedSince: undefined })
+})
+
+test('a brief report counts the unaltered logs, and its verdict counts the gaps and names a reset', async (t) => {
+  const report = right(await verifyAudit(await dataFolder(t, WHOLE, records)))
+  const gaps = [1, 2, 3, 4, 5].map((at) => ({
+    log: 'key-uses',
+    why: 'Killed.',
+    fromMicros: at * 60e6,
+    toMicros: at * 60e6 + 3e6,
+  }))
+  const withGaps = { ...report, kms: { records: 1200 }, 'key-uses': { records: 34, gaps } }
+  const brief = auditReportText(withGaps, true)
+  t.regex(brief, new RegExp(`^ {2}Audit logs of HSMs +${records.length} records in \\d logs?$`, 'm'))
+  t.regex(brief, /^ {2}Logs of services +1,234 records in \d logs$/m)
+  t.regex(brief, /^5 gaps: Killed\.\n {2}When \(UTC\): 1970-01-01 00:03:00 to 00:03:02, .*00:05:02, and 2 earlier/m)
+  t.regex(evidenceVerdict(withGaps), /^UNALTERED, WITH 5 GAPS: no record was changed/)
+  t.regex(evidenceVerdict(report, true), /^INTACT: apart from the history that resets discarded, no record/)
+  const unread = { ...withGaps, s3: { records: 0, unread: 'Away.' }, ebs: { records: 0, damage: 'Cut.' } }
+  t.regex(evidenceVerdict(unread), /^NOT INTACT: .* Some of the evidence was NOT CHECKED\.$/)
 })

@@ -1,4 +1,4 @@
-import type { Either } from 'fp-ts/lib/Either.js'
+import { type Either, map } from 'fp-ts/lib/Either.js'
 import type { Problem } from '@hsmlab/protocol/local'
 
 /** The exit codes of `hsmlab`. Its help lists them. */
@@ -43,3 +43,9 @@ export const lazyResult = (json: () => unknown, text: () => string, exit: ExitCo
   },
   exit,
 })
+
+/** Ends the text of a result with its verdict, after all notices. A brief screen sets it off by an empty line. */
+export const withVerdict = (outcome: Outcome, verdict: string, isBrief: boolean): Outcome =>
+  map(({ json, text, exit }: CommandResult) =>
+    commandResult(json, `${text}${isBrief ? '\n\n' : '\n'}${verdict}`, exit),
+  )(outcome)

@@ -27,3 +27,9 @@ export const warnOfResets = async (instance: InstanceAddress, warn: (text: strin
   const found = await instanceResets(instance)
   for (const note of E.isLeft(found) ? [found.left.message] : resetNotes(found.right)) warn(note)
 }
+
+/** Whether a reset has discarded a part of the history. `withResets` reports it if that cannot be read. */
+export const hasResets = async (instance: InstanceAddress): Promise<boolean> => {
+  const found = await instanceResets(instance)
+  return E.isRight(found) && found.right.resets !== undefined
+}

@@ -33,8 +33,8 @@ test('the audit report names missing records, and its CSV file has the user of e
     /report\.csv: 6 records of the HSMs\nWrote .*\nNOT INTACT: hsm-b+\. See: hsmlab audit verify --data \S+\n/,
   )
   const page = (await readFile(out, 'utf8')).replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
-  t.regex(page, /The logs are NOT INTACT\..* record 0x1 removed/)
-  t.regex(page, /hsm-b+ 3: 0 to 3 NOT INTACT record 0x1 removed .*out of reach\. 1 records/)
+  t.regex(page, /NOT INTACT: records or files were changed.* record 0x1 removed/)
+  t.regex(page, /hsm-b+ 3: 0 to 3 NOT INTACT record 0x1 removed .*out of reach\. 1 record\b/)
   const csv = (await readFile(join(data, 'report.csv'), 'utf8')).split('\r\n')
   t.is(csv.length, 8)
   t.true(

@@ -79,7 +79,7 @@ test('audit verify checks the records against the hash chain and the signature',
   // This instance has only the audit sink's records, which are not enough for a pass.
   const signed = await hsmlab(data, 'audit verify')
   t.is(signed.code, 4)
-  t.regex(signed.output, /^hsm-a+ {2}4 records, 4 of them under its signature: NOT CHECKED\n {2}The HSM's own log/)
+  t.regex(signed.output, /^hsm-a+ {2}4 records, signed by the HSM: NOT CHECKED\n {2}The HSM's own log/)
 
   shown.records.splice(1, 1)
   const removed = await hsmlab(data, 'audit verify')
@@ -116,5 +116,5 @@ test('audit verify rejects a log head that the HSM did not sign', async (t) => {
   })
   const { code, output } = await hsmlab(data, 'audit verify')
   t.is(code, 4)
-  t.regex(output, /0 of them under its signature: NOT INTACT\n {2}a head is not signed by the HSM/)
+  t.regex(output, /of which the HSM has signed 0 so far: NOT INTACT\n {2}a head is not signed by the HSM/)
 })

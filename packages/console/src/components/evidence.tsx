@@ -5,27 +5,24 @@ import type { Call } from '../operator/http-calls.ts'
 import { useAnswer } from '../use-answer.ts'
 import { Command } from './command.tsx'
 
-const VERDICTS = {
-  intact: 'No log or backup is missing or altered.',
-  lost: 'The evidence is NOT INTACT: records were lost.',
-  damaged: 'The evidence is NOT INTACT.',
-  unchecked: 'Some of the evidence was NOT CHECKED.',
-} as const
-
 /** The verdict of `hsmlab audit verify`. The playground has no stored evidence, and shows nothing. */
 export const Evidence = ({ call }: Readonly<{ call: Call }>): JSX.Element | null => {
   const { answer, isReading, askAgain } = useAnswer('evidence', async (until) => {
     const result = await call('evidence', {}, undefined, until)
     if (E.isRight(result)) return result
     const { code, message } = result.left
-    return E.right(code === 'NoServer' ? null : { state: 'unchecked' as const, lines: [message] })
+    return E.right(
+      code === 'NoServer'
+        ? null
+        : { state: 'unchecked' as const, verdict: 'The evidence was NOT CHECKED.', lines: [message] },
+    )
   })
   if (answer === null) return null
   if (answer === undefined || isReading) return <p class="f">The evidence is not checked yet.</p>
   const isIntact = answer.state === 'intact'
   return (
     <details class={isIntact ? 'f' : 'notice'} open={!isIntact} aria-label="Evidence">
-      <summary>{VERDICTS[answer.state]}</summary>
+      <summary>{answer.verdict}</summary>
       <p class="lines">{answer.lines.join('\n')}</p>
       <button type="button" onClick={askAgain}>
         Check again

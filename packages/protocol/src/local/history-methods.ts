@@ -50,6 +50,7 @@ export const HISTORY_METHODS = {
     params: t.strict({}),
     result: t.strict({
       state: t.keyof({ intact: null, lost: null, unchecked: null, damaged: null }),
+      verdict: t.string,
       lines: t.readonlyArray(t.string),
     }),
   },

@@ -5,6 +5,8 @@ import {
   auditRecords,
   auditReportText,
   type AuditSelection,
+  evidenceItems,
+  evidenceVerdict,
   followAudit,
   type Period,
   spanText,
@@ -12,10 +14,10 @@ import {
 } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import { movedClock, withClockNote } from '../moved-clock.ts'
-import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult, withVerdict } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { progressBar } from '../progress-bar.ts'
-import { warnOfResets, withResets } from '../with-resets.ts'
+import { hasResets, warnOfResets, withResets } from '../with-resets.ts'
 import { auditPrinter } from './print.ts'
 import { whileReading } from './reading.ts'
 
@@ -69,7 +71,11 @@ export const auditTail = async (
 }
 
 /** Implements `hsmlab audit verify`. If `errors` is a terminal, it shows a progress bar while files are read. */
-export const auditVerify = async (instance: InstanceAddress, errors: HsmlabIo['errors']): Promise<Outcome> => {
+export const auditVerify = async (
+  instance: InstanceAddress,
+  errors: HsmlabIo['errors'],
+  isBrief: boolean,
+): Promise<Outcome> => {
   const bar = progressBar(errors, '{text} {bar} {value}/{total} files')
   const showFiles = (what: string, done: number, total: number): void =>
     done === total ? bar.hide() : bar.show(done, total, what)
@@ -78,9 +84,12 @@ export const auditVerify = async (instance: InstanceAddress, errors: HsmlabIo['e
   const { repairs, auditLost, ...verdicts } = report.right
   const json = { ...verdicts, ...(repairs.length > 0 && { repairs }), ...(auditLost.length > 0 && { auditLost }) }
   const exit = verdicts.sound ? EXIT.done : EXIT.differs
-  const outcome = await withResets(instance, E.right(commandResult(json, auditReportText(report.right), exit)))
-  // Only losses and repairs have times.
-  return verdicts.sound && repairs.length === 0 && verdicts.hostLosses === undefined
-    ? outcome
-    : withClockNote(outcome, await movedClock(instance))
+  const outcome = await withResets(instance, E.right(commandResult(json, auditReportText(report.right, isBrief), exit)))
+  // Only gaps, losses and repairs have times.
+  const hasGaps = evidenceItems(report.right).some(({ gaps }) => gaps !== undefined)
+  const dated =
+    verdicts.sound && !hasGaps && repairs.length === 0 && verdicts.hostLosses === undefined
+      ? outcome
+      : withClockNote(outcome, await movedClock(instance))
+  return withVerdict(dated, evidenceVerdict(report.right, await hasResets(instance)), isBrief)
 }

@@ -60,19 +60,14 @@ const limitedPeriod = (history: KeyHistory | UserHistory): string =>
 
 const joined = (sections: ReadonlyArray<string>): string => sections.filter((section) => section !== '').join('\n\n')
 
-/** Each restore leaves a copy of a key in a deleted cluster. Such copies are only counted, if an HSM still has the key. */
+/** Each restore leaves a copy of a key in a deleted cluster. Only `--all` lists such copies, if an HSM still has the key. */
 const keysText = (keys: KeyHistory['keys'], isWhole: boolean): string => {
   const held = new Set(keys.flatMap((key) => (key.kind === 'hsm' && key.hsms.length > 0 ? key.name : [])))
   const shown = keys.filter(
     (key) =>
       isWhole || key.kind !== 'hsm' || key.hsms.length > 0 || key.deletedAtMicros !== undefined || !held.has(key.name),
   )
-  const lines = shown.map((key) => keySummary(key).map(visible).map(verbatim).join('\n  '))
-  const left = keys.length - shown.length
-  return [
-    ...lines,
-    ...(left === 0 ? [] : [`Copies in other clusters that are on no HSM: ${left}. --all lists them.`]),
-  ].join('\n')
+  return shown.map((key) => keySummary(key).map(visible).map(verbatim).join('\n  ')).join('\n')
 }
 
 /** Formats a key's history for a terminal. `isWhole`: list every action in one table instead of the changes and totals. */

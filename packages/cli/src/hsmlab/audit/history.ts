@@ -14,6 +14,7 @@ import {
   userHistory,
   type UserHistory,
 } from '@hsmlab/audit'
+import { countText } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
@@ -99,7 +100,7 @@ export const auditKeyBundle = (
     const written = await writeNamedFile(file, text)
     if (E.isLeft(written)) return E.left({ code: 'BundleUnwritten', message: written.left })
     const lines = [
-      `Wrote ${file}: the history, with proofs of ${proofs} records.`,
+      `Wrote ${file}: the history, with proofs of ${countText(proofs, 'record')}.`,
       `Whoever checks it needs this key from you, by another way than the file:\n  hsmlab audit check FILE --key ${key}`,
       ...resetNotes(bundle.right),
       ...lackTexts(bundle.right),

@@ -15,6 +15,7 @@ import {
 } from '@hsmlab/audit'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { auditText, describeAuditFinding } from '@hsmlab/domain/hsm'
+import { countText } from '@hsmlab/event-sourcing'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
@@ -30,7 +31,7 @@ const displayPath = (path: string): string => {
 
 const logText = ({ name, records, folder, findings }: CheckpointedLog, pathText: typeof displayPath): string =>
   [
-    `${name.padEnd(15)}  ${records} records  ${pathText(join(folder, 'checkpoint'))}`,
+    `${name.padEnd(15)}  ${countText(records, 'record')}  ${pathText(join(folder, 'checkpoint'))}`,
     ...findings.map(
       (finding) => `  NOT INTACT: ${describeAuditFinding(finding)}. Only the records before it are signed.`,
     ),

@@ -64,7 +64,7 @@ const keyReport = async (
   const records = lines.length
   const refusals = countOf(history.lines, 'refusal')
   const text = [
-    `Wrote ${page} and ${csv}: ${records} records, ${refusals} refusals`,
+    `Wrote ${page} and ${csv}: ${countText(records, 'record')}, ${countText(refusals, 'refusal')}`,
     ...clockNotes(history),
     ...resetNotes(history),
     ...lackTexts(history),

@@ -10,10 +10,11 @@ A POINT is a time, a position or a reference:
   hsm-abcdefghijk/18, cloudtrail/7  a reference, as "hsmlab audit" prints it`
 
 const HELP = `
-A terminal shows the time in UTC, the zone or log, and what happened. In a pipe,
-each event is one line, which also has its position and its type. --json prints
-one event per line, with its data. No output contains key material or a password
-hash.
+The columns are the time in UTC, the source, and what happened. The source is
+the zone of an HSM, a service, FAULT for a fault that was injected, or OUTAGE
+for its observed effect. In a pipe, each event is one line, which also has its
+position and its type. --json prints one event per line, with its data. No
+output contains key material or a password hash.
 ${POINTS_HELP}
 
 Examples:

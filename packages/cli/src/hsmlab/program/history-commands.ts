@@ -3,7 +3,15 @@ import type { HsmId } from '@hsmlab/domain'
 import type { Period, TimeExpression } from '@hsmlab/audit'
 import type { ReplayOptions } from '../replay/replay.ts'
 import { addAuditProofCommands } from './audit-proof-commands.ts'
-import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'
+import {
+  commandUnder,
+  type Common,
+  type Context,
+  hsmIdArgument,
+  timeArgument,
+  type Unfolding,
+  wholeNumber,
+} from './context.ts'
 import { addEventsCommand, POINTS_HELP } from './events-command.ts'
 import { addFindingsCommands } from './findings-commands.ts'
 import { type CommandGroups, groupCommands } from './help.ts'
@@ -36,6 +44,37 @@ const AUDIT_GROUPS: CommandGroups = {
   'Prove that the logs are intact:': ['verify', 'checkpoint', 'prove', 'check'],
 }
 
+const REPLAY_HELP = `
+The state is rebuilt from the event logs, so hsmlab may be stopped. The row of
+an HSM has its zone, its id with the number of events replayed, its address and
+its state. All printed times are in UTC.
+${POINTS_HELP}
+
+Examples:
+  hsmlab replay --at 10m                the users and keys of ten minutes ago
+  hsmlab replay --at 10m --key orders   one key, as it was then
+  hsmlab replay --diff 1h               what has changed in the last hour
+  hsmlab replay --verify                check that the logs give the live state`
+
+const AUDIT_HELP = `
+All times are in UTC. A reference such as hsm-abcdefghijk/18 names the record
+that an action comes from. To see what happened in order of time, use
+"hsmlab events".
+
+Examples:
+  hsmlab audit key orders             who created, changed and used a key
+  hsmlab audit user user1 --from 1d   what a user did in the last 24 hours
+  hsmlab audit findings               the keys and users that are unsafe
+  hsmlab audit verify                 whether any record was changed or lost`
+
+const VERIFY_HELP = `
+The last line is the verdict:
+  INTACT                no record was changed or lost (exit code 0)
+  UNALTERED, WITH GAPS  a service could not record for a while, as after a kill;
+                        changes to keys and users are complete (exit code 0)
+  NOT INTACT            records were changed or lost (exit code 4)
+  NOT CHECKED           a log or file could not be read (exit code 4)`
+
 const USUAL_NAMES = { from: 'since', to: 'until', lines: 'tail' }
 
 /** Lets the commands under `parent` take the names that Docker and journalctl have for these options. */
@@ -53,7 +92,7 @@ const acceptUsualNames = (parent: Command): void => {
 
 /** `events`, `replay`, and `audit show`, `tail` and `verify`. */
 export const addHistoryCommands = (program: Command, context: Context): void => {
-  const { printOutcome, end, instance, print, warn, io } = context
+  const { printOutcome, end, instance, print, warn, io, isBrief } = context
   const eventsCommand = addEventsCommand(program, context)
   commandUnder(program, 'replay', 'Show the state at an earlier time, or what has changed')
     .addOption(
@@ -69,16 +108,21 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
         'show what changed between two points, FROM and TO, written as for --at; without TO, until now',
       ).conflicts(['verify', 'at', 'key']),
     )
-    .option('--key <NAME>', 'list the events of one key, or with --at show its state; see also "hsmlab audit key"')
-    .addHelpText('after', POINTS_HELP)
-    .action(async (options: Common & ReplayOptions) => {
+    .option('--key <NAME>', 'with --at: show only this key; alone: the same as "hsmlab events --key"')
+    .option('--all', 'with --verify: list every log, as in a pipe')
+    .addHelpText('after', REPLAY_HELP)
+    .action(async (options: Common & ReplayOptions & Unfolding) => {
       const { key, at, json } = options
       const { replay, replayKeyEvents } = await import('../replay/replay.ts')
-      if (key === undefined || at !== undefined || json) printOutcome(await replay(instance(options), options), options)
+      if (key === undefined || at !== undefined || json)
+        printOutcome(await replay(instance(options), options, isBrief(options)), options)
       else end(await replayKeyEvents(instance(options), key, context), options)
     })
 
-  const audit = program.command('audit').description('Show who used a key, find unsafe keys, and verify the audit logs')
+  const audit = program
+    .command('audit')
+    .description('Show who used a key, find unsafe keys, and verify the audit logs')
+    .addHelpText('after', AUDIT_HELP)
   const printing = ({ json }: Common) => ({ print, warn, json: json === true })
   const selecting = (name: string, summary: string): Command =>
     commandUnder(audit, name, summary)
@@ -108,12 +152,13 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
         options,
       )
     })
-  commandUnder(audit, 'verify', 'Find changed, removed or lost records, backups, objects and blocks').action(
-    async (options: Common) => {
+  commandUnder(audit, 'verify', 'Find changed, removed or lost records, backups, objects and blocks')
+    .option('--all', 'list every log and gap, as in a pipe')
+    .addHelpText('after', VERIFY_HELP)
+    .action(async (options: Common & Unfolding) => {
       const { auditVerify } = await import('../audit/audit.ts')
-      printOutcome(await auditVerify(instance(options), io.errors), options)
-    },
-  )
+      printOutcome(await auditVerify(instance(options), io.errors, isBrief(options)), options)
+    })
   addAuditProofCommands(audit, context)
   addFindingsCommands(audit, context)
   groupCommands(audit, AUDIT_GROUPS)

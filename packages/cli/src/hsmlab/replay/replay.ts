@@ -2,23 +2,25 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import {
   type BrokenLog,
+  briefReplayText,
   failsView,
   type HistoryPoint,
   replayDiff,
   type ReplayedInstance,
   replayReportText,
+  replaySummary,
   stateAt,
   verifyReplay,
 } from '@hsmlab/audit'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { events } from '../events/events.ts'
 import { type MovedClock, movedClock, withClockNote } from '../moved-clock.ts'
-import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult, withVerdict } from '../outcome.ts'
 import { ownShell } from '../own-shell.ts'
 import type { Context } from '../program/context.ts'
 import { isSplitTime } from '../program/split-times.ts'
 import type { Edge } from '../typed-time.ts'
-import { withResets } from '../with-resets.ts'
+import { hasResets, withResets } from '../with-resets.ts'
 import { diffText } from './diff-text.ts'
 import { disruptionsText } from './disruptions-text.ts'
 import { historyJson, historyText } from './history-text.ts'
@@ -99,15 +101,18 @@ const showDiff = async (
   )
 }
 
-const showVerified = async (instance: InstanceAddress): Promise<Outcome> => {
-  const report = await verifyReplay(instance)
-  if (E.isLeft(report)) return report
-  const { same, logs } = report.right
+const showVerified = async (instance: InstanceAddress, isBrief: boolean): Promise<Outcome> => {
+  const verified = await verifyReplay(instance)
+  if (E.isLeft(verified)) return verified
+  const { audit, ...report } = verified.right
+  const { same, logs } = report
   const failure =
     logs.some(({ state }) => state === 'broken') || !logs.some(({ state }) => state === 'different')
       ? EXIT.failed
       : EXIT.differs
-  return E.right(commandResult(report.right, replayReportText(report.right), same ? EXIT.done : failure))
+  const text = isBrief ? briefReplayText(report, audit, await hasResets(instance)) : replayReportText(report)
+  const outcome = await withResets(instance, E.right(commandResult(report, text, same ? EXIT.done : failure)))
+  return withVerdict(outcome, replaySummary(report), isBrief)
 }
 
 const showPast = async (instance: InstanceAddress, clock: MovedClock, options: ReplayOptions): Promise<Outcome> => {
@@ -136,8 +141,8 @@ export const replayKeyEvents = async (
  * Implements `hsmlab replay`: shows the state at a point in history, the changes between two points, the life of one key, or a comparison
  * with the live state.
  */
-export const replay = async (instance: InstanceAddress, options: ReplayOptions): Promise<Outcome> => {
-  if (options.verify === true) return withResets(instance, await showVerified(instance))
+export const replay = async (instance: InstanceAddress, options: ReplayOptions, isBrief: boolean): Promise<Outcome> => {
+  if (options.verify === true) return showVerified(instance, isBrief)
   const clock = await movedClock(instance)
   return withClockNote(await withResets(instance, await showPast(instance, clock, options)), clock)
 }
