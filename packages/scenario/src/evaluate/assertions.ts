@@ -1,3 +1,4 @@
+import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
 import type { Assertion, ParamsOf } from '../file/assertions.ts'
 import { type Inventory, RESOURCE_KINDS, RESOURCES } from '../file/resources.ts'
@@ -26,9 +27,9 @@ const evaluateKey = (key: string, on: 'all' | 'none' | number, evidence: Evidenc
   const all = members(evidence)
   const holders = all.filter(({ keys }) => keys.some((each) => each.label === label)).length
   const lost = evidence.ledger.keys.get(label) === 'made' ? 'no HSM has it: the key is lost' : 'no HSM has it'
-  const found = holders === 0 ? lost : `${holders} of ${all.length} HSMs have it`
+  const found = holders === 0 ? lost : `it is on ${holders} of ${countText(all.length, 'HSM')}`
   const isEnough = typeof on === 'number' && holders >= on
-  const text = `key ${key} is on ${typeof on === 'number' ? `at least ${on} HSMs` : { all: 'all HSMs', none: 'no HSM' }[on]}`
+  const text = `key ${key} is on ${typeof on === 'number' ? `at least ${countText(on, 'HSM')}` : { all: 'all HSMs', none: 'no HSM' }[on]}`
   if (evidence.unread !== undefined && !isEnough) return unchecked(text, evidence.unread)
   return {
     text,
@@ -45,7 +46,7 @@ const evaluateUser = (
   const all = members(evidence)
   const holders = all.filter(({ users }) => users.includes(user)).length
   const state = holders === 0 ? 'nowhere' : holders === all.length ? 'everywhere' : 'inconsistent'
-  const found = `${state}: ${holders} of ${all.length} HSMs know the user`
+  const found = `${state}: the user is on ${holders} of ${countText(all.length, 'HSM')}`
   const text = `user ${user} is ${is}`
   return evidence.unread === undefined ? { text, holds: state === is, found } : unchecked(text, evidence.unread)
 }
@@ -60,7 +61,7 @@ const evaluateLeftovers = (limits: Partial<Inventory>, { inventory, unread }: Ev
 }
 
 const evaluateHsms = ({ active }: ParamsOf<'hsms'>, { observations, pidAfter }: Evidence): AssertionResult => {
-  const [text, last] = [`${active} HSMs are ACTIVE`, observations.at(-1)]
+  const [text, last] = [`${countText(active, 'HSM')} ${active === 1 ? 'is' : 'are'} ACTIVE`, observations.at(-1)]
   if (last === undefined || pidAfter === undefined) return unchecked(text, 'the operator does not answer')
   if (last.isControllerAway === true) return unchecked(text, 'the controller does not answer')
   const found = last.hsms.filter(({ state, answers }) => state === 'ACTIVE' && answers).length

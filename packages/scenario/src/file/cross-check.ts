@@ -1,3 +1,4 @@
+import { countText } from '@hsmlab/event-sourcing'
 import { faultKind, isFaultName } from '@hsmlab/protocol/local'
 import { checkFires } from './alarms.ts'
 import type { Assertion } from './assertions.ts'
@@ -247,7 +248,7 @@ const checkCalls = (scenario: Scenario, { of, from = 0, to = Infinity }: Calls, 
 const checkAssertion = (scenario: Scenario, { _tag, params }: Assertion, i: number): Mistake[] => {
   const path = ['assertions', String(i), _tag]
   const tooMany = (hsms: number): Mistake[] =>
-    mistakeIf(hsms > hsmsAtMost(scenario), path, `the cluster never has ${hsms} HSMs`)
+    mistakeIf(hsms > hsmsAtMost(scenario), path, `the cluster never has ${countText(hsms, 'HSM')}`)
   switch (_tag) {
     case 'successRate':
     case 'longestPause':

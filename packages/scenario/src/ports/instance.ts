@@ -29,8 +29,8 @@ export type ClusterContents = Readonly<{ hsms: ReadonlyArray<HsmContent>; unread
 /** The result of a check, with its reason. `isUnchecked`: it does not hold only because evidence was out of reach. */
 export type CheckResult = Readonly<{ holds: boolean; found: string; isUnchecked?: true }>
 
-/** The lines of `audit verify` for the gaps that a run has added or extended. `unread`: why there may be more. */
-export type RunGaps = Readonly<{ notes: ReadonlyArray<string>; unread?: string }>
+/** The lines of `audit verify` for the gaps that a run has added or extended. `subjects`: what they may lack. `unread`: why there may be more. */
+export type RunGaps = Readonly<{ notes: ReadonlyArray<string>; subjects?: ReadonlyArray<string>; unread?: string }>
 
 /** The checks of the logs. They ignore damage that existed when they were created. */
 export interface LogChecks {

@@ -1,3 +1,4 @@
+import { countText } from '@hsmlab/event-sourcing'
 import {
   chart,
   type Frame,
@@ -153,8 +154,8 @@ export const callsChart = ({ name, series }: Calls, bucketMillis: number, frame:
     return {
       at: bucket.at,
       parts: [
-        { style: 'good', value: perSecond(succeeded), title: `${succeeded} calls succeeded` },
-        { style: 'bad', value: perSecond(failed), title: `${failed} calls failed` },
+        { style: 'good', value: perSecond(succeeded), title: `${countText(succeeded, 'call')} succeeded` },
+        { style: 'bad', value: perSecond(failed), title: `${countText(failed, 'call')} failed` },
       ],
     }
   })

@@ -38,7 +38,7 @@ export const whenText = ({ count, firstAt, during, after }: Failure): string => 
   const without = after === undefined ? 'with no known fault or outage' : `after ${after}`
   const when = `${count === 1 ? '' : 'first '}at ${seconds(firstAt)}`
   if (during.length > 2)
-    return `${when}; the faults of ${count === 1 ? 'that time' : 'all these times'}: ${listText(during)}`
+    return `${when}. ${count === 1 ? 'It' : 'They'} failed during these faults: ${listText(during)}`
   return `${when}, ${during.length === 0 ? without : `during ${during.join(' and ')}`}`
 }
 
@@ -77,15 +77,22 @@ export const recordingLines = ({ recordingFailure, recordingLoss }: Report['call
     ? [recordingLoss ?? []].flat()
     : [`The PKCS#11 and AWS calls could not be recorded: ${recordingFailure}`]
 
-/** What the verdict does not cover. */
-export const limitLines = ({ untried, gaps, calls }: Report): ReadonlyArray<string> => [
+export const untriedLines = ({ untried }: Report): ReadonlyArray<string> => [
   ...(untried === undefined ? [] : [`Left alone by the faults: ${untried.leftAlone.join(', ')}`]),
   ...(untried?.neverStopped[0] === undefined
     ? []
     : [`Disturbed, but never killed or restarted: ${untried.neverStopped.join(', ')}`]),
-  ...recordingLines(calls),
-  ...gaps.notes,
-  ...(gaps.unread === undefined ? [] : [`The logs could not be checked for gaps. ${gaps.unread}`]),
+]
+
+export const uncheckedGapLines = ({ gaps }: Report): ReadonlyArray<string> =>
+  gaps.unread === undefined ? [] : [`The logs could not be checked for gaps. ${gaps.unread}`]
+
+/** What the verdict does not cover. */
+export const limitLines = (report: Report): ReadonlyArray<string> => [
+  ...untriedLines(report),
+  ...recordingLines(report.calls),
+  ...report.gaps.notes,
+  ...uncheckedGapLines(report),
 ]
 
 export const periodText = ({ from, to }: Readonly<{ from: number; to?: number }>): string =>
@@ -94,7 +101,7 @@ export const periodText = ({ from, to }: Readonly<{ from: number; to?: number }>
 const OUTSIDE_LINES_MAX = 10
 
 /** One line for each outage and fault that the run has not caused. */
-const outsideLines = ({ outages }: Report): ReadonlyArray<string> => {
+export const outsideLines = ({ outages }: Report): ReadonlyArray<string> => {
   if (outages === undefined) return ["The operator's log could not be read, so outages are unknown."]
   const all = outages
     .filter(({ isOutside }) => isOutside)
@@ -119,12 +126,20 @@ export const historyLines = (report: Report): ReadonlyArray<string> => [
 ]
 
 /** Other warnings have names, whose case matters. */
-const headline = ({ verdict, warning }: Report): string =>
-  verdict.toUpperCase() + (warning === undefined ? '' : `, BUT ${warning.replace(NO_HIT, NO_HIT.toUpperCase())}`)
+export const headline = ({ scenario, verdict, warning, seed, isStrict }: Report): string => {
+  const but = warning === undefined ? '' : `, BUT ${warning.replace(NO_HIT, NO_HIT.toUpperCase())}`
+  return `${scenario.name}: ${verdict.toUpperCase()}${but} (seed ${seed}${isStrict ? ', strict' : ''})`
+}
+
+/** What the faults did to the user's program. */
+export const programLines = (report: Report): ReadonlyArray<string> =>
+  report.incident === undefined
+    ? [report.hits?.text ?? []].flat()
+    : incidentLines(report.incident).filter((line) => !failureLines(report).includes(`  ${line}`))
 
 /** The report for a terminal: the verdict, what broke and why, then each client, and the assertions and promises that held. */
 export const reportText = (report: Report): string => {
-  const { scenario, incident, hits, seed, isStrict, assertions, promises, clients, events } = aboutSubject(report)
+  const { assertions, promises, clients, events } = aboutSubject(report)
   const unexpected = events.filter(({ isUnexpected }) => isUnexpected === true)
   const asserted = (holding: boolean): ReadonlyArray<string> =>
     assertions
@@ -142,19 +157,16 @@ export const reportText = (report: Report): string => {
           : `  Promise ${id} ${holding ? 'held' : 'BROKEN'}: ${text}\n    Result: ${indented(found)}`,
       )
   return [
-    `${scenario.name}: ${headline(report)} (seed ${seed}${isStrict ? ', strict' : ''})`,
+    headline(report),
     ...unexpected.flatMap(({ at, text, output }) => [
       `  Unexpected result at ${seconds(at)}: ${indented(text)}`,
       ...quoted(output).map((line) => `  ${line}`),
     ]),
     ...asserted(false),
     ...promised(false),
-    ...[...outsideLines(report), ...failureLines(report)].map((line) => `  ${line}`),
-    ...(incident === undefined
-      ? [hits?.text ?? []].flat()
-      : incidentLines(incident).filter((line) => !failureLines(report).includes(`  ${line}`))
-    ).map((line) => `  ${line}`),
-    ...limitLines(report).map((line) => `  ${line}`),
+    ...[...outsideLines(report), ...failureLines(report), ...programLines(report), ...limitLines(report)].map(
+      (line) => `  ${line}`,
+    ),
     ...clients.map(clientText),
     ...asserted(true),
     ...promised(true),

@@ -5,6 +5,7 @@ import {
   compareReplay,
   evidenceItems,
   gapNotes,
+  gapSubject,
   isDamage,
   type ReplayReport,
   replayReportText,
@@ -54,8 +55,8 @@ export const auditResult = (report: AuditReport, before: Items): CheckResult => 
     }
   const found =
     former === 0
-      ? `the logs of ${hsms} HSMs are complete and unaltered`
-      : `the audit sink's records of ${hsms} HSMs are unaltered; ${former} of them left the cluster with a damaged log or uncollected records`
+      ? `the logs of ${countText(hsms, 'HSM')} are complete and unaltered`
+      : `the audit sink's records of ${countText(hsms, 'HSM')} are unaltered; ${former} of them left the cluster with a damaged log or uncollected records`
   return { holds: true, found }
 }
 
@@ -72,8 +73,12 @@ export const runGaps = (before: E.Either<Problem, Items>, after: E.Either<Proble
     [...before.right, ...after.right].flatMap(({ state, log }) => (state === 'unchecked' ? (log ?? []) : [])),
   )
   const old = new Set(gapNotesIn(before.right))
+  const added = after.right
+    .flatMap(({ log = '', gaps = [] }) => (unread.has(log) ? [] : gaps))
+    .filter((gap) => !gapNotes({ gaps: [gap] }).some((note) => old.has(note)))
   return {
-    notes: gapNotesIn(after.right.filter(({ log = '' }) => !unread.has(log))).filter((note) => !old.has(note)),
+    notes: gapNotes({ gaps: added }),
+    ...(added.length > 0 && { subjects: [...new Set(added.map(({ log }) => gapSubject(log)))] }),
     ...(unread.size > 0 && { unread: `These logs were out of reach: ${[...unread].join(', ')}` }),
   }
 }
@@ -86,7 +91,7 @@ export const replayResult = (report: ReplayReport, before: ReadonlyArray<string>
   const { logs, readFromFolder = [] } = report
   const broken = brokenLogs(report)
   if (logs.some(({ state }) => state === 'different') || broken.some((log) => !before.includes(log)))
-    return { holds: false, found: replayReportText(report) }
+    return { holds: false, found: `${replayReportText(report)}\n${replaySummary(report)}` }
   if (broken.length > 0) return unchecked(`these logs were damaged before the run: ${broken.join(', ')}`)
   const silent = new Set([...readFromFolder, ...logs.filter(({ state }) => state === 'broken').map(({ log }) => log)])
   if (silent.size > 0) return unchecked(silentText([...silent]))

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { countText } from '@hsmlab/event-sourcing'
 import type { AsyncResult, Problem, InstanceStatus } from '@hsmlab/protocol/local'
 import { composeCommand } from '@hsmlab/user-files'
 import type { Commands } from '../command/commands.ts'
@@ -58,7 +59,7 @@ const setHsmCount = async (instance: RunningInstance, wanted: number): AsyncResu
     return now?.clusters[0]?.hsms.length === wanted ? true : undefined
   }
   return (await poll(STEADY_MILLIS_MAX, never, isDone)) === undefined
-    ? notRun(`the cluster did not have ${wanted} HSMs in time`)
+    ? notRun(`the cluster did not have ${countText(wanted, 'HSM')} in time`)
     : E.right(undefined)
 }
 

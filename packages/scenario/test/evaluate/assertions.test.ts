@@ -47,7 +47,7 @@ test("a key assertion holds only for the key's actual placement", (t) => {
   t.false(on('none').holds)
   t.false(on(3).holds)
   t.true(on(2).holds)
-  t.is(on(3).found, '2 of 3 HSMs have it')
+  t.is(on(3).found, 'it is on 2 of 3 HSMs')
   const lost = evidence({ contents: [content(0, []), content(1, [])] })
   t.like(evaluateAssertion({ _tag: 'key', params: { key: 'k1', on: 'none' } }, lost), {
     holds: true,

@@ -3,6 +3,7 @@ import { escaped } from '@hsmlab/html-report'
 import type { Evidence } from '../../src/evaluate/evidence.ts'
 import { hitsOf } from '../../src/evaluate/hits.ts'
 import { untriedBy } from '../../src/evaluate/untried.ts'
+import { briefParagraphs, clientRows } from '../../src/report/brief-text.ts'
 import { junitXml } from '../../src/report/junit.ts'
 import { bucketMillisFor, bucketsOf, makeReport, type ReportFacts } from '../../src/report/make-report.ts'
 import { reportPage } from '../../src/report/page.ts'
@@ -363,4 +364,34 @@ test('the verdict of a random run names the services and zones that it did not t
   t.true(untriedBy(spans, overNats).leftAlone.includes('nats'))
   t.notRegex(JSON.stringify(untriedBy(ofService('kill-service', 'nats-us-east-1a').spans, overNats)), /nats/)
   t.notRegex(reportText(reported()), /Left alone|never killed/)
+})
+
+test('the brief text claims only the promises that held, and keeps what limits the verdict', (t) => {
+  const report = reported()
+  const brief = (change: Partial<typeof report>): string =>
+    briefParagraphs({ ...report, ...change })
+      .flat()
+      .join('\n')
+  const promise = { text: 'The promise', found: 'the reason' } as const
+  const text = brief({
+    promises: [
+      { ...promise, id: 'P1', verdict: 'not checked', found: 'lost: k1' },
+      { ...promise, id: 'P3', verdict: 'held' },
+      { ...promise, id: 'P6', verdict: 'not checked', isBlocked: true },
+      { ...promise, id: 'P8', verdict: 'not checked', found: 'only simulations' },
+    ],
+    gaps: { notes: ['a', 'b'], subjects: ['outages'], unread: 'No answer.' },
+  })
+  t.regex(text, /^Checked: the HSMs hold the same keys\.\nNot checked: .*lost: k1\nNot checked: .*the reason$/m)
+  t.regex(text, /2 gaps in the logs, where outages may be missing\.\nThe logs could not be checked for gaps/)
+  t.notRegex(text, /only simulations|was lost/)
+
+  const failure = { of: 'signers', code: 'CKR_DEVICE_ERROR', count: 2, firstAt: 5, during: ['kill-az'] }
+  const failures = [failure, { ...failure, during: [], after: 'cut' }, { ...failure, code: 'Other', during: [] }]
+  t.regex(
+    brief({ failures }),
+    /^4 calls failed with CKR_DEVICE_ERROR, during or after: kill-az, cut\n.*Other.*no known fault/m,
+  )
+  t.regex(brief({ failures, subject: 'program' }), /^Client signers failed 2 times with CKR_DEVICE_ERROR/m)
+  t.deepEqual(clientRows(failing)[1]?.slice(1, 3), ['100', '1'])
 })

@@ -63,6 +63,7 @@ const withUses = (verdict: object) => E.right(evidenceItems(audit({ 'key-uses': 
 test('a run names the gaps that it has added or extended, and they do not fail its audit', (t) => {
   const gaps = [gap(1, 2), gap(5, 9), gap(20, 22)]
   t.deepEqual(runGaps(withUses({ gaps: [gap(1, 2), gap(5, 6)] }), withUses({ gaps })), {
+    subjects: ['uses of HSM keys'],
     notes: gapNotes({ gaps: gaps.slice(1) }),
   })
   t.true(auditResult(audit({ 'key-uses': { records: 1, gaps } }), []).holds)

@@ -83,8 +83,8 @@ export const activeFaultsText = (active: ReadonlyArray<ActiveFault>, nowMicros: 
     active.map(({ id, text, sinceMicros, untilMicros }) => [
       id,
       text,
-      `since ${seconds(nowMicros - sinceMicros)}`,
-      untilMicros === undefined ? '' : `for ${seconds(untilMicros - nowMicros)} more`,
+      `injected ${seconds(nowMicros - sinceMicros)} ago`,
+      untilMicros === undefined ? '' : `ends in ${seconds(untilMicros - nowMicros)}`,
     ]),
   )
 

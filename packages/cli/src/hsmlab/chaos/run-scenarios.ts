@@ -7,7 +7,6 @@ import {
   hasRandomStep,
   openScenario,
   type ScenarioResult,
-  reportText,
   type RunIo,
   runsCommands,
   runScenarioFiles,
@@ -18,10 +17,10 @@ import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { findSettings } from '../program/find-settings.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
-import { followUpLines } from './follow-up.ts'
 import { incidentsResult } from './incidents.ts'
 import { progressOn } from './progress.ts'
 import { readRecipe, type TypedProgram } from './read-recipe.ts'
+import { resultText } from './result-text.ts'
 import { missingFolderText } from '../missing-folder.ts'
 import { writeText } from '../write-text.ts'
 
@@ -30,11 +29,11 @@ const problemText = (problem: Problem, { instance }: ScenarioOptions, args: Read
   return (isTyped ? missingFolderText(problem, instance, process.env) : undefined) ?? problem.message
 }
 
-const textOf = (result: ScenarioResult, options: ScenarioOptions, args: ReadonlyArray<string>): string => {
-  const { file, html, report, problem } = result
+const textOf = (result: ScenarioResult, options: ScenarioOptions, { args, isBrief }: ChosenOptions): string => {
+  const { file, report, problem } = result
   return report === undefined
     ? `${file}: NOT RUN\n${problem === undefined ? '' : problemText(problem, options, args)}`
-    : [reportText(report), `  report: ${html ?? ''}`, ...followUpLines(result, options, args)].join('\n')
+    : resultText({ ...result, report }, options, args, isBrief)
 }
 
 /** Nothing broke, but no fault is known to have hit a call of the user's program. */
@@ -149,7 +148,8 @@ const whyNotRunnable = ({ command }: TypedProgram): string | undefined => {
 }
 
 /** `config`: the value of `--config`, or false for no settings file. `args`: the whole command line. */
-type ChosenOptions = ScenarioOptions & Readonly<{ config: string | boolean | undefined; args: ReadonlyArray<string> }>
+type ChosenOptions = ScenarioOptions &
+  Readonly<{ config: string | boolean | undefined; args: ReadonlyArray<string>; isBrief: boolean }>
 
 const configArguments = ({ config = true }: ChosenOptions): ReadonlyArray<string> => {
   if (typeof config === 'string') return [`--config=${config}`]
@@ -251,7 +251,7 @@ export const runScenarios = async (
   if (E.isLeft(ran)) return notRun(ran.left)
   const all = ran.right
   const text = [
-    ...all.map((each) => textOf(each, options, chosen.args)),
+    ...all.map((each) => textOf(each, options, chosen)),
     ...summary(all),
     ...inconclusiveLines(all, options),
   ].join('\n\n')

@@ -12,7 +12,7 @@ const LINE_MILLIS = 30_000
 const lineOf = ({ done, planned, findings }: SearchProgress, millis: number): string => {
   const rest =
     done === planned ? ' Confirming the findings.' : ` Time left: ${roughTime((millis * (planned - done)) / done)}.`
-  return `${done} of ${planned} faults tried, ${countText(findings.length, 'finding')} so far.${done === 0 ? '' : rest}`
+  return `${done} of ${countText(planned, 'fault')} tried, ${countText(findings.length, 'finding')} so far.${done === 0 ? '' : rest}`
 }
 
 /** A log gets a line at fixed intervals, also while a run waits, and the first finding of each kind at once. */

@@ -5,7 +5,7 @@ import { routingNotice } from '@hsmlab/instance'
 import type { GateFlags } from '../chaos/run-scenarios.ts'
 import { confirmLosses } from '../confirm-losses.ts'
 import { commandResult } from '../outcome.ts'
-import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
+import { commandUnder, type Common, type Context, type Unfolding, wholeNumber } from './context.ts'
 import { referToUp } from './help.ts'
 import { addPrivateOptions, EXCLUSIVE, typedArguments } from './private-options.ts'
 import {
@@ -19,6 +19,7 @@ import {
 
 type RunCommandOptions = Common &
   GateFlags &
+  Unfolding &
   Readonly<{
     fresh?: true
     yes?: true
@@ -53,14 +54,14 @@ export const SEED_MAX = 2 ** 32 - 1
 
 const RUN_HELP = `
 "random" injects recoverable faults at random. It passes if nothing acknowledged
-is lost, no result is wrong, and every client and service works again at the end.
-It uses the running instance, or else a temporary one. "random-nats --fresh"
-starts three NATS servers, and kills them and the services too.
+is lost, no result is wrong, and every client and service works again at the
+end. It uses the running instance, or else a temporary one. "random-nats
+--fresh" starts three NATS servers, and kills them and the services too.
 
-"incidents" in the place of a scenario runs COMMAND through all shipped incidents,
-and prints one table: the result, the effect on your program, and the fix. Its
-findings have the ranks of "hsmlab chaos explore". A lost request has rank 5, an
-outage rank 3, and data loss rank 1.
+"incidents" in the place of a scenario runs COMMAND through all shipped
+incidents, and prints one table: the result, the effect on your program, and the
+fix. Its findings have the ranks of "hsmlab chaos explore". A lost request has
+rank 5, an outage rank 3, and data loss rank 1.
 
 A COMMAND replaces the scenario's clients, and is run repeatedly. It must first
 succeed twice without faults. The result says how many calls the faults hit.
@@ -149,6 +150,7 @@ export const addScenarioCommands = (chaos: Command, context: Context): void => {
       "allow a scenario with alarms to move the Region's time of a running instance, which cannot be undone",
     )
     .optionsGroup('Reports:')
+    .option('--all', 'print every assertion and check of a passed scenario, as in a pipe')
     .option('--report <DIR>', 'folder for the reports', REPORTS)
     .option('--html <FILE>', 'write the HTML report to this file')
     .option('--json-report <FILE>', 'write the JSON report to this file')
@@ -173,6 +175,7 @@ export const addScenarioCommands = (chaos: Command, context: Context): void => {
     const isChosen = docker || options.data !== undefined || isRemote(instance(options))
     const chosen = {
       args,
+      isBrief: context.isBrief(options),
       upArguments,
       config: options.config,
       instance: instance(options),
