@@ -32,7 +32,7 @@ test.serial('a laptop shows a healthy signer and a failing KMS client while a zo
 
   const { page, errors } = await openPage(browser, instance.ready.console, { width: 1366, height: 768 })
   const programs = page.getByRole('region', { name: 'Programs' })
-  await programs.getByText(/aws, root, \d+ calls, none failed/).waitFor()
+  await programs.getByText(/AWS client, as root: \d+ calls, none failed/).waitFor()
   await page.getByText('No call fails.').waitFor()
   await page.getByText('All services run in one process.').waitFor()
   const top = async () => (await page.locator('.region').boundingBox())?.y ?? t.fail()
@@ -58,6 +58,15 @@ test.serial('a laptop shows a healthy signer and a failing KMS client while a zo
     t.true(y >= frame.y && y + height <= frame.y + frame.height, `${y} + ${height}`)
   }
   t.deepEqual(await barriers(page), [])
+
+  // A second fault adds no copy of the diagnosis, so both faults stay in view.
+  await instance.hsmlab('chaos', 'kill-service', 'audit-sink')
+  await page.getByRole('banner').getByText('2 outages').waitFor()
+  t.is(await page.getByRole('region', { name: 'Outage' }).count(), 0)
+  t.is(await page.getByText('New HSMs cannot start in us-east-1c.').count(), 1)
+  const heal = (await page.getByRole('button', { name: 'Heal kill-service audit-sink' }).boundingBox()) ?? t.fail()
+  t.true(heal.y + heal.height <= frame.y + frame.height)
+  await instance.hsmlab('chaos', 'heal', 'audit-sink')
 
   await openView(page, 'HSM calls')
   await page

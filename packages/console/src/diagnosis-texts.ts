@@ -2,7 +2,6 @@
 
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import {
-  type Capability,
   type ComponentState,
   type Diagnosis,
   type HsmStatus,
@@ -10,7 +9,6 @@ import {
   isAtFault,
   type NatsConnection,
   STATE_LABELS,
-  VERDICT_LABELS,
 } from '@hsmlab/protocol/local'
 
 /** A CSS class of `.dot`: green, grey, amber or red. */
@@ -21,16 +19,6 @@ export type TonedText = Readonly<{ text: string; tone: Tone }>
 export type HsmCondition = Readonly<{ condition: string; tone: Tone; isAnswering: boolean }>
 
 type HsmReport = Pick<HsmStatus, 'hsmId' | 'state' | 'chaos' | 'isOutOfReach' | 'digest'>
-
-/** These names are shorter than the titles of `hsmlab status`, so that all of them fit on one line. */
-const CAPABILITY_NAMES: Readonly<Record<Capability['name'], string>> = {
-  useHsmKeys: 'using HSM keys',
-  createHsmKeys: 'creating HSM keys',
-  useStoreKeys: 'using key store keys',
-  createStoreKeys: 'creating key store keys',
-  useStandardKeys: 'standard KMS keys',
-  manageClusters: 'CloudHSM/EC2/RAM calls',
-}
 
 export const HSM_DOWN: HsmCondition = { condition: STATE_LABELS.down, tone: 'bad', isAnswering: false }
 
@@ -80,7 +68,11 @@ export const healthOf = (
 ): TonedText | undefined => {
   if (diagnosis?.causes[0] !== undefined) {
     const isFailing = diagnosis.capabilities.some(({ verdict }) => verdict === 'no')
-    return { text: causesText(diagnosis, 1), tone: isFailing ? 'bad' : 'mid' }
+    const { causes } = diagnosis
+    return {
+      text: causes.length > 1 ? `${causes.length} outages` : causesText(diagnosis, 1),
+      tone: isFailing ? 'bad' : 'mid',
+    }
   }
   const unsettled = diagnosis?.services.find(({ state }) => state !== 'ok')
   if (unsettled) return { text: `${unsettled.name}: ${STATE_LABELS[unsettled.state]}`, tone: 'low' }
@@ -90,14 +82,6 @@ export const healthOf = (
   if (ready === hsms.length) return { text: 'all HSMs answer', tone: '' }
   return { text: `${ready} of ${groupedCountText(hsms.length, 'HSM')} ready`, tone: 'mid' }
 }
-
-/** The kinds of calls, grouped by their verdict. The worst group is first. */
-export const effectsOf = ({ capabilities }: Diagnosis): ReadonlyArray<Readonly<{ label: string; calls: string }>> =>
-  (['no', 'partly', 'unknown', 'yes'] as const).flatMap((verdict) => {
-    const names = capabilities.filter((each) => each.verdict === verdict).map(({ name }) => CAPABILITY_NAMES[name])
-    const label = VERDICT_LABELS[verdict].replace(/^./, (letter) => letter.toUpperCase())
-    return names.length === 0 ? [] : [{ label, calls: names.join(', ') }]
-  })
 
 /** Whether an outage may hold up calls. A call that hangs is not counted as failed, so "No call fails" would mislead. */
 export const mayHoldUpCalls = ({ causes, capabilities }: Diagnosis): boolean =>

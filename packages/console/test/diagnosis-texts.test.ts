@@ -4,7 +4,6 @@ import type { Capability, ComponentState, Diagnosis } from '@hsmlab/protocol/loc
 import {
   auditLagText,
   clusterCondition,
-  effectsOf,
   healthOf,
   hsmCondition,
   mayHoldUpCalls,
@@ -49,17 +48,10 @@ test('the health is good only without a cause, and with every component observed
   const hsms = [hsmCondition(ACTIVE, HEALTHY)]
   const waiting: Diagnosis = { ...HEALTHY, services: [{ name: 'region', state: 'waiting', sinceMicros: 0 }] }
   t.is(healthOf(HEALTHY, hsms)?.text, 'all HSMs answer')
-  t.is(healthOf({ ...HEALTHY, causes: [CAUSE, CAUSE] }, hsms)?.text, 'NATS does not answer (+1 more)')
+  t.is(healthOf({ ...HEALTHY, causes: [CAUSE, CAUSE] }, hsms)?.text, '2 outages')
   t.is(healthOf(waiting, hsms)?.text, 'region: waiting')
   t.is(healthOf(HEALTHY, undefined)?.text, 'clusters unknown')
   t.is(healthOf(undefined, [...hsms, hsmCondition(UNSEEN, undefined)])?.text, '1 of 2 HSMs ready')
-})
-
-test('the effects list each kind of call under its verdict, the worst first', (t) => {
-  t.deepEqual(effectsOf(outage({ name: 'useStandardKeys', verdict: 'yes' }, { name: 'useHsmKeys', verdict: 'no' })), [
-    { label: 'Fails', calls: 'using HSM keys' },
-    { label: 'Not affected', calls: 'standard KMS keys' },
-  ])
 })
 
 test('an outage that may affect the use of keys may hold up calls', (t) => {

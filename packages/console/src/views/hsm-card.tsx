@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { countText, groupedCountText } from '@hsmlab/event-sourcing'
 import type { Call } from '../operator/http-calls.ts'
 import { Curve } from '../components/curve.tsx'
 import { Why } from '../components/why.tsx'
@@ -52,7 +52,7 @@ export const HsmCard = ({ hsm, top, call }: Readonly<{ hsm: DrawnHsm; top: numbe
         top={top}
         endMicros={viewedMicros.value}
         where={[hsmId, availabilityZone]}
-        label={`${seconds.at(-1)?.calls ?? 0} calls a second`}
+        label={`${countText(seconds.at(-1)?.calls ?? 0, 'call')} a second`}
       />
       <div class="row">
         {hit.length > 0 ? (

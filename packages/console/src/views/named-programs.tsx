@@ -7,7 +7,7 @@ import { hrefOf } from '../route.ts'
 import { personName } from '../texts.ts'
 import { isLive } from '../time.ts'
 
-const VERDICTS = { yes: 'Would start again', no: 'Would not start again', unknown: 'Restart could not be checked' }
+const VERDICTS = { yes: 'A restart would work', no: 'A restart would fail', unknown: 'A restart could not be checked' }
 
 const Failed = ({ count }: Readonly<{ count: number }>): JSX.Element =>
   count === 0 ? <>none failed</> : <a class="bad" href={hrefOf('refusals')}>{`${count.toLocaleString('en')} failed`}</a>
@@ -16,7 +16,7 @@ const AwsEntry = ({ name, caller = '', calls, failed, lastFailure }: AwsProgram)
   <li>
     <b>{name}</b>{' '}
     <span class="f" title={caller}>
-      {`aws, ${personName(caller)}, ${groupedCountText(calls, 'call')}, `}
+      {`AWS client, as ${personName(caller)}: ${groupedCountText(calls, 'call')}, `}
       <Failed count={failed} />
     </span>
     {lastFailure && <p>{`${lastFailure.call}: ${lastFailure.code}`}</p>}
@@ -29,7 +29,7 @@ const Entry = ({ name, client, users, connected, calls, failed, restart }: Named
       <span>
         <b>{name}</b>{' '}
         <span class="f">
-          {`${[client, ...users, `${connected} connected`, groupedCountText(calls, 'call')].join(', ')}, `}
+          {`${client} client${users.length === 0 ? '' : `, as ${users.join(' and ')}`}: ${connected} ${connected === 1 ? 'process' : 'processes'} connected, ${groupedCountText(calls, 'call')}, `}
           <Failed count={failed} />
         </span>
       </span>

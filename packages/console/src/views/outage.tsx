@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { affectedText, CAPABILITY_TITLES, historyAt } from '@hsmlab/protocol/local'
+import { affectedText, effectsOf, historyAt } from '@hsmlab/protocol/local'
 import { Causes } from '../components/causes.tsx'
 import { outage, outages, unobserved } from '../live.ts'
 import { moment } from '../time.ts'
@@ -18,18 +18,21 @@ const PastOutage = ({ atMicros }: Readonly<{ atMicros: number }>): JSX.Element |
   )
 }
 
-/** The details that the summary leaves out: all causes with their fixes, and the reason for each limit. */
+/** The details that the summary leaves out. An outage from an injected fault needs none: the list of faults has its cause and its fix. */
 export const Outage = (): JSX.Element | undefined => {
   if (moment.value !== undefined) return <PastOutage atMicros={moment.value} />
   if (outage.value === undefined) return undefined
-  const { causes, capabilities } = outage.value
+  const causes = outage.value.causes.filter(({ faultId }) => faultId === undefined)
+  const details = new Set(effectsOf(outage.value.capabilities).flatMap((effect) => effect.details))
+  if (causes.length + details.size === 0) return undefined
   return (
     <section class="outage" aria-label="Outage">
-      <Causes causes={causes} />
-      {capabilities.map(
-        ({ name, limit }) =>
-          limit !== undefined && <small key={name} class="f">{`${CAPABILITY_TITLES[name]}: ${limit}`}</small>,
-      )}
+      {causes.length > 0 && <Causes causes={causes} />}
+      {[...details].map((text) => (
+        <small key={text} class="f">
+          {text}
+        </small>
+      ))}
     </section>
   )
 }

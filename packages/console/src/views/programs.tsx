@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { countText } from '@hsmlab/event-sourcing'
 import { connection, isProxyUnchecked } from '../live.ts'
 import { Curve } from '../components/curve.tsx'
 import { nameOfPrograms } from '../rates.ts'
@@ -29,7 +30,7 @@ const OneKind = ({ program }: Readonly<{ program: ProgramsView }>): JSX.Element 
           top={Math.max(1, ...seconds.map((second) => second.calls))}
           endMicros={viewedMicros.value}
           where={hsmsInView.value.flatMap(({ hsmId, availabilityZone }) => [hsmId, availabilityZone])}
-          label={`${calls} calls a second`}
+          label={`${countText(calls, 'call')} a second`}
         />
       </section>
       <div class="link">

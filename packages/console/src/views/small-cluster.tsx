@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { groupedCountText } from '@hsmlab/event-sourcing'
+import { countText, groupedCountText } from '@hsmlab/event-sourcing'
 import type { Call } from '../operator/http-calls.ts'
 import { Curve } from '../components/curve.tsx'
 import { isMeasured, newestOf } from '../rates.ts'
@@ -54,7 +54,7 @@ export const SmallCluster = ({ call }: Readonly<{ call: Call }>): JSX.Element =>
           top={Math.max(1, ...seconds.map((second) => second.calls))}
           endMicros={viewedMicros.value}
           where={hsmsInView.value.flatMap(({ hsmId, availabilityZone }) => [hsmId, availabilityZone])}
-          label={`${calls} calls a second`}
+          label={`${countText(calls, 'call')} a second`}
         />
       </div>
       {clustersInView.value?.flatMap(({ clusterId, hsms }) =>

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { groupedCountText } from '@hsmlab/event-sourcing'
-import type { Diagnosis } from '@hsmlab/protocol/local'
-import { answeringText, causesText, effectsOf, mayHoldUpCalls } from '../diagnosis-texts.ts'
+import { type Diagnosis, effectsOf } from '@hsmlab/protocol/local'
+import { answeringText, causesText, mayHoldUpCalls } from '../diagnosis-texts.ts'
 import { connection, isProxyUnchecked, outage, status } from '../live.ts'
 import { type DrawnCluster, clustersInView } from '../clusters-in-view.ts'
 import { programSeconds } from '../programs-in-view.ts'
@@ -29,7 +29,7 @@ const Outcome = (): JSX.Element | undefined => {
 const Restarts = (): JSX.Element | null => {
   const blocked = (status.value?.namedPrograms ?? []).filter(({ restart }) => restart.verdict === 'no')
   const who = blocked.length === 1 ? blocked[0]?.name : groupedCountText(blocked.length, 'program')
-  return blocked.length === 0 ? null : <b class="bad">{`${who} would not start again. `}</b>
+  return blocked.length === 0 ? null : <b class="bad">{`A restart of ${who} would fail. `}</b>
 }
 
 const Locks = (): JSX.Element | null => {
@@ -69,9 +69,9 @@ const isCountUseful = (clusters: ReadonlyArray<DrawnCluster>): boolean => {
 
 const Effects = ({ diagnosis }: Readonly<{ diagnosis: Diagnosis }>): JSX.Element => (
   <span class="effects">
-    {effectsOf(diagnosis).map(({ label, calls }) => (
+    {effectsOf(diagnosis.capabilities).map(({ label, text }) => (
       <span key={label}>
-        <b>{label}:</b> {calls}.{' '}
+        <b>{label}:</b> {text}{' '}
       </span>
     ))}
   </span>
@@ -87,7 +87,7 @@ export const Summary = (): JSX.Element => {
           {historyProblem.value === undefined ? 'Reading the logs …' : `Cannot read the logs. ${historyProblem.value}`}
         </>
       )
-    return <>The cluster as it was. {hsmsText(clusters)} Nothing can be broken in the past.</>
+    return <>The cluster as it was. {hsmsText(clusters)} Return to Live to inject a fault.</>
   }
   if (connection.value !== 'live') return <>{status.value && 'This is the last known state.'}</>
   const diagnosis = outage.value

@@ -19,11 +19,12 @@ export type ComponentState = t.TypeOf<typeof ComponentState>
 
 /**
  * `components` are the names of the services, NATS servers or HSMs at fault. `summary` has a few words, and `text` whole sentences.
- * `mayBeTransient`: the beginning or the end of a restart or a pause looks the same for a moment.
+ * `mayBeTransient`: the beginning or the end of a restart or a pause looks the same for a moment. `faultId`: the injected fault
+ * that explains the cause.
  */
 export const OutageCause = struct(
   { components: t.readonlyArray(t.string), summary: t.string, text: t.string },
-  { fix: t.string, mayBeTransient: t.literal(true) },
+  { fix: t.string, faultId: t.string, mayBeTransient: t.literal(true) },
 )
 export type OutageCause = t.TypeOf<typeof OutageCause>
 

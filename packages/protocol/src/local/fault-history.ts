@@ -117,26 +117,3 @@ export const SOURCE_LABELS: Readonly<Record<FaultSource, string>> = {
   search: 'the search',
   bench: 'the benchmark',
 }
-
-const CALL_NAMES: Readonly<Record<Capability['name'], string>> = {
-  useHsmKeys: 'use HSM keys',
-  createHsmKeys: 'create HSM keys',
-  useStoreKeys: 'use key store keys',
-  createStoreKeys: 'create key store keys',
-  useStandardKeys: 'use standard KMS keys',
-  manageClusters: 'manage clusters',
-}
-
-const EFFECTS = [
-  ['no', 'Calls that fail'],
-  ['partly', 'Limited calls'],
-  ['unknown', 'Calls with unknown effect'],
-] as const
-
-/** Describes the `affected` calls of an outage in whole sentences. */
-export const affectedText = (affected: ReadonlyArray<Capability>): string =>
-  EFFECTS.flatMap(([effect, title]) => {
-    const calls = affected.filter(({ verdict }) => verdict === effect)
-    const limits = new Set(calls.flatMap(({ limit }) => (effect === 'partly' ? (limit ?? []) : [])))
-    return calls.length === 0 ? [] : [`${title}: ${calls.map(({ name }) => CALL_NAMES[name]).join(', ')}.`, ...limits]
-  }).join(' ') || 'Calls with keys and clusters are not affected.'

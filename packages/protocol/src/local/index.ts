@@ -52,7 +52,6 @@ export { bytesText, DISK_HINT, type DiskUsage, diskText, isDiskLow, START_BYTES,
 export { lockedUsersOf } from './locked-users.ts'
 export { clusterOfTool, LOGIN_CAUSES, PUBLISHED_LOGINS, publishedLoginProblem } from './published-logins.ts'
 export {
-  affectedText,
   FaultEnd,
   FaultHistory,
   FaultSource,
@@ -258,6 +257,7 @@ export type { AuditReader } from './audit-reader.ts'
 export { checkpointIn, revisionOf } from './fixture-scopes.ts'
 export { MAIN_CHECKPOINT, type MissedFault, type MissedFaults, missedFaultsOf } from './missed-faults.ts'
 export { type CallTraits, type Component, componentOf, componentsNeededBy } from './call-needs.ts'
+export { affectedText, effectsOf } from './effects.ts'
 export { misspeltError } from './misspelt-error.ts'
 export {
   type Capability,

@@ -16,7 +16,7 @@ type Case = readonly [name: string, verdict: Verdict]
 const [YES, NO, UNKNOWN] = [{ verdict: 'yes' }, { verdict: 'no' }, { verdict: 'unknown' }] as const
 const NO_CONTROLLER: Verdict = {
   ...NO,
-  limit: 'Connecting a key store fails too, as in the first use of alias/hsmlab.',
+  limit: 'Connecting a key store fails too.',
 }
 const partly = (limit: string): Verdict => ({ verdict: 'partly', limit })
 

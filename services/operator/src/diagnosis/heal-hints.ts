@@ -53,6 +53,10 @@ export const withHealHints = (diagnosis: RawDiagnosis, faults: ReadonlyArray<Act
       .filter(({ fit }) => fit > 0)
       .sort((a, b) => b.fit - a.fit)
     if (best === undefined) return cause
-    return { ...cause, fix: [{ advice: 'End the injected fault', action: { _tag: 'heal', faultId: best.id } }] }
+    return {
+      ...cause,
+      faultId: best.id,
+      fix: [{ advice: 'End the injected fault', action: { _tag: 'heal', faultId: best.id } }],
+    }
   }),
 })

@@ -39,7 +39,7 @@ export const effectsText = ({ affected, sharedWith }: Pick<RecordedOutage, 'affe
   if (affected.length === 0 || sharedWith?.length === 0) return affectedText(affected)
   const others =
     sharedWith === undefined ? 'any other outage of that time' : `the outage of ${sharedWith.join(' and ')}`
-  return `Together with ${others}: ${affectedText(affected).replace(/^./, (first) => first.toLowerCase())}`
+  return `The following is its combined effect with ${others}. ${affectedText(affected)}`
 }
 
 /** One plain line for an event. `timeText` gets microseconds on the machine's clock. */

@@ -61,10 +61,10 @@ test('an outage names the others that its effects may come from, also if one rou
     rounds(2, down('audit-sink'), down('client-proxy'))
     t.true(
       lines.includes(
-        'outage began: audit-sink is down. Together with the outage of client-proxy: calls that fail: use HSM keys.',
+        'outage began: audit-sink is down. The following is its combined effect with the outage of client-proxy. Fails: using HSM keys.',
       ),
     )
-    t.is(lines.includes('outage began: client-proxy is down. Calls that fail: use HSM keys.'), !isAtOnce)
+    t.is(lines.includes('outage began: client-proxy is down. Fails: using HSM keys.'), !isAtOnce)
   }
 })
 
@@ -101,7 +101,7 @@ test('a round that sees the end of a pause replaces neither its cause nor its ef
   const { lines, rounds } = start()
   rounds(1, seen('region', 'silent', 'does not answer'), down('client-proxy'))
   rounds(1, ['region', 'impaired', { components: ['region'], summary: 'is back', text: '', mayBeTransient: true }])
-  t.regex(lines.at(-1) ?? '', /^outage began: region does not answer\. .*calls that fail/)
+  t.regex(lines.at(-1) ?? '', /^outage began: region does not answer\. .*Fails: /)
 })
 
 test('a partition is recorded at once, and after a restart if it lasts', (t) => {
