@@ -76,15 +76,21 @@ const shellVariables = async (
   return E.right(variables.filter((variable) => !profiles.includes(variable)))
 }
 
-/** `remote`: print variables for another host, which reaches this host by the given name. */
+/** `remote`: print variables for another host, which reaches this host by the given name. `isExplained`: a person reads the output. */
 export type EnvOptions = Readonly<{
   format: EnvFormat
   remote?: string | true
   https?: true
   unset?: true
   json?: boolean
+  isExplained?: boolean
   services?: Routing['services']
 }>
+
+/** Only a terminal gets this comment, because it would end the line of an unquoted `eval $(hsmlab env)`. */
+const S3_CONTROL_NOTE = `
+# AWS_ENDPOINT_URL_S3_CONTROL contains an error text on purpose: that makes
+# Terraform read the tags of a bucket from hsmlab's S3.`
 
 /** Implements `hsmlab env`. */
 export const env = async (
@@ -105,5 +111,8 @@ export const env = async (
     warn('A path has letters outside ASCII. cmd reads them right only after: chcp 65001')
   }
   const json = byName(variables)
-  return E.right(exactResult(json, format === 'json' ? JSON.stringify(json, undefined, 2) : envText(variables, format)))
+  if (format === 'json') return E.right(exactResult(json, JSON.stringify(json, undefined, 2)))
+  const hasComments = options.isExplained === true && format !== 'cmd' && format !== 'github'
+  const isOdd = variables.some(({ name, value }) => name === 'AWS_ENDPOINT_URL_S3_CONTROL' && value.includes('/%25'))
+  return E.right(exactResult(json, envText(variables, format) + (hasComments && isOdd ? S3_CONTROL_NOTE : '')))
 }

@@ -56,3 +56,11 @@ export const missingFolderText = ({ code }: Problem, folder: string, environment
   const hint = near === undefined ? 'Check the value of --data.' : `Did you mean --data ${typed(near)}?`
   return `The data folder ${visible(folder)} does not exist. ${hint}`
 }
+
+/** Returns the message for a command that names no data folder, and is typed where none exists. `folder` is the default one. */
+export const otherFolderText = ({ code }: Problem, folder: string): string | undefined =>
+  code === NOT_RUNNING && isMissing(folder)
+    ? `hsmlab is not running here: there is no data folder .hsmlab in ${visible(dirname(folder))} or above it.
+If you started hsmlab in another folder, go there, or add --data FOLDER/.hsmlab.
+To start a new instance here: hsmlab up`
+    : undefined

@@ -1,9 +1,10 @@
 import { type Environment, type InstanceAddress, system } from '@hsmlab/adapter-node/local'
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
+import { countText } from '@hsmlab/event-sourcing'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { ClusterLogins, ClusterStatus, InstanceFile, InstanceStatus } from '@hsmlab/protocol/local'
 import { loginRows } from './start/logins.ts'
-import { mustChoose, nextCommands } from './start/next-commands.ts'
+import { chosenCluster, mustChoose, nextCommands } from './start/next-commands.ts'
 import { npmPrograms } from './start/npm-programs.ts'
 import { typedDataFolder, typedPath } from './start/typed-paths.ts'
 import type { MovedClock } from './moved-clock.ts'
@@ -27,16 +28,23 @@ export type StartSummary = Readonly<{
   dataDirectory: string
 }>
 
-const clusterText = ({ clusterId, state, mode, hsms }: ClusterStatus): string => {
-  const zones = [...new Set(hsms.map(({ availabilityZone }) => availabilityZone))].sort().join(', ')
-  const count = hsms.length === 1 ? '1 HSM' : `${hsms.length} HSMs`
-  return `${clusterId}  ${state}  ${mode === 'FIPS' ? '' : `${mode}  `}${hsms.length === 0 ? 'no HSM' : `${count} in ${zones}`}`
+const clusterText = ({ clusterId, state, mode, hsms }: ClusterStatus, isBrief: boolean): string => {
+  const zones = [...new Set(hsms.map(({ availabilityZone }) => availabilityZone))].sort()
+  const where = isBrief ? countText(zones.length, 'zone') : zones.join(', ')
+  return `${clusterId}  ${state}  ${mode === 'FIPS' ? '' : `${mode}  `}${hsms.length === 0 ? 'no HSM' : `${countText(hsms.length, 'HSM')} in ${where}`}`
 }
 
-const clusterRows = (started: StartSummary): ReadonlyArray<ReadonlyArray<string>> =>
-  started.status.clusters.length === 0
-    ? [['Cluster', isControllerStopped(started.status) ? 'not known' : 'none yet']]
-    : started.status.clusters.flatMap((cluster) => [['Cluster', clusterText(cluster)], ...loginRows(started, cluster)])
+/** A brief screen has only the cluster of its examples. */
+const clusterRows = (started: StartSummary, isBrief: boolean): ReadonlyArray<ReadonlyArray<string>> => {
+  const { clusters } = started.status
+  if (clusters[0] === undefined) return [['Cluster', isControllerStopped(started.status) ? 'not known' : 'none yet']]
+  const shown = isBrief ? [chosenCluster(started) ?? clusters[0]] : clusters
+  const more = clusters.length - shown.length
+  return [
+    ...shown.flatMap((cluster) => [['Cluster', clusterText(cluster, isBrief)], ...loginRows(started, cluster)]),
+    ...(more === 0 ? [] : [['Not shown', `${countText(more, 'other cluster')}`]]),
+  ]
+}
 
 /** With several clusters, programs use the first active one until another one is chosen. */
 const choiceRows = (started: StartSummary): ReadonlyArray<ReadonlyArray<string>> => {
@@ -65,6 +73,9 @@ type Invocation = Readonly<{
   environment: Environment
   /** The instance that commands select without `--data`. */
   defaultInstance: InstanceAddress
+  /** Leaves out what `hsmlab env` sets, and most examples. */
+  isBrief: boolean
+  isDetached: boolean
 }>
 
 const pathHint = (environment: Environment): ReadonlyArray<string> => {
@@ -75,10 +86,11 @@ const pathHint = (environment: Environment): ReadonlyArray<string> => {
 
 /** The output of `up` when the instance is ready. Its example commands can be pasted into a shell. */
 export const startText = (started: StartSummary, invocation: Invocation): string => {
-  const { empty = false, mode, settingsFile, environment, defaultInstance } = invocation
+  const { empty = false, mode, settingsFile, environment, defaultInstance, isBrief, isDetached } = invocation
   const { instance, status, readyMillis, dataDirectory } = started
   const { region = instance.region } = invocation
   const module = moduleForPrograms()
+  const socket = `${system.sockets.areFiles ? 'P11_KIT_SERVER_ADDRESS=unix:path' : 'HSMLAB_PKCS11_SOCKET'}=${instance.pkcs11Socket}`
   const facts = [
     ['AWS endpoint', instance.endpoint],
     ...(status.console === undefined ? [] : [['Console', status.console]]),
@@ -88,13 +100,10 @@ export const startText = (started: StartSummary, invocation: Invocation): string
         ? region
         : `${instance.region}, which this folder keeps. For the home Region ${region}, use a new folder.`,
     ],
-    [
-      'PKCS#11',
-      `${system.sockets.areFiles ? 'P11_KIT_SERVER_ADDRESS=unix:path' : 'HSMLAB_PKCS11_SOCKET'}=${instance.pkcs11Socket}`,
-    ],
+    ...(isBrief ? [] : [['PKCS#11', socket]]),
     ...(instance.network === undefined ? [] : [['Network', `PKCS#11 and cloudhsm-cli at ${instance.network}`]]),
-    ['Module', module ?? `none. ${system.libraries.cure}`],
-    ...clusterRows(started),
+    ...(isBrief && module !== undefined ? [] : [['Module', module ?? `none. ${system.libraries.cure}`]]),
+    ...clusterRows(started, isBrief),
     ...choiceRows(started),
     ...(started.switches.length === 0 ? [] : [['Switches', started.switches.join(' ')]]),
     ['Data', dataDirectory],
@@ -109,14 +118,16 @@ export const startText = (started: StartSummary, invocation: Invocation): string
     ? `--hsms ${invocation.hsms} is not used, because this start has created no cluster.\n`
     : ''
   const title = `hsmlab ${status.version} is ready (pid ${instance.pid}, ${Math.round(readyMillis)} ms)`
-  const next = nextCommands(started, typedDataFolder(dataDirectory, defaultInstance, environment))
+  const next = nextCommands(started, typedDataFolder(dataDirectory, defaultInstance, environment), invocation)
+  const lead =
+    isBrief && !isDetached ? 'hsmlab runs until Ctrl-C. Try in another shell, in this folder' : 'Try in this folder'
   return [
     `${first}${unused}${count}${title}`,
     textTable(facts, '  '),
     ...lossTexts(status),
     ...started.clock.notes,
     ...pathHint(environment),
-    `Try in this folder:\n${next}`,
+    `${lead}:\n${next}`,
   ].join('\n\n')
 }
 

@@ -209,7 +209,7 @@ test('chaos refuses an invalid fault in one sentence, without sending it', async
 
 test('chaos list and status show the active faults', async (t) => {
   const { data } = await controlledBy(t, { ...status, faults: [KILLED] })
-  t.regex((await hsmlab(data, 'chaos list')).output, /^f1 +kill-az us-east-1a +since \d+ s\n$/)
+  t.regex((await hsmlab(data, 'chaos list')).output, /^f1 +kill-az us-east-1a +injected \d+ s ago\n$/)
   t.regex((await hsmlab(data, 'status')).output, /Active faults:\n {2}f1 +kill-az us-east-1a +since/)
 })
 
@@ -295,6 +295,8 @@ test('invalid arguments exit with code 2 and a suggestion', async (t) => {
     ['chaos disk', /: hsmlab chaos disk-full PLACE/],
     ['audit orders', /: hsmlab audit key NAME/],
     ['replay --from 1h', /: hsmlab events --from POINT/],
+    ['replay orders', /got 'orders'\n.*: hsmlab events --key NAME/],
+    ['events -n 3 --zone us-east-1a', /'--zone'\n.*: hsmlab events --log NAME/],
     ['docs', /in this folder:\n.*docs\n/],
     ['keys', /: hsmlab audit inventory/],
     ['chaos incidents -- ./app', /: hsmlab chaos run incidents -- COMMAND/],

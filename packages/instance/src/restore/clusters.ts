@@ -11,6 +11,7 @@ import {
   RESTORE_TAG,
   type Subnet,
 } from '@hsmlab/domain/cluster'
+import { countText } from '@hsmlab/event-sourcing'
 import { awsCommand } from '@hsmlab/user-files'
 import { callAws, failureOf, orFail, RestoreFailure, type Session, waitFor } from './session.ts'
 
@@ -78,7 +79,7 @@ export const freeHsms = async (session: Session, { plane }: BackupComparison, ne
   if (free < needed) {
     const option = `--hsm-quota ${hsmsMax - free + needed} (under Compose, HSMLAB_HSM_QUOTA)`
     refuse(
-      `The quota of ${hsmsMax} HSMs leaves ${Math.max(0, free)} for it, and it needs ${needed}. Delete an HSM, or start hsmlab with ${option}.`,
+      `The quota of ${countText(hsmsMax, 'HSM')} leaves ${Math.max(0, free)} for it, and it needs ${needed}. Delete an HSM, or start hsmlab with ${option}.`,
     )
   }
   return free

@@ -123,7 +123,7 @@ export const withLogins = async <A>(
         const why = E.isLeft(seen) ? ` (${seen.left.message})` : ''
         return count >= (sizes.get(clusterId) ?? 0)
           ? (seen as E.Either<never, unknown>)
-          : E.left(`only ${count} HSMs of ${clusterId} answer${why}`)
+          : E.left(`only ${count} of the HSMs of ${clusterId} answered${why}`)
       })
       const done = await client.call('login', { ...login, clusterId, password: toBase64(utf8Bytes(login.password)) })
       const where = side === 'backup' ? "the backup's clone" : clusterId

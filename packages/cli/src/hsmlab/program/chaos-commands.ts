@@ -17,19 +17,10 @@ import { confirmLosses } from '../confirm-losses.ts'
 import { addExploreCommand } from './explore-command.ts'
 import { type CommandGroups, groupCommands } from './help.ts'
 import { addScenarioCommands } from './scenario-commands.ts'
+import { addShortHelp, type ShortHelp } from './short-help.ts'
 import { commandUnder, type Common, type Context, durationArgument } from './context.ts'
 
 const FAULT_GROUPS: CommandGroups<FaultName> = {
-  'Faults of single calls:': [
-    'call',
-    'aws',
-    'mass-start',
-    'lose-sessions',
-    'lose-login',
-    'lose-handles',
-    'expire-credentials',
-    'short-session',
-  ],
   'Faults of zones, HSMs and services:': [
     'kill-az',
     'pause-az',
@@ -41,6 +32,16 @@ const FAULT_GROUPS: CommandGroups<FaultName> = {
     'pause-service',
     'restart-service',
     'key-sync-delay',
+  ],
+  'Faults of single calls:': [
+    'call',
+    'aws',
+    'mass-start',
+    'lose-sessions',
+    'lose-login',
+    'lose-handles',
+    'expire-credentials',
+    'short-session',
   ],
   'Incidents of a cluster:': ['replace-hsm', 'backup', 'throttle', 'slow-join', 'slow-activation'],
   'Network faults:': ['cut', 'flap', 'latency', 'loss', 'duplicate', 'reorder', 'alter', 'bandwidth'],
@@ -69,6 +70,18 @@ Examples:
   hsmlab chaos call C_Sign --error CKR_DEVICE_ERROR --nth 3
   hsmlab chaos aws kms:CreateKey --error KMSInternalException --times 1 --after
   hsmlab chaos heal`
+
+const SHORT_HELP: ShortHelp = {
+  usage: 'hsmlab chaos COMMAND [options]',
+  items: ['kill-az', 'kill-hsm', 'kill-service', 'cut', 'latency', 'call', 'list', 'heal', 'run', 'explore'],
+  ending: () => `A place is a zone (us-east-1a), an HSM id, or a service (controller).
+
+Examples:
+  hsmlab chaos kill-az us-east-1a --for 30s
+  hsmlab chaos run incidents -- ./your-app
+
+For all faults and commands: hsmlab chaos --help --all`,
+}
 
 const HEAL_HELP = `
 The command waits up to ${HEAL_MILLIS_MAX / 1000} seconds for the zones, HSMs and services to return.
@@ -144,4 +157,5 @@ export const addChaosCommands = (program: Command, context: Context): void => {
   addExploreCommand(chaos, context)
   for (const name of faultNames) addFault(chaos, name, context)
   groupCommands(chaos, GROUPS)
+  addShortHelp(chaos, SHORT_HELP, context)
 }

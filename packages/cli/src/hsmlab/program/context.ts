@@ -12,7 +12,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { readDuration, visible } from '@hsmlab/user-files'
 import { type Colour, colourFor, verbatim } from '../colour.ts'
 import { FolderNeeded } from '../instance-address.ts'
-import { missingFolderText } from '../missing-folder.ts'
+import { missingFolderText, otherFolderText } from '../missing-folder.ts'
 import { EXIT, type ExitCode, type Outcome } from '../outcome.ts'
 import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'
 import { withHints, writeText } from '../write-text.ts'
@@ -34,6 +34,9 @@ export type HsmlabIo = Readonly<{
 /** The options that all commands share. */
 export type Common = Readonly<{ json?: true; data?: string }>
 
+/** The option of the commands whose screen on a terminal is brief. */
+export type Unfolding = Readonly<{ all?: true }>
+
 /** How commands print their results. The last result sets the exit code. */
 export interface Context {
   readonly io: HsmlabIo
@@ -41,7 +44,7 @@ export interface Context {
   readonly args: ReadonlyArray<string>
   readonly colour: Colour
   /** Whether healthy details fold into counts: on a terminal, unless `--all` is given. A pipe gets every line. */
-  readonly isBrief: (options: Readonly<{ all?: boolean }>) => boolean
+  readonly isBrief: (options: Unfolding) => boolean
   readonly print: (text: string) => void
   /** Prints a line on standard error. */
   readonly warn: (text: string) => void
@@ -72,8 +75,10 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
   const dataHere = ({ data }: Common): string => dataDirectory(data, settled)
   const fail = (problem: Problem, { json, data = '' }: Common): void => {
     const { code } = problem
+    const isNamed = data !== '' || (settled['HSMLAB_DATA'] ?? '') !== ''
     const missing = data === '' ? undefined : missingFolderText(problem, dataHere({ data }), environment)
-    const message = missing ?? problem.message
+    const elsewhere = isNamed || remoteInstanceOf(environment) ? undefined : otherFolderText(problem, dataHere({}))
+    const message = missing ?? elsewhere ?? problem.message
     exit = code === NOT_RUNNING ? EXIT.notRunning : EXIT.failed
     if (json === true) print(`${JSON.stringify({ error: { code, message: withHints(message, errors) } })}\n`)
     else writeText(errors, `hsmlab: ${withVisibleArguments(message, args)}\n`)

@@ -93,7 +93,7 @@ export const addDataCommands = (program: Command, context: Context): void => {
       printOutcome(await callCheckpoint(context.instance(options), 'checkpoint'), options),
     )
 
-  commandUnder(program, 'reset', 'With --to-checkpoint, return to it; else delete all data')
+  commandUnder(program, 'reset', 'Delete all data, or return to a checkpoint')
     .addOption(
       new Option('--to-checkpoint', 'keep running, and return to the state of the last "hsmlab checkpoint"').conflicts(
         'stop',

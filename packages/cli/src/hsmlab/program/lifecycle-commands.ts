@@ -16,12 +16,13 @@ import { runUntilStopped } from '../run-until-stopped.ts'
 import { servicesOption } from './services-option.ts'
 import { type StartSummary, startedJson, startText } from '../start-text.ts'
 import { startedOn } from '../started-on.ts'
-import { status, watchStatus } from '../status.ts'
+import { status, watchStatus } from '../status/status.ts'
 import { watchStopSignals } from '../stop-signals.ts'
-import { commandUnder, type Common, type Context } from './context.ts'
+import { commandUnder, type Common, type Context, type Unfolding } from './context.ts'
 import { natsOptionsIn } from './nats-options.ts'
 import { switchesOf } from './switch-options.ts'
-import { addUpCommand } from './up-options.ts'
+import { addShortHelp } from './short-help.ts'
+import { addUpCommand, SHORT_UP_HELP } from './up-options.ts'
 import { type ResolvedSettings, withSettings } from './with-settings.ts'
 import { writeText } from '../write-text.ts'
 
@@ -29,6 +30,7 @@ const ASSUMED_SYNCED =
   '\nNot proven: that NATS syncs every write. If it does not, a power cut can lose audit records that only NATS had.\n'
 
 export type Up = Common &
+  Unfolding &
   ClientSwitches &
   NatsOptions &
   Readonly<{
@@ -80,6 +82,8 @@ const announce = (
     settingsFile: origin?.file,
     environment: context.io.environment,
     defaultInstance: context.instance({}),
+    isBrief: context.isBrief(options),
+    isDetached: options.detach === true,
   }
   if (E.isLeft(started)) context.fail(started.left, options)
   else if (options.json === true) context.print(`${JSON.stringify(startedJson(started.right), undefined, 2)}\n`)
@@ -180,6 +184,21 @@ const upHere = async (context: Context, options: Up, settled: ResolvedSettings):
   context.end(E.right(ended), options)
 }
 
+const STATUS_HELP = `
+The last lines name each outage with its fix, or say that none was found. The
+exit code is 0 in both cases. Times are durations until now.
+
+Columns of an HSM:
+  ADDRESS  its simulated IP address, as the CloudHSM API reports it
+  RECORDS  the number of events in its log
+  KEYS     the number of keys that it stores; session keys are not counted
+  LAG      the events of other HSMs that it has not yet checked for new keys
+  DIGEST   a hash of its keys; HSMs with the same digest hold the same keys
+
+Examples:
+  hsmlab status           find out what is broken, and how to fix it
+  hsmlab status --watch   follow an outage and its recovery`
+
 const ENV_EXAMPLES = `
 Set the variables in your shell:
   eval "$(hsmlab env --format shell)"
@@ -200,7 +219,9 @@ hsmlab with HSMLAB_CONSOLE_HOST=0.0.0.0 to accept such commands.
 
 /** Registers `up`, `open`, `down`, `status` and `env`. */
 export const addLifecycleCommands = (program: Command, context: Context): void => {
-  addUpCommand(program).action(async (typed: Up, command: Command) => {
+  const up = addUpCommand(program)
+  addShortHelp(up, SHORT_UP_HELP, context)
+  up.action(async (typed: Up, command: Command) => {
     const settled = await withSettings(command, { environment: context.io.environment, warn: context.warn })
     if (E.isLeft(settled)) return context.fail(settled.left, typed)
     const options = command.opts<Up>()
@@ -223,11 +244,15 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
   )
   commandUnder(program, 'status', 'Show HSMs, services, and the cause of an outage')
     .option('--watch', 'keep showing changes until Ctrl-C; --json prints one status per line')
-    .action(async (options: Common & Readonly<{ watch?: true }>) => {
+    .option('--all', 'list every HSM, service and program, as in a pipe')
+    .addHelpText('after', STATUS_HELP)
+    .action(async (options: Common & Unfolding & Readonly<{ watch?: true }>) => {
       const { print, colour, io } = context
-      if (options.watch !== true) return context.printOutcome(await status(context.instance(options), colour), options)
+      const isBrief = context.isBrief(options)
+      if (options.watch !== true)
+        return context.printOutcome(await status(context.instance(options), colour, isBrief), options)
       const watching = { print, colour, json: options.json === true, onStop: io.onStopSignal }
-      context.end(await watchStatus(context.instance(options), watching, io.output.isTTY === true), options)
+      context.end(await watchStatus(context.instance(options), watching, io.output.isTTY === true, isBrief), options)
     })
   commandUnder(program, 'env', 'Print the environment variables that programs need')
     .addOption(
@@ -250,7 +275,12 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
     .addHelpText('after', ENV_EXAMPLES)
     .action(async (options: Common & EnvOptions) =>
       context.printOutcome(
-        await env(context.instance(options), options, context.io.environment, context.warn),
+        await env(
+          context.instance(options),
+          { ...options, isExplained: context.isBrief({}) },
+          context.io.environment,
+          context.warn,
+        ),
         options,
       ),
     )

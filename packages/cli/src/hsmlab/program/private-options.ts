@@ -9,7 +9,7 @@ import { PORTS_GROUP } from './up-options.ts'
 import { type SettingsReader, withSettings } from './with-settings.ts'
 
 /** Options of `up` that a private instance does not have, or has in another form. */
-const NOT_TAKEN = ['--json', '--data', '--detach', '--port', '--console-port', '--no-console', '--allow-reset']
+const NOT_TAKEN = ['--json', '--all', '--data', '--detach', '--port', '--console-port', '--no-console', '--allow-reset']
 
 /** Two instances cannot share these, so a private one takes them only from the command line. */
 export const EXCLUSIVE = [

@@ -9,6 +9,7 @@ import { FolderNeeded } from '../instance-address.ts'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'
 import { watchSilence } from '../silent-instance.ts'
+import { wrapped } from '../table.ts'
 import { fitToTerminal, writeText } from '../write-text.ts'
 import { addBackupCommands } from './backup-commands.ts'
 import { addBenchCommand } from './bench-command.ts'
@@ -30,6 +31,7 @@ import { addLifecycleCommands } from './lifecycle-commands.ts'
 import { manualText } from './manual.ts'
 import { addMetricsCommand } from './metrics-command.ts'
 import { addRunCommands } from './run-commands.ts'
+import { addShortHelp, type ShortHelp } from './short-help.ts'
 import { addSimulateCommand } from './simulate-command.ts'
 import { withJoinedTimes } from './split-times.ts'
 import { addTemporaryCommand } from './temporary-command.ts'
@@ -57,6 +59,14 @@ Examples:
   hsmlab up --detach                   start a cluster of three HSMs
   hsmlab run -- pytest                 run your tests with a temporary cluster
   hsmlab chaos explore -- ./your-app   find the faults that break your program`
+
+const SHORT_HELP: ShortHelp = {
+  usage: 'hsmlab COMMAND [options]',
+  items: 'up down status open env init run chaos why events replay audit backup reset'.split(' '),
+  ending: (others) => `${wrapped(`More: ${others.join(', ')}`)}
+A separate program manages users and keys: cloudhsm-cli --help
+For details, type "hsmlab COMMAND --help", or "hsmlab help --all".`,
+}
 
 /** These commands print text for people. The others print lines for a shell or a log, or lay out their text themselves. */
 const FITTED = ['up', 'status', 'events', 'replay', 'audit', 'why', 'backup', 'chaos']
@@ -122,6 +132,7 @@ export const programOf = (context: Context): Command => {
   addCompletionCommand(program, context)
   describeSavedStates(program)
   groupCommands(program, COMMAND_GROUPS)
+  addShortHelp(program, SHORT_HELP, context)
   return program
 }
 

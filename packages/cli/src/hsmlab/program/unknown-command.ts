@@ -23,6 +23,16 @@ const PERIOD =
   'To list the events of a period: hsmlab events --from POINT\nTo compare two states: hsmlab replay --diff POINT now'
 const FOR_MANUAL = ['docs', 'doc', 'manual', 'man', 'guide']
 
+const OF_A_KEY =
+  'To list the events of a key: hsmlab events --key NAME\nTo show a key as it was: hsmlab replay --key NAME --at POINT'
+const OF_A_LOG = 'To list the events of a zone, an HSM or a service: hsmlab events --log NAME'
+
+/** Options that people try, by command. */
+const GUESSED_OPTIONS: Readonly<Record<string, readonly [RegExp, hint: string]>> = {
+  replay: [/^--(?:from|to|since|until)(?:=|$)/, PERIOD],
+  events: [/^--(?:zone|az|hsm|service)(?:=|$)/, OF_A_LOG],
+}
+
 /** Words that people try in the place of a command, by the group in which they try them. */
 const GUESSES: Readonly<Record<string, ReadonlyArray<readonly [words: string, hint: string]>>> = {
   hsmlab: [
@@ -100,14 +110,21 @@ const hintFor = (program: Command, group: Command, word: string, args: ReadonlyA
     : undefined
 }
 
+/** `first` is the argument after the command. */
+const argumentMistake = (name: string, first: string, args: ReadonlyArray<string>): string | undefined => {
+  const [pattern, hint] = GUESSED_OPTIONS[name] ?? []
+  if (pattern === undefined) return undefined
+  const option = args.find((each) => pattern.test(each))
+  if (option !== undefined) return `error: unknown option '${option}'\n${hint}`
+  return first.startsWith('-') ? undefined : `error: ${name} takes only options, but got '${first}'\n${OF_A_KEY}`
+}
+
 /** Ends with a usage error and a hint if `args` begin with an unknown command. Commander's own hint could be `reset`. */
 export const refuseUnknownCommand = (program: Command, args: ReadonlyArray<string>): void => {
   let group = program
   for (const word of args.filter((each) => each !== '--' && each !== 'help')) {
-    const period =
-      group.name() === 'replay' ? args.find((each) => /^--(?:from|to|since|until)(?:=|$)/.test(each)) : undefined
-    if (period !== undefined)
-      group.error(`error: unknown option '${period}'\n${withTypedFolder(PERIOD, program, args)}`)
+    const mistake = argumentMistake(group.name(), word, args)
+    if (mistake !== undefined) group.error(withTypedFolder(mistake, program, args))
     if (group.commands.length === 0 || word.startsWith('-')) return
     const next = group.commands.find((each) => [each.name(), ...each.aliases()].includes(word))
     const lines = (): ReadonlyArray<string> =>

@@ -13,6 +13,7 @@ import {
   wholeNumber,
 } from './context.ts'
 import { natsOptions } from './nats-options.ts'
+import type { ShortHelp } from './short-help.ts'
 import { switchOptions } from './switch-options.ts'
 
 const DAY_MILLIS = 86_400_000
@@ -30,6 +31,16 @@ Examples:
   hsmlab up --detach --region eu-west-1
   hsmlab up --fixtures keys.yaml --strict
   hsmlab up --data .hsmlab-second --port 0 --mode NON_FIPS`
+
+export const SHORT_UP_HELP: ShortHelp = {
+  usage: 'hsmlab up [options]',
+  items: ['--detach', '--data', '--port', '--region', '--hsms', '--mode', '--fixtures', '--from', '--strict', '--nats'],
+  ending: () => `Examples:
+  hsmlab up --detach --region eu-west-1 --mode NON_FIPS
+  hsmlab up --fixtures keys.yaml --strict
+
+For all options and their defaults: hsmlab up --help --all`,
+}
 
 export const listenAddressArgument = (text: string): string => {
   if (readListenAddress(text) !== undefined) return text
@@ -191,6 +202,7 @@ export const addUpCommand = (program: Command): Command => {
     .option('--no-config', 'do not read hsmlab.yaml')
     .option('--require-hit', 'make the test kits fail a test whose fault hit no call')
     .addOption(new Option('--no-require-hit').hideHelp())
+    .option('--all', 'print all paths and more example commands, as in a pipe')
     .addHelpText('after', UP_HELP)
   for (const add of [addStateOptions, addBehaviourOptions, addPortOptions, addLogOptions]) add(up)
   for (const option of switchOptions()) up.addOption(option)

@@ -8,8 +8,8 @@ cloudhsm-cli, and of AWS clients. The newest call is last. Repeated refusals
 with the same cause are shown once, with a count. The list is kept in memory,
 so a restart of hsmlab clears it.
 
-A search that found no key is no failure, but it is listed with its cause,
-until the program finds or creates that key.
+The list also has searches that found no key, until the program finds or
+creates that key.
 
 A test suite has an instance of its own. Pass the HSMLAB_DATA of the test as
 --data. If neither is given, the command lists the running ones.`

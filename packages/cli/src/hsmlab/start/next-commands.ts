@@ -26,7 +26,7 @@ const canBeUsed = (cluster: ClusterStatus): boolean =>
   !NOT_YET.includes(cluster.state) && activeHsms(cluster).length > 0
 
 /** The usable cluster for the examples: preferably a configured one, then the ready-made one. */
-const chosenCluster = ({ status, configured, readyMade }: StartSummary): ClusterStatus | undefined => {
+export const chosenCluster = ({ status, configured, readyMade }: StartSummary): ClusterStatus | undefined => {
   const usable = status.clusters.filter(canBeUsed)
   return (
     usable.find(({ clusterId }) => configured.pkcs11.includes(clusterId)) ??
@@ -102,6 +102,29 @@ const tries = (started: StartSummary, data: string | undefined): ReadonlyArray<T
   ]
 }
 
+/** The least that a user needs to go on. */
+const firstTries = (started: StartSummary, data: string | undefined, isDetached: boolean): ReadonlyArray<Try> => {
+  const folder = data === undefined ? '' : ` --data ${ownShell().word(data)}`
+  const cluster = chosenCluster(started)
+  const zone = cluster && activeHsms(cluster)[0]?.availabilityZone
+  const ofCluster: ReadonlyArray<Try> =
+    cluster === undefined
+      ? [[awsCommand('cloudhsmv2 describe-clusters', ownShell().format), 'call the AWS API']]
+      : [
+          ...choosing(started, cluster.clusterId),
+          ...secondHsm(cluster),
+          ['cloudhsm-cli interactive', 'manage users and keys'],
+          [`hsmlab chaos kill-az ${zone}${folder}`, 'cut the power of a zone'],
+          [`hsmlab chaos heal${folder}`, 'bring it back'],
+        ]
+  return [
+    [ownShell().enter(data), 'point this shell at hsmlab'],
+    ...ofCluster,
+    [`hsmlab events${folder}`, 'list what has happened'],
+    ...(isDetached ? [[`hsmlab down${folder}`, 'stop hsmlab'] as const] : []),
+  ]
+}
+
 /** hsmlab brings all the other programs with it. */
 const isInstalled = ([command]: Try): boolean => {
   if (command.startsWith('pkcs11-tool ')) return canStart('pkcs11-tool') && moduleForPrograms() !== undefined
@@ -118,8 +141,12 @@ const tryText = ([command, remark]: Try): string => {
 }
 
 /** Example commands for the current clusters. `data` is the value of `--data`, if commands need it to find the instance. */
-export const nextCommands = (started: StartSummary, data: string | undefined): string =>
-  tries(started, data)
+export const nextCommands = (
+  started: StartSummary,
+  data: string | undefined,
+  { isBrief, isDetached }: Readonly<{ isBrief: boolean; isDetached: boolean }>,
+): string =>
+  (isBrief ? firstTries(started, data, isDetached) : tries(started, data))
     .filter(isInstalled)
     .map((each) => tryText(each).replace('  ', `  ${COMMAND_MARK}`))
     .join('\n')

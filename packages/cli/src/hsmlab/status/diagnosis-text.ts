@@ -1,3 +1,4 @@
+import { countText } from '@hsmlab/event-sourcing'
 import {
   CAPABILITY_TITLES,
   type ComponentState,
@@ -10,8 +11,8 @@ import {
   VERDICT_LABELS,
 } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
-import type { Colour } from './colour.ts'
-import { textTable, wrapped } from './table.ts'
+import type { Colour } from '../colour.ts'
+import { textTable, wrapped } from '../table.ts'
 
 /** `42 s`, `5 min`, `3 h`. */
 export const durationText = (millis: number): string => {
@@ -62,10 +63,10 @@ const connectionText = (nats: ReadonlyArray<NatsConnection> | undefined): string
   return count === nats.length ? 'connected' : `${count} of ${nats.length} servers`
 }
 
-const auditText = ({ auditLag }: Diagnosis): string => {
+export const auditText = ({ auditLag }: Diagnosis): string => {
   if (auditLag === undefined) return "The audit sink's lag is unknown."
   const { records, isEstimate } = auditLag
-  const lag = records === 0 ? 'up to date' : `${records} ${records === 1 ? 'record' : 'records'} behind`
+  const lag = records === 0 ? 'up to date' : `${countText(records, 'record')} behind`
   return isEstimate ? `By the last known positions, the audit sink is ${lag}.` : `The audit sink is ${lag}.`
 }
 
@@ -94,7 +95,9 @@ export const systemTexts = (
     ['NATS SERVER', 'STATE', 'SINCE', 'REACHED BY'].map(colour.faint),
     ...diagnosis.natsServers.map(({ reachedBy, missedBy, ...server }) => [
       ...cells(server),
-      server.state === 'unknown' ? 'unknown' : `${reachedBy.length} of ${reachedBy.length + missedBy.length} services`,
+      server.state === 'unknown'
+        ? 'unknown'
+        : `${reachedBy.length} of ${countText(reachedBy.length + missedBy.length, 'service')}`,
     ]),
   ]
   return [[colour.strong('Services'), textTable(rows, '  ')].join('\n'), `  ${auditText(diagnosis)}`]
