@@ -10,6 +10,10 @@ import { until } from '../support/until.ts'
 
 export const GUIDE = 'docs/guides/connect.md'
 
+/** The examples of the reference page, as one module. */
+export const referenceJobs = (): string =>
+  /^\/\/ jobs\.mjs\n(.*?)^```$/ms.exec(read('docs/reference/hsmlab-client.md'))?.[1] ?? ''
+
 /** Writes the programs of the guide into a project that links to this clone. Returns a shell in that project. */
 export const guideProject = async ({
   file,

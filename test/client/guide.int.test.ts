@@ -5,7 +5,7 @@ import { historyOf } from '../support/audit/key-history.ts'
 import { startInstance, upOnWarmHost } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
-import { auditCounts, guideProject, outputOf, totalIn } from './guide-setup.ts'
+import { auditCounts, guideProject, outputOf, referenceJobs, totalIn } from './guide-setup.ts'
 
 test.serial('npm run example exits with a total that equals the count of the audit', async (t) => {
   const instance = await startInstance(t)
@@ -48,4 +48,22 @@ test.serial("after kill -9 of hsmlab, the guide's helper repeats concurrent call
   await prints(/CKR_DEVICE_ERROR/)
   const [output] = await Promise.all([prints(/clients\n/), upOnWarmHost(t, instance)])
   t.regex(output, /^4 valid, 2 clients$/m)
+})
+
+const ENVELOPE = `import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
+import { hsm, open, seal } from './jobs.mjs'
+const payload = randomBytes(100_000)
+const envelope = await seal(payload)
+assert.deepEqual(await open(envelope), payload)
+envelope.ciphertext[0] ^= 1
+await assert.rejects(open(envelope))
+console.log((await hsm.listKeys()).map(({ label }) => label).join())`
+
+test.serial("the reference's envelope holds 100 kB, detects a change, and leaves no data key", async (t) => {
+  const instance = await startInstance(t)
+  const type = await guideProject(instance)
+  await writeFile(instance.file('jobs.mjs'), referenceJobs())
+  await writeFile(instance.file('envelope.mjs'), ENVELOPE)
+  t.is((await type('node envelope.mjs')).text, 'master\n')
 })

@@ -6,11 +6,11 @@ import { NODE, type Program } from '@hsmlab/ports/programs'
 import { makeFolder, npm, pack } from '../install/installed.ts'
 import { pathWith } from '../install/release-setup.ts'
 import type { Arguments } from '../support/instance.ts'
-import { read, root } from '../support/repository.ts'
+import { root } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
-import { auditCounts, signsThrough, totalIn } from './guide-setup.ts'
+import { auditCounts, referenceJobs, signsThrough, totalIn } from './guide-setup.ts'
 
 /** Uses `hsmlab/client` from the packed package, outside the clone and without a C compiler on the PATH. */
 
@@ -127,7 +127,7 @@ for (const [name, args] of Object.entries({ 'in one process': [], 'over NATS': [
   test.serial(`other libraries verify the tokens and signatures of the reference's examples ${name}`, async (t) => {
     if (!hasTools(t, 'nats-server')) return
     const { done, hsmlab } = await start(t, await pathWith(t, 'nats-server'), '--mode', 'NON_FIPS', ...args)
-    const jobs = /^\/\/ jobs\.mjs\n(.*?)^```$/ms.exec(read('docs/reference/hsmlab-client.md'))?.[1] ?? ''
+    const jobs = referenceJobs()
     const eddsa = jobs
       .replaceAll("'master'", "'other'")
       .replace("'ES256'", "'EdDSA'")
@@ -135,9 +135,7 @@ for (const [name, args] of Object.entries({ 'in one process': [], 'over NATS': [
     for (const [file, text] of Object.entries({ 'jobs.mjs': jobs, 'jobs-eddsa.mjs': eddsa, 'use.mjs': JOBS }))
       await writeFile(join(cwd, file), text)
     t.is(await done(NODE, 'use.mjs'), 'ES256\nEdDSA\norder\n')
-    const history = await hsmlab('audit', 'key', 'master')
-    const dataKey = /wrapped another key +(0x\w+)/.exec(history)?.[1] ?? history
-    t.regex(await hsmlab('audit', 'key', dataKey), /export/)
+    t.regex(await hsmlab('audit', 'key', 'master'), /use\.mjs +decrypt +1 /)
   })
 }
 
