@@ -2,7 +2,7 @@ import test from 'ava'
 import { declaredFacts } from './offered/declared-facts.ts'
 import { assertOffered, brokenFacts, fact, KINDS, needs, releasedFacts, sortedFacts } from './offered/facts.ts'
 
-test('the commands, options, settings, variables and schemas of all releases are still offered', (t) =>
+test('the commands, options, settings, variables, schemas, calls and names of all releases are still offered', (t) =>
   assertOffered(t, KINDS.declared, declaredFacts()))
 
 test('the released facts are sorted, and a test checks each kind', (t) => {

@@ -13,9 +13,22 @@ const OFFERED_FILE = 'test/released/offered.txt'
 
 /** The kinds of facts, by the test that checks them. */
 export const KINDS = {
-  declared: ['command', 'finding', 'openapi', 'option', 'scenario', 'setting', 'variable'],
+  declared: [
+    'aws',
+    'command',
+    'finding',
+    'name',
+    'openapi',
+    'option',
+    'pkcs11',
+    'pytest',
+    'scenario',
+    'setting',
+    'variable',
+  ],
   exported: ['export'],
-  observed: ['csv', 'env', 'exit', 'json', 'metric'],
+  java: ['java'],
+  observed: ['csv', 'env', 'exit', 'id', 'json', 'metric'],
 } as const
 
 /** The contents of `traffic` describe the last few seconds, and are free to change. */

@@ -80,6 +80,12 @@ const csvFacts = (subject: string, text: string): Facts =>
     .split(',')
     .map((name, index) => fact('csv', `${subject} column ${index + 1}`, name))
 
+/** The form of the ids that users copy into their files of accepted findings. */
+const idFacts = (report: string): Facts =>
+  (JSON.parse(report) as Readonly<{ findings: ReadonlyArray<Readonly<{ id: string }>> }>).findings.map(({ id }) =>
+    fact('id', 'hsmlab audit findings', id.replace(/cluster-\w+/, 'CLUSTER').replace(/0x\w{16}/, 'HANDLE')),
+  )
+
 const observeText = async ({ folder, file }: Instance, { add, text }: Observer): Promise<void> => {
   add(metricFacts(await text('metrics')))
   for (const line of ['env', 'env --services kms,s3', 'env --https'])
@@ -135,6 +141,7 @@ export const instanceFacts = async (owner: Owner): Promise<Facts> => {
   await createHistory(instance, observer)
   observer.note('hsmlab status', await until(() => instance.hsmlab('status', '--json'), isSettled))
   for (const line of READ_WHILE_HEALTHY) await observer.json(line)
+  observer.add(idFacts(await observer.json('audit findings')))
   await observeText(instance, observer)
   await observeChanges(instance, observer)
   await observeConfigure(instance, observer)
