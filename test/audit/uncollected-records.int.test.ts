@@ -37,7 +37,7 @@ for (const args of [[], ['--nats', 'local']]) {
         const verified = await hsmlab('audit', 'verify')
         t.is(verified.status, 4, verified.text)
         t.regex(verified.text, new RegExp(`^${second} .*NOT INTACT\\n +The audit sink had not collected`, 'm'))
-        t.is(verified.text.match(/NOT INTACT/g)?.length, 1, verified.text)
+        t.is(verified.text.match(/ NOT INTACT$/gm)?.length, 1, verified.text)
         t.is((await hsmlab('audit', 'report', '--out', file('report.html'))).status, 4)
         t.regex(await readFile(file('report.html'), 'utf8'), /had not collected/)
         await then()

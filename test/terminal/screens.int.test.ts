@@ -17,7 +17,8 @@ assertions: [{ recovers: { within: 60s } }]
 test('the first screens fit 80 by 24, and end with their answer', async (t) => {
   if (!hasTools(t, 'script', 'bash')) return
   const { folder } = await makeHome(t)
-  const { HSMLAB_DATA: _, ...env } = process.env
+  // Under npm, hsmlab takes the folder in which npm was typed for that of the user.
+  const { HSMLAB_DATA: _data, INIT_CWD: _typedIn, ...env } = process.env
   const shell = async (command: string): Promise<string> => {
     const { text } = await run(toolOf(t, 'bash'), ['-c', `${PROGRAMS_ON_PATH}\n${command}`], {
       cwd: folder,

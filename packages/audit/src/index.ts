@@ -6,6 +6,7 @@ export { type AuditPeriod, auditPeriod, unobservedIn } from './report/period.ts'
 export { auditRecords, followAudit } from './records/records.ts'
 export type { AuditSelection } from './records/kept-audit.ts'
 export { type AuditVerdict } from './records/verdicts.ts'
+export { briefReplayText } from './records/brief-replay.ts'
 export { evidenceItems } from './records/evidence-items.ts'
 export { auditReportText, evidenceVerdict } from './records/evidence-text.ts'
 export { checkEvidence } from './records/check-evidence.ts'
@@ -65,7 +66,7 @@ export {
   kmsKeyLife,
   verifyReplay,
 } from './replay.ts'
-export { briefReplayText, replayReportText, replaySummary } from './replay/verify-text.ts'
+export { replayReportText, replaySummary } from './replay/verify-text.ts'
 export type { ReplayedState, ReplayReport, ReplayVerdict } from './replay/verify.ts'
 export { instanceClock } from './replay/instance-clock.ts'
 export { type Period, type RegionClock, regionClock, type TimeExpression } from './replay/when.ts'

@@ -1,13 +1,11 @@
-import { countText, groupedCountText } from '@hsmlab/event-sourcing'
-import { countRows, evidenceParagraphs, evidenceVerdict } from '../records/evidence-text.ts'
-import type { AuditReport } from '../records/verify.ts'
+import { countText } from '@hsmlab/event-sourcing'
 import { brokenText, readFromFolderText } from './broken-text.ts'
 import type { ReplayedState, ReplayReport, ReplayVerdict } from './verify.ts'
 
 const stateText = ({ log, records, stateBytes, digest }: ReplayedState): string =>
   `${log}  ${countText(records, 'record')}, ${stateBytes} bytes of state, sha256 ${digest.slice(0, 16)}`
 
-const verdictText = (verdict: ReplayVerdict): string => {
+export const verdictText = (verdict: ReplayVerdict): string => {
   switch (verdict.state) {
     case 'same':
       return `${stateText(verdict)}: byte for byte the live state`
@@ -22,7 +20,7 @@ const verdictText = (verdict: ReplayVerdict): string => {
 }
 
 /** The intact log of a restore's temporary clone is only in the JSON. */
-const isShown = (verdict: ReplayVerdict): boolean => !('isOfRemovedClone' in verdict)
+export const isShown = (verdict: ReplayVerdict): boolean => !('isOfRemovedClone' in verdict)
 
 /** The result of `replay --verify` for all logs together, in one line. */
 export const replaySummary = ({ compared, logs: all, evidence }: ReplayReport): string => {
@@ -49,7 +47,7 @@ export const replaySummary = ({ compared, logs: all, evidence }: ReplayReport): 
   return `Replay and live state are the same, byte for byte.${away}${ofServices}${left}`
 }
 
-const lossLines = ({ evidence }: ReplayReport): ReadonlyArray<string> =>
+export const lossLines = ({ evidence }: ReplayReport): ReadonlyArray<string> =>
   evidence?.state === 'lost' ? ['INCOMPLETE: The history has recorded losses. See: hsmlab audit verify'] : []
 
 /** One line for each log, and then the evidence. `replaySummary` follows it. */
@@ -60,26 +58,3 @@ export const replayReportText = (report: ReplayReport): string =>
     ...(report.evidence?.lines ?? []),
     ...lossLines(report),
   ].join('\n')
-
-const isReplayed = ({ state }: ReplayVerdict): boolean => state === 'same' || state === 'unchecked'
-
-const replayedRows = (logs: ReadonlyArray<ReplayVerdict>): ReadonlyArray<readonly [string, string]> =>
-  [true, false].flatMap((isOfHsms) => {
-    const own = logs.filter((each) => isReplayed(each) && each.log.startsWith('hsm-') === isOfHsms)
-    const events = own.reduce((sum, each) => sum + ('records' in each ? each.records : 0), 0)
-    const counts = `${groupedCountText(events, 'event')} in ${countText(own.length, 'log')}`
-    return own.length === 0 ? [] : [[isOfHsms ? 'HSMs' : 'Services', counts]]
-  })
-
-/** Like `replayReportText`, but the logs without a problem are only counted. */
-export const briefReplayText = (report: ReplayReport, audit: AuditReport, hasResets: boolean): string => {
-  const logs = report.logs.filter(isShown)
-  return [
-    ...countRows('Replayed', replayedRows(logs)),
-    logs.flatMap((each) => (isReplayed(each) ? [] : verdictText(each))).join('\n'),
-    ...evidenceParagraphs(audit),
-    ...(audit.sound ? [evidenceVerdict(audit, hasResets)] : lossLines(report)),
-  ]
-    .filter((paragraph) => paragraph !== '')
-    .join('\n\n')
-}
