@@ -49,7 +49,7 @@ test('the first screens fit 80 by 24, and end with their answer', async (t) => {
 
   await writeFile(join(folder, 'short.yaml'), SCENARIO)
   const passed = await screen('chaos run short.yaml')
-  t.regex(passed, /^signers +\d+ +\d+ [^]*no key or user of this run was lost[^]*1 gap in the logs/m)
+  t.regex(passed, /^signers +sign-p256 +\d+ +\d+ [^]*no key or user of this run was lost[^]*1 gap in the logs/m)
   t.regex(passed, /\nshort: PASSED.*\n[^]*Report: .*short\.html$/)
   t.regex(await screen('audit verify'), /^Gap: The client proxy[^]*\nUNALTERED, WITH 1 GAP: /m)
   await shell('hsmlab audit report --out report.html')

@@ -17,8 +17,9 @@ export const gapNotes = ({ gaps = [] }: Readonly<{ gaps?: ReadonlyArray<Gap> | u
   )
 
 const shortPeriodText = ({ fromMicros = 0, toMicros }: Times): string => {
-  const from = fromMicros === 0 ? 'the first record' : timeText(fromMicros)
   const to = toMicros === undefined ? 'now' : timeText(toMicros - 1)
+  if (fromMicros === 0) return `until ${to}`
+  const from = timeText(fromMicros)
   return from === to ? from : `${from} to ${to.replace(from.slice(0, 'YYYY-MM-DD '.length), '')}`
 }
 

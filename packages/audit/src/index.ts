@@ -66,7 +66,7 @@ export {
   kmsKeyLife,
   verifyReplay,
 } from './replay.ts'
-export { replayReportText, replaySummary } from './replay/verify-text.ts'
+export { replayReportText, replaySummary, replayVerdict } from './replay/verify-text.ts'
 export type { ReplayedState, ReplayReport, ReplayVerdict } from './replay/verify.ts'
 export { instanceClock } from './replay/instance-clock.ts'
 export { type Period, type RegionClock, regionClock, type TimeExpression } from './replay/when.ts'

@@ -2,8 +2,7 @@ import { SINK_LOG } from '../logs/log-identity.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 
-const WHY =
-  "The audit log was rebuilt from the HSMs, so an earlier rollback of an HSM's log may hide actions. See: hsmlab audit verify"
+const WHY = "The audit log was rebuilt from the HSMs, so an earlier rollback of an HSM's log may hide actions."
 
 /** The period, on the Region's clock, for which the audit sink is no witness of the HSMs' logs. */
 export const sinkGaps = (

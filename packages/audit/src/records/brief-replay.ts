@@ -1,7 +1,7 @@
 import { countText, groupedCountText } from '@hsmlab/event-sourcing'
 import type { ReplayReport, ReplayVerdict } from '../replay/verify.ts'
-import { isShown, lossLines, verdictText } from '../replay/verify-text.ts'
-import { countRows, evidenceParagraphs, evidenceVerdict } from './evidence-text.ts'
+import { isShown, verdictText } from '../replay/verify-text.ts'
+import { countRows, listedTexts } from './evidence-text.ts'
 import type { AuditReport } from './verify.ts'
 
 const isReplayed = ({ state }: ReplayVerdict): boolean => state === 'same' || state === 'unchecked'
@@ -14,15 +14,12 @@ const replayedRows = (logs: ReadonlyArray<ReplayVerdict>): ReadonlyArray<readonl
     return own.length === 0 ? [] : [[isOfHsms ? 'HSMs' : 'Services', counts]]
   })
 
-/** Like `replayReportText`, but the logs without a problem are only counted. */
-export const briefReplayText = (report: ReplayReport, audit: AuditReport, hasResets: boolean): string => {
+/** Like `replayReportText`, but the logs without a problem are only counted. A log that fails its replay fails the audit too, and is listed once. */
+export const briefReplayText = (report: ReplayReport, audit: AuditReport): string => {
   const logs = report.logs.filter(isShown)
-  return [
-    ...countRows('Replayed', replayedRows(logs)),
-    logs.flatMap((each) => (isReplayed(each) ? [] : verdictText(each))).join('\n'),
-    ...evidenceParagraphs(audit),
-    ...(audit.sound ? [evidenceVerdict(audit, hasResets)] : lossLines(report)),
-  ]
-    .filter((paragraph) => paragraph !== '')
-    .join('\n\n')
+  const failed = logs.flatMap((each) => (isReplayed(each) ? [] : verdictText(each)))
+  const problems = failed.length > 0 || audit.sound ? failed : listedTexts(audit)
+  return [...countRows('Replayed', replayedRows(logs)), ...(problems.length === 0 ? [] : [problems.join('\n')])].join(
+    '\n\n',
+  )
 }

@@ -10,7 +10,7 @@ import type { AuditReport } from './verify.ts'
 const GAPS_LISTED_MAX = 3
 
 const OLDER_COPY =
-  'This check can miss that the data folder, or a part of it, was swapped for an older copy. To detect that, keep a checkpoint elsewhere: hsmlab audit checkpoint --help'
+  'An older copy of the data folder, or of a part of it, can pass this check too. To detect such a swap, keep a checkpoint elsewhere: hsmlab audit checkpoint --help'
 
 const KINDS: Readonly<Record<EvidenceKind, readonly [title: string, unit: string]>> = {
   hsm: ['Audit logs of HSMs', 'record'],
@@ -50,9 +50,7 @@ const limitTexts = (report: AuditReport): ReadonlyArray<string> => {
     ...(uncollected === 0
       ? []
       : [`Not compared: ${countText(uncollected, 'audit record')} that the audit sink has not collected.`]),
-    ...(repairs.length === 0
-      ? []
-      : ['The audit log was rebuilt from the HSMs, so it cannot reveal an earlier rollback of their logs.']),
+    ...(repairs.length === 0 ? [] : ["The rebuilt audit log cannot reveal an earlier rollback of an HSM's log."]),
     ...(openFiles?.unread.length
       ? [`Read only through the running services, and not from files: ${openFiles.unread.join(', ')}.`]
       : []),
@@ -60,7 +58,7 @@ const limitTexts = (report: AuditReport): ReadonlyArray<string> => {
     ...(operator?.stoppedMicros === undefined
       ? []
       : [
-          `The record of faults and outages ends at ${timeText(operator.stoppedMicros)} (UTC), when the operator stopped.`,
+          `The record of faults and outages ends at ${timeText(operator.stoppedMicros)} (UTC), when hsmlab stopped recording.`,
         ]),
     OLDER_COPY,
   ]
@@ -69,10 +67,10 @@ const limitTexts = (report: AuditReport): ReadonlyArray<string> => {
 /** The evidence of a pass, and its limits. */
 export const checkedTexts = (report: AuditReport): ReadonlyArray<string> => {
   const { hsmLogs, backups } = report
-  const ofBackups = 'checked' in backups ? `, and the digests of ${countText(backups.checked, 'backup')}` : ''
+  const ofBackups = 'checked' in backups ? `, and ${countText(backups.checked, 'backup')}` : ''
   return [
     `Checked: the hash chain, MACs and end of each log${ofBackups}.`,
-    `Checked: the logs of ${countText(hsmLogs.length, 'HSM')} (${countText(sumOf(report, 'records'), 'event')}), against the controller's history and the audit sink's signed records.`,
+    `Checked: the ${hsmLogs.length === 1 ? 'log' : 'logs'} of ${countText(hsmLogs.length, 'HSM')} (${countText(sumOf(report, 'records'), 'event')}), against the controller's history and the audit sink's signed records.`,
     ...limitTexts(report),
   ]
 }
@@ -92,14 +90,14 @@ export const evidenceVerdict = (report: AuditReport, hasResets = false): string 
   if (has('damaged')) return `NOT INTACT: records or files were changed, removed or damaged.${unchecked}`
   if (has('lost')) return `NOT INTACT: hsmlab has recorded a loss of records, or a repair.${unchecked}`
   if (has('unchecked')) return 'NOT CHECKED: some of the evidence could not be read. The rest is unaltered.'
-  const [gaps, apart] = [gapsIn(items).length, hasResets ? 'apart from the history that resets discarded, ' : '']
+  const [gaps, apart] = [gapsIn(items).length, hasResets ? 'apart from what a reset has discarded, ' : '']
   return gaps === 0
     ? `INTACT: ${apart}no record was changed or lost.`
     : `UNALTERED, WITH ${countText(gaps, 'gap').toUpperCase()}: ${apart}no record was changed, and no change to a key or user is missing.`
 }
 
 /** The paragraphs of a screen that follow its counts: gaps, problems, and the limits of a pass. */
-export const evidenceParagraphs = (report: AuditReport): ReadonlyArray<string> =>
+const evidenceParagraphs = (report: AuditReport): ReadonlyArray<string> =>
   [
     gapLines(gapsIn(evidenceItems(report)), GAPS_LISTED_MAX),
     listedTexts(report),

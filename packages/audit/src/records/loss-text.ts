@@ -29,7 +29,7 @@ export const callLossText = ({ atMicros, why, batches, fromMicros, toMicros, kep
 export const repairText = (repair: AuditRepair): string =>
   [
     `The audit log was damaged and rebuilt at ${isoTime(repair.atMicros)}. ${repair.why}`,
-    `  Damaged: ${auditDamageText(repair)}. The HSMs were asked again.`,
+    `  Damaged: ${auditDamageText(repair)}. hsmlab asked the HSMs to resend their records.`,
     ...(repair.keptIn === '' ? [] : [`  The damaged log is kept in ${repair.keptIn}`]),
   ].join('\n')
 

@@ -28,4 +28,4 @@ export const incompleteTexts = (broken: ReadonlyArray<BrokenLog>): ReadonlyArray
       ]
 
 export const readFromFolderText = (service: string): string =>
-  `The service ${service} does not answer. Its logs were read from the data folder.`
+  `The service ${service} does not answer, so hsmlab looked for its logs in the data folder.`

@@ -6,7 +6,7 @@ import { foldLog } from './fold.ts'
 import { momentAtMachineTime, momentAtRegionTime, timeMovesIn } from './moment.ts'
 
 export const NO_FAULT_RECORD =
-  'This data folder has no record of faults and outages, because an earlier version of hsmlab wrote it.'
+  'This data folder has no record of faults and outages. Either a version before 0.9.0 wrote the folder, or the record was removed.'
 
 /** The faults and outages of one moment, on the Region's clock. `unknown`: why the lists may be incomplete or empty. */
 export type Disruptions = Omit<FaultHistory, 'unobserved'> &

@@ -47,14 +47,19 @@ export const replaySummary = ({ compared, logs: all, evidence }: ReplayReport): 
   return `Replay and live state are the same, byte for byte.${away}${ofServices}${left}`
 }
 
-export const lossLines = ({ evidence }: ReplayReport): ReadonlyArray<string> =>
-  evidence?.state === 'lost' ? ['INCOMPLETE: The history has recorded losses. See: hsmlab audit verify'] : []
+/** The last lines of `replay --verify`. A recorded loss does not fail the command, so it comes after the summary. */
+export const replayVerdict = (report: ReplayReport): string =>
+  [
+    replaySummary(report),
+    ...(report.evidence?.state === 'lost'
+      ? ['INCOMPLETE: The history has recorded losses. See: hsmlab audit verify']
+      : []),
+  ].join('\n')
 
-/** One line for each log, and then the evidence. `replaySummary` follows it. */
+/** One line for each log, and then the evidence. `replayVerdict` follows it. */
 export const replayReportText = (report: ReplayReport): string =>
   [
     ...report.logs.filter(isShown).map(verdictText),
     ...(report.readFromFolder ?? []).map(readFromFolderText),
     ...(report.evidence?.lines ?? []),
-    ...lossLines(report),
   ].join('\n')

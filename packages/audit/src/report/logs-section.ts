@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { countText } from '@hsmlab/event-sourcing'
 import { html, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
 import { gapLines } from '../gap-notes.ts'
+import { SINK_LOG } from '../logs/log-identity.ts'
 import type { CheckpointResult } from '../provable/signer.ts'
 import { hsmProblems, hsmStateText } from '../records/evidence-items.ts'
 import { checkedTexts, evidenceVerdict, listedTexts } from '../records/evidence-text.ts'
@@ -34,7 +35,9 @@ export const logsVerdict = (period: AuditPeriod): Markup => {
   const { logs, activity, verified } = period
   const lack = activity.resets === undefined ? 'No record' : 'Apart from the history that resets discarded, no record'
   const [unobserved, hasAllActions] = [unobservedIn(period), areIntact(period)]
-  const checked = verified.sound ? html`<p class="faint">${checkedTexts(verified).join(' ')}</p>` : NOTHING
+  // The gap of a rebuilt audit log already states that limit of the check.
+  const limits = activity.gaps.some(({ log }) => log === SINK_LOG) ? { ...verified, repairs: [] } : verified
+  const checked = verified.sound ? html`<p class="faint">${checkedTexts(limits).join(' ')}</p>` : NOTHING
   if (hasAllActions && unobserved.length === 0)
     return html`<section class="card verdict">
       <p class="held">The logs are intact. ${lack} is missing or altered.</p>

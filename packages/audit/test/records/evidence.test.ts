@@ -2,6 +2,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { checkEvidence } from '../../src/records/check-evidence.ts'
+import { replayVerdict } from '../../src/replay/verify-text.ts'
 import { auditReportText, evidenceVerdict } from '../../src/records/evidence-text.ts'
 import { checkedAudit } from '../../src/records/kept-audit.ts'
 import { verifyHsmLogs } from '../../src/records/verify-hsm-logs.ts'
@@ -106,13 +107,15 @@ for (const [title, script, state, text, change] of [
     const [summary, report] = [right(await checkEvidence(root)), right(await verifyAudit(root))]
     t.is(summary.state, state, summary.lines.join('\n'))
     t.is(report.sound, state === 'intact')
-    t.is(right(await verifyReplay(root)).same, state === 'intact' || state === 'lost')
+    const replayed = right(await verifyReplay(root))
+    t.is(replayed.same, state === 'intact' || state === 'lost')
+    t.is(/\nINCOMPLETE: .*$/.test(replayVerdict(replayed)), state === 'lost')
     for (const output of [summary.lines.join('\n'), auditReportText(report)]) t.regex(output, text)
     for (const verdict of [summary.verdict, evidenceVerdict(report)]) t.regex(verdict, VERDICTS[state])
     const brief = auditReportText(report, true)
     t.notRegex(brief, /complete and unaltered/)
     if (state !== 'intact') t.regex(brief, text)
-    t.is(brief.includes('older copy. To detect that'), state === 'intact')
+    t.is(brief.includes('To detect such a swap'), state === 'intact')
   })
 }
 
@@ -164,7 +167,7 @@ test('a brief report counts the unaltered logs, and its verdict counts the gaps 
   t.regex(brief, /^ {2}Logs of services +1,234 records in \d logs$/m)
   t.regex(brief, /^5 gaps: Killed\.\n {2}When \(UTC\): 1970-01-01 00:03:00 to 00:03:02, .*00:05:02, and 2 earlier/m)
   t.regex(evidenceVerdict(withGaps), /^UNALTERED, WITH 5 GAPS: no record was changed/)
-  t.regex(evidenceVerdict(report, true), /^INTACT: apart from the history that resets discarded, no record/)
+  t.regex(evidenceVerdict(report, true), /^INTACT: apart from what a reset has discarded, no record/)
   const unread = { ...withGaps, s3: { records: 0, unread: 'Away.' }, ebs: { records: 0, damage: 'Cut.' } }
   t.regex(evidenceVerdict(unread), /^NOT INTACT: .* Some of the evidence was NOT CHECKED\.$/)
 })

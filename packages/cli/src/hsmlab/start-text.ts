@@ -3,6 +3,8 @@ import { isControllerStopped, lossTexts } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { ClusterLogins, ClusterStatus, InstanceFile, InstanceStatus } from '@hsmlab/protocol/local'
+import { visible } from '@hsmlab/user-files'
+import { verbatim } from './colour.ts'
 import { loginRows } from './start/logins.ts'
 import { chosenCluster, mustChoose, nextCommands } from './start/next-commands.ts'
 import { npmPrograms } from './start/npm-programs.ts'
@@ -10,6 +12,8 @@ import { typedDataFolder, typedPath } from './start/typed-paths.ts'
 import type { MovedClock } from './moved-clock.ts'
 import { ownShell } from './own-shell.ts'
 import { textTable } from './table.ts'
+
+const TITLE_WIDTH = 'AWS endpoint'.length
 
 /** The details of a started instance that `up` prints. */
 export type StartSummary = Readonly<{
@@ -106,7 +110,7 @@ export const startText = (started: StartSummary, invocation: Invocation): string
     ...clusterRows(started, isBrief),
     ...choiceRows(started),
     ...(started.switches.length === 0 ? [] : [['Switches', started.switches.join(' ')]]),
-    ['Data', dataDirectory],
+    ['Data', isBrief ? typedPath(dataDirectory, environment) : dataDirectory],
     ...(settingsFile === undefined ? [] : [['Settings', settingsFile]]),
   ]
   const first = empty && status.clusters.length > 0 ? notEmpty(started) : ''
@@ -123,7 +127,12 @@ export const startText = (started: StartSummary, invocation: Invocation): string
     isBrief && !isDetached ? 'hsmlab runs until Ctrl-C. Try in another shell, in this folder' : 'Try in this folder'
   return [
     `${first}${unused}${count}${title}`,
-    textTable(facts, '  '),
+    // A long path would make the layout put each value below its title.
+    isBrief
+      ? facts
+          .map(([title = '', value = '']) => `  ${title.padEnd(TITLE_WIDTH)}  ${verbatim(visible(value))}`)
+          .join('\n')
+      : textTable(facts, '  '),
     ...lossTexts(status),
     ...started.clock.notes,
     ...pathHint(environment),

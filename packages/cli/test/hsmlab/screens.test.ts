@@ -102,7 +102,7 @@ const statusWith = async (t: ExecutionContext, members: object, line = 'status')
 }
 
 test('a status without an outage ends with that verdict, which does not hide other problems', async (t) => {
-  t.regex(await statusWith(t, {}), /DIGEST\n[^]*\n\nNo outage was found\.\n$/)
+  t.regex(await statusWith(t, {}), /STATE +KEYS\n[^]*\n\nNo outage was found\.\n$/)
   t.regex(await statusWith(t, {}, 'status --all'), /one process\.\n\nNo outage was found\.\n$/)
   t.notRegex(await statusWith(t, { diagnosis: undefined }), /No outage/)
   t.regex(
@@ -111,6 +111,10 @@ test('a status without an outage ends with that verdict, which does not hide oth
   )
   const locked = { username: 'bob', role: 'crypto-user', hsmIds: [], fix: 'Unlock.' }
   for (const [members, text] of [
+    [
+      { diagnosis: { ...diagnosis, capabilities: [{ name: 'createHsmKeys', verdict: 'no' }] } },
+      /Fails: creating HSM keys/,
+    ],
     [{ keysInOneZone: 2 }, /would be lost with it: 2/],
     [{ unchecked: [{ service: 'region', subject: 'its logs' }] }, /its logs \(no response from region\)/],
     [
@@ -156,7 +160,7 @@ test('a status with two outages fits a terminal, and ends with their causes and 
   }
   const screen = await statusWith(t, members)
   fits(t, screen)
-  t.regex(screen, /2 of 3 HSMs answer\n {2}hsm-b+ in us-east-1b: zone killed\n {2}The HSMs that answer/)
+  t.regex(screen, /HSMs that answer: 2 of 3\n {2}hsm-b+ in us-east-1b: zone killed\n {2}The HSMs that answer/)
   t.regex(screen, /^1 of 3 services ok[^]*^3 programs .* 2 had failed calls/m)
   t.regex(screen, /Limited: New HSMs cannot start\.\nNot affected: using HSM keys\.\n\nOutage: The zone is down\./)
   t.regex(

@@ -39,5 +39,5 @@ export const auditDamageText = ({ records, damaged, signatures, sound }: AuditDa
   if (sound.length === 0) return 'all that was in it'
   return records === 0
     ? 'none of the records that it is known to have had'
-    : `what came after ${sound.map(auditGapText).join(', ')}`
+    : `everything after ${sound.map(auditGapText).join(', ')}`
 }

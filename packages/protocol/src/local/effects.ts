@@ -1,6 +1,8 @@
-import { type Capability, VERDICT_LABELS } from './diagnosis.ts'
+import type { Capability } from './diagnosis.ts'
 
 type Name = Capability['name']
+
+const LABELS = { no: 'Fails', partly: 'Limited', unknown: 'Effect unknown', yes: 'Not affected' } as const
 
 /** A phrase for two kinds of calls comes before those for each one. */
 const PHRASES: ReadonlyArray<readonly [ReadonlyArray<Name>, string]> = [
@@ -46,7 +48,7 @@ export const effectsOf = (capabilities: ReadonlyArray<Capability>): ReadonlyArra
     const named = own.filter((each) => !isSelfExplanatory(each))
     const calls = named.length === 0 ? [] : [`${phrasesOf(named).join('; ')}.`]
     const text = [...calls, ...limitsOf(own.filter(isSelfExplanatory))].join(' ')
-    const label = VERDICT_LABELS[verdict].replace(/^./, (first) => first.toUpperCase())
+    const label = LABELS[verdict]
     return own.length === 0 ? [] : { verdict, label, text, details: limitsOf(named) }
   })
 

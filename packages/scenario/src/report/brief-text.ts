@@ -22,13 +22,14 @@ const OF_DATA: Readonly<Partial<Record<PromiseResult['id'], string>>> = {
 
 /** The titles and rows of the table of clients. The list is empty if the scenario has no client. */
 export const clientRows = ({ clients }: Report): ReadonlyArray<ReadonlyArray<string>> => {
-  const rows = clients.map(({ name, calls, failed, p50, p99, longestPauseMillis }) => [
+  const rows = clients.map(({ name, kind, calls, failed, p50, p99, longestPauseMillis }) => [
     name,
+    kind === 'command' ? 'runs of a command' : kind,
     String(calls),
     String(failed),
     ...[p50, p99, longestPauseMillis].map((millis) => (millis === undefined || calls === 0 ? '-' : seconds(millis))),
   ])
-  return rows.length === 0 ? [] : [['CLIENT', 'CALLS', 'FAILED', 'MEDIAN', 'P99', 'LONGEST PAUSE'], ...rows]
+  return rows.length === 0 ? [] : [['CLIENT', 'LOAD', 'COUNT', 'FAILED', 'MEDIAN', 'P99', 'LONGEST PAUSE'], ...rows]
 }
 
 const faultsOf = ({ during, after }: Failure): ReadonlyArray<string> =>
@@ -42,11 +43,13 @@ const briefFailureLines = (report: Report): ReadonlyArray<string> => {
     'call',
   )
   const codes = listText([...new Set(summed.map(({ code }) => codeText(code)))])
-  const when = summed.every(({ during }) => during.length > 0) ? 'during' : 'during or after'
+  const when = summed.every(({ during }) => during.length > 0) ? 'Faults at that time' : 'Faults at or before that time'
   return [
     ...(summed.length === 0
       ? []
-      : [`${calls} failed with ${codes}, ${when}: ${listText([...new Set(summed.flatMap(faultsOf))])}`]),
+      : [
+          `${calls} failed with ${codes}, as the scenario allows. ${when}: ${listText([...new Set(summed.flatMap(faultsOf))])}`,
+        ]),
     ...failureLines({ ...report, failures: report.failures.filter((each) => !summed.includes(each)) }),
     ...report.clients.flatMap(
       ({ name, missed }) => missedText(missed).replace(/^;/, `Planned calls of ${name}:`) || [],
@@ -61,9 +64,9 @@ const checkLines = ({ assertions, promises }: Report): ReadonlyArray<string> => 
     ({ id, verdict, isBlocked }) => verdict === 'not checked' && (isBlocked === true || id in OF_DATA),
   )
   return [
-    ...(assertions.length === 0
-      ? []
-      : [`The scenario's ${countText(assertions.length, 'assertion')} passed; --all lists each check.`]),
+    ...(assertions.length > 1
+      ? [`All ${assertions.length} assertions passed; --all lists them.`]
+      : assertions.map(({ text }) => `Passed: ${text}.`)),
     ...(facts.length === 0 ? [] : [`Checked: ${facts.join('; ')}.`]),
     ...open.map(({ text, found }) => `Not checked: "${text}". Reason: ${found}`),
   ]

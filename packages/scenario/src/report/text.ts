@@ -78,10 +78,10 @@ export const recordingLines = ({ recordingFailure, recordingLoss }: Report['call
     : [`The PKCS#11 and AWS calls could not be recorded: ${recordingFailure}`]
 
 export const untriedLines = ({ untried }: Report): ReadonlyArray<string> => [
-  ...(untried === undefined ? [] : [`Left alone by the faults: ${untried.leftAlone.join(', ')}`]),
+  ...(untried === undefined ? [] : [`Services and zones without a fault: ${untried.leftAlone.join(', ')}`]),
   ...(untried?.neverStopped[0] === undefined
     ? []
-    : [`Disturbed, but never killed or restarted: ${untried.neverStopped.join(', ')}`]),
+    : [`Services with a fault, but no kill or restart: ${untried.neverStopped.join(', ')}`]),
 ]
 
 export const uncheckedGapLines = ({ gaps }: Report): ReadonlyArray<string> =>

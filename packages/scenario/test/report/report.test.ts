@@ -357,13 +357,13 @@ test('the verdict of a random run names the services and zones that it did not t
   ]
   const report = reported({}, false, { untried: untriedBy(spans, { clusters }) })
   for (const text of [reportText(report), reportPage(report)]) {
-    t.regex(text, /Left alone by the faults: controller, region, operator, us-east-1b, us-east-1c[\n<]/)
-    t.regex(text, /never killed or restarted: audit-sink[\n<]/)
+    t.regex(text, /Services and zones without a fault: controller, region, operator, us-east-1b, us-east-1c[\n<]/)
+    t.regex(text, /but no kill or restart: audit-sink[\n<]/)
   }
   const overNats = { clusters, services: [] }
   t.true(untriedBy(spans, overNats).leftAlone.includes('nats'))
   t.notRegex(JSON.stringify(untriedBy(ofService('kill-service', 'nats-us-east-1a').spans, overNats)), /nats/)
-  t.notRegex(reportText(reported()), /Left alone|never killed/)
+  t.notRegex(reportText(reported()), /without a fault|no kill or restart/)
 })
 
 test('the brief text claims only the promises that held, and keeps what limits the verdict', (t) => {
@@ -390,8 +390,8 @@ test('the brief text claims only the promises that held, and keeps what limits t
   const failures = [failure, { ...failure, during: [], after: 'cut' }, { ...failure, code: 'Other', during: [] }]
   t.regex(
     brief({ failures }),
-    /^4 calls failed with CKR_DEVICE_ERROR, during or after: kill-az, cut\n.*Other.*no known fault/m,
+    /^4 calls failed with CKR_DEVICE_ERROR, as .* or before that time: kill-az, cut\n.*Other.*no known fault/m,
   )
   t.regex(brief({ failures, subject: 'program' }), /^Client signers failed 2 times with CKR_DEVICE_ERROR/m)
-  t.deepEqual(clientRows(failing)[1]?.slice(1, 3), ['100', '1'])
+  t.deepEqual(clientRows(failing)[1]?.slice(2, 4), ['100', '1'])
 })

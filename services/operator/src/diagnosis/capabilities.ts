@@ -32,7 +32,7 @@ const ofPrograms =
       areEnoughHsms({ keyAvailabilityCheck: !own.some((each) => each.tool === tool) }, hsms),
     )
     if (working.length === CLIENT_TOOLS.length) return YES
-    const limit = `Only one HSM answers the client proxy, so the key availability check fails for ${affected}.`
+    const limit = `Only one HSM answers the client proxy, so the key availability check fails for ${affected}. It needs two HSMs.`
     return working.length === 0
       ? { verdict: refusal, limit }
       : partly(`${limit} It is off only for ${andList(working)}.`)

@@ -32,7 +32,13 @@ const ofService = (evidence: Evidence, service: ServiceEvidence): ReadonlyArray<
     container === undefined ? SEE_LOG : ofContainer(container)
   if (answersOthers(evidence, service)) {
     const summary = `${name} does not answer the operator`
-    const cause = { summary, text: `${summary}, but it answers other services.`, fix: reconnectHint(container) }
+    // The answers may be from just before the end of its process, or from a new one that has no link yet.
+    const text =
+      link === 'closed'
+        ? `${summary}, but it answered other services a moment ago. It may have just stopped or restarted.`
+        : `${summary}, but it answers other services.`
+    const wait: Fix = link === 'closed' && container === undefined ? [{ advice: 'Look again in a few seconds.' }] : []
+    const cause = { summary, text, fix: [...wait, ...reconnectHint(container)] }
     return [{ components: [name], state: 'impaired', cause: { ...cause, mayBeTransient: true } }]
   }
   switch (link) {

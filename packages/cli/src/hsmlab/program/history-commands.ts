@@ -109,7 +109,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
       ).conflicts(['verify', 'at', 'key']),
     )
     .option('--key <NAME>', 'with --at: show only this key; alone: the same as "hsmlab events --key"')
-    .option('--all', 'with --verify: list every log, as in a pipe')
+    .option('--all', 'with --verify: list every log, instead of counts')
     .addHelpText('after', REPLAY_HELP)
     .action(async (options: Common & ReplayOptions & Unfolding) => {
       const { key, at, json } = options
@@ -152,8 +152,8 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
         options,
       )
     })
-  commandUnder(audit, 'verify', 'Find changed, removed or lost records, backups, objects and blocks')
-    .option('--all', 'list every log and gap, as in a pipe')
+  commandUnder(audit, 'verify', 'Find changed or lost records, backups, S3 objects and EBS blocks')
+    .option('--all', 'list every log and gap, instead of counts')
     .addHelpText('after', VERIFY_HELP)
     .action(async (options: Common & Unfolding) => {
       const { auditVerify } = await import('../audit/audit.ts')

@@ -186,9 +186,10 @@ const upHere = async (context: Context, options: Up, settled: ResolvedSettings):
 
 const STATUS_HELP = `
 The last lines name each outage with its fix, or say that none was found. The
-exit code is 0 in both cases. Times are durations until now.
+exit code is 0 in both cases.
+A time such as "up 5 min" is the time that has passed since.
 
-Columns of an HSM:
+Columns of an HSM; a terminal gets RECORDS, LAG and DIGEST only with --all:
   ADDRESS  its simulated IP address, as the CloudHSM API reports it
   RECORDS  the number of events in its log
   KEYS     the number of keys that it stores; session keys are not counted
@@ -244,7 +245,7 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
   )
   commandUnder(program, 'status', 'Show HSMs, services, and the cause of an outage')
     .option('--watch', 'keep showing changes until Ctrl-C; --json prints one status per line')
-    .option('--all', 'list every HSM, service and program, as in a pipe')
+    .option('--all', 'show all columns, and list every HSM, service and program')
     .addHelpText('after', STATUS_HELP)
     .action(async (options: Common & Unfolding & Readonly<{ watch?: true }>) => {
       const { print, colour, io } = context

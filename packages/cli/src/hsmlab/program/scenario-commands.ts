@@ -150,7 +150,7 @@ export const addScenarioCommands = (chaos: Command, context: Context): void => {
       "allow a scenario with alarms to move the Region's time of a running instance, which cannot be undone",
     )
     .optionsGroup('Reports:')
-    .option('--all', 'print every assertion and check of a passed scenario, as in a pipe')
+    .option('--all', 'print every assertion and check of a passed scenario')
     .option('--report <DIR>', 'folder for the reports', REPORTS)
     .option('--html <FILE>', 'write the HTML report to this file')
     .option('--json-report <FILE>', 'write the JSON report to this file')

@@ -15,7 +15,10 @@ export type ShortHelp = Readonly<{
 type Row = readonly [term: string, description: string]
 
 /** Details and defaults follow a semicolon or a bracket. */
-const optionRow = ({ flags, description }: Option): Row => [flags, description.replace(/(?:;| \[).*/, '')]
+const optionRow = ({ flags, description, argChoices }: Option): Row => [
+  flags,
+  description.replace(/(?:;| \[).*/, '') + (argChoices === undefined ? '' : `: ${argChoices.join(' or ')}`),
+]
 
 const shortText = (command: Command, { usage, items, ending }: ShortHelp): string => {
   const help = command.createHelp()

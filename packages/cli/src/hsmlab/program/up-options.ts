@@ -202,7 +202,7 @@ export const addUpCommand = (program: Command): Command => {
     .option('--no-config', 'do not read hsmlab.yaml')
     .option('--require-hit', 'make the test kits fail a test whose fault hit no call')
     .addOption(new Option('--no-require-hit').hideHelp())
-    .option('--all', 'print all paths and more example commands, as in a pipe')
+    .option('--all', 'print all paths and more example commands')
     .addHelpText('after', UP_HELP)
   for (const add of [addStateOptions, addBehaviourOptions, addPortOptions, addLogOptions]) add(up)
   for (const option of switchOptions()) up.addOption(option)

@@ -8,7 +8,7 @@ import {
   replayDiff,
   type ReplayedInstance,
   replayReportText,
-  replaySummary,
+  replayVerdict,
   stateAt,
   verifyReplay,
 } from '@hsmlab/audit'
@@ -20,7 +20,7 @@ import { ownShell } from '../own-shell.ts'
 import type { Context } from '../program/context.ts'
 import { isSplitTime } from '../program/split-times.ts'
 import type { Edge } from '../typed-time.ts'
-import { hasResets, withResets } from '../with-resets.ts'
+import { withResets } from '../with-resets.ts'
 import { diffText } from './diff-text.ts'
 import { disruptionsText } from './disruptions-text.ts'
 import { historyJson, historyText } from './history-text.ts'
@@ -110,9 +110,9 @@ const showVerified = async (instance: InstanceAddress, isBrief: boolean): Promis
     logs.some(({ state }) => state === 'broken') || !logs.some(({ state }) => state === 'different')
       ? EXIT.failed
       : EXIT.differs
-  const text = isBrief ? briefReplayText(report, audit, await hasResets(instance)) : replayReportText(report)
+  const text = isBrief ? briefReplayText(report, audit) : replayReportText(report)
   const outcome = await withResets(instance, E.right(commandResult(report, text, same ? EXIT.done : failure)))
-  return withVerdict(outcome, replaySummary(report), isBrief)
+  return withVerdict(outcome, replayVerdict(report), isBrief)
 }
 
 const showPast = async (instance: InstanceAddress, clock: MovedClock, options: ReplayOptions): Promise<Outcome> => {

@@ -41,6 +41,6 @@ export const loginRows = (
   }
   return [
     ...row('Admin', admin),
-    ...row('Crypto user', cryptoUser, `   PIN ${cryptoUser.username}:${cryptoUser.password}`),
+    ...row('Crypto user', cryptoUser, `   PKCS#11 PIN ${cryptoUser.username}:${cryptoUser.password}`),
   ]
 }

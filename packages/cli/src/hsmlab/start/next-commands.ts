@@ -5,6 +5,7 @@ import type { ClusterStatus } from '@hsmlab/protocol/local'
 import { awsCommand } from '@hsmlab/user-files'
 import { ownShell } from '../own-shell.ts'
 import type { StartSummary } from '../start-text.ts'
+import { LINE_WIDTH } from '../table.ts'
 import { loginOn } from './logins.ts'
 import { COMMAND_MARK } from '../layout/wrap-line.ts'
 
@@ -148,5 +149,6 @@ export const nextCommands = (
 ): string =>
   (isBrief ? firstTries(started, data, isDetached) : tries(started, data))
     .filter(isInstalled)
+    .map(([command, remark]): Try => [command, isBrief && tryText([command, remark]).length > LINE_WIDTH ? '' : remark])
     .map((each) => tryText(each).replace('  ', `  ${COMMAND_MARK}`))
     .join('\n')

@@ -41,7 +41,7 @@ const foldedCluster = (cluster: ClusterStatus, status: InstanceStatus, colour: C
     return `  ${hsm.hsmId} in ${hsm.availabilityZone}: ${stateOf(hsm, observed, colour)}${message}`
   })
   return [
-    `${colour.strong(clusterId)}  ${state}  ${count} of ${countText(hsms.length, 'HSM')} ${count === 1 ? 'answers' : 'answer'}`,
+    `${colour.strong(clusterId)}  ${state}  HSMs that answer: ${count} of ${hsms.length}`,
     ...clusterWarnings(cluster, colour),
     ...unhealthy,
     ...(count < 2 ? [] : [`  ${agreement(cluster, status, colour)}`]),
@@ -116,6 +116,7 @@ export const briefStatusText = (view: StatusView): string => {
   const { clusters, disks, diagnosis, faults } = status
   const causes = diagnosis?.causes ?? []
   const hasOutage = causes.length > 0
+  const isLimited = diagnosis?.capabilities.some(({ verdict }) => verdict !== 'yes') === true
   const isFolded = hasOutage || clusters.flatMap(({ hsms }) => hsms).length > TABLE_ROWS_MAX
   const others = faults.filter(({ id }) => !causes.some(({ faultId }) => faultId === id))
   const faultsTitle = others.length < faults.length ? 'Other active faults:' : 'Active faults:'
@@ -123,14 +124,19 @@ export const briefStatusText = (view: StatusView): string => {
     [titleText(view), ...(disks === undefined || hasOutage ? [] : [diskText(disks)])],
     [
       ...(status.controllerAway === true && status.unchecked !== undefined ? [] : noClusterTexts(status)),
-      ...clusters.map((cluster) => (isFolded ? foldedCluster : clusterText)(cluster, status, colour)),
+      ...clusters.map((cluster) =>
+        isFolded ? foldedCluster(cluster, status, colour) : clusterText(cluster, status, colour, true),
+      ),
       ...serviceLines(status),
       ...programLines(status, hasOutage),
     ],
     [...clock.notes, ...warningTexts(view), ...problemTexts(view)],
     others.length === 0 ? [] : [faultsTitle, activeFaultsText(others, nowMillis * 1000).replaceAll(/^/gm, '  ')],
-    diagnosis !== undefined && hasOutage ? effectLines(diagnosis, colour) : [],
+    diagnosis !== undefined && (hasOutage || isLimited) ? effectLines(diagnosis, colour) : [],
     hasOutage ? causes.map((cause) => outageText(cause, faults, view)) : healthyVerdict(view),
+    causes.length > 2 && faults.length > 1
+      ? [`${causes.length} outages. To end all injected faults: hsmlab chaos heal`]
+      : [],
   ]
   return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')
 }

@@ -12,6 +12,7 @@ import { stateText } from './diagnosis-text.ts'
 
 const DIGEST_PREFIX_LENGTH = 6
 const HEADER = ['ZONE', 'HSM', 'ADDRESS', 'STATE', 'RECORDS', 'KEYS', 'LAG', 'DIGEST']
+const OF_LOGS: ReadonlySet<string | undefined> = new Set(['RECORDS', 'LAG', 'DIGEST'])
 
 const cell = (value: number | undefined): string => (value === undefined ? '-' : String(value))
 
@@ -90,8 +91,13 @@ export const clusterWarnings = (
   return backupId === undefined ? [] : [colour.bad(wrapped(text))]
 }
 
-/** A cluster with the table of its HSMs. */
-export const clusterText = (cluster: ClusterStatus, status: InstanceStatus, colour: Colour): string => {
+/** A cluster with the table of its HSMs. `isBrief` leaves out the columns about their logs. */
+export const clusterText = (
+  cluster: ClusterStatus,
+  status: InstanceStatus,
+  colour: Colour,
+  isBrief = false,
+): string => {
   const { clusterId, state, hsmType, mode, availabilityZones, hsms } = cluster
   const title = `${colour.strong(clusterId)}  ${state === 'ACTIVE' ? colour.good(state) : state}  ${hsmType}  ${mode}`
   const inZone = (zone: string) => hsms.filter((hsm) => hsm.availabilityZone === zone)
@@ -99,8 +105,11 @@ export const clusterText = (cluster: ClusterStatus, status: InstanceStatus, colo
     const rowsOfZone = inZone(zone).map((hsm) => hsmRow(hsm, observedState(hsm, status), colour))
     return rowsOfZone.length === 0 ? [[zone, '-', '-', colour.faint('no HSM'), '-', '-', '-', '-']] : rowsOfZone
   })
-  const table = narrowTable([HEADER.map(colour.faint), ...rows], '  ')
-  const summary = hsms.length === 0 ? [] : [`  ${agreement(cluster, status, colour)}`]
+  const table = narrowTable(
+    [HEADER.map(colour.faint), ...rows].map((row) => row.filter((_, at) => !isBrief || !OF_LOGS.has(HEADER[at]))),
+    '  ',
+  )
+  const summary = hsms.length < (isBrief ? 2 : 1) ? [] : [`  ${agreement(cluster, status, colour)}`]
   return [
     title,
     ...clusterWarnings(cluster, colour),

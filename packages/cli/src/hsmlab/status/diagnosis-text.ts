@@ -18,7 +18,7 @@ import { textTable, wrapped } from '../table.ts'
 export const durationText = (millis: number): string => {
   const seconds = Math.max(0, Math.round(millis / 1000))
   if (seconds < 120) return `${seconds} s`
-  return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`
+  return seconds < 7200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`
 }
 
 export const stateText = (state: ComponentState, colour: Colour): string => {
@@ -36,9 +36,9 @@ const stepLines = (step: string, at: number): ReadonlyArray<string> => {
 export const causeText = ({ text, fix }: Pick<OutageCause, 'text' | 'fix'>, colour: Colour, title = 'Outage'): string =>
   [colour.bad(wrapped(`${title}: ${visible(text)}`)), ...(fix?.split('\n') ?? []).flatMap(stepLines)].join('\n')
 
-/** The causes of an outage, and their effect on each kind of call. Empty if there is no outage. */
+/** The causes of an outage, and their effect on each kind of call. A cluster of one HSM limits calls without an outage. */
 export const outageTexts = ({ causes, capabilities }: Diagnosis, colour: Colour): ReadonlyArray<string> => {
-  if (causes.length === 0) return []
+  if (causes.length === 0 && capabilities.every(({ verdict }) => verdict === 'yes')) return []
   const paint = { yes: colour.good, no: colour.bad, partly: colour.strong, unknown: colour.strong }
   const rows = capabilities.map(({ name, verdict }) => [
     CAPABILITY_TITLES[name],
@@ -51,7 +51,7 @@ export const outageTexts = ({ causes, capabilities }: Diagnosis, colour: Colour)
       return limit === undefined ? [line] : [line, wrapped(`    ${limit}`)]
     })
   return [
-    causes.map((cause) => causeText(cause, colour)).join('\n'),
+    ...(causes.length === 0 ? [] : [causes.map((cause) => causeText(cause, colour)).join('\n')]),
     [colour.strong('Effect on programs'), ...lines].join('\n'),
   ]
 }

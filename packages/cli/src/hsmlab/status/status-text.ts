@@ -100,6 +100,7 @@ export const healthyVerdict = (view: StatusView): ReadonlyArray<string> => {
   if (diagnosis === undefined || diagnosis.causes.length > 0) return []
   const isTroubled =
     warningTexts(view).length + problemTexts(view).length > 0 ||
+    diagnosis.capabilities.some(({ verdict }) => verdict !== 'yes') ||
     diagnosis.services.some(({ state }) => state !== 'ok') ||
     namedPrograms.some(({ restart }) => restart.verdict !== 'yes') ||
     clusters.some(({ state, lockedUsers = [] }) => state === 'DEGRADED' || lockedUsers.length > 0)

@@ -34,7 +34,7 @@ const settingsProblems = async (instance: InstanceAddress, control: ControlClien
     control.call('clientSettings', {}),
     sleep(PROXY_MILLIS_MAX, undefined, { ref: false }),
   ])
-  if (answer === undefined) return [SETTINGS_UNCHECKED]
+  if (answer === undefined) return ['The settings could not be checked, because a service did not answer in time.']
   if (E.isLeft(answer)) return [`The settings could not be checked: ${answer.left.message}`]
   const { proxies, silent } = answer.right
   return [...proxies.flatMap(({ mistakes }) => mistakes), ...(silent > 0 ? [SETTINGS_UNCHECKED] : [])]
