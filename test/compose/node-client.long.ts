@@ -12,7 +12,7 @@ import { launch } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 
 const [, OVERRIDE = ''] = /^```yaml\n(.*?)^```/ms.exec(read('docs/guides/compose.md')) ?? []
-const [KILL_ZONE = 'false'] = /docker compose kill [^`]+/.exec(read(GUIDE)) ?? []
+const KILL_ZONE = 'docker compose kill hsm-node-us-east-1a nats-us-east-1a'
 
 test('the example of hsmlab/client signs from the host while Docker kills a zone, and from a container', async (t) => {
   const terminal = await openTerminal(t, { NODE_IMAGE, COMPOSE_PROJECT_NAME: 'client' })

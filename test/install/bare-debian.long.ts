@@ -48,7 +48,9 @@ const npmSays = async (...args: ReadonlyArray<string>): Promise<string> =>
 const installNode = async (debian: string): Promise<void> => {
   mkdirSync(join(debian, 'usr/lib/node_modules'), { recursive: true })
   cpSync(process.execPath, join(debian, 'usr/bin/node'), { dereference: true })
-  cpSync(join(await npmSays('root', '--global'), 'npm'), join(debian, 'usr/lib/node_modules/npm'), { recursive: true })
+  // npm may belong to another Node than the one that runs this test.
+  const npmCli = await npmSays('exec', '--call', 'echo "$npm_execpath"')
+  cpSync(join(npmCli, '../..'), join(debian, 'usr/lib/node_modules/npm'), { recursive: true })
   for (const path of [CERTIFICATES, '/etc/resolv.conf', '/etc/hosts']) {
     if (existsSync(path)) cpSync(path, join(debian, path), { dereference: true })
   }
