@@ -46,7 +46,7 @@ const clusterRows = (started: StartSummary, isBrief: boolean): ReadonlyArray<Rea
   const more = clusters.length - shown.length
   return [
     ...shown.flatMap((cluster) => [['Cluster', clusterText(cluster, isBrief)], ...loginRows(started, cluster)]),
-    ...(more === 0 ? [] : [['Not shown', `${countText(more, 'other cluster')}`]]),
+    ...(more === 0 ? [] : [['Not shown', countText(more, 'other cluster')]]),
   ]
 }
 

@@ -210,7 +210,7 @@ test('chaos refuses an invalid fault in one sentence, without sending it', async
 test('chaos list and status show the active faults', async (t) => {
   const { data } = await controlledBy(t, { ...status, faults: [KILLED] })
   t.regex((await hsmlab(data, 'chaos list')).output, /^f1 +kill-az us-east-1a +injected \d+ s ago\n$/)
-  t.regex((await hsmlab(data, 'status')).output, /Active faults:\n {2}f1 +kill-az us-east-1a +since/)
+  t.regex((await hsmlab(data, 'status')).output, /Active faults:\n {2}f1 +kill-az us-east-1a +injected/)
 })
 
 test('all faults are listed without a running instance, and each has its own help', async (t) => {

@@ -44,7 +44,7 @@ const kmsText = ({ records, keys, keyStores }: ReplayedService<'kms'>): string =
 }
 
 const s3Text = ({ records, buckets }: ReplayedService<'s3'>): string => {
-  const rows = buckets.map(({ name, region, owner, keys }) => [name, region, owner, `${countText(keys, 'key')}`])
+  const rows = buckets.map(({ name, region, owner, keys }) => [name, region, owner, countText(keys, 'key')])
   return [`s3  ${countText(records, 'record')}`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
@@ -115,7 +115,7 @@ const alarmsText = ({ records, alarms }: ReplayedService<'cloudwatch'>): string 
 const logGroupsText = ({ records, groups }: ReplayedService<'log-groups'>): string => {
   const rows = groups.map(({ arn, retentionDays: days, keyArn = '' }) => [
     arn,
-    days === undefined ? '' : `${countText(days, 'day')}`,
+    days === undefined ? '' : countText(days, 'day'),
     keyArn,
   ])
   return [`log-groups  ${countText(records, 'record')}`, textTable(rows, '  ')]
