@@ -26,7 +26,7 @@ const ARGUMENTS: Readonly<Record<string, ReadonlyArray<string>>> = {
   'audit help': [],
 }
 
-const namesIn = (help: string): ReadonlyArray<string> => help.match(/(?<=^ {2})[a-z]+/gm) ?? []
+const namesIn = (help: string): ReadonlyArray<string> => help.match(/(?<=^ {2})(?!hsmlab )[a-z]+/gm) ?? []
 
 /** The command lines of all readers, from the group "Audit" of the help. */
 const readersOf = async ({ hsmlab }: Home): Promise<ReadonlyArray<ReadonlyArray<string>>> => {
