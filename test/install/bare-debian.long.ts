@@ -68,7 +68,7 @@ test('npm ci, npm start, the story, the first search and npm test work on a bare
   const sources = ['/etc/apt/sources.list.d/debian.sources', '/etc/apt/sources.list'].filter((path) => existsSync(path))
   const [, url = 'http://deb.debian.org/debian'] =
     sources.map((path) => mirror.exec(readFileSync(path, 'utf8'))).find((found) => found !== null) ?? []
-  const args = ['--variant=minbase', '--include=git,ca-certificates,libstdc++6', 'bookworm', debian, url]
+  const args = ['--variant=minbase', '--include=git,ca-certificates,libstdc++6,libatomic1', 'bookworm', debian, url]
   await succeeds(t, begin(toolOf(t, 'debootstrap'), args))
   await installNode(debian)
   await succeeds(t, begin(toolOf(t, 'git'), ['clone', '--quiet', repository, checkout]))
