@@ -43,7 +43,9 @@ export const replaySummary = ({ compared, logs: all, evidence }: ReplayReport): 
     ` ${unchecked} HSMs do not run, so their logs were only replayed.`
   const others = logs.flatMap(({ state, log }) => (state === 'unchecked' && !log.startsWith('hsm-') ? log : []))
   const ofServices =
-    others.length === 0 ? '' : ` Not compared, because its service does not answer: ${others.join(', ')}.`
+    others.length === 0
+      ? ''
+      : ` Not compared: ${countText(others.length, 'intact log')} whose service does not answer (${others.join(', ')}).`
   return `Replay and live state are the same, byte for byte.${away}${ofServices}${left}`
 }
 
