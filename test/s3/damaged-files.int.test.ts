@@ -91,6 +91,7 @@ test('audit verify names the bucket and key, or the volume, of each file that is
     'ebs/blocks  NOT INTACT',
     `  volume ${volumeId}, block 7: its file is damaged`,
     `  snapshot ${SnapshotId}, block 7: its file is damaged`,
+    'NOT INTACT: records or files were changed, removed or damaged.',
   ]
   for (const stop of [async () => undefined, instance.stop]) {
     await stop()

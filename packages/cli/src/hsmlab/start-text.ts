@@ -45,7 +45,10 @@ const clusterRows = (started: StartSummary, isBrief: boolean): ReadonlyArray<Rea
   const shown = isBrief ? [chosenCluster(started) ?? clusters[0]] : clusters
   const more = clusters.length - shown.length
   return [
-    ...shown.flatMap((cluster) => [['Cluster', clusterText(cluster, isBrief)], ...loginRows(started, cluster)]),
+    ...shown.flatMap((cluster) => [
+      ['Cluster', clusterText(cluster, isBrief)],
+      ...loginRows(started, cluster, isBrief),
+    ]),
     ...(more === 0 ? [] : [['Not shown', countText(more, 'other cluster')]]),
   ]
 }

@@ -33,14 +33,17 @@ const loginText = ({ username, password }: Credentials, state: LoginState, pin: 
 export const loginRows = (
   started: StartSummary,
   { clusterId }: ClusterStatus,
+  isBrief: boolean,
 ): ReadonlyArray<ReadonlyArray<string>> => {
   const row = (title: string, known: Credentials, pin = ''): ReadonlyArray<ReadonlyArray<string>> => {
     const state = loginOn(started, clusterId, known.username)
     if (state === undefined || (state === 'missing' && clusterId !== started.readyMade)) return []
     return [[title, loginText(known, state, pin)]]
   }
+  // The brief table has no row for PKCS#11 that would explain the PIN.
+  const label = isBrief ? 'PKCS#11 PIN' : 'PIN'
   return [
     ...row('Admin', admin),
-    ...row('Crypto user', cryptoUser, `   PKCS#11 PIN ${cryptoUser.username}:${cryptoUser.password}`),
+    ...row('Crypto user', cryptoUser, `   ${label} ${cryptoUser.username}:${cryptoUser.password}`),
   ]
 }
