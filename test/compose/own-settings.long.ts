@@ -55,7 +55,9 @@ test("a container's own AWS settings lead no client away from hsmlab, and its mo
   const terminal = await openTerminal(t, { NODE_IMAGE })
   if (terminal === undefined) return
   await makeNodeImage(terminal.dockerd, toolOf(t, 'busybox'))
-  await makeDebianImage(t, terminal.dockerd, { image: DEBIAN_IMAGE, packages: ['awscli'], variables: OF_IMAGE })
+  // The container runs this machine's Node, and Node 26 needs libatomic.
+  const packages = ['awscli', 'libatomic1']
+  await makeDebianImage(t, terminal.dockerd, { image: DEBIAN_IMAGE, packages, variables: OF_IMAGE })
   const [clone, folder] = [builtContext(), await temporaryFolder(t)]
   t.teardown(() => rm(clone, { recursive: true, force: true }))
   const type = (lines: string): Promise<string> => terminal.type(folder, lines)
