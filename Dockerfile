@@ -5,7 +5,7 @@
 #
 # Behind a proxy that signs for others, put its CA into the build context: --build-arg NPM_CA_FILE=ca.pem
 # A context that has been built already (node_modules and services/*/dist) is taken as it is.
-ARG NODE_IMAGE=node:24-slim
+ARG NODE_IMAGE=node:26-slim
 
 FROM ${NODE_IMAGE} AS build
 WORKDIR /build

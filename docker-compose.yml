@@ -80,7 +80,7 @@ services:
     build:
       context: .
       args:
-        NODE_IMAGE: ${NODE_IMAGE:-node:24-slim}
+        NODE_IMAGE: ${NODE_IMAGE:-node:26-slim}
         NPM_CA_FILE: ${NPM_CA_FILE:-}
     command: ['sh', '-c', 'node share-client.mjs && exec node services/operator/dist/bundle/main.js prepare']
     restart: 'no'
@@ -332,7 +332,7 @@ services:
       context: scripts
       dockerfile: postgres.Dockerfile
       args:
-        NODE_IMAGE: ${NODE_IMAGE:-node:24-slim}
+        NODE_IMAGE: ${NODE_IMAGE:-node:26-slim}
     command: ['/opt/postgresql/bin/postgres', '--version']
     volumes:
       - postgres:/opt/postgresql

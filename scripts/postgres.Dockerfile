@@ -1,5 +1,5 @@
 # Debian's PostgreSQL in one folder, which docker-compose.yml mounts in `region`. It has the same base image as hsmlab.
-ARG NODE_IMAGE=node:24-slim
+ARG NODE_IMAGE=node:26-slim
 
 FROM ${NODE_IMAGE}
 RUN [ -d /usr/lib/postgresql ] || { \

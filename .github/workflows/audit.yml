@@ -13,6 +13,6 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       # This includes the development packages, because an installation from git runs them.
       - run: npm audit

@@ -14,11 +14,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 24, 26]
-        job: [quick, rest 1/3, rest 2/3, rest 3/3, long, checks]
+        job: [quick, oldest, rest 1/3, rest 2/3, rest 3/3, long, checks]
     # scripts/install-test-tools needs Debian 12 and root. Tests mount disks, and start docker daemons of their own.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp
     steps:
       - uses: actions/checkout@v7

@@ -12,7 +12,7 @@ jobs:
     timeout-minutes: 360
     # As in ci.yml.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp
     steps:
       - uses: actions/checkout@v7

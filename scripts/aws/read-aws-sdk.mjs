@@ -201,7 +201,6 @@ const readSdk = (folder, serviceIds) => {
   }
 }
 
-process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true'
 const temporary = mkdtempSync(join(tmpdir(), 'hsmlab-aws-sdk-'))
 try {
   const options = { from: { type: 'string' }, help: { type: 'boolean' } }

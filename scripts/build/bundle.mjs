@@ -49,7 +49,7 @@ const common = {
   absWorkingDir: root,
   bundle: true,
   platform: 'node',
-  target: 'node20.19',
+  target: 'node26',
   logLevel: 'warning',
   write: false,
   // Whitespace would be a fifth of the package. Names are not minified, so that stack traces stay readable.
@@ -115,8 +115,7 @@ const bundlePrograms = (file, members, sourceMaps, plugins = []) =>
   })
 
 /** jest would give the kit a suite's mocks of Node's modules, and its fake timers. The bundle requires no other modules. */
-const WITHOUT_MOCKS =
-  "require = process.getBuiltinModule ?? require; const { setTimeout, clearTimeout } = require('node:timers');"
+const WITHOUT_MOCKS = "require = process.getBuiltinModule; const { setTimeout, clearTimeout } = require('node:timers');"
 
 /** A module that users import, for `import` and for runners that load packages by `require`. */
 const bundleLibrary = (entry, forImport, forRequire, layout = {}) =>

@@ -31,7 +31,7 @@ export const compile = async (paths) => {
     absWorkingDir: root,
     entryPoints: stale.map(({ source, output }) => ({ in: source, out: output.replace(/\.js$/, '') })),
     outdir: '.',
-    target: 'node20.19',
+    target: 'node26',
     sourcemap: true,
     sourcesContent: false,
     write: false,

@@ -67,7 +67,7 @@ const common = {
   bundle: true,
   splitting: true,
   platform: 'node',
-  target: 'node20.19',
+  target: 'node26',
   format: 'esm',
   logLevel: 'warning',
   sourcemap: true,

@@ -2,8 +2,8 @@
  * The runner loads this into each Node process of a test. It reports a file that was dropped while it was open as a bug, which fails the
  * test's process (fail-on-bugs.mjs).
  *
- * Node notices such a file only at a garbage collection, so the result would depend on luck: Node 26 crashes then, and earlier versions
- * only warn. This script collects the garbage at the exit, and names the code that opened the file. It does not catch Node's own error.
+ * Node notices such a file only at a garbage collection, so the result would depend on luck.
+ * This script collects the garbage at the exit, and names the code that opened the file. It does not catch Node's own error.
  */
 
 const fs = require('node:fs')

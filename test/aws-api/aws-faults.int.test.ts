@@ -5,9 +5,6 @@ import { startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
-// The SDK would warn of Node 20 in every test.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 /** An empty hsmlab instance, with the AWS CLI and `hsmlab chaos` pointed at it. */
 const instanceWithAws = async (t: ExecutionContext) => {
   const command = requireTool(t, 'aws')

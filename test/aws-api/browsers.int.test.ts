@@ -10,6 +10,10 @@ import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
+/** The options of `fetch` that can be passed into a page. */
+type PageRequest = Pick<RequestInit, 'method' | 'mode' | 'referrerPolicy'> &
+  Readonly<{ body?: string; headers?: Record<string, string> }>
+
 const instance = shareInstance(test, { args: ['--empty', '--allow-origin', 'http://Allowed.test:*/'] })
 
 const ends: Array<() => unknown> = []
@@ -61,12 +65,12 @@ const visit = async (t: ExecutionContext, name: string) => {
   const s3 = s3At(endpoint)
   const Bucket = await bucketWith(s3, 'doc')
   /** The part of a response that the page is allowed to read. */
-  const read = (url: string, init: RequestInit = {}): Promise<string> =>
+  const read = (url: string, init: PageRequest = {}): Promise<string> =>
     page.evaluate(
       ([to, how]) => fetch(to, how).then(async (answer) => `${answer.status} ${await answer.text()}`, String),
       [url, init] as const,
     )
-  const deleteDoc = (init: RequestInit = {}) =>
+  const deleteDoc = (init: PageRequest = {}) =>
     read(`${endpoint}/${Bucket}?delete&${presigned('s3')}`, {
       method: 'POST',
       body: '<Delete><Object><Key>doc</Key></Object></Delete>',

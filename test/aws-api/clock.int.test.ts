@@ -4,9 +4,6 @@ import { up, startInstance } from '../support/instance.ts'
 import { type InstanceWithAwsCli, withAwsCli } from './with-aws-cli.ts'
 import { type Clock, DAY_MILLIS, type Forward, isInOrder } from './clock-setup.ts'
 
-// The SDK would warn of Node 20 in every test.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 type Backup = Readonly<{ BackupId: string; BackupState: string; CreateTimestamp: string | number }>
 type Backups = Readonly<{ Backups: ReadonlyArray<Backup> }>
 type Clusters = Readonly<{ Clusters: ReadonlyArray<Readonly<{ ClusterId: string }>> }>

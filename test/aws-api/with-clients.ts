@@ -6,8 +6,6 @@ import type { ExecutionContext } from 'ava'
 import { type InstanceOptions, logLinesOf, type Owner, startInstance } from '../support/instance.ts'
 import { toolOf } from '../support/tools.ts'
 
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 export const REGION = 'us-east-1'
 const CREDENTIALS: Credentials = { accessKeyId: '000000000000', secretAccessKey: 'hsmlab' }
 const POLL_MILLIS = 20

@@ -17,9 +17,6 @@ import {
 import type { CommandResult } from '../support/run.ts'
 import { randomBytes } from '../support/seeded.ts'
 
-// The SDK would warn of Node 20 in every test.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 /** The clients of an instance, wherever it runs. The helpers of this file throw if a call fails. */
 export type Clients = Pick<Home, 'cloudhsmCli'> &
   Readonly<{

@@ -19,9 +19,6 @@ import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 import { addresses, operatorOf } from './operator.ts'
 
-// Otherwise the SDK prints a warning about Node 20 in every test.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 const instance = shareInstance(test, { args: ['--empty'] })
 
 const settings = ({ ready: { endpoint } }: Instance, maxAttempts: number) => ({

@@ -6,9 +6,6 @@ import { USER1 } from '../support/instance.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { addresses, operatorOf } from './operator.ts'
 
-// Otherwise the SDK prints a warning about Node 20.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 const instance = shareInstance(test)
 
 test.serial('the calls of cloudhsm-cli are recorded, and faults affect them', async (t) => {

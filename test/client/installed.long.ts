@@ -9,7 +9,7 @@ import type { Arguments } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
-import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
+import { hasTools, requireTool } from '../support/tools.ts'
 import { auditCounts, referenceJobs, signsThrough, totalIn } from './guide-setup.ts'
 
 /** Uses `hsmlab/client` from the packed package, outside the clone and without a C compiler on the PATH. */
@@ -34,7 +34,7 @@ test.before(async (t) => {
   cwd = await makeFolder(owner)
   await writeFile(join(cwd, 'package.json'), '{}')
   const { path } = await pack(owner)
-  await npm(['install', '--prefer-offline', path, '@types/node@20.19.43', ...VERIFIERS], cwd, {
+  await npm(['install', '--prefer-offline', path, '@types/node@26.6.13', ...VERIFIERS], cwd, {
     PATH: await pathWith(owner),
   })
   await cp(join(cwd, 'node_modules/hsmlab/examples/client'), cwd, { recursive: true })
@@ -57,7 +57,7 @@ const start = async (t: ExecutionContext, PATH: string, ...upArgs: Arguments) =>
 
 for (const [name, args] of Object.entries({ 'in one process': [], 'over NATS': ['--nats', 'local'] })) {
   test.serial(`on the oldest Node, the example loses no signature with a zone ${name}`, async (t) => {
-    const node = optionalTool(t, 'node 20.19')
+    const node = requireTool(t, 'oldest node')
     if (node === undefined || !hasTools(t, 'nats-server')) return
     const { options, hsmlab } = await start(t, await pathWith(t, 'nats-server'), ...args)
     const example = launch(node, ['sign.mjs', '--seconds', '600'], options)
@@ -80,18 +80,18 @@ use().then((closed) => closed.findKeys('any')).catch((error) => console.log(erro
 `
 
 test.serial(
-  'import and require have types, await using closes the client, and Node 24 runs the example directly',
+  'import and require have types, await using closes the client, and Node runs the example directly',
   async (t) => {
-    const node = optionalTool(t, 'node 20.19')
-    if (node === undefined || !hasTools(t, 'node 24')) return
+    const node = requireTool(t, 'oldest node')
+    if (node === undefined) return
     const { done } = await start(t, await pathWith(t))
     await writeFile(join(cwd, 'typed.mts'), `import * as client from 'hsmlab/client'${TYPED}`)
     await writeFile(join(cwd, 'typed.cts'), `import client = require('hsmlab/client')${TYPED}`)
     await done(NODE, ...TSC, 'typed.mts', 'typed.cts')
     const expected = 'order\nCKR_CRYPTOKI_NOT_INITIALIZED\n'
     for (const name of ['typed.mjs', 'typed.cjs']) t.is(await done(node, name), expected)
-    t.is(await done(toolOf(t, 'node 24'), 'typed.mts'), expected)
-    totalIn(t, await done(toolOf(t, 'node 24'), 'sign.mts', '--seconds', '0.3'))
+    t.is(await done(node, 'typed.mts'), expected)
+    totalIn(t, await done(node, 'sign.mts', '--seconds', '0.3'))
   },
 )
 

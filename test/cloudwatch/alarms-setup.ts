@@ -5,8 +5,6 @@ import { succeeds } from '../support/cluster.ts'
 import type { Instance } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 export const optionsOf = ({ ready: { endpoint } }: Pick<Instance, 'ready'>) => ({
   endpoint,
   region: 'us-east-1',

@@ -6,8 +6,6 @@ import { sharedOwner } from '../support/shared-instance.ts'
 import { REGION, startWithClients } from '../aws-api/with-clients.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 const instance = await startWithClients(sharedOwner(test))
 
 const PROTOCOLS = [

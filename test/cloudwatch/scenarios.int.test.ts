@@ -8,8 +8,6 @@ import { startOverNats } from '../support/nats.ts'
 import { bin, type Instance, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 const ALARMS: Readonly<Record<string, Partial<PutMetricAlarmInput>>> = {
   'hsm-lost': {},
   'lost-for-long': { Period: 300, EvaluationPeriods: 3 },

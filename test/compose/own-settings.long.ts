@@ -55,7 +55,7 @@ test("a container's own AWS settings lead no client away from hsmlab, and its mo
   const terminal = await openTerminal(t, { NODE_IMAGE })
   if (terminal === undefined) return
   await makeNodeImage(terminal.dockerd, toolOf(t, 'busybox'))
-  // The container runs this machine's Node, and Node 26 needs libatomic.
+  // The container runs this machine's Node, which needs libatomic.
   const packages = ['awscli', 'libatomic1']
   await makeDebianImage(t, terminal.dockerd, { image: DEBIAN_IMAGE, packages, variables: OF_IMAGE })
   const [clone, folder] = [builtContext(), await temporaryFolder(t)]

@@ -74,7 +74,7 @@ test('the second run uses the code of the first, from a private folder', async (
 
 test('a command has an entry for each subcommand and each Node', async (t) => {
   const { env, names } = await openCache(t)
-  const nodes = [NODE, requireTool(t, 'node 24') ?? NODE]
+  const nodes = [NODE, requireTool(t, 'oldest node') ?? NODE]
   const versions = new Set<string>()
   for (const node of nodes) {
     versions.add((await run(node, ['--version'])).text)

@@ -72,10 +72,12 @@ test.serial('an allowed rule gives a warning in the profile, and the other rules
 test.serial(
   'the commands of --with-node need only a shell, and warn of another processor; an update keeps Node',
   async (t) => {
-    if (optionalTool(t, 'root') === undefined || !hasTools(t, 'busybox', 'unshare')) return
-    const { hsmlab, file, folder } = await makeHome(t)
+    if (optionalTool(t, 'root') === undefined || !hasTools(t, 'busybox', 'unshare', 'oldest node')) return
+    const { file, folder } = await makeHome(t)
     const install = (...args: ReadonlyArray<string>) =>
-      hsmlab('install-client', '--prefix', file('root/a client'), ...args)
+      run(toolOf(t, 'oldest node'), [bin('hsmlab'), 'install-client', '--prefix', file('root/a client'), ...args], {
+        cwd: folder,
+      })
     t.like(await install('--with-node'), { status: 0 })
     t.regex((await install()).text, /^Nothing to change: .*, with Node/)
     t.regex(await readFile(file('root/a client/doc/node/LICENSE'), 'utf8'), /Node\.js/)

@@ -1,5 +1,5 @@
 import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { parse } from 'yaml'
 import { runWorkflowJob } from '../support/ci/run-job.ts'
@@ -38,7 +38,7 @@ def test_module(hsmlab):
 const owner = sharedOwner(test)
 
 const hasAllTools = (t: ExecutionContext): boolean =>
-  hasTools(t, 'package managers', 'node 24', 'git', 'cc', 'bash', 'javac', 'junit5', 'pkcs11-tool', 'pytest with xdist')
+  hasTools(t, 'package managers', 'git', 'cc', 'bash', 'javac', 'junit5', 'pkcs11-tool', 'pytest with xdist')
 
 const shellWith = async (
   t: ExecutionContext,
@@ -50,7 +50,7 @@ const shellWith = async (
     await symlink(join(toolOf(t, 'package managers'), path), join(bin, name))
   // pnpm is on the PATH already.
   await symlink('/bin/true', join(bin, 'corepack'))
-  const PATH = [bin, dirname(toolOf(t, 'node 24')), process.env['PATH']].join(':')
+  const PATH = [bin, process.env['PATH']].join(':')
   const shell = Object.entries(process.env).filter(([variable]) => !/^npm_(?!config_registry)/.test(variable))
   return { ...Object.fromEntries(shell), PATH, NODE_EXTRA_CA_CERTS, npm_config_prefer_offline: 'true', ...variables }
 }

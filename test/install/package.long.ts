@@ -102,7 +102,7 @@ console.log(state, random !== undefined)
 `
 
 test.serial("a project imports and requires 'hsmlab/testing', with its types", async (t) => {
-  const { folder, done, type } = await installInProject(t, '--ignore-scripts', tarball.path, '@types/node@20.19.43')
+  const { folder, done, type } = await installInProject(t, '--ignore-scripts', tarball.path, '@types/node@26.6.13')
   const compiler = join(root, 'node_modules/typescript/bin/tsc')
   await writeFile(
     join(folder, 'suite.mts'),
@@ -126,7 +126,7 @@ test.serial("a project imports and requires 'hsmlab/testing', with its types", a
 test.serial('every example of hsmlab/testing in the manual compiles as strict TypeScript', async (t) => {
   const vitest = requireTool(t, 'vitest')
   if (vitest === undefined) return
-  const { folder, done } = await installInProject(t, '--ignore-scripts', tarball.path, '@types/node@20.19.43')
+  const { folder, done } = await installInProject(t, '--ignore-scripts', tarball.path, '@types/node@26.6.13')
   for (const name of ['ava', '@aws-sdk'])
     await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name))
   await writeFile(join(folder, 'first.mts'), read('examples/init/hsmlab.test.js'))

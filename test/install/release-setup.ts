@@ -15,8 +15,8 @@ type Release = Readonly<{ tarball: string; archive: string; checksumFile: string
 
 let made: Promise<Release> | undefined
 
-const make = async (owner: Owner, zig: string): Promise<Release> => {
-  const env = { ...process.env, PATH: [process.env['PATH'], dirname(zig)].join(delimiter) }
+const make = async (owner: Owner, node: string, zig: string): Promise<Release> => {
+  const env = { ...process.env, PATH: [dirname(node), process.env['PATH'], dirname(zig)].join(delimiter) }
   const args = ['run', '--silent', 'release', '--', '--json', '--out', await makeFolder(owner)]
   const { status, stdout, text } = await run(NPM, args, { cwd: root, env, millisMax: 1_800_000 })
   if (status !== 0) throw new Error(text)
@@ -25,9 +25,10 @@ const make = async (owner: Owner, zig: string): Promise<Release> => {
 
 /** Runs `npm run release` once. `owner` removes the tarball. */
 export const requireRelease = async (t: ExecutionContext, owner: Owner): Promise<Release | undefined> => {
-  const zig = requireTool(t, 'zig')
-  if (zig === undefined || !hasTools(t, 'cc', 'x86_64-w64-mingw32-gcc', 'javac', 'git')) return undefined
-  return (made ??= make(owner, zig))
+  const [node, zig] = [requireTool(t, 'oldest node'), requireTool(t, 'zig')]
+  if (node === undefined || zig === undefined || !hasTools(t, 'cc', 'x86_64-w64-mingw32-gcc', 'javac', 'git'))
+    return undefined
+  return (made ??= make(owner, node, zig))
 }
 
 /** Returns a PATH with Node, npm, a shell and these tools, but no compiler. */

@@ -4,8 +4,6 @@ import { startWithClients } from '../aws-api/with-clients.ts'
 
 const ACCOUNT = '111122223333'
 const PARTNER = '444455556666'
-// The SDK would warn of Node 20.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
 const HELLO = Buffer.from('hello')
 

@@ -11,9 +11,6 @@ import {
 import type { ExecutionContext } from 'ava'
 import { deviations, type ServiceModel, shapeOf } from '../aws-api/service-model.ts'
 
-// The SDK would warn of Node 20 in every test.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 type Body = Readonly<Record<string, unknown>>
 type Response = { statusCode: number; body: Readable }
 type ObservedResponse = Readonly<{ operation: string; status: number; body: Body }>

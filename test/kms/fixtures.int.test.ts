@@ -10,7 +10,7 @@ import { checkedClient } from './clients.ts'
 const ID = '11112222-3333-4444-5555-666677778888'
 const MATERIAL = Buffer.alloc(32, 7)
 const pair = generateKeyPairSync('ec', { namedCurve: 'P-256' })
-const PEM = pair.privateKey.export({ format: 'pem', type: 'sec1' }).toString()
+const PEM = pair.privateKey.export({ format: 'pem', type: 'sec1' })
 
 const indented = (text: string, spaces: number): string => text.trimEnd().replaceAll(/^/gm, ' '.repeat(spaces))
 

@@ -33,7 +33,6 @@ type EncryptionSdk = Readonly<{
 test('the AWS Encryption SDK encrypts data under a key in the HSMs', async (t) => {
   const path = requireTool(t, 'aws-encryption-sdk')
   if (path === undefined) return
-  process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
   const sdk = createRequire(import.meta.url)(path) as EncryptionSdk
   const { ready } = await startInstance(t)
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }

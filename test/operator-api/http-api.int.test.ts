@@ -12,9 +12,6 @@ import { run } from '../support/run.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
-// The SDK would warn of Node 20 in every test.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 const instance = shareInstance(test, { args: ['--allow-reset'] })
 
 type Json = Readonly<Record<string, unknown>>

@@ -17,9 +17,6 @@ import { type Credentials, REGION, startWithClients } from '../aws-api/with-clie
 import type { Owner } from '../support/instance.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 
-// The SDK would warn of Node 20.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 export const Plaintext = Buffer.from('hello')
 
 type Members = Readonly<Record<string, string>>

@@ -13,8 +13,6 @@ import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { must } from './scene.ts'
 
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 const reset = (t: ExecutionContext, home: Home) => succeeds(t, home, 'reset', '--to-checkpoint')
 
 const kmsOf = (t: ExecutionContext, { ready: { endpoint } }: Instance): KMS => {

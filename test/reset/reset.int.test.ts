@@ -9,8 +9,6 @@ import { labelsOf } from '../support/nats-services.ts'
 import { makeKey, succeeds } from '../support/cluster.ts'
 import { ADMIN, startInstance, up } from '../support/instance.ts'
 
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 test('a reset returns keys, users, KMS, S3, faults and the clock to the checkpoint, at the same addresses', async (t) => {
   const instance = await startInstance(t, { permanent: true, args: ['--allow-reset'] })
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }

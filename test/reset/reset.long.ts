@@ -7,8 +7,6 @@ import { makeKey } from '../support/cluster.ts'
 import { type Instance, type PermanentInstance, startInstance } from '../support/instance.ts'
 import { liveMemory, withMemoryProbe } from './live-memory.ts'
 
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 const RESETS = 1000
 /** By then V8 has compiled the code of a reset, and its heap has reached its usual size. */
 const WARM_UP_RESETS = 200

@@ -10,8 +10,6 @@ import { labelsOf } from '../support/nats-services.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { until } from '../support/until.ts'
 
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 /** An instance with the resources that open work needs. `listen`: the address of its network listener. */
 export type Scene = Instance &
   Readonly<{ control: ControlClient; kms: KMS; s3: S3; hsm: HsmId; hsmIds: ReadonlyArray<HsmId>; listen: string }>

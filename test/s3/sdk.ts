@@ -1,9 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { S3 } from '@aws-sdk/client-s3'
 
-// The SDK would warn of Node 20 in every test.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
 /** An S3 client for an account, with retries disabled. */
 export const s3At = (endpoint: string, accessKeyId = '000000000000'): S3 =>
   new S3({

@@ -10,7 +10,7 @@ export const poke = async (path: string, ...chunks: ReadonlyArray<Uint8Array>) =
   const received: Buffer[] = []
   const socket = createConnection(path)
   let closed = false
-  socket.on('data', (chunk) => received.push(chunk))
+  socket.on('data', (chunk: Buffer) => received.push(chunk))
   socket.on('error', () => undefined)
   const ended = new Promise<void>((resolve) => {
     socket.on('close', () => {

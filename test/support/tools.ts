@@ -58,12 +58,6 @@ const inRunners = (path: string) => (): string | undefined => {
   return existsSync(file) ? file : undefined
 }
 
-/** Later releases of Node in the tools folder. */
-const inNodes = (release: number) => (): string | undefined => {
-  const file = join(TOOLS_FOLDER, `nodes/node_modules/node${release}/bin/node`)
-  return existsSync(file) ? file : undefined
-}
-
 /** Linters for CI files in the tools folder. */
 const inCi = (path: string) => (): string | undefined => {
   const file = join(TOOLS_FOLDER, 'ci/node_modules', path)
@@ -153,9 +147,8 @@ const finders = {
   nginx: inSbin('nginx'),
   /** A C compiler. */
   cc: () => onPath('cc'),
-  'node 20.19': inTools('oldest-node/node_modules/oldest/bin/node'),
-  'node 24': inNodes(24),
-  'node 26': inNodes(26),
+  /** An official build with its licence, which the running Node may lack. */
+  'oldest node': inTools('oldest-node/node_modules/oldest/bin/node'),
   openssl: () => onPath('openssl'),
   /** OpenSSL's engine for PKCS#11 modules. */
   'openssl pkcs11 engine': () => inLibraries('engines-3/pkcs11.so'),

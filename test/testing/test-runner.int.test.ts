@@ -118,7 +118,7 @@ for (const [where, body] of [
   ['the test', DROP],
   ['a program of the test', `programs.executeSync(programs.NODE, ['-e', "(async () => { ${DROP} })()"])`],
 ] as const) {
-  test(`a file that ${where} drops while it is open fails the test on every Node`, async (t) => {
+  test(`a file that ${where} drops while it is open fails the test`, async (t) => {
     const { tests } = await makeRepository(t, {
       [A]: testFile('a', body, `import * as programs from '@hsmlab/ports/programs';`),
     })
@@ -224,7 +224,7 @@ test('.ci/run runs no test after a failed check, and all tests after a failed te
   const { status, text } = await ci()
   t.deepEqual([status, text.split('\n').at(-2), runs()], [1, '0 passed, 1 failed', ['ci', 'run check']])
   await write('bin/npm', npm('test'))
-  await write('tools/nodes/node_modules/node26/bin/node', '#!/bin/sh\necho v26.0.0')
+  await write('tools/oldest-node/node_modules/oldest/bin/node', '#!/bin/sh\necho v26.0.0')
   t.deepEqual([(await ci()).status, runs().slice(4)], [1, ['test', 'test', 'run test:ci -- --tier rest,long']])
 })
 

@@ -1,5 +1,3 @@
-import type { UVMetrics } from 'node:perf_hooks'
-
 /** Resolves in the next turn of the event loop, after all pending microtasks have run. */
 export const eventLoopTurn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve))
 
@@ -12,8 +10,7 @@ export const promisesSettled = (): Promise<void> =>
   new Promise((resolve) => void resolved.then(() => process.nextTick(resolve)))
 const resolved = Promise.resolve()
 
-/** `undefined` in Node 22 before 22.8, which does not count event loop turns. */
-const turnsSoFar = (): number | undefined => (performance.nodeTiming.uvMetricsInfo as UVMetrics | undefined)?.loopCount
+const turnsSoFar = (): number => performance.nodeTiming.uvMetricsInfo.loopCount
 
 /**
  * Returns a scheduler that runs its callback after a turn of the event loop, or in a microtask if the loop has turned since the last

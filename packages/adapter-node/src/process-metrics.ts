@@ -1,4 +1,4 @@
-import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks'
+import { type ELDHistogram, monitorEventLoopDelay } from 'node:perf_hooks'
 import type { Metric, MetricSource } from '@hsmlab/ports'
 
 const RESOLUTION_MILLIS = 10
@@ -16,8 +16,8 @@ const one = (name: string, type: Metric['type'], help: string, value: number): M
  * scrape on, and is reset after each scrape.
  */
 export const processMetrics = (): MetricSource => {
-  let delay: IntervalHistogram | undefined
-  const measure = (): IntervalHistogram => {
+  let delay: ELDHistogram | undefined
+  const measure = (): ELDHistogram => {
     const started = monitorEventLoopDelay({ resolution: RESOLUTION_MILLIS })
     started.enable()
     return started

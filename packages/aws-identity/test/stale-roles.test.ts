@@ -10,7 +10,7 @@ const LATE = ['AccessDenied', 'AccessDenied', 'accepted']
 
 /** IAM and STS with a new role `app`, under `hsmlab chaos aws ACTION --stale 30s --reads 2`. The clock never advances. */
 const withStale = async (t: ExecutionContext, action: string, hasIam = true, AssumeRolePolicyDocument = trust()) => {
-  const clock = virtualClock({ settle: () => new Promise(setImmediate) })
+  const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
   const { watch, set } = watchCalls('aws', { clock, random: seededRandom(1) })
   set({ faults: [{ fault: 'aws', action, stale: '30s', reads: READS }], hsms: [] })
   const { iam, sts, clientsFor } = await memoryIdentity(t, hasIam ? {} : undefined, watch)

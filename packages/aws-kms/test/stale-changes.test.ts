@@ -10,7 +10,7 @@ const OF_NOBODY = allow('kms:Encrypt', to(userArn('nobody')))
 
 /** KMS under `hsmlab chaos aws ACTION --stale 30s --reads 2`, with a clock that never advances. */
 const withStale = async (t: ExecutionContext, action: string) => {
-  const clock = virtualClock({ settle: () => new Promise(setImmediate) })
+  const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
   const { watch, set } = watchCalls('aws', { clock, random: seededRandom(1) })
   set({ faults: [{ fault: 'aws', action, stale: '30s', reads: READS }], hsms: [] })
   const lab = await startLab(true, watch)

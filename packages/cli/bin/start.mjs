@@ -1,4 +1,3 @@
-import asyncHooks from 'node:async_hooks'
 import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
@@ -6,14 +5,13 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 
 const home = dirname(dirname(fileURLToPath(import.meta.url)))
 
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-/** As `engines` in package.json. Node 21 to 22.2 lack `process.getBuiltinModule`, and most of them `zlib.crc32`. */
-const isSupported = (major === 20 && minor >= 19) || (major === 22 && minor >= 3) || major > 22
+/** As `engines` in package.json. Older releases must be able to parse this file, so that they print the refusal. */
+const OLDEST_NODE = 26
 
 /** Returns the reason why a command cannot start, with a fix. */
 const obstacle = (bundle) => {
-  if (!isSupported)
-    return `Node 20.19 or newer is needed, except 21 to 22.2; ${process.execPath} is ${process.version}.`
+  if (parseInt(process.versions.node) < OLDEST_NODE)
+    return `Node ${OLDEST_NODE} or newer is needed; ${process.execPath} is ${process.version}. Install it from https://nodejs.org.`
   if (existsSync(bundle)) return undefined
   const root = join(home, '../..')
   if (!existsSync(join(root, 'tsconfig.json'))) {
@@ -24,14 +22,6 @@ See ${join(root, 'docs/start/install.md')}`
   const isInstalled = existsSync(join(root, 'node_modules/typescript'))
   return `not built yet. Type, in ${root}: ${isInstalled ? 'npm run build' : 'npm ci, and then npm run build'}`
 }
-
-const heldTicks = []
-
-/**
- * Keeps one of the objects that `process.nextTick` creates alive. If a full garbage collection finds none, V8 discards their shape, and in
- * Node 20 every later tick takes six times as long. Node 24 does not need this.
- */
-const keepTicksFast = () => process.nextTick(() => heldTicks.push(asyncHooks.executionAsyncResource()))
 
 /** The file that contains a program. `hsmlab install-client` copies only the client's, and a thread should not need the memory of the main one. */
 export const bundleOf = (program) => {
@@ -58,7 +48,6 @@ export const start = async (program) => {
     process.exitCode = 1
     return
   }
-  if (major < 24) keepTicksFast()
   // Imported after the check, because it needs a supported Node.
   const { compileCached } = await import('./code-cache.mjs')
   const subcommand = /^[a-z-]+$/.exec(process.argv[2] ?? '')?.[0]

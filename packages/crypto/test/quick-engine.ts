@@ -17,28 +17,18 @@ import { nobleEngine } from '../src/noble/index.ts'
 import type { NobleEngineOptions } from '../src/noble/noble-engine.ts'
 
 const TAG_SIZE = 16
-/** RFC 8410: the DER prefix before the 32 bytes of a private key. */
-const PKCS8_PREFIX = { X25519: '302e020100300506032b656e04220420', Ed25519: '302e020100300506032b657004220420' }
-type Curve = keyof typeof PKCS8_PREFIX
+type Curve = 'x25519' | 'ed25519'
 
 const plain = (bytes: Uint8Array): Uint8Array => Uint8Array.from(bytes)
-const base64url = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64url')
 
-/** Node 20 reads a JWK ten times as fast as PKCS#8, and ignores its public half. Node 24 needs that half. */
-const privateKeyOf = (crv: Curve, key: Uint8Array): KeyObject =>
-  process.versions.node.startsWith('20.')
-    ? createPrivateKey({ key: { kty: 'OKP', crv, d: base64url(key), x: '' }, format: 'jwk' })
-    : createPrivateKey({
-        key: Buffer.concat([Buffer.from(PKCS8_PREFIX[crv], 'hex'), key]),
-        format: 'der',
-        type: 'pkcs8',
-      })
+const privateKeyOf = (curve: Curve, key: Uint8Array): KeyObject =>
+  createPrivateKey({ key, format: 'raw-private', asymmetricKeyType: curve })
 
-const publicKeyOf = (crv: Curve, key: Uint8Array): KeyObject =>
-  createPublicKey({ key: { kty: 'OKP', crv, x: base64url(key) }, format: 'jwk' })
+const publicKeyOf = (curve: Curve, key: Uint8Array): KeyObject =>
+  createPublicKey({ key, format: 'raw-public', asymmetricKeyType: curve })
 
 const publicHalf = (curve: Curve, key: Uint8Array): Uint8Array =>
-  plain(Buffer.from(createPublicKey(privateKeyOf(curve, key)).export({ format: 'jwk' }).x ?? '', 'base64url'))
+  plain(createPublicKey(privateKeyOf(curve, key)).export({ format: 'raw-public' }))
 
 const unlessRefused = <A>(compute: () => A): A | undefined => {
   try {
@@ -73,20 +63,20 @@ const nodePrimitives = (randomBytes: (count: number) => Uint8Array) => {
     hkdfSha256: (inputKey, salt, info, length) => new Uint8Array(hkdfSync('sha256', inputKey, salt, info, length)),
     aesGcm,
     x25519: {
-      generate: generate('X25519'),
+      generate: generate('x25519'),
       sharedSecret: (key, publicKey) =>
         unlessRefused(() =>
           plain(
-            diffieHellman({ privateKey: privateKeyOf('X25519', key), publicKey: publicKeyOf('X25519', publicKey) }),
+            diffieHellman({ privateKey: privateKeyOf('x25519', key), publicKey: publicKeyOf('x25519', publicKey) }),
           ),
         ),
     },
     ed25519: {
-      generate: generate('Ed25519'),
-      publicKey: (key) => publicHalf('Ed25519', key),
-      sign: (key, message) => plain(sign(null, message, privateKeyOf('Ed25519', key))),
+      generate: generate('ed25519'),
+      publicKey: (key) => publicHalf('ed25519', key),
+      sign: (key, message) => plain(sign(null, message, privateKeyOf('ed25519', key))),
       verify: (publicKey, message, signature) =>
-        unlessRefused(() => verify(null, message, publicKeyOf('Ed25519', publicKey), signature)) ?? false,
+        unlessRefused(() => verify(null, message, publicKeyOf('ed25519', publicKey), signature)) ?? false,
     },
     pbkdf2Sha256: (password, salt, iterations, length) =>
       Promise.resolve(plain(pbkdf2Sync(password, salt, iterations, length, 'sha256'))),

@@ -1,4 +1,4 @@
-// Every JavaScript host has these pure classes, but the `es2023` type library, which keeps host APIs out of pure packages, lacks them.
+// Every JavaScript host has these pure classes, but the `es2025` type library, which keeps host APIs out of pure packages, lacks them.
 declare const TextEncoder: new () => { encode: (text: string) => Uint8Array }
 declare const TextDecoder: new (
   label: string,

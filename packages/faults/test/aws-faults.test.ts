@@ -4,7 +4,7 @@ import { watchCalls } from '../src/index.ts'
 import { faultsOf } from './support/faulty-services.ts'
 
 const asked = (...faults: ReadonlyArray<object>) => {
-  const clock = virtualClock({ settle: () => new Promise(setImmediate) })
+  const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
   const aws = watchCalls('aws', { clock, random: seededRandom(1) })
   aws.set(faultsOf(...faults))
   const faultFor = async (action: string) => {
@@ -69,7 +69,7 @@ test('a slow call waits, and then runs or fails', async (t) => {
 })
 
 const watchingAws = (fault: object) => {
-  const clock = virtualClock({ settle: () => new Promise(setImmediate) })
+  const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
   const calls = watchCalls('aws', { clock, random: seededRandom(1) })
   calls.set(faultsOf({ fault: 'aws', ...fault }))
   return { ...calls, clock }

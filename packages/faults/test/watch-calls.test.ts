@@ -7,7 +7,7 @@ import { watchCalls } from '../src/index.ts'
 import { faultsOf } from './support/faulty-services.ts'
 
 const watching = (...faults: ReadonlyArray<object>) => {
-  const clock = virtualClock({ settle: () => new Promise(setImmediate) })
+  const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
   const calls = watchCalls('pkcs11', { clock, random: seededRandom(1) })
   calls.set(faultsOf(...faults))
   /** Makes `count` calls, and marks each failed call with `x`. */

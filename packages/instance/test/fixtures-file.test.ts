@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Fixtures, readFixtures } from '../src/fixtures/fixtures-file.ts'
 
 const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-384' })
-const PEM = privateKey.export({ format: 'pem', type: 'pkcs8' }).toString()
+const PEM = privateKey.export({ format: 'pem', type: 'pkcs8' })
 const [ONE, OTHER, READY_MADE] = ['111122223333', '444455556666', '000000000000']
 
 const read = (file: string | object, ...accounts: ReadonlyArray<string>) =>

@@ -8,7 +8,7 @@ import { compileFor, copySources } from './support/native.ts'
 /** The modules that the package ships for machines without a C compiler. */
 
 const PIN = 'user1:password1'
-/** Node 20 itself needs 2.28. */
+/** Node itself needs 2.28. */
 const OLDEST_GLIBC = 25
 
 const moduleIn = (folder: string, processor: string): string =>

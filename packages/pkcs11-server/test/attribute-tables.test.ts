@@ -1,4 +1,4 @@
-import { generateKeyPairSync, type JsonWebKey } from 'node:crypto'
+import { generateKeyPairSync, type KeyObject } from 'node:crypto'
 import test, { type ExecutionContext } from 'ava'
 import { ecParams, ecPointAttribute, ed25519Params } from '@hsmlab/crypto'
 import { CKA, CKK, CKM, CKO, CKP, nameOf } from '@hsmlab/pkcs11'
@@ -60,8 +60,7 @@ const refusedOf = async (use: TemplateUse, kind: ObjectKind, make: Make): Promis
   return refused
 }
 
-const jwkOf = (pair: ReturnType<typeof generateKeyPairSync>): JsonWebKey =>
-  (pair as unknown as { privateKey: { export: (options: object) => JsonWebKey } }).privateKey.export({ format: 'jwk' })
+const jwkOf = ({ privateKey }: Readonly<{ privateKey: KeyObject }>) => privateKey.export({ format: 'jwk' })
 
 const importedKeys = (): Readonly<Partial<Record<ObjectKind, Template>>> => {
   const rsa = jwkOf(generateKeyPairSync('rsa', { modulusLength: 2048 }))

@@ -2,9 +2,9 @@ import {
   createDecipheriv,
   createPublicKey,
   generateKeyPairSync,
-  type JsonWebKey,
   type KeyObject,
   verify,
+  type webcrypto,
 } from 'node:crypto'
 import test, { type ExecutionContext } from 'ava'
 import { ecParams, ecPointAttribute, ed25519Params, ed25519Spki } from '@hsmlab/crypto'
@@ -25,7 +25,7 @@ const without = (template: ReadonlyArray<Attribute>, ...names: ReadonlyArray<Cka
 
 const CRT = ['CKA_PRIME_1', 'CKA_PRIME_2', 'CKA_EXPONENT_1', 'CKA_EXPONENT_2', 'CKA_COEFFICIENT'] as const
 
-const rsaPrivate = ({ n, e, d, p, q, dp, dq, qi }: JsonWebKey) =>
+const rsaPrivate = ({ n, e, d, p, q, dp, dq, qi }: webcrypto.JsonWebKey) =>
   object(
     CKO.CKO_PRIVATE_KEY,
     CKK.CKK_RSA,
@@ -40,7 +40,7 @@ const rsaPrivate = ({ n, e, d, p, q, dp, dq, qi }: JsonWebKey) =>
     attribute('CKA_SIGN', true),
   )
 
-const jwk = (key: KeyObject): JsonWebKey => key.export({ format: 'jwk' })
+const jwk = (key: KeyObject): webcrypto.JsonWebKey => key.export({ format: 'jwk' })
 
 const signedBy = async (t: ExecutionContext, { p11, session }: Running, type: number, key: number) => {
   await done(t, p11.C_SignInit(session, plain(type), key))

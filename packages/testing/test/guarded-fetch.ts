@@ -7,11 +7,10 @@ import { once } from 'node:events'
 import http from 'node:http'
 import http2 from 'node:http2'
 import { type AddressInfo, connect, type Socket } from 'node:net'
-import { dispatcherKey, installGuard } from '../src/guard/transports.ts'
+import { DISPATCHER, installGuard } from '../src/guard/transports.ts'
 
 type Dispatcher = NonNullable<RequestInit['dispatcher']>
 
-const DISPATCHER = dispatcherKey()
 const way = process.argv[2] ?? ''
 const seen = { connections: 0, requests: 0 }
 const server = way === 'allowH2' ? http2.createServer() : http.createServer()

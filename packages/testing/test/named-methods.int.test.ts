@@ -121,8 +121,12 @@ for (const { client, open, hsm } of clients) {
 
     const key = await hsm.generateKey('AES-128', { token: false })
     const [wrapped, sealed] = [await hsm.wrapKey(inside, 'AES-KW', key), await hsm.encrypt(key, 'AES-GCM', message)]
-    const opened = await subtle.unwrapKey('raw', wrapped, outside, 'AES-KW', 'AES-GCM', true, ['decrypt'])
-    const plain = await subtle.decrypt({ name: 'AES-GCM', iv: sealed.subarray(0, 12) }, opened, sealed.subarray(12))
+    const opened = await subtle.unwrapKey('raw', Buffer.from(wrapped), outside, 'AES-KW', 'AES-GCM', true, ['decrypt'])
+    const plain = await subtle.decrypt(
+      { name: 'AES-GCM', iv: Buffer.from(sealed.subarray(0, 12)) },
+      opened,
+      Buffer.from(sealed.subarray(12)),
+    )
     t.deepEqual(Buffer.from(plain), message)
     const again = await hsm.unwrapKey(inside, 'AES-KW', await subtle.wrapKey('raw', opened, outside, 'AES-KW'), 'AES')
     t.deepEqual(await hsm.decrypt(again, 'AES-GCM', sealed), message)

@@ -14,9 +14,9 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { nodeRuntime } from '@hsmlab/adapter-node/local'
 import { spawn, spawnSync } from '@hsmlab/ports/programs'
 import { filesUnder, root, services } from '../repository.ts'
+import { findTool } from '../tools.ts'
 import type { Docker } from './dockerd.ts'
 
 /**
@@ -144,8 +144,9 @@ export const builtContext = (): string => {
 
 /** The official image has Node's licence in its prefix. */
 export const copyNodeLicence = (prefix: string): void => {
-  const runtime = nodeRuntime()
-  if (runtime._tag === 'Right') copyFileSync(runtime.right.licence, join(prefix, 'LICENSE'))
+  const node = findTool('oldest node')
+  if (node === undefined) throw new Error("Node's licence is missing. Run scripts/install-test-tools")
+  copyFileSync(join(node, '../../LICENSE'), join(prefix, 'LICENSE'))
 }
 
 export const makeNodeImage = (docker: Docker, busybox: string): Promise<void> => {

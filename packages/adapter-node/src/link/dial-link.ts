@@ -1,4 +1,4 @@
-import { createServer, type Http2Session } from 'node:http2'
+import { createServer, type Http2Session, type IncomingHttpHeaders, type ServerHttp2Stream } from 'node:http2'
 import type { Duplex } from 'node:stream'
 import { connect, type TLSSocket } from 'node:tls'
 import * as E from 'fp-ts/lib/Either.js'
@@ -56,7 +56,7 @@ const serveOver = (socket: TLSSocket, servers: LinkServers): ServiceLink => {
       widenWindow(opened)
     })
   })
-  server.on('stream', (stream, headers) => {
+  server.on('stream', (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => {
     const name = String(headers[':path']).slice(1)
     const serve = Object.hasOwn(servers, name) ? servers[name] : undefined
     const opened = endsWithPeer(() => {

@@ -32,12 +32,12 @@ const WANTED = {
   publicKey: {
     labels: ['PUBLIC KEY', 'RSA PUBLIC KEY', 'CERTIFICATE'],
     name: 'public key',
-    ofDer: (der: Buffer): string => createPublicKey({ key: der, type: 'spki', format: 'der' }).export(SPKI).toString(),
+    ofDer: (der: Buffer): string => createPublicKey({ key: der, type: 'spki', format: 'der' }).export(SPKI),
   },
   privateKey: {
     labels: ['PRIVATE KEY', 'RSA PRIVATE KEY', 'EC PRIVATE KEY'],
     name: 'private key without a passphrase',
-    ofDer: (der: Buffer): string => privateKeyOf(der).export(PKCS8).toString(),
+    ofDer: (der: Buffer): string => privateKeyOf(der).export(PKCS8),
   },
 } as const
 

@@ -45,6 +45,6 @@ export const runService = async (
   // A connection that is still being dialed would keep the process alive.
   if (isRefused) process.exit(1)
   // The listener for `disconnect` keeps the channel open, and the channel keeps the process alive.
-  if (process.connected) process.disconnect()
+  if (process.connected) process.disconnect?.()
   return 0
 }

@@ -7,7 +7,7 @@ const MODE = 0o600
 type UseFile<A> = (file: FileHandle) => Promise<A>
 
 /**
- * Opens a file for the duration of `use`, and closes it however `use` ends. From Node 26 on, a `FileHandle` that is collected while it is
+ * Opens a file for the duration of `use`, and closes it however `use` ends. A `FileHandle` that is collected while it is
  * open crashes the process (DEP0137). Rejects with the error of the system or of `use`.
  */
 export const withFile = async <A>(path: string, flags: string | number, use: UseFile<A>): Promise<A> => {

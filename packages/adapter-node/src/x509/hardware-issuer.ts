@@ -54,7 +54,7 @@ const createRoot = (name: DistinguishedName, nowMicros: number): Root => {
     notBeforeMicros: nowMicros - DAY_MICROS,
     notAfterMicros: nowMicros + ROOT_YEARS * YEAR_MICROS,
   })
-  return { certificate, privateKey: key.export({ type: 'pkcs8', format: 'pem' }).toString() }
+  return { certificate, privateKey: key.export({ type: 'pkcs8', format: 'pem' }) }
 }
 
 /** Creates the roots of one hsmlab instance. They simulate the roots that AWS and the manufacturer publish. */

@@ -3,8 +3,8 @@ import {
   createPrivateKey,
   createPublicKey,
   hkdfSync,
-  type JsonWebKey,
   sign,
+  type webcrypto,
   X509Certificate,
 } from 'node:crypto'
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema'
@@ -42,7 +42,7 @@ const raw = (key: Uint8Array): string => Buffer.from(key).toString('base64url')
 const ED25519_BYTES = 32
 
 /** The key is a P-256 point. An hsm-node that joined an instance of an earlier release may still have the Ed25519 key. */
-const publicJwk = (key: Uint8Array): JsonWebKey =>
+const publicJwk = (key: Uint8Array): webcrypto.JsonWebKey =>
   key.length === ED25519_BYTES
     ? { kty: 'OKP', crv: 'Ed25519', x: raw(key) }
     : { kty: 'EC', crv: 'P-256', x: raw(key.subarray(1, 33)), y: raw(key.subarray(33)) }
@@ -104,7 +104,5 @@ export const certifyListener = ({
 export const listenerPrivateKey = (storedKey: Uint8Array, certificates: string): string => {
   const certified = new X509Certificate(certificates).publicKey.export({ format: 'jwk' })
   const d = raw(certified.kty === 'EC' ? derivePair(storedKey).scalar : storedKey)
-  return createPrivateKey({ key: { ...certified, d }, format: 'jwk' })
-    .export({ type: 'pkcs8', format: 'pem' })
-    .toString()
+  return createPrivateKey({ key: { ...certified, d }, format: 'jwk' }).export({ type: 'pkcs8', format: 'pem' })
 }

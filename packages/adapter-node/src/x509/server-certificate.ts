@@ -25,7 +25,7 @@ const validity = (nowMicros: number, days = VALID_DAYS) => ({
 })
 
 const newKey = (): KeyObject => generateKeyPairSync('ec', { namedCurve: 'prime256v1' }).privateKey
-const pemOf = (key: KeyObject): string => key.export({ type: 'pkcs8', format: 'pem' }).toString()
+const pemOf = (key: KeyObject): string => key.export({ type: 'pkcs8', format: 'pem' })
 
 const nameOf = (commonName: string): DistinguishedName => [
   ['O', 'hsmlab'],

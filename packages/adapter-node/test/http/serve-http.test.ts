@@ -106,7 +106,7 @@ const sentThenHeard = async ({ port }: HttpServer, head: string, size: number): 
   for (let sent = 0; sent < size; sent += part.length) {
     if (!socket.write(part.subarray(0, size - sent))) await once(socket, 'drain')
   }
-  socket.on('data', (bytes) => heard.push(bytes))
+  socket.on('data', (bytes: Buffer) => heard.push(bytes))
   await once(socket, 'close')
   return Buffer.concat(heard).toString()
 }

@@ -10,8 +10,8 @@ import { createCustomerCa } from '../../src/x509/customer-ca.ts'
 
 const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
 const certificate = createCustomerCa(Date.now() * 1000).certificate
-const publicPem = publicKey.export({ type: 'spki', format: 'pem' }).toString()
-const privatePem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
+const publicPem = publicKey.export({ type: 'spki', format: 'pem' })
+const privatePem = privateKey.export({ type: 'pkcs8', format: 'pem' })
 
 const read = async (name: string, content: PemContent, saved: string | Uint8Array): Promise<string> => {
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-pem-'))
@@ -50,7 +50,7 @@ test('the public key is preferred where a public or a private key is accepted', 
   }
   t.is(await either(privatePem), privatePem)
   t.is(await either(privatePem + publicPem), publicPem)
-  t.is(await either(String(encrypted)), 'x holds no public key in PEM format: it is a private key with a passphrase')
+  t.is(await either(encrypted), 'x holds no public key in PEM format: it is a private key with a passphrase')
 })
 
 const encrypted = privateKey.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'x' })

@@ -9,7 +9,9 @@ test.after.always(() => engine.close())
 const pkcs8Of = (key: KeyObject): Uint8Array => Uint8Array.from(key.export({ format: 'der', type: 'pkcs8' }))
 const spkiOf = (key: KeyObject): Uint8Array => Uint8Array.from(key.export({ format: 'der', type: 'spki' }))
 
-const pairs: ReadonlyArray<readonly [string, KeyForm['keyType'], ReturnType<typeof generateKeyPairSync>]> = [
+const pairs: ReadonlyArray<
+  readonly [string, KeyForm['keyType'], Readonly<{ privateKey: KeyObject; publicKey: KeyObject }>]
+> = [
   ['RSA', 'CKK_RSA', generateKeyPairSync('rsa', { modulusLength: 2048 })],
   ['Ed25519', 'CKK_EC', generateKeyPairSync('ed25519')],
   ...CURVE_NAMES.map((curve) => {

@@ -1,5 +1,4 @@
 import { sharedWith } from '@hsmlab/domain/hsm'
-import { groupBy } from '../group-by.ts'
 import { keyAt } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Action } from './action.ts'
@@ -14,7 +13,7 @@ export const withInheritedShares = (index: KeyIndex): ((creation: Action) => Act
       (username) => ({ key, username }),
     ),
   )
-  const byUser = groupBy(shares, ({ key, username }) => `${key.clusterId} ${username}`)
+  const byUser = Map.groupBy(shares, ({ key, username }) => `${key.clusterId} ${username}`)
   return (creation) => {
     const { clusterId, targetUser, atMicros, detail } = creation
     const keys = (byUser.get(`${clusterId} ${targetUser}`) ?? [])

@@ -2,7 +2,6 @@ import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
 import { programName } from '@hsmlab/protocol/local'
 import { isExposed, isReadable } from '@hsmlab/domain/hsm'
 import type { LogGap } from '../actions/action.ts'
-import { groupBy } from '../group-by.ts'
 import { isPublic } from '../keys/find-key.ts'
 import { type HsmKey, type HsmKeyStep, labelOf } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
@@ -160,7 +159,7 @@ const materialFacts = (material: Material, { reads }: HsmUses): MaterialFacts =>
   const versions = (material.length === 1 ? [] : steps).flatMap(({ event, ref }) =>
     'record' in event && event.record !== undefined ? { ...ref, mutable: event.record.mutable } : [],
   )
-  const byFlags = groupBy(versions, ({ mutable }) => JSON.stringify({ ...mutable, CKA_LABEL: '', CKA_ID: '' }))
+  const byFlags = Map.groupBy(versions, ({ mutable }) => JSON.stringify({ ...mutable, CKA_LABEL: '', CKA_ID: '' }))
   return {
     exports: [...(reads.get(material) ?? []), ...wraps],
     materialVersions: [...byFlags.values()].flatMap((same) => same.slice(0, 1)),
@@ -210,7 +209,7 @@ export const hsmKeyFactsIn = (
   index: KeyIndex,
   uses: HsmUses,
 ): ((key: HsmKey, hasHsms: boolean) => HsmKeyFacts | undefined) => {
-  const relatives = groupBy(index.hsmKeys, ({ identity }) => identity)
+  const relatives = Map.groupBy(index.hsmKeys, ({ identity }) => identity)
   const byMaterial = new Map<Material, MaterialFacts>()
   const factsOf = (material: Material): MaterialFacts => {
     const facts = byMaterial.get(material) ?? materialFacts(material, uses)

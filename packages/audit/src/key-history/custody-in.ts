@@ -14,7 +14,6 @@ import { countText } from '@hsmlab/event-sourcing'
 import { readDocument, ResourcePolicyCodec } from '@hsmlab/policy'
 import type { BackupCheck, Problem } from '@hsmlab/protocol/local'
 import { callerOf } from '../actions/caller.ts'
-import { groupBy } from '../group-by.ts'
 import { accessTo, type Backups, backupsIn, endOf } from '../keys/backups.ts'
 import { isPublic, type WholeKey } from '../keys/find-key.ts'
 import { identityOfRecord, labelOf } from '../keys/hsm-key.ts'
@@ -208,7 +207,7 @@ export const custodyIn = async (
     hsm.some(({ record, holders }) => record !== undefined && holders.length === 0),
   )
   const check = needsBackup ? await logs.verifyBackups?.() : undefined
-  const replicas = groupBy(index.kmsKeys, ({ key }) => key.keyId)
+  const replicas = Map.groupBy(index.kmsKeys, ({ key }) => key.keyId)
   const unreadKms = index.broken
     .filter(({ log }) => log === 'kms')
     .map(() => 'KMS keys and grants: the log kms cannot be read.')

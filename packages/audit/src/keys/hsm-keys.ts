@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { AvailabilityZoneCodec, HsmIdCodec } from '@hsmlab/domain'
 import { decodeHsmFact, type HsmFact, type KeyEntry } from '@hsmlab/domain/hsm'
-import { groupBy } from '../group-by.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { scanLog } from '../logs/scan-log.ts'
 import { type BrokenLog, departuresIn, isCurrent } from '../replay/departures.ts'
@@ -64,7 +63,7 @@ const finished = (drafts: ReadonlyArray<KeyDraft>, hasAllHsms: boolean): Readonl
     // A backup also contains tombstones of keys that this cluster never held.
     .filter(({ record, steps }) => record !== undefined || steps.length > 0)
   const originals = new Map(gathered.filter(({ steps }) => steps.some(isMade)).map((key) => [identityOf(key), key]))
-  const relatives = groupBy(gathered, identityOf)
+  const relatives = Map.groupBy(gathered, identityOf)
   return gathered.map((key) => {
     const { clusterId, handle, record, versions, holders, arrivals, steps } = key
     const identity = identityOf(key)

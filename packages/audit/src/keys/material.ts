@@ -8,7 +8,6 @@
  */
 
 import { disjointSets } from '../disjoint-sets.ts'
-import { groupBy } from '../group-by.ts'
 import type { HsmKey } from './hsm-key.ts'
 
 /** All keys with one value, including deleted ones. Each of them has the same array, so it can be the key of a map. */
@@ -29,7 +28,7 @@ export const materialsOf = (
   const sets = disjointSets()
   const rootOf = ({ identity }: HsmKey): string => sets.rootOf(identity)
   const wrapped = keys.filter(({ steps }) => steps.some(({ event }) => event._tag === 'Wrapped'))
-  const unjoined = new Map(groupBy(wrapped, fingerprintOf))
+  const unjoined = Map.groupBy(wrapped, fingerprintOf)
   unjoined.delete('')
   const join = (key: HsmKey, source: HsmKey | undefined): void => {
     if (source !== undefined) sets.join(key.identity, source.identity)
@@ -42,7 +41,7 @@ export const materialsOf = (
     for (const source of sources) join(key, source)
     unjoined.set(fingerprintOf(key), [key])
   }
-  const materials = groupBy(keys, rootOf)
+  const materials = Map.groupBy(keys, rootOf)
   return (key) => materials.get(rootOf(key)) ?? [key]
 }
 

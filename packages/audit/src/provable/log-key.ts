@@ -26,9 +26,10 @@ const keyOf = (pem: string): LogKey => {
 }
 
 const pemOf = (seed: Uint8Array): string =>
-  createPrivateKey({ key: Buffer.concat([ED25519_PKCS8_PREFIX, seed]), format: 'der', type: 'pkcs8' })
-    .export({ type: 'pkcs8', format: 'pem' })
-    .toString()
+  createPrivateKey({ key: Buffer.concat([ED25519_PKCS8_PREFIX, seed]), format: 'der', type: 'pkcs8' }).export({
+    type: 'pkcs8',
+    format: 'pem',
+  })
 
 /** A reader cannot store a random key. With a derived one, it signs as the instance will later. `undefined`: the secrets are elsewhere. */
 const derivedKey = async (dataDirectory: string): Promise<string | undefined> => {

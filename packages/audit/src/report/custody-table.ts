@@ -1,7 +1,6 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { personText } from '../actions/person.ts'
 import { accountText, EVERY_ACCOUNT, timeText as utcText } from '../format.ts'
-import { groupBy } from '../group-by.ts'
 import type {
   BackupHolder,
   ClusterHolder,
@@ -90,7 +89,7 @@ const shortened = <Item>(
   rowOf: (item: Item) => Row,
   kindOf: (item: Item) => unknown,
 ): ReadonlyArray<Row> => {
-  const rows = [...groupBy(items, (item) => JSON.stringify(kindOf(item))).values()].flatMap((similar): Row[] => {
+  const rows = [...Map.groupBy(items, (item) => JSON.stringify(kindOf(item))).values()].flatMap((similar): Row[] => {
     const last = similar.at(-1)
     if (last === undefined || similar.length <= SIMILAR_MAX) return similar.map(rowOf)
     const [where, who, detail] = rowOf(last)

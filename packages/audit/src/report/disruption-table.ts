@@ -2,7 +2,6 @@ import * as E from 'fp-ts/lib/Either.js'
 import { effectsText, faultEndText, type JournalState, keyOf, secondsText } from '@hsmlab/operator/journal'
 import { OPERATOR_LOG, type RecordedFault, type RecordedOutage, SOURCE_LABELS } from '@hsmlab/protocol/local'
 import { timeText } from '../format.ts'
-import { groupBy } from '../group-by.ts'
 import { NO_FAULT_RECORD } from '../replay/fault-history.ts'
 import type { Table } from './action-tables.ts'
 import { type AuditPeriod, unobservedIn } from './period.ts'
@@ -76,7 +75,7 @@ const rowsIn = ({ faults, outages, losses, unobserved }: JournalState): Readonly
     .map((outage) => withUnknownTimes(outage, unobserved))
   return [
     ...faults.map(ofFault),
-    ...[...groupBy(ofOthers, (outage) => `${outage.sinceMicros} ${keyOf(outage)}`).values()].flatMap(ofOutage),
+    ...[...Map.groupBy(ofOthers, (outage) => `${outage.sinceMicros} ${keyOf(outage)}`).values()].flatMap(ofOutage),
     ...losses.map(({ fromMicros, toMicros, why }): Row => ({
       kind: 'Not observed',
       fromMicros,

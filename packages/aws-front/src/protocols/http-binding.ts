@@ -25,7 +25,7 @@ const routeOf = (name: string, { path: whole, input }: OperationModel, shapes: S
   const [template = '', query = ''] = whole.split('?', 2)
   const labels: string[] = []
   const parts = template.split(/(\{[^}]+\})/).map((part) => {
-    if (!part.startsWith('{')) return part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+    if (!part.startsWith('{')) return RegExp.escape(part)
     const isGreedy = part.endsWith('+}')
     labels.push(part.slice(1, isGreedy ? -2 : -1))
     return isGreedy ? '(.+)' : '([^/]+)'

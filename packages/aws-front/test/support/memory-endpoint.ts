@@ -60,8 +60,6 @@ export const memoryEndpoint = (
   hasIam: boolean,
   watch?: CallWatch,
 ) => {
-  // The SDK prints a warning on Node 20.
-  process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
   const sessions = openSessions(env, new Uint8Array(32))
   const access = hasIam ? policyAccess(env, sessions) : openAccessFor(sessions)
   const front = awsFront({ ...env, logger: memoryLogger(), access, watch }, services)

@@ -12,7 +12,7 @@ test('an imported public key is exported unchanged', async (t) => {
     'rsa-public': generateKeyPairSync('rsa', { modulusLength: 3072 }).publicKey,
   }
   for (const [kind, key] of Object.entries(keys)) {
-    const pem = key.export({ type: 'spki', format: 'pem' }).toString()
+    const pem = key.export({ type: 'spki', format: 'pem' })
     writeFileSync(file('in.pem'), pem)
     const { key: imported } = await done<Readonly<{ key: Readonly<{ attributes: object }> }>>(
       `key import pem --path ${file('in.pem')} --label ${kind} --key-type-class ${kind}`,
@@ -35,7 +35,7 @@ test('a compressed point is expanded on import', async (t) => {
     writeFileSync(file('in.der'), compressed)
     await done(`key import pem --path ${file('in.der')} --label ${name} --key-type-class ec-public`)
     await done(`key generate-file --encoding pem --path ${file('out.pem')} --filter attr.label=${name}`)
-    t.is(readFileSync(file('out.pem'), 'utf8'), publicKey.export({ type: 'spki', format: 'pem' }).toString())
+    t.is(readFileSync(file('out.pem'), 'utf8'), publicKey.export({ type: 'spki', format: 'pem' }))
   }
 })
 

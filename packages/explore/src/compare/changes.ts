@@ -30,24 +30,14 @@ export const patternOf = (resource: Resource): string => nameKey(resource).repla
 
 export const hasContent = ({ kind }: Pick<Resource, 'kind'>): boolean => kind === 'S3 object' || kind === 'file'
 
-export const groupedBy = <A>(all: ReadonlyArray<A>, key: (each: A) => string): Map<string, A[]> => {
-  const groups = new Map<string, A[]>()
-  for (const each of all) {
-    const group = groups.get(key(each))
-    if (group === undefined) groups.set(key(each), [each])
-    else group.push(each)
-  }
-  return groups
-}
-
 /** Returns a function that counts the items with a key. */
 export const countsBy = <A>(all: ReadonlyArray<A>, key: (each: A) => string): ((wanted: string) => number) => {
-  const groups = groupedBy(all, key)
+  const groups = Map.groupBy(all, key)
   return (wanted) => groups.get(wanted)?.length ?? 0
 }
 
 const changesIn = ({ start, end }: Stretch): Omit<Changes, 'stretches'> => {
-  const unmatched = groupedBy(start.present, identityKey)
+  const unmatched = Map.groupBy(start.present, identityKey)
   const [created, rewritten]: [Resource[], Resource[]] = [[], []]
   const modified: Array<Changes['modified'][number]> = []
   for (const after of end.present) {
@@ -63,7 +53,9 @@ const changesIn = ({ start, end }: Stretch): Omit<Changes, 'stretches'> => {
     newest.set(nameKey(each), Math.max(each.createdAt ?? 0, newest.get(nameKey(each)) ?? 0))
   const overwritten = temporary.filter((each) => (each.createdAt ?? 0) < (newest.get(nameKey(each)) ?? 0))
   const taken = new Set(end.present.map(nameKey))
-  const dropped = [...groupedBy(temporary, nameKey)].flatMap(([key, alike]) => (taken.has(key) ? [] : alike.slice(-1)))
+  const dropped = [...Map.groupBy(temporary, nameKey)].flatMap(([key, alike]) =>
+    taken.has(key) ? [] : alike.slice(-1),
+  )
   const partlyListed = (end.unread ?? []).filter((title) => title.endsWith('/*')).map((title) => title.slice(0, -1))
   const isSeen = (each: Resource): boolean =>
     taken.has(nameKey(each)) || !partlyListed.some((folder) => each.title.startsWith(folder))

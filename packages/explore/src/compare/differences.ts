@@ -1,5 +1,5 @@
 import type { Resource } from '@hsmlab/audit'
-import { type Changes, groupedBy, identityKey, nameKey, patternOf } from './changes.ts'
+import { type Changes, identityKey, nameKey, patternOf } from './changes.ts'
 
 /**
  * Compares the changes of a run with those of several clean runs. Whatever differs between the clean runs, such as a random name or a
@@ -42,12 +42,12 @@ const ofKind = (resources: ReadonlyArray<Resource>, kind: Resource['kind']): Rea
 
 /** By how many resources of each kind a run grew the state. */
 const growthOf = ({ created, removed }: Changes): ((kind: Resource['kind']) => number) => {
-  const [more, fewer] = [groupedBy(created, ({ kind }) => kind), groupedBy(removed, ({ kind }) => kind)]
+  const [more, fewer] = [Map.groupBy(created, ({ kind }) => kind), Map.groupBy(removed, ({ kind }) => kind)]
   return (kind) => (more.get(kind)?.length ?? 0) - (fewer.get(kind)?.length ?? 0)
 }
 
 export const createdByName = ({ created }: Changes): ReadonlyMap<string, ReadonlyArray<Resource>> =>
-  groupedBy(created, nameKey)
+  Map.groupBy(created, nameKey)
 
 const fieldDifferences = (actual: Resource, expected: ReadonlyArray<Resource>): ReadonlyArray<Difference> => {
   const [{ fields } = actual] = expected
@@ -87,8 +87,8 @@ const changedOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
     const unchanged = unchangedFields(before, actual, expected)
     return unchanged.length > 0 ? unchanged : fieldDifferences(actual, expected)
   })
-  const cleanCreated = clean.map((each) => groupedBy([...each.created, ...each.rewritten], nameKey))
-  const cleanSeries = clean.map((each) => groupedBy(each.created, patternOf))
+  const cleanCreated = clean.map((each) => Map.groupBy([...each.created, ...each.rewritten], nameKey))
+  const cleanSeries = clean.map((each) => Map.groupBy(each.created, patternOf))
   const created = [...createdByName(run)].flatMap(([key, [actual, second]]) => {
     const expected = cleanCreated.map((byName) => byName.get(key) ?? [])
     const isUnique = second === undefined && expected.every(({ length }) => length === 1)

@@ -14,7 +14,7 @@
 
 import type { Resource } from '@hsmlab/audit'
 import type { ProgramCall } from '@hsmlab/protocol/local'
-import { type Changes, changesOf, countsBy, groupedBy, hasContent, identityKey, nameKey, patternOf } from './changes.ts'
+import { type Changes, changesOf, countsBy, hasContent, identityKey, nameKey, patternOf } from './changes.ts'
 import { type Clean, createdByName, difference, type Difference, SIZE_TOLERANCE } from './differences.ts'
 import { decryptedIn, isDownload, type Reads, readsInStretch, readsOf } from './reads.ts'
 
@@ -154,7 +154,7 @@ const ofStartingState = (run: Changes, reads: Reads, reference: Reference): Loss
   const removals = countsBy(run.removed, identityKey)
   const usual = clean.map(({ removed, created, rewritten }) => ({
     removals: countsBy([...removed, ...rewritten], identityKey),
-    successors: groupedBy([...created, ...rewritten], nameKey),
+    successors: Map.groupBy([...created, ...rewritten], nameKey),
   }))
   const [ifKept, ofHeir, isNeeded] = [
     keptRule(run, reads, reference),
@@ -226,7 +226,7 @@ const ofOtherCopy = (run: Changes, reads: Reads, reference: Reference, ofCopy: R
   const passingKinds = new Set(
     [...(rerun?.changes.removed ?? []), ...clean.flatMap(({ temporary }) => temporary)].map(({ kind }) => kind),
   )
-  const later = groupedBy(rerun?.changes.stretches.flatMap(({ start }) => start.present) ?? [], nameKey)
+  const later = Map.groupBy(rerun?.changes.stretches.flatMap(({ start }) => start.present) ?? [], nameKey)
   const afterTwo = rerun && createdByName(rerun.changes)
   return ofCopy
     .filter((each) => !survives(each))
@@ -258,7 +258,7 @@ export const lossesOf = (
     ...ofStartingState(changes, reads, reference),
     ...ofRunItself(changes, reads, reference),
   ]
-  return [...groupedBy(all, nameKey).values()].flatMap(
+  return [...Map.groupBy(all, nameKey).values()].flatMap(
     (alike) => alike.find(({ isPossible }) => isPossible !== true) ?? alike.slice(0, 1),
   )
 }

@@ -1,7 +1,7 @@
 import { ciphertextsIn, type Resource } from '@hsmlab/audit'
 import type { ProgramCall } from '@hsmlab/protocol/local'
 import { hasEffect } from '../plan/failure-modes.ts'
-import { type Changes, changesOf, groupedBy, nameKey } from './changes.ts'
+import { type Changes, changesOf, nameKey } from './changes.ts'
 
 /** Relates the recorded calls of a run to its resources. A call names its S3 object, and has a fingerprint of the ciphertext that it decrypts. */
 export type Reads = Readonly<{
@@ -47,7 +47,7 @@ const undecryptedIn = (calls: Calls): ReadonlyMap<string, ProgramCall | undefine
 }
 
 export const readsInStretch = (calls: Calls, run: Changes): Reads => {
-  const byObject = groupedBy(calls, ({ object = '' }) => object)
+  const byObject = Map.groupBy(calls, ({ object = '' }) => object)
   const callsFor = ({ kind, name }: Resource): Calls => (kind === 'S3 object' ? (byObject.get(name) ?? []) : [])
   const transfersOf = (resource: Resource): Calls =>
     callsFor(resource).filter((call) => isDownload(call) || isWrite(call))
@@ -63,7 +63,7 @@ export const readsInStretch = (calls: Calls, run: Changes): Reads => {
   )
   // The content of an object that came and went is unknown. A ciphertext from nowhere else is taken to be from the last download.
   const useless = new Set(notIn(run.removed, vanished).map((each) => undecrypted.get(each)))
-  const versions = groupedBy([...run.created, ...run.temporary], nameKey)
+  const versions = Map.groupBy([...run.created, ...run.temporary], nameKey)
   const firstTransferOf = (resource: Resource): ProgramCall | undefined =>
     transfersOf(resource).find(({ result }) => result === 'OK')
   const listings = calls.filter(({ name }) => name.startsWith('s3:ListObjects'))

@@ -5,15 +5,7 @@
  */
 
 import type { Resource, ResourceState } from '@hsmlab/audit'
-import {
-  type Changes,
-  changesOf,
-  groupedBy,
-  identityKey,
-  nameKey,
-  patternOf,
-  type Stretch,
-} from '../compare/changes.ts'
+import { type Changes, changesOf, identityKey, nameKey, patternOf, type Stretch } from '../compare/changes.ts'
 
 export type SteadyState = Readonly<{
   /** The changes of the clean runs, as if each had started from the state before the fault. */
@@ -49,7 +41,7 @@ const rebasedModifications = (
   actual: Changes['modified'],
   newest: ReadonlyArray<Resource>,
 ): Changes['modified'] => {
-  const [alike, successors] = [groupedBy(actual, kindOf), groupedBy(newest, patternOf)]
+  const [alike, successors] = [Map.groupBy(actual, kindOf), Map.groupBy(newest, patternOf)]
   return modified.map((modification) => {
     const candidates = alike.get(kindOf(modification)) ?? []
     const same = candidates.findIndex(({ before }) => identityKey(before) === identityKey(modification.before))
@@ -73,7 +65,7 @@ export const steadyStateOf = (
 ): SteadyState => {
   const { start } = next
   const actual = changesOf([next]).modified
-  const current = groupedBy(start.present, nameKey)
+  const current = Map.groupBy(start.present, nameKey)
   const rebased = (resources: Changes['removed']): Changes['removed'] =>
     resources.flatMap((each) => current.get(nameKey(each)) ?? each)
   const all = clean.map((stretch) => changesOf([stretch, ...otherWork]))

@@ -1,5 +1,4 @@
 import { countText } from '@hsmlab/event-sourcing'
-import { groupedBy } from '../compare/changes.ts'
 import { seriesOf } from '../plan/failure-modes.ts'
 import { callFaultsOf, type Plan, planText } from '../plan/plan.ts'
 import { type Omission, RUNS_MAX } from '../search/run-list.ts'
@@ -23,7 +22,7 @@ const kindOf = ([fault, second]: Plan): string => {
 }
 
 const tally = (names: ReadonlyArray<string>): Readonly<Record<string, number>> =>
-  Object.fromEntries([...groupedBy(names, (name) => name)].map(([name, { length }]) => [name, length]))
+  Object.fromEntries([...Map.groupBy(names, (name) => name)].map(([name, { length }]) => [name, length]))
 
 export const omittedRunsOf = (omitted: ReadonlyArray<Omission>): ReadonlyArray<OmittedRuns> =>
   [...new Set(omitted.map(({ reason }) => reason))].map((reason) => {

@@ -1,7 +1,6 @@
 import { type Acceptance, withAccepted } from '@hsmlab/audit'
 import type { ProgramCall } from '@hsmlab/protocol/local'
 import { type FailureMode, plainLine } from '@hsmlab/scenario/engine'
-import { groupedBy } from '../compare/changes.ts'
 import type { Difference } from '../compare/differences.ts'
 import { type Call, callOf } from '../plan/failure-modes.ts'
 import { conditionText, keyOf, type Plan, planText, testOf } from '../plan/plan.ts'
@@ -172,7 +171,7 @@ const allowedFailuresOf = (trials: ReadonlyArray<Trial>): Report['allowedFailure
   const failed = trials.flatMap((trial) =>
     trial._tag === 'survived' && trial.failure !== undefined && trial.possibleLosses.length === 0 ? trial : [],
   )
-  return [...groupedBy(failed, ({ plan }) => testOf(plan) ?? '')].map(([test, runs]) => ({
+  return [...Map.groupBy(failed, ({ plan }) => testOf(plan) ?? '')].map(([test, runs]) => ({
     ...(test !== '' && { test }),
     faults: runs.map(({ plan }) => planText(plan)),
     checks: runs[0]?.checks.filter((check) => runs.every(({ checks }) => checks.includes(check))) ?? [],
@@ -181,7 +180,7 @@ const allowedFailuresOf = (trials: ReadonlyArray<Trial>): Report['allowedFailure
 
 export const possibleLossSentences = (trials: ReadonlyArray<Trial>): ReadonlyArray<string> => {
   const all = trials.flatMap(({ plan, possibleLosses }) => possibleLosses.map((loss) => ({ ...loss, plan })))
-  return [...groupedBy(all, ({ kind, id }) => `${kind} ${id}`).values()].flatMap((alike) =>
+  return [...Map.groupBy(all, ({ kind, id }) => `${kind} ${id}`).values()].flatMap((alike) =>
     alike.slice(0, 1).map(({ plan, text }) => `${conditionText(plan)}, ${text}.`),
   )
 }

@@ -1,7 +1,6 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { commandText, plainLine } from '@hsmlab/scenario/engine'
 import { visible } from '@hsmlab/user-files'
-import { groupedBy } from '../compare/changes.ts'
 import { RANKS } from '../trial/symptom.ts'
 import type { Check } from '../trial/verdict.ts'
 import { missedText, omittedText } from './coverage.ts'
@@ -120,7 +119,7 @@ export const reportText = (report: Report): string => {
   const titled = (title: string, lines: ReadonlyArray<string>): ReadonlyArray<string> =>
     lines.length === 0 ? [] : [[title, ...lines].map(visible).join('\n   ')]
   return [
-    ...[...groupedBy(numbered, ({ finding }) => finding.prefix).values()].flatMap(relatedText),
+    ...[...Map.groupBy(numbered, ({ finding }) => finding.prefix).values()].flatMap(relatedText),
     ...titled(POSSIBLE_TITLE, report.possibleLosses),
     ...titled(ALLOWED_TITLE, allowedLines(report)),
     ...report.notes.map((note) => `Note: ${visible(note)}`),

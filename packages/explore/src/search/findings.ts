@@ -1,5 +1,5 @@
 import { isOutageError } from '@hsmlab/scenario/engine'
-import { countsBy, groupedBy } from '../compare/changes.ts'
+import { countsBy } from '../compare/changes.ts'
 import { type Call, callOf, seriesOf } from '../plan/failure-modes.ts'
 import { type CallFault, conditionText, keyOf, phaseOf, type PlannedFault } from '../plan/plan.ts'
 import { SYMPTOM_KINDS } from '../trial/symptom.ts'
@@ -134,13 +134,15 @@ export const groupsOf = (
       const trigger = last === undefined ? cause : causeOfFault(last)
       return identify(trial, cause, trigger, (call) => counts(seriesOf(call))).map((each) => ({ ...each, cause }))
     })
-  const groups = [...groupedBy(labelled, ({ id }) => id).values()].flatMap(([first, ...rest]): ReadonlyArray<Group> => {
-    if (first === undefined) return []
-    const { trial, ...names } = first
-    return [{ ...names, trials: [trial, ...rest.map((each) => each.trial)] }]
-  })
+  const groups = [...Map.groupBy(labelled, ({ id }) => id).values()].flatMap(
+    ([first, ...rest]): ReadonlyArray<Group> => {
+      if (first === undefined) return []
+      const { trial, ...names } = first
+      return [{ ...names, trials: [trial, ...rest.map((each) => each.trial)] }]
+    },
+  )
   const placeOf = ({ cause, trials: [{ symptom }] }: Group): number =>
     (symptom.rank * SYMPTOM_KINDS.length + SYMPTOM_KINDS.indexOf(symptom.kind)) * CAUSES.length + CAUSES.indexOf(cause)
-  const related = [...groupedBy(groups, ({ prefix }) => prefix).values()]
+  const related = [...Map.groupBy(groups, ({ prefix }) => prefix).values()]
   return related.toSorted(([a], [b]) => (a && b ? placeOf(a) - placeOf(b) : 0)).flat()
 }

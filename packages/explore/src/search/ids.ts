@@ -1,5 +1,4 @@
 import type { withAccepted } from '@hsmlab/audit'
-import { groupedBy } from '../compare/changes.ts'
 import { escaped } from '../compare/resource-ids.ts'
 import type { Call } from '../plan/failure-modes.ts'
 import { callFaultsOf, hasRace, phaseOf, testOf } from '../plan/plan.ts'
@@ -53,7 +52,7 @@ export const identifySymptom = (
     const ofPair = ownDetailOf(difference).replace(/^public:/, 'private:')
     return details.has(ofPair) ? ofPair : ownDetailOf(difference)
   }
-  return [...groupedBy(differences, (each) => `${each.kind} ${detailOf(each)}`).values()].flatMap((own) =>
+  return [...Map.groupBy(differences, (each) => `${each.kind} ${detailOf(each)}`).values()].flatMap((own) =>
     own.slice(0, 1).map((first) => identified({ ...symptom, ...listing(lead, own) }, detailOf(first))),
   )
 }

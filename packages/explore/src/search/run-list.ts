@@ -8,7 +8,6 @@
 
 import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { FAILURE_MODES, type FailureMode } from '@hsmlab/scenario/engine'
-import { groupedBy } from '../compare/changes.ts'
 import { type Call, callOf, failureModesOf, hasEffect, seriesOf } from '../plan/failure-modes.ts'
 import type { CallFault, Outage, Plan, PlannedFault } from '../plan/plan.ts'
 import { isSelected, type Selection } from '../plan/selection.ts'
@@ -72,7 +71,7 @@ type RankedFault = Readonly<{ fault: CallFault; depth: number }>
 /** In a suite, a call is one step deeper in each test but the first that makes it. */
 const withDepths = (faults: ReadonlyArray<CallFault>): ReadonlyArray<RankedFault> => {
   const firstTests = new Map(faults.toReversed().map(({ call }) => [call.name, call.test]))
-  return [...groupedBy(faults, ({ call, mode }) => `${seriesOf(call)} ${mode}`).values()].flatMap((alike) => {
+  return [...Map.groupBy(faults, ({ call, mode }) => `${seriesOf(call)} ${mode}`).values()].flatMap((alike) => {
     if (alike.length > 2) alike.splice(1, 0, ...alike.splice(-1))
     return alike.map((fault, index) => {
       const { call, mode } = fault

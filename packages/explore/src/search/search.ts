@@ -20,7 +20,6 @@
  */
 
 import { invariant } from '@hsmlab/event-sourcing'
-import { groupedBy } from '../compare/changes.ts'
 import { serviceOf } from '../plan/failure-modes.ts'
 import { type CallFault, callFaultsOf, hasMode, keyOf, type Plan } from '../plan/plan.ts'
 import { hasPairs, isSelected } from '../plan/selection.ts'
@@ -275,7 +274,7 @@ class Search {
       if (this.omitted.some(({ reason }) => reason === 'time')) this.cancelStalls.abort()
     }
     const stalls = plans.flatMap(callFaultsOf).filter(({ mode }) => mode === 'stall')
-    const series = [...groupedBy(stalls, ({ call }) => serviceOf(call)).values()].map((faults) =>
+    const series = [...Map.groupBy(stalls, ({ call }) => serviceOf(call)).values()].map((faults) =>
       faults.map((fault) => [fault]),
     )
     if (jobs === 1) await runOthers().then(() => this.runAll(series, [FIRST_JOB]))

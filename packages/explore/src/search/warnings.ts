@@ -1,6 +1,5 @@
 import type { Acceptance } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
-import { groupedBy } from '../compare/changes.ts'
 import { callFaultsOf, callText, conditionText } from '../plan/plan.ts'
 import { withoutLastOutput } from '../trial/notes.ts'
 import type { Trial } from '../trial/trial.ts'
@@ -17,7 +16,7 @@ export const waitWarnings = (trials: ReadonlyArray<Trial>): ReadonlyArray<string
 
 /** One warning for sessions and one for session keys, unless a finding reports the leak. */
 export const leakWarnings = (trials: ReadonlyArray<Trial>): ReadonlyArray<string> =>
-  [...groupedBy(trials, ({ leak }) => leak?.what ?? '').values()]
+  [...Map.groupBy(trials, ({ leak }) => leak?.what ?? '').values()]
     .filter((alike) => alike.every(({ symptom }) => symptom?.kind !== 'leaks'))
     .flatMap((alike) => alike.slice(0, 1))
     .flatMap(({ plan, leak }) =>
@@ -31,7 +30,7 @@ export const hiddenWarnings = (
   accepted: ReadonlyArray<Readonly<{ id: string; sentence: string; acceptedBy: Acceptance }>>,
 ): ReadonlyArray<string> => {
   const hidden = accepted.filter(({ id, acceptedBy }) => acceptedBy.pattern !== id)
-  return [...groupedBy(hidden, ({ acceptedBy }) => String(acceptedBy.line))].map(([line, findings]) =>
+  return [...Map.groupBy(hidden, ({ acceptedBy }) => String(acceptedBy.line))].map(([line, findings]) =>
     [
       `Line ${line} of the accepted file hides ${countText(findings.length, 'finding')}, and would hide new ones too. To accept no others, replace it with:`,
       ...findings.map(({ id, sentence }) => `  ${id} # ${sentence}`),
@@ -42,7 +41,7 @@ export const hiddenWarnings = (
 /** One sentence for each different note of the runs without a finding. */
 export const noteSentences = (trials: ReadonlyArray<Trial>): ReadonlyArray<string> =>
   [
-    ...groupedBy(
+    ...Map.groupBy(
       trials.flatMap(({ _tag, plan, notes = [] }) =>
         _tag === 'survived' ? notes.map((note) => ({ plan, note })) : [],
       ),

@@ -1,5 +1,4 @@
 import { NO_ANSWER, OK, type Result } from '@hsmlab/scenario/engine'
-import { groupedBy } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'
 import type { Lab } from './lab.ts'
 import { CLEANS_UP } from './late-exit.ts'
@@ -26,7 +25,7 @@ const WHEN_SLOW = { pauseMillis: 500, successes: 30 }
 /** The last call of each name, if it has failed with an error that it had before. They are in the order of `calls`. */
 export const lastingErrorsIn = (calls: ReadonlyArray<RecordedCall>): ReadonlyArray<RecordedCall> => {
   const ended = calls.filter(({ name, result }) => result !== undefined && !CLEANS_UP.test(name))
-  const byName = groupedBy(ended, ({ name }) => name)
+  const byName = Map.groupBy(ended, ({ name }) => name)
   return ended.filter((call) => {
     const alike = byName.get(call.name) ?? []
     return (

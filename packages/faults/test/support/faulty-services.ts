@@ -16,7 +16,7 @@ export const faultsOf = (...written: ReadonlyArray<object>): FaultState => ({
 
 /** Services with faults on one bus, in virtual time. */
 export const rooms = (seed = 1) => {
-  const clock = virtualClock({ settle: () => new Promise(setImmediate) })
+  const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
   const bus = memoryBus({ clock })
   const ports = { bus, clock, random: seededRandom(seed) }
   const room = (name: string) => faultyService(name as ServicePlace, ports)

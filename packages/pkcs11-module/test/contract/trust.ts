@@ -20,7 +20,7 @@ const KEYS = {
 }
 const made = new Map<KeyName, ReturnType<(typeof KEYS)[KeyName]>>()
 const keyOf = (name: KeyName) => (made.get(name) ?? made.set(name, KEYS[name]()).get(name) ?? KEYS[name]()).privateKey
-const pemOf = (name: KeyName): string => keyOf(name).export({ type: 'pkcs8', format: 'pem' }).toString()
+const pemOf = (name: KeyName): string => keyOf(name).export({ type: 'pkcs8', format: 'pem' })
 
 type Order = Readonly<{ name: string; key: KeyName; extensions?: string; options?: ReadonlyArray<string> }>
 

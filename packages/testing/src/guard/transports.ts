@@ -173,13 +173,12 @@ const guardSockets = (guards: Guards): void => {
   })
 }
 
-/** The global from which Node's `fetch` takes its dispatcher. From undici 8 on, the first one holds only an adapter for older versions. */
-export const dispatcherKey = (): symbol =>
-  Symbol.for(`undici.globalDispatcher.${parseInt(process.versions['undici'] ?? '') >= 8 ? 2 : 1}`)
+/** The global from which Node's `fetch` takes its dispatcher. The one that ends in 1 holds only an adapter for undici before 8. */
+export const DISPATCHER = Symbol.for('undici.globalDispatcher.2')
 
 /** Whether `fetch` has another dispatcher than undici's plain `Agent`. Such a dispatcher may answer by itself, as `MockAgent` does. */
 const hasOwnDispatcher = (init: RequestInit | undefined): boolean => {
-  const dispatcher: unknown = init?.dispatcher ?? Reflect.get(globalThis, dispatcherKey())
+  const dispatcher: unknown = init?.dispatcher ?? Reflect.get(globalThis, DISPATCHER)
   return dispatcher !== undefined && (Object(dispatcher) as object).constructor?.name !== 'Agent'
 }
 
