@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path'
-import { SyntaxKind } from 'typescript/unstable/ast'
-import { API } from 'typescript/unstable/sync'
+import { SyntaxKind } from 'typescript/ast'
+import { API } from 'typescript/sync'
 import { root, workspacesIn } from '../build/sources.mjs'
 
 /**
@@ -24,8 +24,8 @@ const discardedIn = (file) => {
 const canFail = (type) =>
   type !== undefined && (type.isUnionType() ? type.getTypes().some(canFail) : type.getSymbol()?.name === 'Left')
 
-const findingsIn = ({ rootFiles, program, checker }) =>
-  rootFiles.flatMap((path) => {
+const findingsIn = ({ parsedCommandLine, program, checker }) =>
+  parsedCommandLine.fileNames.flatMap((path) => {
     const file = program.getSourceFile(path)
     const calls = discardedIn(file)
     const types = calls.length === 0 ? [] : checker.getTypeAtLocation(calls)
@@ -41,7 +41,7 @@ const openProjects = ['packages', 'services'].flatMap((group) =>
   workspacesIn(group).map((name) => join(root, group, name, 'tsconfig.json')),
 )
 const api = new API({ cwd: root })
-const findings = api.updateSnapshot({ openProjects }).getProjects().flatMap(findingsIn)
+const findings = api.createSnapshot({ openProjects }).getProjects().flatMap(findingsIn)
 api.close()
 
 if (findings.length > 0) {

@@ -10,7 +10,7 @@ import { OFFLINE } from './test-tiers.mjs'
 
 /** Runs one job, and derives the result of each file from its output. */
 
-export const AVA = 'node_modules/ava/entrypoints/cli.mjs'
+export const AVA = 'node_modules/ava/entrypoints/cli.js'
 /** Each run has its own bundles, because runs can overlap. */
 export const BUNDLES = `dist/tests/${process.pid}`
 

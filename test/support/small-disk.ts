@@ -2,6 +2,7 @@ import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { execute, leaveOut, requireProgram } from '@hsmlab/ports/programs'
+import type { Owner } from './instance.ts'
 
 export type SmallDisk = Readonly<{
   path: string
@@ -18,7 +19,7 @@ const isFull = (error: unknown): boolean => error instanceof Error && 'code' in 
  * (`CI=true`) the test fails instead.
  */
 export const smallDisk = async (
-  t: Pick<ExecutionContext, 'teardown' | 'pass' | 'fail' | 'log'>,
+  t: Owner & Pick<ExecutionContext, 'pass' | 'fail' | 'log'>,
   path: string,
   mebibytes: number,
 ): Promise<SmallDisk | undefined> => {

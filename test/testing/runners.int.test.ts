@@ -36,7 +36,7 @@ test('hsmlab init writes the example for ava, which passes', async (t) => {
   await project.write('package.json', '{ "scripts": { "test": "ava" } }')
   await project.run(NODE, bin('hsmlab'), 'init', '--region', 'eu-west-1')
   t.is(await readFile(project.file('hsmlab.test.mjs'), 'utf8'), exampleOf('signs.ava.test.js'))
-  const { status, text } = await project.run(NODE, 'node_modules/ava/entrypoints/cli.mjs', '--timeout=60s')
+  const { status, text } = await project.run(NODE, 'node_modules/ava/entrypoints/cli.js', '--timeout=60s')
   t.deepEqual([status, text.includes('1 test passed'), project.strayRequests()], [0, true, 0], text)
 })
 

@@ -67,7 +67,7 @@ const makeRepository = async (t: ExecutionContext, files: Readonly<Record<string
     write,
     tests,
     testsInCi: () => run(NODE, runner, { cwd, env: { ...options.env, CI: 'true' } }),
-    realAva: (path: string) => run(NODE, ['node_modules/ava/entrypoints/cli.mjs', '--serial', path], options),
+    realAva: (path: string) => run(NODE, ['node_modules/ava/entrypoints/cli.js', '--serial', path], options),
     runs: () => read(join(cwd, 'runs')).trim().split('\n'),
     start: (...args: ReadonlyArray<string>) => launch(NODE, [...runner, ...args], options),
     pending: async (...args: ReadonlyArray<string>) => (await tests('--resume', '--list', ...args)).text.match(/\S+/g),

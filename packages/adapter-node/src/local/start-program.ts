@@ -1,7 +1,7 @@
 import { spawn, type SpawnOptions } from 'node:child_process'
 import { accessSync, constants, statSync } from 'node:fs'
 import { basename, delimiter, join } from 'node:path'
-import crossSpawn from 'cross-spawn'
+import { spawn as crossSpawn } from 'cross-spawn'
 
 const isExecutable = (path: string): boolean => {
   try {
@@ -23,9 +23,7 @@ export const canStart = (program: string): boolean => {
 
 /**
  * `spawn` for a user-supplied program. It also starts `npm` and other batch files on Windows. cross-spawn alone would pass a missing
- * program to cmd, and mistake exit code 1 of a shell command for a missing program.
+ * program to cmd.
  */
 export const startProgram = ((program: string, args: ReadonlyArray<string>, options: SpawnOptions) =>
-  options.shell === true || !canStart(program)
-    ? spawn(program, args, options)
-    : crossSpawn(program, args, options)) as typeof spawn
+  (canStart(program) ? crossSpawn : spawn)(program, args, options)) as typeof spawn

@@ -45,3 +45,16 @@ test('a step from another process continues the given trace', async (t) => {
   )
   await tracer?.close()
 })
+
+test.serial('OTEL_TRACES_SAMPLER chooses which steps are recorded', async (t) => {
+  process.env['OTEL_TRACES_SAMPLER'] = 'always_off'
+  t.teardown(() => Reflect.deleteProperty(process.env, 'OTEL_TRACES_SAMPLER'))
+  const logger = memoryLogger()
+  const tracer = await openTracer({ ...settings, logger, logLevel: 'debug' })
+  t.is(
+    tracer?.run({ name: 'HSM sign' }, () => 'signed'),
+    'signed',
+  )
+  await tracer?.close()
+  t.deepEqual(logger.lines, [])
+})

@@ -190,7 +190,7 @@ check(
   'lookup-events-records-a-denied-call-with-errorcode-and-correlates-the-sdk-request-id',
   async (t, { session, lookUp }) => {
     const call = new CloudWatchLogs(session('idle')).describeLogGroups({ logGroupNamePrefix: 'orders' })
-    const error = (await t.throwsAsync(call, { name: 'AccessDeniedException' })) as CloudWatchLogsServiceException
+    const error = await t.throwsAsync<CloudWatchLogsServiceException>(call, { name: 'AccessDeniedException' })
     const [denied] = await lookUp('EventName', 'DescribeLogGroups')
     t.like(denied?.record, {
       errorCode: 'AccessDenied',

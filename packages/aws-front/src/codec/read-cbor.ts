@@ -1,4 +1,4 @@
-import { type Token, Tokenizer, Type } from 'cborg'
+import { type DecodeOptions, type Token, Tokenizer, Type } from 'cborg'
 import * as E from 'fp-ts/lib/Either.js'
 import { EpochTime, type WireValue } from './wire-value.ts'
 
@@ -10,7 +10,7 @@ export const EPOCH_TIME_TAG = 1
 /** Initial bytes (RFC 8949 §3.2). */
 const [CHUNKED_BYTES, CHUNKED_TEXT, BREAK] = [0x5f, 0x7f, 0xff]
 
-const OPTIONS = { allowBigInt: true, coerceUndefinedToNull: true, strictUtf8: true }
+const OPTIONS: DecodeOptions = { allowBigInt: true, coerceUndefinedToNull: true, rejectInvalidUtf8: true }
 
 /** Its message never contains bytes of the body, which may be secret. */
 class InvalidCbor extends Error {}

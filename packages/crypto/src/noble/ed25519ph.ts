@@ -8,7 +8,7 @@ import { unlessRefused } from './unless-refused.ts'
 const DOMAIN = concatBytes(utf8ToBytes('SigEd25519 no Ed25519 collisions'), Uint8Array.of(1, 0))
 
 /** RFC 8032 §5.1.5, step 2. */
-const clamped = (bytes: Uint8Array): Uint8Array => {
+const clamped = (bytes: Uint8Array): Uint8Array<ArrayBuffer> => {
   const scalar = bytes.slice()
   scalar[0] = (scalar[0] ?? 0) & 0xf8
   scalar[31] = ((scalar[31] ?? 0) & 0x7f) | 0x40
