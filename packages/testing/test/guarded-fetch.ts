@@ -55,3 +55,5 @@ const outcome = await fetch(url, { dispatcher: dispatchers[way] as Dispatcher })
 const result = { outcome, ...seen }
 const unsigned = way === 'allowH2' ? await (await fetch(new URL('/', url))).text() : undefined
 process.stdout.write(JSON.stringify({ ...result, unsigned }))
+// In Node 26.0, an idle HTTP/2 connection keeps the process alive.
+await (dispatchers['allowH2'] as Dispatcher).destroy()
