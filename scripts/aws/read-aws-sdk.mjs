@@ -60,7 +60,8 @@ const textsIn = (folder) =>
 /** The schemas lack enumerations, kinds of numbers and the errors of operations. The type declarations have them. */
 const readDeclarations = (folder) => {
   const memberTypes = new Map()
-  for (const [, text] of textsIn(join(folder, 'dist-types/ts3.4/models'))) {
+  for (const [, documented] of textsIn(join(folder, 'dist-types/models'))) {
+    const text = documented.replaceAll(/\/\*\*.*?\*\/\r?\n/gs, '')
     for (const [, owner, body] of text.matchAll(/^export interface (\w+) \{\r?\n(.*?)^\}/gms)) {
       for (const [, name, type] of body.matchAll(/(\w+)\??:([^;]+);/g)) memberTypes.set(`${owner}.${name}`, type)
     }
