@@ -1,4 +1,4 @@
-/** Made by `scripts/aws/make-aws-model cloudtrail` from @aws-sdk/client-cloudtrail 3.1162.0 and botocore 1.43.107 (see NOTICE). */
+/** Made by `scripts/aws/make-aws-model cloudtrail` from @aws-sdk/client-cloudtrail 3.1196.0 and botocore 1.43.107 (see NOTICE). */
 import type { Micros, ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{

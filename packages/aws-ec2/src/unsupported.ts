@@ -5,6 +5,7 @@ const ADDRESS_POOLS = 'pools of IP addresses'
 const IPV6 = 'IPv6 addresses'
 const MULTI_ZONE = 'volumes in several Availability Zones'
 const OUTPOSTS = 'Outposts and Local Zones'
+const PLACEMENT = 'placements of volumes'
 const PREFIX_LISTS = 'prefix lists'
 const PREFIXES = 'address prefixes of network interfaces'
 const REGIONAL_NAT = 'regional NAT gateways'
@@ -50,9 +51,10 @@ export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
       InterfaceType: SPECIAL_INTERFACES,
     },
     CreateRoute: ODB,
+    CreateSecurityGroup: { MaxRules: 'limits of rules for single security groups' },
     CreateSnapshot: { OutpostArn: OUTPOSTS, 'Location=local': OUTPOSTS },
     CreateSubnet: NETMASKS,
-    CreateVolume: VOLUME,
+    CreateVolume: { ...VOLUME, VolumePlacement: PLACEMENT },
     CreateVpc: { ...NETMASKS, Ipv6CidrBlockNetworkBorderGroup: IPV6, VpcEncryptionControl: 'VPC encryption controls' },
     DeleteRoute: { DestinationIpv6CidrBlock: IPV6, DestinationPrefixListId: PREFIX_LISTS },
     DescribeInstanceCreditSpecifications: { Filters: 'filters for this list; InstanceIds selects instances' },
@@ -78,6 +80,7 @@ export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
       SecondaryInterfaces: 'instances with several network interfaces',
       'BlockDeviceMappings.Ebs.MultiAvailabilityZoneConfiguration': MULTI_ZONE,
       'BlockDeviceMappings.Ebs.OutpostArn': OUTPOSTS,
+      'BlockDeviceMappings.Ebs.VolumePlacement': PLACEMENT,
     },
   },
 }

@@ -5,6 +5,7 @@ const EXTERNAL_STORES = 'external key stores'
 const SERVICE_GRANTS = 'grants for service principals'
 const SM2 = 'keys of the spec SM2, which AWS offers in China Regions only'
 const ML_KEM_PAIRS = 'data key pairs for ML-KEM'
+const ML_DSA_PAIRS = 'data key pairs for ML-DSA'
 
 const RECIPIENT = { Recipient: 'attestation documents of Nitro enclaves' }
 
@@ -22,6 +23,9 @@ const KEY_PAIR_SPECS = {
   'KeyPairSpec=ML_KEM_512': ML_KEM_PAIRS,
   'KeyPairSpec=ML_KEM_768': ML_KEM_PAIRS,
   'KeyPairSpec=ML_KEM_1024': ML_KEM_PAIRS,
+  'KeyPairSpec=ML_DSA_44': ML_DSA_PAIRS,
+  'KeyPairSpec=ML_DSA_65': ML_DSA_PAIRS,
+  'KeyPairSpec=ML_DSA_87': ML_DSA_PAIRS,
 }
 
 /** The request members of KMS that hsmlab refuses by name. Every operation can return ValidationException. */

@@ -1,4 +1,4 @@
-/** Made by `scripts/aws/make-aws-model logs` from @aws-sdk/client-cloudwatch-logs 3.1184.0 and botocore 1.43.107 (see NOTICE). */
+/** Made by `scripts/aws/make-aws-model logs` from @aws-sdk/client-cloudwatch-logs 3.1197.0 and botocore 1.43.107 (see NOTICE). */
 import type { ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{
@@ -35,7 +35,7 @@ export const MODEL = JSON.parse(String.raw`{
     "UntagResource": {"method": "POST", "path": "/", "input": "UntagResourceRequest", "errors": ["InvalidParameterException", "ResourceNotFoundException", "ServiceUnavailableException"]}
   },
   "shapes": {
-    "AccessDeniedException": {"type": "structure", "exception": true, "members": {}},
+    "AccessDeniedException": {"type": "structure", "exception": true, "members": {"message": {"shape": "SdkString"}}},
     "AccountId": {"type": "string", "min": 12, "max": 12, "pattern": "^\\d{12}$"},
     "AccountIds": {"type": "list", "min": 0, "max": 20, "member": {"shape": "AccountId"}},
     "AmazonResourceName": {"type": "string", "min": 1, "max": 1011, "pattern": "[\\w+=/:,.@-]*"},

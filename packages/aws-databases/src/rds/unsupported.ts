@@ -13,6 +13,10 @@ export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
     CreateDBInstance: { ...INSTANCE, ...IAM_LOGIN },
     DescribeDBEngineVersions: { Filters: 'filters for this list; Engine and EngineVersion select versions' },
     ModifyDBInstance: { ...INSTANCE, ...IAM_LOGIN, 'RotateMasterUserPassword=true': 'passwords in Secrets Manager' },
-    RestoreDBInstanceFromDBSnapshot: { ...INSTANCE, DBClusterSnapshotIdentifier: 'DB clusters' },
+    RestoreDBInstanceFromDBSnapshot: {
+      ...INSTANCE,
+      DBClusterSnapshotIdentifier: 'DB clusters',
+      KmsKeyId: 'a change of the key in a restore; CopyDBSnapshot can change it',
+    },
   },
 }

@@ -1,4 +1,4 @@
-/** Made by `scripts/aws/make-aws-model sts` from @aws-sdk/client-sts 3.1193.0 and botocore 1.43.107 (see NOTICE). */
+/** Made by `scripts/aws/make-aws-model sts` from @aws-sdk/client-sts 3.1203.0 and botocore 1.43.107 (see NOTICE). */
 import type { Micros, ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{

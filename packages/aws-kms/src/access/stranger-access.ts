@@ -93,7 +93,7 @@ const parametersOf = (key: KmsKey, aliases: ReadonlyArray<string>): ReadonlyArra
     [/^ReEncrypt/, oneOf('kms:ReEncryptOnSameKey', [false, true])],
     [/DataKeyPair/, oneOf('kms:DataKeyPairSpec', specs)],
     [/^(?:Sign|Verify)$/, oneOf('kms:SigningAlgorithm', algorithms.SigningAlgorithms ?? [])],
-    [/^(?:Sign|Verify)$/, oneOf('kms:MessageType', ['RAW', 'DIGEST', 'EXTERNAL_MU'])],
+    [/^(?:Sign|Verify)$/, oneOf('kms:MessageType', ['RAW', 'DIGEST', 'EXTERNAL_MU', 'PRE_HASH'])],
     [/Mac$/, oneOf('kms:MacAlgorithm', algorithms.MacAlgorithms ?? [])],
     [/^Derive/, oneOf('kms:KeyAgreementAlgorithm', algorithms.KeyAgreementAlgorithms ?? [])],
     [/^CreateGrant/, oneOf('kms:GrantOperations', [...operations, operations])],

@@ -1,3 +1,4 @@
+import { sha512 } from '@noble/hashes/sha2.js'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { type CryptoResult, digestInfo, ecdsaSignatureOf, ecdsaSigValue, HASHES, type HashName } from '@hsmlab/crypto'
@@ -7,7 +8,7 @@ import type { OpenedMaterial } from '../material/materials.ts'
 import { invalid, refuseBecause } from '../refusals.ts'
 import { factsOf, type KeySpec } from '../state/specs.ts'
 
-export type MessageType = 'RAW' | 'DIGEST' | 'EXTERNAL_MU'
+export type MessageType = 'RAW' | 'DIGEST' | 'EXTERNAL_MU' | 'PRE_HASH'
 
 /** The mechanism and the input with which the crypto engine computes a KMS signing algorithm. */
 export type SigningPlan = Readonly<{ mechanism: Mechanism; input: Uint8Array }>
@@ -66,8 +67,17 @@ const planOfHash = (algorithm: string, isDigest: boolean, message: Uint8Array): 
     : plain(CKM[`CKM_SHA${suffix}_RSA_PKCS`], message)
 }
 
+/** Only PRE_HASH skips the hash. KMS hashes a DIGEST again, as if it were the message. */
+const planOfEd25519ph = (algorithm: string, type: MessageType, message: Uint8Array): Outcome<SigningPlan> => {
+  if (type === 'EXTERNAL_MU') return typeFault(algorithm, type)
+  if (type !== 'RAW' && message.length !== ED25519_DIGEST_BYTES) return lengthFault(algorithm, ED25519_DIGEST_BYTES)
+  return E.right(prehashed(type === 'PRE_HASH' ? message : sha512(message)))
+}
+
 /** Returns the reason as Left if the message is invalid for its message type ("Sign", AWS KMS API Reference). */
 export const planSignature = (algorithm: string, type: MessageType, message: Uint8Array): Outcome<SigningPlan> => {
+  if (algorithm === 'ED25519_PH_SHA_512') return planOfEd25519ph(algorithm, type, message)
+  if (type === 'PRE_HASH') return typeFault(algorithm, type)
   if (algorithm === 'ML_DSA_SHAKE_256') {
     if (type === 'DIGEST') return typeFault(algorithm, type)
     if (type === 'RAW') return E.right(plain(CKM.CKM_CLOUDHSM_ML_DSA, message))
@@ -79,12 +89,6 @@ export const planSignature = (algorithm: string, type: MessageType, message: Uin
   const isDigest = type === 'DIGEST'
   if (algorithm === 'ED25519_SHA_512') {
     return isDigest ? typeFault(algorithm, type) : E.right(plain(CKM.CKM_CLOUDHSM_EDDSA, message))
-  }
-  if (algorithm === 'ED25519_PH_SHA_512') {
-    if (!isDigest) return typeFault(algorithm, type)
-    return message.length === ED25519_DIGEST_BYTES
-      ? E.right(prehashed(message))
-      : lengthFault(algorithm, ED25519_DIGEST_BYTES)
   }
   const { bytes } = HASHES[hashIn(algorithm)]
   return isDigest && message.length !== bytes

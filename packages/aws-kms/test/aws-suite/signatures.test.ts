@@ -81,7 +81,7 @@ check(
 )
 
 check(
-  'each Ed25519 algorithm takes one message type',
+  'each Ed25519 algorithm refuses a wrong message type',
   'sign-verify-ed25519-raw-and-prehash',
   async (t, { kms, key, refuses }) => {
     const KeyId = await key({ ...P256, KeySpec: 'ECC_NIST_EDWARDS25519' })
@@ -89,7 +89,7 @@ check(
     const raw = { Message, MessageType: 'RAW' } as const
     for (const [SigningAlgorithm, right, wrong] of [
       ['ED25519_SHA_512', raw, digestOf('sha512')],
-      ['ED25519_PH_SHA_512', digestOf('sha512'), raw],
+      ['ED25519_PH_SHA_512', digestOf('sha512'), { ...digestOf('sha512'), MessageType: 'EXTERNAL_MU' }],
     ] as const) {
       const input = { KeyId, SigningAlgorithm, ...right }
       const { Signature } = await kms.sign(input)

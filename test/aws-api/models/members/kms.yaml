@@ -66,7 +66,7 @@ implemented:
   ListResourceTagsRequest: KeyId Limit Marker
   ListRetirableGrantsRequest: Limit Marker RetiringPrincipal
   MacAlgorithmSpec: HMAC_SHA_224 HMAC_SHA_256 HMAC_SHA_384 HMAC_SHA_512
-  MessageType: RAW DIGEST EXTERNAL_MU
+  MessageType: RAW DIGEST EXTERNAL_MU PRE_HASH
   OriginType: AWS_KMS EXTERNAL AWS_CLOUDHSM
   PutKeyPolicyRequest: KeyId PolicyName Policy BypassPolicyLockoutSafetyCheck
   ReEncryptRequest: CiphertextBlob SourceEncryptionContext SourceKeyId DestinationKeyId DestinationEncryptionContext
