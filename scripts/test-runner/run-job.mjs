@@ -52,7 +52,9 @@ const MODIFIERS = { skip: 'test.skip, or a test.only in the same file', todo: 't
 const countTests = (stdout, results) => {
   // ava repeats the failures below this line. Its symbols depend on whether the terminal supports Unicode.
   const [list = '', , totals = ''] = stdout.split(/^ {2}─$/m)
-  let isExplained = /^(?:\s*\d+ (?:hook|test)s? failed)+(?:\s+\d+ tests? (?:skipped|todo))*$/.test(totals.trim())
+  let isExplained = /^(?:\s*\d+ (?:lifecycle function|test)s? failed)+(?:\s+\d+ tests? (?:skipped|todo))*$/.test(
+    totals.trim(),
+  )
   for (const [, cross, modifier, title, logs = ''] of list.matchAll(
     /^ {2}(?:[✔√]|([✘×])|- \[(skip|todo)\])(.*)\n((?:(?: {4}[ℹi] | {6}).*\n)*)/gm,
   )) {
