@@ -194,7 +194,7 @@ for (const [name, tool, file, build, own] of JAVA_PROJECTS) {
     const { passes, type, write, init, checkJob, removeRetry } = await openShell(
       t,
       { [file]: build.replace('STEP', ''), 'src/test/java/OwnTest.java': own },
-      `PATH=${dirname(toolOf(t, tool))}:$PATH; ${tool}() { command ${tool} --offline ${options} "$@"; }`,
+      `PATH=${dirname(process.execPath)}:${dirname(toolOf(t, tool))}:$PATH; ${tool}() { command ${tool} --offline ${options} "$@"; }`,
     )
     if (tool === 'gradle') t.teardown(() => type(STOP_GRADLE))
     const usual = `${tool} test; echo reports: $(find . -name hsmlab -prune -o -name 'TEST-*' -printf %f).`

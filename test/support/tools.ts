@@ -5,11 +5,15 @@ import { join } from 'node:path'
 import { findNatsServer } from '@hsmlab/adapter-nats/testing'
 import { jceProvider } from '@hsmlab/jce-provider'
 import { opensslEngine, opensslProvider, pkcs11Module } from '@hsmlab/pkcs11-module'
-import { onPath, optionalProgram, type Program, type Reporter, requireProgram } from '@hsmlab/ports/programs'
+import {
+  onPath,
+  optionalProgram,
+  type Program,
+  type Reporter,
+  requireProgram,
+  TOOLS_FOLDER,
+} from '@hsmlab/ports/programs'
 import { preloadedAws } from './aws-cli/index.ts'
-
-/** The folder in which `scripts/install-test-tools` installs tools that have no system package. */
-const TOOLS_FOLDER = process.env['HSMLAB_TOOLS'] ?? '/var/cache/hsmlab-test-tools'
 
 /** `/usr/lib/<architecture>-linux-gnu/<path>` */
 const inLibraries = (path: string): string | undefined =>

@@ -51,6 +51,9 @@ export const onPath = (command: string): string | undefined =>
     .map((folder) => resolve(command.includes(sep) ? command : join(folder, command)))
     .find(isExecutable)
 
+/** The folder in which `scripts/install-test-tools` installs tools that have no system package. */
+export const TOOLS_FOLDER = process.env['HSMLAB_TOOLS'] ?? '/var/cache/hsmlab-test-tools'
+
 export type Reporter = Pick<ExecutionContext, 'pass' | 'fail' | 'log'>
 
 /**

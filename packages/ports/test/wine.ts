@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type Program, type Reporter, requireProgram, spawn, spawnSync } from './programs.ts'
+import { onPath, type Program, type Reporter, requireProgram, spawn, spawnSync, TOOLS_FOLDER } from './programs.ts'
 
 /** Tests run Windows programs under Wine, configured as Windows 10. */
 
@@ -107,6 +107,8 @@ const boot = async (loader: Program, server: Program): Promise<Wine> => {
   return wine
 }
 
+const inTools = (name: string): string | undefined => onPath(join(TOOLS_FOLDER, 'bin', name))
+
 let shared: Promise<Wine> | undefined
 
 /**
@@ -114,8 +116,8 @@ let shared: Promise<Wine> | undefined
  * `test.after.always`.
  */
 export const requireWine = async (t: Reporter): Promise<Wine | undefined> => {
-  const loader = requireProgram(t, 'wine')
-  const server = loader && requireProgram(t, 'wineserver')
+  const loader = requireProgram(t, 'wine', inTools)
+  const server = loader && requireProgram(t, 'wineserver', inTools)
   return loader && server && (shared ??= boot(loader, server))
 }
 
