@@ -132,6 +132,7 @@ test('a full disk is reported, and hsmlab starts with all keys once space is fre
   const home = await homeOnWindows(t)
   const disk = home && (await smallDisk(t, home.data, 32))
   if (home === undefined || disk === undefined) return
+  await home.windows.wine.restart()
   await home.up()
   await makeKey(t, home, 'before')
   await disk.fill()

@@ -13,7 +13,9 @@ import { homeOnWindows } from './home.ts'
 test.after.always(closeWine)
 
 const temporaryFolders = ({ driveC }: Wine): ReadonlyArray<string> =>
-  readdirSync(join(driveC, 'users', userInfo().username, 'Temp')).filter((name) => name.startsWith('hsmlab-'))
+  readdirSync(join(driveC, 'users', userInfo().username, 'AppData/Local/Temp')).filter((name) =>
+    name.startsWith('hsmlab-'),
+  )
 
 const nothingIsLeft = async (wine: Wine): Promise<void> =>
   void (await until(

@@ -35,12 +35,18 @@ export type Wine = Readonly<{
   path: (linuxPath: string) => string
   start: (program: string, args: ReadonlyArray<string>, options?: WineOptions) => WineProcess
   run: (program: string, args: ReadonlyArray<string>, options?: WineOptions) => Promise<WineResult>
+  /** Stops all programs, and starts Wine's services again. Wine sees only the mounts that existed at its start. */
+  restart: () => Promise<void>
   /** Stops all programs in this Wine and removes its files. This also happens when the process exits. */
   close: () => void
 }>
 
 /** Generous, for machines under load. A program that exceeds it is killed. */
 const RUN_MILLIS_MAX = 300_000
+
+/** Wine 10 fails to list the IPv6 routes, which Java asks for when it seeds its random numbers. */
+const JAVA_TOOL_OPTIONS = '-Djava.net.preferIPv4Stack=true'
+const JAVA_NOTICE = `Picked up JAVA_TOOL_OPTIONS: ${JAVA_TOOL_OPTIONS}\n`
 
 /** A program may exit after its Wine was closed, when the output files are already removed. */
 const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : '')
@@ -54,13 +60,17 @@ const makeWine = (loader: Program, server: Program): Wine => {
     LC_ALL: 'C.UTF-8',
     WINEPREFIX: prefix,
     WINEDEBUG: '-all',
+    JAVA_TOOL_OPTIONS,
     // Wine would offer to download .NET and a browser, write menus, and open a debugger after a crash. Its desktop would
     // keep the output of the first Java program open.
     WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe,winedbg.exe,explorer.exe=',
   }
+  const tellServer = (...options: ReadonlyArray<string>): void => {
+    for (const option of options) spawnSync(server, [option], { env, stdio: 'ignore' })
+  }
   const close = (): void => {
     process.off('exit', close)
-    for (const option of ['--kill', '--wait']) spawnSync(server, [option], { env, stdio: 'ignore' })
+    tellServer('--kill', '--wait')
     rmSync(folder, { recursive: true, force: true })
   }
   process.once('exit', close)
@@ -74,7 +84,7 @@ const makeWine = (loader: Program, server: Program): Wine => {
     const child = spawn(loader, [program, ...args], { cwd: options.cwd, env: { ...env, ...options.env }, stdio })
     stdio.forEach((file) => closeSync(file))
     const printed = (): WineResult => {
-      const [stdout, stderr] = [textOf(output), textOf(errors)]
+      const [stdout, stderr] = [textOf(output), textOf(errors).replace(JAVA_NOTICE, '')]
       return { status: child.exitCode, stdout, stderr, text: stdout + stderr }
     }
     return { printed, ended: once(child, 'exit').then(printed), kill: (signal) => void child.kill(signal) }
@@ -86,6 +96,11 @@ const makeWine = (loader: Program, server: Program): Wine => {
     driveC,
     close,
     start,
+    restart: async () => {
+      // Without --persistent, Wine's own services exit soon after the last program, and take a second to start again.
+      tellServer('--kill', '--wait', '--persistent')
+      await start('wineboot', []).ended
+    },
     path: (path) =>
       (path.startsWith(driveC) ? `C:${path.slice(driveC.length) || '/'}` : `Z:${path}`).replaceAll('/', '\\'),
     run: async (program, args, options) => {
@@ -100,10 +115,7 @@ const boot = async (loader: Program, server: Program): Promise<Wine> => {
   const wine = makeWine(loader, server)
   const set = await wine.run('winecfg', ['-v', 'win10'])
   if (set.status !== 0) throw new Error(`Wine does not start: ${set.text}`)
-  // Wine's own services exit soon after the last program, and take a second to start again.
-  spawnSync(server, ['--wait'], { env: wine.env, stdio: 'ignore' })
-  spawnSync(server, ['--persistent'], { env: wine.env, stdio: 'ignore' })
-  await wine.run('wineboot', [])
+  await wine.restart()
   return wine
 }
 
