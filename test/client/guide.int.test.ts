@@ -15,7 +15,7 @@ test.serial('npm run example exits with a total that equals the count of the aud
   })
   t.is(status, 0, text)
   auditCounts(t, await historyOf(instance, 'example'), totalIn(t, text))
-  t.regex((await instance.hsmlab('audit', 'key', 'example')).text, /sign\.mjs/)
+  t.regex((await instance.hsmlab('audit', 'key', 'example')).text, /sign\.mts/)
 })
 
 /** Signs four times at once for each chunk of its input. */
