@@ -23,7 +23,7 @@ test.serial('in strict mode, each client of a configured installation needs its 
   await hsmlab('install-client', '--prefix', file('client'))
   const outcomeOf = async (line: string): Promise<string> => {
     const { status, text } = await run(SH, ['-c', line], { env, cwd: folder })
-    return status === 0 ? 'works' : (/strict rule ([a-z-]+)/.exec(text)?.[1] ?? text)
+    return status === 0 ? 'works' : (/AWS rule ([a-z-]+)/.exec(text)?.[1] ?? text)
   }
   const clusterId = /cluster-\w{11}/.exec((await hsmlab('status')).text)?.[0]
   const configure = (tool: string): string => `client/bin/configure-${tool} --cluster-id ${clusterId}`
@@ -61,7 +61,7 @@ test.serial('an allowed rule gives a warning in the profile, and the other rules
   for (const expected of [
     /^admitted$/m,
     /Manufacturer +CloudHSM\nLibrary +hsmlab/,
-    /strict rule non-/,
+    /AWS rule non-/,
     /strict except client-address/,
     /had no HSM address/,
   ])

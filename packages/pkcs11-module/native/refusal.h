@@ -39,6 +39,6 @@ bool is_reporting(void);
 bool instance_refuses(const char *leniency);
 
 /* The end of every message with which strict mode refuses a request. */
-#define RULE_NOTE(rule) " [strict rule " rule "; --allow-rule turns it off]"
+#define RULE_NOTE(rule) " [AWS rule " rule "; --allow-rule turns it off]"
 
 #endif

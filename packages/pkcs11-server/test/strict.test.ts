@@ -192,9 +192,9 @@ test('a refusal names its rule and a single report, and allowing that rule leave
     const result = await p11.C_GenerateKey(session, plain(CKM.CKM_AES_KEY_GEN), [LENGTH, ...template])
     return result._tag === 'Left' ? (result.left.cure ?? '') : 'generated'
   }
-  t.regex(await generate([]), /strict rule read-only-session, which rests on a single report/)
+  t.regex(await generate([]), /AWS rule read-only-session, which rests on a single report/)
   t.is(await generate(['read-only-session']), 'generated')
-  t.regex(await generate(['read-only-session'], NOT_SENSITIVE), /strict rule non-sensitive-key;/)
+  t.regex(await generate(['read-only-session'], NOT_SENSITIVE), /AWS rule non-sensitive-key;/)
 })
 
 test('a generic secret takes the usages of a cipher only as false', async (t) => {

@@ -204,7 +204,7 @@ public final class Hsm {
 
   /** The end of every message with which strict mode refuses a request. */
   public static String ruleNote(String rule) {
-    return " [strict rule " + rule + "; --allow-rule turns it off]";
+    return " [AWS rule " + rule + "; --allow-rule turns it off]";
   }
 
   /** Whether an option is enabled in the settings. */
