@@ -260,7 +260,7 @@ services:
       HSMLAB_CONSOLE_URL: http://127.0.0.1:${HSMLAB_CONSOLE_PORT:-4581}
       HSMLAB_STRICT: ${HSMLAB_STRICT:-false}
       HSMLAB_ALLOW_RULE: ${HSMLAB_ALLOW_RULE:-}
-      HSMLAB_VERSION: 1.0.0 # Only images up to 0.5.0 read it.
+      HSMLAB_VERSION: 2.0.0 # Only images up to 0.5.0 read it.
       HSMLAB_MODE: ${HSMLAB_MODE:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
       HSMLAB_CLUSTER_ID_FILE: /programs/cluster-id
