@@ -60,7 +60,7 @@ x-service-environment: &environment
   HSMLAB_DATA: /data
   HSMLAB_HOST: 0.0.0.0
   HSMLAB_METRICS_PORT: '9464'
-  HSMLAB_STRICT: ${HSMLAB_STRICT:-false}
+  HSMLAB_STRICT: ${HSMLAB_STRICT:-}
   HSMLAB_ALLOW_RULE: ${HSMLAB_ALLOW_RULE:-}
   HSMLAB_HEALTH_SOCKET: /tmp/health.sock
 
@@ -258,7 +258,7 @@ services:
       HSMLAB_CONTROLLER_URL: http://region:4580
       HSMLAB_ENDPOINT: http://127.0.0.1:${HSMLAB_PORT:-4580}
       HSMLAB_CONSOLE_URL: http://127.0.0.1:${HSMLAB_CONSOLE_PORT:-4581}
-      HSMLAB_STRICT: ${HSMLAB_STRICT:-false}
+      HSMLAB_STRICT: ${HSMLAB_STRICT:-}
       HSMLAB_ALLOW_RULE: ${HSMLAB_ALLOW_RULE:-}
       HSMLAB_VERSION: 2.0.0 # Only images up to 0.5.0 read it.
       HSMLAB_MODE: ${HSMLAB_MODE:-}

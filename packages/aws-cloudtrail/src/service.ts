@@ -31,7 +31,7 @@ export const withLookupRate = (unlimited: Service, admits: RateLimit): Service =
     unlimited,
     admits,
     { LookupEvents: 2 },
-    withRule('lookup-rate', { code: 'ThrottlingException', message: 'Rate exceeded' }),
+    withRule('lookup-rate', { code: 'ThrottlingException', message: 'Rate exceeded' }, 'Retry with backoff.'),
   )
 
 /** AWS CloudTrail: trails and the event history. */

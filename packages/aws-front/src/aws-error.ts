@@ -33,13 +33,15 @@ export const causedBy = (component: FailedComponent, error: AwsError): AwsError 
   reason: { cause: error.message, ...error.reason, component },
 })
 
-/** Names the rule of strict mode in the reason of an error. Its message stays, because tests compare it with AWS's. */
-export const withRule = (rule: Leniency, error: AwsError): AwsError =>
-  explained(error, `${error.reason?.cause ?? error.message} ${ruleNote(rule)}`, error.reason?.cure)
+/** Adds the fix and the name of a rule to an error. They follow AWS's message, because that is all that SDKs and tools print. */
+export const withRule = (rule: Leniency, error: AwsError, fix: string): AwsError => ({
+  ...explained(error, `${error.reason?.cause ?? error.message} ${ruleNote(rule)}`, fix),
+  message: `${error.message}${error.message.endsWith('.') ? '' : '.'} ${ruleNote(rule, fix)}`,
+})
 
 /** Like `withRule`, for an outcome. */
-export const failedByRule = <A>(rule: Leniency, outcome: E.Either<AwsError, A>): E.Either<AwsError, A> =>
-  E.isLeft(outcome) ? E.left(withRule(rule, outcome.left)) : outcome
+export const failedByRule = <A>(rule: Leniency, outcome: E.Either<AwsError, A>, fix: string): E.Either<AwsError, A> =>
+  E.isLeft(outcome) ? E.left(withRule(rule, outcome.left, fix)) : outcome
 
 /** SDKs retry this error. */
 export const internalError = (message: string): AwsError => awsError('InternalFailure', message, 500)

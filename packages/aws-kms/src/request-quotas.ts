@@ -28,7 +28,7 @@ const THROTTLED: AwsError = {
 
 /** Throttles the operations that manage keys, aliases, tags and grants. */
 export const withRequestQuotas = (service: Service, admits: RateLimit): Service =>
-  withRates(service, admits, RATES, withRule('kms-request-rate', THROTTLED))
+  withRates(service, admits, RATES, withRule('kms-request-rate', THROTTLED, 'Retry with backoff.'))
 
 /** Throttles encryption and decryption in each key store. */
 export const withStoreQuota = (stores: KeyStores, admits: RateLimit): KeyStores => {
@@ -37,6 +37,6 @@ export const withStoreQuota = (stores: KeyStores, admits: RateLimit): KeyStores 
     async (key, associatedData, input) =>
       admits(key.backing?.storeId ?? '', STORE_RATE)
         ? use(key, associatedData, input)
-        : E.left(withRule('key-store-rate', THROTTLED))
+        : E.left(withRule('key-store-rate', THROTTLED, 'Retry with backoff.'))
   return { ...stores, seal: limited(stores.seal), open: limited(stores.open) }
 }

@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Ask, type AwsError, type Call, failedByRule, type Operation, type Outcome } from '@hsmlab/aws-front'
+import { type Ask, type AwsError, type Call, type Operation, type Outcome } from '@hsmlab/aws-front'
 import type { Operations } from '@hsmlab/aws-kit/kms-model'
 import { askAboutKey, type Circumstances, refuseForeign } from './access/ask-about-key.ts'
 import { checkTokens } from './grants/grant-token.ts'
 import { aliasArn, findKey, type FoundKey } from './keys/find-key.ts'
-import { forUse, isTooNew } from './keys/key-state.ts'
+import { forUse, isTooNew, refuseNewReplica } from './keys/key-state.ts'
 import type { Kms } from './kms.ts'
-import { dryRun, invalidState, refuse } from './refusals.ts'
+import { dryRun, refuse } from './refusals.ts'
 import type { KeyUsage } from './state/specs.ts'
 import type { KmsKey } from './state/state.ts'
 
@@ -102,9 +102,7 @@ export const onKey = <Of extends Name>(kms: Kms, operation: Of, row: KeyRow<Of>)
       const key = kms.log.state().keys.get(call.allowed?.[0]?.resource ?? '')
       const found = key ? E.right({ key }) : findKey(kms.log.state(), call.caller, keyIdOf(input), options)
       if (E.isLeft(found)) return found
-      return waits && isTooNew(kms, found.right.key)
-        ? failedByRule('new-replica', invalidState(found.right.key.arn, 'creating'))
-        : run(found.right, input, call)
+      return waits && isTooNew(kms, found.right.key) ? refuseNewReplica(found.right.key) : run(found.right, input, call)
     },
   }
 }

@@ -175,7 +175,7 @@ export const defaultRulesOff = (mode: StrictMode): ReadonlyArray<Leniency> => {
 }
 
 /** The sentence with which screens and reports name the result of `defaultRulesOff`. Undefined if no default rule is off. */
-export const rulesOffText = (rules: ReadonlyArray<Leniency>): string | undefined => {
+export const rulesOffText = (rules: ReadonlyArray<string> = []): string | undefined => {
   if (rules.length === 0) return undefined
   const subject =
     rules.length === enforcedRules({}).length

@@ -3,9 +3,9 @@ type Several = string | ReadonlyArray<string>
 
 /** The options of `hsmlab up`, in camel case. `hsmlab up --help` describes them. Paths are relative to the current folder. */
 export type ClusterOptions = Readonly<{
-  /** Behaves like AWS where hsmlab is normally more lenient: calls on a lost HSM fail. The default is `HSMLAB_STRICT`. */
+  /** True enforces all of AWS's rules, and false none. The default is `HSMLAB_STRICT`, else the documented and measured rules. */
   strict?: boolean
-  /** The rules that strict mode does not enforce, by the names in its refusals. */
+  /** The rules to turn off, by the names in their refusals. */
   allowRule?: Several
   /** Path of a file with HSM users, HSM keys, KMS keys and buckets to create (docs/guides/fixtures.md). */
   fixtures?: string

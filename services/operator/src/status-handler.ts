@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Clock, Leniency } from '@hsmlab/ports'
+import { type Clock, defaultRulesOff, type Leniency } from '@hsmlab/ports'
 import {
   type ControlMethods,
   type DiskUsage,
@@ -158,6 +158,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
     const ofServices = diagnosis?.services.flatMap((each) => (each.disk ? { service: each.name, ...each.disk } : []))
     const disks = [...(disk ? [disk] : []), ...(ofServices ?? [])]
     const warnings = warningsOf(disks, running, E.isRight(audit) ? audit.right.forked : [])
+    const rulesOff = defaultRulesOff(facts)
     const status: InstanceStatus = {
       version,
       pid,
@@ -167,8 +168,9 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       ...(deps.writeLogs !== undefined && { isTemporary: true }),
       ...clusters,
       ...(aws !== undefined && E.isRight(aws) && { awsPrograms: aws.right.programs }),
-      ...(facts.strict === true && { strict: true }),
-      ...(facts.strict === true && facts.allowedRules?.[0] !== undefined && { allowedRules: facts.allowedRules }),
+      ...(facts.strict !== undefined && { strict: facts.strict }),
+      ...(facts.allowedRules?.[0] !== undefined && { allowedRules: facts.allowedRules }),
+      ...(rulesOff.length > 0 && { rulesOff }),
       faults: chaos.active(),
       ...(hosts && { services: hosts.services(), forgottenProxies: hosts.forgotten() }),
       ...(E.isRight(hostLosses) && hostLosses.right.losses.length > 0 && { hostLosses: hostLosses.right.losses }),

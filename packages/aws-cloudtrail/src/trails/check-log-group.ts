@@ -89,6 +89,6 @@ export const logGroupOf = async (
     ? await checkTargets(cloudtrail, call, { trail: request.Name, group, groupArn, roleArn })
     : E.right(undefined)
   return E.isLeft(checked) && cloudtrail.strictness.refuses('trail-log-group')
-    ? failedByRule('trail-log-group', checked)
+    ? failedByRule('trail-log-group', checked, 'First create the log group, and a role that may write to it.')
     : E.right({ groupArn, roleArn })
 }

@@ -138,7 +138,11 @@ const createGroup = async (groups: Groups, input: Operations['CreateLogGroup']['
   return decideOn(groups, name, call, (group) =>
     group === undefined || (group.made === undefined && !groups.strictness.refuses('cluster-log-group'))
       ? decided([{ type: 'LogGroupCreated', arn, name, groupClass, settings, tags }], {})
-      : E.left(group.made === undefined ? withRule('cluster-log-group', exists) : exists),
+      : E.left(
+          group.made === undefined
+            ? withRule('cluster-log-group', exists, "Create the group before the cluster's first HSM.")
+            : exists,
+        ),
   )
 }
 

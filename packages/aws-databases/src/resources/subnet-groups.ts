@@ -60,7 +60,7 @@ export const createGroup = async (
     if (groups.length >= quotas.groups) return refusals.tooManyGroups(quotas.groups)
     const { groupsOnAws = Infinity } = quotas
     if (groups.length >= groupsOnAws && fleet.strictness.refuses('subnet-groups'))
-      return failedByRule('subnet-groups', refusals.tooManyGroups(groupsOnAws))
+      return failedByRule('subnet-groups', refusals.tooManyGroups(groupsOnAws), 'Delete a subnet group first.')
     return E.right([{ type: 'SubnetGroupSet', ...group }])
   })
   return E.isLeft(done) ? done : E.right(group)

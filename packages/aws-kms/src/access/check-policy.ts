@@ -1,10 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Call, type Outcome, warnOfKeys } from '@hsmlab/aws-front'
+import { type Call, failedByRule, type Outcome, warnOfKeys } from '@hsmlab/aws-front'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { KeyPolicyCodec, readDocument, type ResourcePolicy } from '@hsmlab/policy'
-import { ruleNote } from '@hsmlab/ports'
 import type { Kms } from '../kms.ts'
-import { limitExceeded, refuse, refuseBecause, refuseWithoutMessage } from '../refusals.ts'
+import { limitExceeded, refuse, refuseWithoutMessage } from '../refusals.ts'
 import { askAboutKey, type KeyForAccessCheck } from './ask-about-key.ts'
 import { policyOf } from './key-policy.ts'
 import { bypassValues } from './key-values.ts'
@@ -56,10 +55,10 @@ export const checkPolicy = (kms: Kms, key: KeyForAccessCheck, call: Call, bypass
   if (read.right.length === 0) return refuseWithoutMessage(MALFORMED, 'The key policy has no statement.')
   const absent = kms.strictness.isChecked() ? absentPrincipal(read.right, call) : undefined
   if (absent !== undefined && kms.strictness.refuses('policy-principal')) {
-    return refuseBecause(
-      MALFORMED,
-      'Policy contains a statement with one or more invalid principals.',
-      `${absent} does not exist. ${ruleNote('policy-principal')}`,
+    return failedByRule(
+      'policy-principal',
+      malformed('Policy contains a statement with one or more invalid principals.'),
+      `${absent} does not exist. Create it first.`,
     )
   }
   const loose = overlyPermissiveKey(read.right)

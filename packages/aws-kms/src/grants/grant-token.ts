@@ -17,13 +17,13 @@ export const readToken = (token: string): Outcome<Readonly<{ keyArn: string; gra
     : refuse('InvalidGrantTokenException', 'The grant token is not valid.')
 }
 
-/** In strict mode, refuses malformed grant tokens. The token of a retired or revoked grant is ignored. */
+/** Refuses malformed grant tokens. The token of a retired or revoked grant is ignored. */
 export const checkTokens = (
   { strictness }: Pick<Kms, 'strictness'>,
   tokens: ReadonlyArray<string> = [],
 ): Outcome<unknown> => {
   const malformed = tokens.map(readToken).find(E.isLeft)
   return malformed !== undefined && strictness.refuses('grant-token')
-    ? failedByRule('grant-token', malformed)
+    ? failedByRule('grant-token', malformed, 'Pass the token that CreateGrant returned.')
     : E.right(undefined)
 }

@@ -69,9 +69,12 @@ export const isCreating = (kms: StateContext, key: KmsKey): boolean =>
 export const isTooNew = (kms: StateContext, key: KmsKey): boolean =>
   isCreatingOnAws(kms, key) && kms.strictness.refuses('new-replica')
 
+export const refuseNewReplica = ({ arn }: KmsKey): Outcome<never> =>
+  failedByRule('new-replica', invalidState(arn, 'creating'), 'Wait until the replica is Enabled.')
+
 /** Refuses a key that is not `Enabled`. */
 export const whenEnabled = (kms: StateContext, key: KmsKey): Outcome<KmsKey> =>
-  isTooNew(kms, key) ? failedByRule('new-replica', invalidState(key.arn, 'creating')) : inState(kms.log.state(), key)
+  isTooNew(kms, key) ? refuseNewReplica(key) : inState(kms.log.state(), key)
 
 /** Refuses a key that is not usable in its current state, or has another key usage. */
 export const forUse = (kms: StateContext, key: KmsKey, usage: KeyUsage, operation: string): Outcome<KmsKey> => {

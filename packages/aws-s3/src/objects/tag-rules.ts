@@ -56,7 +56,7 @@ type MayHaveTags = Readonly<{
   CreateBucketConfiguration?: Readonly<{ Tags?: ReadonlyArray<AwsTag> }>
 }>
 
-/** In strict mode, rejects tags with characters that AWS does not allow. */
+/** Rejects tags with characters that AWS does not allow. */
 export const checkTagCharacters = ({ Tagging, CreateBucketConfiguration }: MayHaveTags): Outcome<Tags> => {
   const tags =
     typeof Tagging === 'string'

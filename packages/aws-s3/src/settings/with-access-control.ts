@@ -36,7 +36,7 @@ export const withAccessControl = <Table extends object>(s3: S3, table: Table): T
       const run: Row['run'] = async (input, call) => {
         const tags = s3.strictness.isChecked() ? checkTagCharacters(input) : undefined
         if (tags !== undefined && E.isLeft(tags) && s3.strictness.refuses('tag-characters'))
-          return failedByRule('tag-characters', tags)
+          return failedByRule('tag-characters', tags, 'Use only letters, digits, spaces and + - = . _ : / @ in tags.')
         const problem = aclProblem(s3, input)
         return problem === undefined ? withoutHints(s3, input, call, await row.run(input, call)) : E.left(problem)
       }

@@ -101,8 +101,8 @@ export const readArguments = async (
 
 /** The options that differ from the defaults. Under `hsmlab run`, the run supplies all others. */
 export const ownOptionsOf = async (options: PrivateOptions): Promise<OwnOptions> => {
-  const { HSMLAB_STRICT, HSMLAB_MODE, HSMLAB_REGION } = options.environment
-  const environment = { HSMLAB_STRICT, HSMLAB_MODE, HSMLAB_REGION }
+  const { HSMLAB_STRICT, HSMLAB_ALLOW_RULE, HSMLAB_MODE, HSMLAB_REGION } = options.environment
+  const environment = { HSMLAB_STRICT, HSMLAB_ALLOW_RULE, HSMLAB_MODE, HSMLAB_REGION }
   const defaults = await readArguments(['--no-config'], '.', environment)
   if (E.isLeft(defaults)) throw new Error(defaults.left)
   // The run compares these options with its own environment, which may differ from this one.

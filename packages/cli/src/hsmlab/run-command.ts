@@ -12,6 +12,8 @@ import {
   routingNotice,
   type Warn,
 } from '@hsmlab/instance'
+import { readStrictMode } from '@hsmlab/instance/facts'
+import { defaultRulesOff, rulesOffText } from '@hsmlab/ports'
 import type { Problem } from '@hsmlab/protocol/local'
 
 /** These codes are apart from those of most commands. From 125 on, they are those of `env` and `docker run`. */
@@ -107,6 +109,10 @@ export const runCommand = async (
   for (const name of PASSED_ON) process.on(name, () => onSignal(name))
   const notice = routingNotice(options.environment, { services })
   if (notice !== undefined) warn(notice)
+  // The start refuses invalid variables.
+  const mode = readStrictMode(options.environment, options)
+  const rulesOff = E.isRight(mode) ? rulesOffText(defaultRulesOff(mode.right)) : undefined
+  if (rulesOff !== undefined) warn(rulesOff)
   const crashes: Problem[] = []
   let isRunning = false
   const onCrash = (crash: Problem): void => {

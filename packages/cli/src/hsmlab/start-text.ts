@@ -2,6 +2,7 @@ import { type Environment, type InstanceAddress, system } from '@hsmlab/adapter-
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
+import { rulesOffText } from '@hsmlab/ports'
 import type { ClusterLogins, ClusterStatus, InstanceFile, InstanceStatus } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import { verbatim } from './colour.ts'
@@ -136,6 +137,7 @@ export const startText = (started: StartSummary, invocation: Invocation): string
           .map(([title = '', value = '']) => `  ${title.padEnd(TITLE_WIDTH)}  ${verbatim(visible(value))}`)
           .join('\n')
       : textTable(facts, '  '),
+    ...[rulesOffText(status.rulesOff) ?? []].flat(),
     ...lossTexts(status),
     ...started.clock.notes,
     ...pathHint(environment),
@@ -152,6 +154,7 @@ export const startedJson = ({ instance, status, clock, readyMillis, dataDirector
   dataDirectory,
   readyMillis: Math.round(readyMillis),
   clusters: status.clusters.map(({ clusterId, state }) => ({ clusterId, state })),
+  ...(status.rulesOff && { rulesOff: status.rulesOff }),
   ...(status.auditLost && { auditLost: status.auditLost }),
   ...(status.auditRepairs && { auditRepairs: status.auditRepairs }),
   ...(status.callsLost && { callsLost: status.callsLost }),

@@ -120,11 +120,18 @@ const refuses = async (
 const HALF_CERTIFICATE =
   "AWS's tool needs --client-cert-hsm-tls-file and --client-key-hsm-tls-file in the same command."
 
-const SCENARIO_MARK = 'This CA belongs to an hsmlab scenario. The configure tools replace it.\n'
+const MARK_START = 'This CA belongs to an hsmlab '
+const TEMPORARY_MARK = `${MARK_START}instance that is temporary. The configure tools replace it.\n`
+
+const isTemporaryInstance = async (dataDirectory: string): Promise<boolean> => {
+  const status = await withControl(dataDirectory, ({ call }) => call('status', {}))
+  return E.isRight(status) && status.right.isTemporary === true
+}
 
 /**
- * Copies the cluster's CA certificate to a client that has none yet, if hsmlab runs on this machine. AWS's tools do not. A scenario
- * creates a new CA for each run, which no image can contain, so its cluster's CA is copied in strict mode too.
+ * Copies the cluster's CA certificate to a client that has none yet, if hsmlab runs on this machine. AWS's tools do not, so the
+ * rule cluster-ca forbids it. A scenario or a temporary instance creates a new CA for each run, which no image can contain, so its CA is
+ * always copied.
  */
 const copyCertificate = async (
   home: ClientHome,
@@ -135,9 +142,10 @@ const copyCertificate = async (
 ): Attempt<void> => {
   if (local === undefined || clusterId === undefined || hsmCaFile !== undefined) return E.right(undefined)
   const present = await readNamedFileIfAny(path)
-  if (E.isLeft(present) || present.right?.startsWith(SCENARIO_MARK) === false) return E.right(undefined)
-  const isScenario = environment['HSMLAB_CLUSTER_ID'] === clusterId
-  if (!isScenario && (!isOutside || (await refuses(local, 'cluster-ca')))) return E.right(undefined)
+  if (E.isLeft(present) || present.right?.startsWith(MARK_START) === false) return E.right(undefined)
+  const isTemporary =
+    environment['HSMLAB_CLUSTER_ID'] === clusterId || (isOutside && (await isTemporaryInstance(local.dataDirectory)))
+  if (!isTemporary && (!isOutside || (await refuses(local, 'cluster-ca')))) return E.right(undefined)
   const answer = await withControl(local.dataDirectory, ({ call }) => call('customerCa', { clusterId }))
   if (E.isLeft(answer)) {
     return E.left(
@@ -147,7 +155,7 @@ const copyCertificate = async (
   const { certificate } = answer.right
   return certificate === undefined
     ? E.right(undefined)
-    : home.write(path, (isScenario ? SCENARIO_MARK : '') + certificate)
+    : home.write(path, (isTemporary ? TEMPORARY_MARK : '') + certificate)
 }
 
 type Verb = keyof ReturnType<typeof configureSyntax>

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { groupedCountText } from '@hsmlab/event-sourcing'
+import { rulesOffText } from '@hsmlab/ports'
 import { type Diagnosis, effectsOf } from '@hsmlab/protocol/local'
 import { answeringText, causesText, mayHoldUpCalls } from '../diagnosis-texts.ts'
 import { connection, isProxyUnchecked, outage, status } from '../live.ts'
@@ -43,6 +44,7 @@ const Warnings = (): JSX.Element => (
     {status.value?.warnings?.map(({ subject, summary, text, fix }) => (
       <b key={subject} class="bad" title={`${text} ${fix}`}>{`${summary}. `}</b>
     ))}
+    {status.value?.rulesOff && <b>{`${rulesOffText(status.value.rulesOff)} `}</b>}
   </>
 )
 

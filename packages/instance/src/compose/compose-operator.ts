@@ -13,6 +13,7 @@ import { type Operator, startOperator, untilLinked } from '../operator/start-ope
 import { clientProxy } from '../services/client-proxy.ts'
 import { titleOf } from '../services/service.ts'
 import type { StartFailure } from '../start-failure.ts'
+import { strictVariables } from '../strict-mode.ts'
 import { natsSettings, nkeySeedOf, OPERATOR_AT, OWN_SOCKETS } from './containers.ts'
 import { natsCa } from './nats-certificates.ts'
 import { openPreparedVolume } from './prepare-volumes.ts'
@@ -32,7 +33,7 @@ export type ComposeOptions = Readonly<{
   empty: boolean
   /** The mode of the ready-made cluster. */
   mode?: ClusterMode | undefined
-  strict: boolean
+  strict?: boolean | undefined
   allowedRules?: ReadonlyArray<Leniency> | undefined
   /** The variables of docker-compose.yml, as lines of `NAME=value`. */
   composeVariables?: string | undefined
@@ -44,7 +45,7 @@ const CONSOLE_PORT = 4581
 
 /** Further client proxies can join from containers on the composition's networks. */
 const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logger) => {
-  const { folder, hostFolder, version, strict, allowedRules = [], controllerUrl } = options
+  const { folder, hostFolder, version, controllerUrl } = options
   const secrets = { ca: (await natsCa(folder)).certificate, nkeySeed: await nkeySeedOf(folder, clientProxy) }
   const { nats, variables } = natsSettings(instance.region, clientProxy, secrets)
   return openLinks({
@@ -55,7 +56,7 @@ const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logg
     inContainers: hostFolder === undefined ? instance.services.map(titleOf) : [],
     settings: () => ({
       nats,
-      variables: { ...variables, HSMLAB_STRICT: String(strict), HSMLAB_ALLOW_RULE: allowedRules.join() },
+      variables: { ...variables, ...strictVariables(options) },
     }),
     shell: () => ({ endpoint: controllerUrl, hasIam: false }),
   })

@@ -40,7 +40,7 @@ import {
   readMode,
   readOrigins,
 } from '../ready-made/facts.ts'
-import { allowedRulesOf } from '../allowed-rules.ts'
+import { readStrictMode } from '../strict-mode.ts'
 import { draftOf } from '../saved-state/restore-draft.ts'
 import type { EmbeddedInstance, startEmbedded } from '../start-embedded.ts'
 import { withSpaceNeeded } from '../data-folder/disk-usage.ts'
@@ -73,7 +73,7 @@ export type UpOptions = Readonly<{
   requireHit?: boolean | undefined
   /** Switches to write into the clients' settings. */
   switches?: ClientSwitches
-  /** Follows AWS's behaviour where hsmlab is more lenient by default. The default is `HSMLAB_STRICT`. */
+  /** True enforces all rules, and false none. The default is `HSMLAB_STRICT`, else the default rules. */
   strict?: boolean | undefined
   allowedRules?: ReadonlyArray<Leniency> | undefined
   /** State changes take as long as on AWS. */
@@ -281,7 +281,7 @@ const startServices = async (
     mode,
     hsms,
     switches: options.switches,
-    strict: options.strict === true,
+    strict: options.strict,
     allowedRules: options.allowedRules,
     capacity,
     clientPlace,
@@ -370,12 +370,8 @@ export const startHere = async (options: UpOptions, isInterrupted = (): boolean 
   if (allowedOrigins === undefined) {
     return E.left({ code: 'OriginInvalid', message: `HSMLAB_ALLOW_ORIGIN: ${ORIGIN_EXPECTED}` })
   }
-  const strict = environment['HSMLAB_STRICT'] || 'false'
-  if (strict !== 'true' && strict !== 'false') {
-    return E.left({ code: 'StrictInvalid', message: `HSMLAB_STRICT: ${strict}. Set it to true or false.` })
-  }
-  const allowedRules = allowedRulesOf(environment, options.allowedRules)
-  if (E.isLeft(allowedRules)) return E.left({ code: 'StrictInvalid', message: allowedRules.left })
+  const strictMode = readStrictMode(environment, options)
+  if (E.isLeft(strictMode)) return E.left({ code: 'StrictInvalid', message: strictMode.left })
   const { HSMLAB_MODE: namedMode = '' } = environment
   const mode = options.mode ?? readMode(namedMode)
   if (namedMode !== '' && mode === undefined) {
@@ -388,8 +384,7 @@ export const startHere = async (options: UpOptions, isInterrupted = (): boolean 
     hsmQuota,
     allowedOrigins,
     mode,
-    strict: options.strict ?? strict === 'true',
-    allowedRules: allowedRules.right,
+    ...strictMode.right,
   }
   const started = await startOnFolder(options, iam.right?.iam, isInterrupted, (regional) =>
     startServices(resolved, regional, iam.right, listen),

@@ -39,8 +39,8 @@ export const lendInTurn = (host: Host, options: PrivateOptions): TurnLender => {
     variables: { HSMLAB_RUN_IN_TURN: 'true' },
     keepState: () => void (hasCheckpoint = false),
     lend: async ({ options: own, suite }, onWait) => {
-      // The search decides whether the instance may be lenient, and checks the hits of its own faults.
-      const wanted = { ...own, strict: own.strict || undefined, requireHit: undefined }
+      // The search checks the hits of its own faults.
+      const wanted = { ...own, requireHit: undefined }
       if (Object.keys(differences(wanted, { ...options, ...options.stateOrigin })).length > 0) return OTHER_OPTIONS
       if (suites.has(suite)) return SECOND_INSTANCE
       if (suites.size > 0) onWait()

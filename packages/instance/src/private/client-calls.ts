@@ -3,8 +3,8 @@ import type { Application } from '@hsmlab/client'
 import { strictnessOf } from '@hsmlab/ports'
 import { serviceAway } from '@hsmlab/protocol/local'
 import type { UpOptions } from '../launch/start-here.ts'
-import { allowedRulesOf } from '../allowed-rules.ts'
 import type { EmbeddedInstance, EmbeddedHere } from '../start-embedded.ts'
+import { readStrictMode } from '../strict-mode.ts'
 import type { Call, CallResult } from './messages.ts'
 
 type Methods = Record<string, (...args: ReadonlyArray<unknown>) => Promise<unknown>>
@@ -25,14 +25,11 @@ export const clientCalls = (
     environment,
   }: Pick<UpOptions, 'switches' | 'strict' | 'allowedRules' | 'environment'>,
 ): ((call: Call) => Promise<CallResult>) => {
-  // The start has refused invalid names.
-  const allowed = allowedRulesOf(environment, allowedRules)
+  // The start has refused invalid variables.
+  const mode = readStrictMode(environment, { strict, allowedRules })
   const settings = {
     keyAvailabilityCheck: switches?.keyAvailabilityCheck !== false,
-    strictness: strictnessOf({
-      strict: strict ?? environment['HSMLAB_STRICT'] === 'true',
-      allowedRules: E.isRight(allowed) ? allowed.right : [],
-    }),
+    strictness: strictnessOf(E.isRight(mode) ? mode.right : {}),
   }
   const applications = new Map<Call['target'], Application>()
   let lastId = 0

@@ -1,7 +1,10 @@
 import { resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import * as E from 'fp-ts/lib/Either.js'
 import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
+import type { StrictMode } from '@hsmlab/ports'
 import { readMode } from '../ready-made/facts.ts'
+import { readStrictMode } from '../strict-mode.ts'
 import type { PrivateOptions } from './host.ts'
 
 /** The options that a test suite has chosen itself. All others are those of the run. */
@@ -37,30 +40,37 @@ const regionsOf = ({ regions = [] }: OwnOptions, fallback: string | undefined): 
   return fallback ? [fallback] : undefined
 }
 
+/** An invalid variable is left to the start, which refuses it. */
+const strictModeOf = (
+  { strict, allowedRules }: OwnOptions,
+  environment: OwnOptions['environment'] = {},
+): StrictMode => {
+  const mode = readStrictMode(environment, { strict, allowedRules })
+  const read = E.isRight(mode) ? mode.right : { strict, allowedRules }
+  return { strict: read.strict, allowedRules: read.allowedRules?.length ? read.allowedRules : undefined }
+}
+
 /**
- * The options of `wanted` that differ from `base`, with absolute paths. `HSMLAB_STRICT`, `HSMLAB_MODE` and `HSMLAB_REGION` count as
+ * The options of `wanted` that differ from `base`, with absolute paths. The variables of the rules, the mode and the Region count as
  * options if the two environments differ in them. Without a difference, the result is empty.
  */
 export const differences = (wanted: OwnOptions, base: OwnOptions): OwnOptions => {
   const { environment = {}, switches: wantedSwitches = {}, origin: _origin, ...others } = wanted
-  const {
-    HSMLAB_STRICT: strict,
-    HSMLAB_MODE: mode,
-    HSMLAB_REGION: region,
-  } = changed(environment, base.environment ?? {})
+  const variables = changed(environment, base.environment ?? {})
+  const { HSMLAB_MODE: mode, HSMLAB_REGION: region } = variables
   const switches = changed(wantedSwitches, base.switches ?? {})
   const effective = {
     ...base,
     requireHit: base.requireHit ?? false,
     regions: regionsOf(base, base.environment?.['HSMLAB_REGION'] || (base.stateFile ? undefined : DEFAULT_HOME_REGION)),
-    strict: base.strict ?? (base.environment && base.environment['HSMLAB_STRICT'] === 'true'),
+    ...strictModeOf(base, base.environment),
     mode:
       base.mode ?? (base.environment && readMode(base.environment['HSMLAB_MODE'] || (base.stateFile ? '' : 'FIPS'))),
   }
   const chosen = {
     ...others,
     regions: regionsOf(others, region),
-    strict: others.strict ?? (strict ? strict === 'true' : undefined),
+    ...strictModeOf(others, variables),
     mode: others.mode ?? (mode ? readMode(mode) : undefined),
   }
   return { ...changed<OwnOptions>(chosen, effective), ...(Object.keys(switches).length > 0 && { switches }) }

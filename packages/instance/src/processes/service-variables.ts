@@ -6,6 +6,7 @@ import { FaultState, type ServiceCredentials } from '@hsmlab/protocol/local'
 import { placeVariables } from '@hsmlab/reachability'
 import type { Instance } from '../data-folder/instance-folder.ts'
 import type { Service } from '../services/service.ts'
+import { strictVariables } from '../strict-mode.ts'
 import type { ProcessesOptions } from './start-processes.ts'
 
 export type Variables = Readonly<Record<string, string>>
@@ -26,8 +27,7 @@ const textOf = (value: string | number | undefined): string => (value === undefi
 
 const commonVariables = (options: ProcessesOptions): Variables => ({
   HSMLAB_TIME_SCALE: options.timeScale,
-  HSMLAB_STRICT: String(options.strict === true),
-  HSMLAB_ALLOW_RULE: options.allowedRules?.join() ?? '',
+  ...strictVariables(options),
   HSMLAB_CAPACITY: options.capacity ?? '',
   HSMLAB_HSM_QUOTA: textOf(options.hsmQuota),
   HSMLAB_ALLOW_HSM1: String(options.allowHsm1 === true),

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { packageVersion } from '@hsmlab/adapter-node/local'
 import { required, type RunningService } from '@hsmlab/adapter-node/service'
 import { serveHealth, startComposeOperator } from '../compose/index.ts'
-import { allowedRulesOf, MODE_EXPECTED, readMode } from '../ready-made/facts.ts'
+import { MODE_EXPECTED, readMode, readStrictMode } from '../ready-made/facts.ts'
 import { describeStartFailure } from '../start-failure.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
@@ -23,8 +23,8 @@ export const startOperatorService = async (environment: Environment): Promise<E.
   const { HSMLAB_MODE: named = '' } = environment
   const mode = readMode(named)
   if (named !== '' && mode === undefined) return E.left(`HSMLAB_MODE: ${named}. ${MODE_EXPECTED}`)
-  const allowedRules = allowedRulesOf(environment)
-  if (E.isLeft(allowedRules)) return allowedRules
+  const strictMode = readStrictMode(environment)
+  if (E.isLeft(strictMode)) return strictMode
   const consoleUrl = environment['HSMLAB_CONSOLE_URL'] || undefined
   const started = await startComposeOperator({
     folder,
@@ -35,8 +35,7 @@ export const startOperatorService = async (environment: Environment): Promise<E.
     clusterIdFile: environment['HSMLAB_CLUSTER_ID_FILE'] || undefined,
     empty,
     mode,
-    strict: environment['HSMLAB_STRICT'] === 'true',
-    allowedRules: allowedRules.right,
+    ...strictMode.right,
     composeVariables: environment['HSMLAB_COMPOSE_VARIABLES'] ?? '',
     version: packageVersion(),
   })

@@ -25,7 +25,7 @@ import { type GreetingOptions, STREAMS } from '../link/greet-operator.ts'
 import { keepLinked } from '../link/keep-linked.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { storeRefusal } from '../link/refusal.ts'
-import { allowedRulesOf } from '../allowed-rules.ts'
+import { readStrictMode } from '../strict-mode.ts'
 import type { ServiceHost } from '../services/open-service.ts'
 import { busNameOf, type Service } from '../services/service.ts'
 import { describeStartFailure } from '../start-failure.ts'
@@ -112,9 +112,8 @@ const runService = async (
   if (E.isLeft(sockets)) return sockets
   const options = (await service.read?.(environment)) ?? E.right({})
   if (E.isLeft(options)) return options
-  const allowedRules = allowedRulesOf(environment)
-  if (E.isLeft(allowedRules)) return allowedRules
-  const mode = { strict: environment['HSMLAB_STRICT'] === 'true', allowedRules: allowedRules.right }
+  const mode = readStrictMode(environment)
+  if (E.isLeft(mode)) return mode
   const logsToMake = await readLogsToMake(root, service)
 
   const closers: Closers = []
@@ -152,7 +151,7 @@ const runService = async (
     keys: { path: servicePaths(root, service).credentials, content: credentials.keys },
     hardware: credentials.hardware,
     isLogToMake: (folder) => logsToMake.includes(folder),
-    options: { host: settings.host, ...options.right, ...mode },
+    options: { host: settings.host, ...options.right, ...mode.right },
     faults: initialFaults(environment),
     socketAt,
     loseFeed: bus.loseFeed,

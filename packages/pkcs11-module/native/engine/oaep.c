@@ -28,7 +28,7 @@ bool has_oaep_padding(const unsigned char *block, int length) {
 bool refuses_oaep(const char *function) {
   if (!login_connect() || !instance_refuses("engine-oaep")) return false;
   reported(function, refusal(CKR_MECHANISM_INVALID, "div by zero: AWS's engine fails on RSA-OAEP with a key of the HSMs, and "
-                                                    "--strict follows it. Use the PKCS#11 library or the JCE provider"
+                                                    "so does hsmlab's. Use the PKCS#11 library or the JCE provider"
                                                     RULE_NOTE("engine-oaep")));
   fail(NOT_SUPPORTED, last_reason());
   return true;

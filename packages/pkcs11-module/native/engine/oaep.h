@@ -1,4 +1,4 @@
-/* AWS's engine fails on RSA-OAEP with a key of the HSMs ("Known issues for the OpenSSL Dynamic Engine"). So does this one, with --strict. */
+/* AWS's engine fails on RSA-OAEP with a key of the HSMs ("Known issues for the OpenSSL Dynamic Engine"). So does this one, under the rule engine-oaep. */
 #ifndef HSMLAB_ENGINE_OAEP_H
 #define HSMLAB_ENGINE_OAEP_H
 

@@ -1,4 +1,4 @@
-/* What AWS's provider needs, and this one only with --strict: OpenSSL 3.2, and a cluster that answers while OpenSSL loads it. */
+/* What AWS's provider needs, and this one unless their rules are off: OpenSSL 3.2, and a cluster that answers while OpenSSL loads it. */
 #include <stdatomic.h>
 
 #include "../address.h"
@@ -13,7 +13,7 @@ bool accepts_version(const provider_t *provider) {
   if (is_version_accepted || libcrypto.OpenSSL_version_num() >= 0x30200000UL) return true;
   if (!instance_refuses("provider-openssl")) return is_version_accepted = true;
   return fail_unsupported(provider, refused("C_Initialize", CKR_FUNCTION_NOT_SUPPORTED,
-                                            "AWS's provider needs OpenSSL 3.2 or newer, and --strict follows it. With this older "
+                                            "AWS's provider needs OpenSSL 3.2 or newer, and so does hsmlab's. With this older "
                                             "OpenSSL, use the engine cloudhsm" RULE_NOTE("provider-openssl")));
 }
 

@@ -124,10 +124,12 @@ export const ApiStatus = t.intersection([
     faults: t.readonlyArray(ActiveFault),
   }),
   optional({
-    /** True if the instance was started with `--strict`. */
+    /** True with `--strict`, and false with `--no-strict`. It is missing with the default rules. */
     strict: t.boolean,
-    /** The rules that strict mode does not enforce. */
+    /** The rules that `--allow-rule` has turned off. */
     allowedRules: t.readonlyArray(t.string),
+    /** The rules that hold by default, and are off in this instance. */
+    rulesOff: t.readonlyArray(t.string),
     /** The controller does not answer, so the clusters are unknown. */
     controllerAway: t.boolean,
     /** The clusters that each client tool uses, if there are several clusters and the client proxy answers. */

@@ -60,7 +60,8 @@ export const findProfile = async (
   if (E.isLeft(found)) return found
   if (found.right !== undefined) return E.right({ Arn: found.right.Arn, Id: found.right.InstanceProfileId })
   if (arn === '' ? NAME.test(name) : ARN.test(arn)) {
-    if (ebs.strictness.refuses('instance-profile')) return failedByRule('instance-profile', invalidProfile(named))
+    if (ebs.strictness.refuses('instance-profile'))
+      return failedByRule('instance-profile', invalidProfile(named), 'Call CreateInstanceProfile first.')
     const { account, region } = call.caller.accountRegion
     return E.right({ Arn: arn || `arn:${partitionOf(region)}:iam::${account}:instance-profile/${name}` })
   }

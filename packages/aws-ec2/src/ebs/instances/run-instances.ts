@@ -98,7 +98,7 @@ const check = (ebs: Ebs, input: In<'RunInstances'>, call: Call): Outcome<void> =
   const isMissing =
     keyName !== undefined && keyPairNamed(ebs.log.state(), call.caller.accountRegion, keyName) === undefined
   return isMissing && ebs.strictness.refuses('key-pair')
-    ? failedByRule('key-pair', noSuchKeyPair(keyName))
+    ? failedByRule('key-pair', noSuchKeyPair(keyName), 'Call CreateKeyPair or ImportKeyPair first.')
     : E.right(undefined)
 }
 

@@ -59,5 +59,7 @@ export const findSnapshot = (
   const refusal = incorrectState(
     `Snapshot is in invalid state - ${snapshot.failure === undefined ? 'pending' : 'error'}`,
   )
-  return snapshot.completedAt === undefined ? refusal : failedByRule('new-snapshot', refusal)
+  return snapshot.completedAt === undefined
+    ? refusal
+    : failedByRule('new-snapshot', refusal, 'Wait until the snapshot is completed.')
 }

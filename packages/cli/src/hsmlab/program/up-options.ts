@@ -96,12 +96,12 @@ const addBehaviourOptions = (up: Command): Command =>
     .optionsGroup('Behaviour of the simulated AWS:')
     .option(
       '--strict',
-      'behave like AWS where hsmlab is more lenient; for example, calls to a lost HSM fail [HSMLAB_STRICT]',
+      "also enforce AWS's delays and rate limits, and the rules that rest on one report or a guess [HSMLAB_STRICT]",
     )
-    .addOption(new Option('--no-strict', 'turn off strict mode').hideHelp())
+    .option('--no-strict', 'turn off all rules, so that calls succeed that fail on AWS, such as those to a lost HSM')
     .option(
       '--allow-rule <NAME>',
-      'turn off the strict rule that a refusal names; the profile still warns; repeatable [HSMLAB_ALLOW_RULE]',
+      'turn off the rule that a refusal names; the profile still warns; repeatable [HSMLAB_ALLOW_RULE]',
       ruleArgument,
       [],
     )

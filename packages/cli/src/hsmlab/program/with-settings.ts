@@ -49,8 +49,7 @@ const applySettings = async (
   if (E.isLeft(settings)) return E.left({ code: 'SettingsMalformed', message: settings.left })
   const isTyped = (name: string): boolean =>
     command.getOptionValueSource(name) === 'cli' || (name === 'data' && namesData(environment))
-  // In other files than a project file, `strict: false` has always left the choice to HSMLAB_STRICT.
-  const flags = [...ignored(isProject), ...(isProject ? [] : ['--no-strict'])]
+  const flags = ignored(isProject)
   const untyped = settings.right.filter(({ option }) => !isTyped(option.attributeName()))
   const used = untyped.filter(({ option }) => !flags.includes(option.long ?? ''))
   for (const { option, value } of used) command.setOptionValueWithSource(option.attributeName(), value, 'config')

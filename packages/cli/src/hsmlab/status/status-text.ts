@@ -1,6 +1,7 @@
 import { addressText, type InstanceAddress, isRemote } from '@hsmlab/adapter-node/local'
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
+import { rulesOffText } from '@hsmlab/ports'
 import { diskText, type InstanceStatus } from '@hsmlab/protocol/local'
 import { awsCommand, visible } from '@hsmlab/user-files'
 import { activeFaultsText } from '../chaos/faults.ts'
@@ -58,8 +59,9 @@ export const titleText = ({ instance, status, nowMillis }: StatusView): string =
   const up = durationText(nowMillis - status.startedAtMicros / 1000)
   const where = isRemote(instance) ? `at ${addressText(instance)}` : `data ${status.dataDirectory}`
   const except = status.allowedRules === undefined ? '' : ` except ${status.allowedRules.join(', ')}`
-  const first = `hsmlab ${status.version}  pid ${status.pid}  up ${up}${status.strict === true ? '  strict' : ''}${except}`
-  return `${first}${first.length + where.length + 2 > LINE_WIDTH ? '\n' : '  '}${where}`
+  const rulesOff = rulesOffText(status.rulesOff)
+  const first = `hsmlab ${status.version}  pid ${status.pid}  up ${up}${status.strict === true ? `  strict${except}` : ''}`
+  return `${first}${first.length + where.length + 2 > LINE_WIDTH ? '\n' : '  '}${where}${rulesOff === undefined ? '' : `\n${rulesOff}`}`
 }
 
 export const noClusterTexts = (status: InstanceStatus): ReadonlyArray<string> => {

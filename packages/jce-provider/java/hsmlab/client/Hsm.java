@@ -6,17 +6,21 @@ import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The HSMs of a cluster, with this program's sessions and login. After a lost connection, the next call reconnects and logs in again. An
- * explicit login is not repeated in strict mode, or after a reset. Token keys keep their handles; session keys are lost.
+ * explicit login is not repeated under the rule explicit-login, or after a reset. Token keys keep their handles; session keys are lost.
  */
 public final class Hsm {
   private static final byte[] HANDSHAKE = "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1".getBytes(StandardCharsets.US_ASCII);
   private static final int SLOTS_MAX = 64;
   private static final int SEED_SIZE = 16;
 
+  /** The rules that the provider applies itself, also while it is disconnected. */
+  private static final List<String> OWN_RULES = List.of("second-provider", "long-gcm-message", "zero-iv-unwrap", "certificate-alias");
   private static final ThreadLocal<Boolean> CONNECTING = ThreadLocal.withInitial(() -> false);
 
   /** Object handles are derived from this seed, so they stay the same on a new connection. */
@@ -27,6 +31,8 @@ public final class Hsm {
   private volatile Connection connection;
   private long slot;
   private boolean isStrict;
+  /** Those of `OWN_RULES` that the instance enforced at the last connection. */
+  private volatile List<String> enforced = OWN_RULES;
   /** The PIN for logging in on a new connection. */
   private byte[] pin;
   /** The program has passed that PIN to `login`. */
@@ -85,6 +91,7 @@ public final class Hsm {
         isLoginReset = true;
       }
       isStrict = saysStrict(next);
+      enforced = OWN_RULES.stream().filter(rule -> Reports.sendLeniency(next, "?" + rule)).collect(Collectors.toList());
       long[] slots = next.exchange(new Request(Call.GET_SLOT_LIST).u8(1).u32(SLOTS_MAX)).list();
       if (slots.length == 0) throw noSlot(next);
       Session session = open(next, slots[0]);
@@ -198,11 +205,16 @@ public final class Hsm {
 
   /** Call this when a request needs the leniency. True if hsmlab enforces its rule. Otherwise a running profile counts the use. */
   public boolean refuses(String leniency) {
+    try {
+      if (connection == null) connect();
+    } catch (IOException | HsmException failure) {
+      // The default rules apply until an instance has answered. `connect` has logged the failure.
+    }
     Connection current = connection;
-    return current == null || current.isBroken() ? isStrict() : Reports.sendLeniency(current, leniency);
+    return current == null || current.isBroken() ? enforced.contains(leniency) : Reports.sendLeniency(current, leniency);
   }
 
-  /** The end of every message with which strict mode refuses a request. */
+  /** The end of every message with which a rule refuses a request. */
   public static String ruleNote(String rule) {
     return " [AWS rule " + rule + "; --allow-rule turns it off]";
   }
@@ -223,7 +235,7 @@ public final class Hsm {
     if (!isLoginReset && (!isStrict || !hasOldHandles)) return session;
     giveBack(session);
     String why = isLoginReset ? "A reset of hsmlab has ended the login."
-        : "With --strict, a login ends with the connection." + ruleNote("explicit-login");
+        : "An explicit login ends with the connection. Log in again, or set HSM_USER and HSM_PASSWORD." + ruleNote("explicit-login");
     throw logged(new HsmException(Code.USER_NOT_LOGGED_IN, why));
   }
 
