@@ -14,13 +14,21 @@ const OWN = [
   { name: 'AWS_ENDPOINT_URL', value: ENDPOINT },
   { name: 'AWS_ACCESS_KEY_ID', value: '000000000000' },
 ]
-/** The changes of `hsmlab run` to a shell in which every variable is set. */
-const CHANGES = programVariables(OWN, new Proxy({}, { get: (_, name) => `own-${String(name)}` }))
+/** The changes of `hsmlab run` to a shell in which every variable is set. Only the `listed` ones appear in a list of its variables. */
+const changesWith = (listed: ReadonlyArray<string>) =>
+  programVariables(
+    OWN,
+    new Proxy(Object.fromEntries(listed.map((name) => [name, ''])), { get: (_, name) => `own-${String(name)}` }),
+  )
+const ENDPOINTS = overridingVariables({}).filter((name) => !name.startsWith('AWS_USE_'))
+/** A Compose project may have its own server for the services that handle no keys or credentials. */
+const CHANGES = changesWith(ENDPOINTS.filter((name) => /^AWS_.*(?:KMS|STS|CLOUDHSM)/.test(name)))
 const USERS = Object.fromEntries(CHANGES.map(({ name }) => [name, 'own']))
 
 test('docker run --hsmlab passes or removes every variable that hsmlab run changes', (t) => {
   const passed = byName(programVariables(OWN, { HOME: root }))
-  t.deepEqual([...Object.keys(passed), ...overridingVariables(passed)].toSorted(), Object.keys(USERS).toSorted())
+  const changed = changesWith(ENDPOINTS).map(({ name }) => name)
+  t.deepEqual([...Object.keys(passed), ...overridingVariables(passed)].toSorted(), changed.toSorted())
 })
 
 test('the Compose override replaces every variable that hsmlab run changes', async (t) => {

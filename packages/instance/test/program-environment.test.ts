@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test from 'ava'
 import { byName, programEnvironment, programVariables } from '../src/variables/program-environment.ts'
-import { routingNotice } from '../src/variables/service-endpoints.ts'
+import { routingNotice, serviceEndpointVariables } from '../src/variables/service-endpoints.ts'
 
 const ENDPOINT = 'http://lab.test:4580'
 const WITH_IAM = [
@@ -20,23 +20,35 @@ const SHELL = {
 const endpointsOf = (variables: object) =>
   Object.fromEntries(Object.entries(variables).filter(([name]) => name.startsWith('AWS_ENDPOINT')))
 
-test('variables send S3 and SQS elsewhere but not KMS, and one line names all three without their secrets', (t) => {
-  const { AWS_ENDPOINT_URL_KMS: _, ...kept } = SHELL
-  t.deepEqual(endpointsOf(programEnvironment(OWN, SHELL)), { ...kept, AWS_ENDPOINT_URL: ENDPOINT })
-  t.is(
-    routingNotice(SHELL),
-    'Your environment sends services away from hsmlab: AWS_ENDPOINT_URL_S3 (http://s3.test), AWS_ENDPOINT_URL_SQS (https://sqs.test). AWS_ENDPOINT_URL_KMS is ignored, so that these calls reach hsmlab.',
-  )
+test('a program under test gets no endpoint of the shell, and one line names them', (t) => {
+  const names = [...serviceEndpointVariables(), 'AWS_ENDPOINT_URL_SQS', 'AWS_ENDPOINT_URL_OF_A_FUTURE_SERVICE']
+  for (const name of names) {
+    const shell = { [name]: 'http://elsewhere.test' }
+    t.false(name in programEnvironment(OWN, shell), name)
+    t.is(byName(programVariables(OWN, shell))[name], '', name)
+  }
+  t.regex(routingNotice(SHELL) ?? '', /^AWS_ENDPOINT_URL_KMS, AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL_SQS are ignored/)
   t.is(routingNotice({ AWS_ENDPOINT_URL: ENDPOINT, AWS_ENDPOINT_URL_S3_CONTROL: ENDPOINT }), undefined)
 })
 
-test('a test kit keeps only the endpoints of services that hsmlab lacks', (t) => {
-  const changes = byName(programVariables(OWN, SHELL, { isForKit: true }))
+test('hsmlab env keeps only the endpoints of services that hsmlab lacks, and names them without their secrets', (t) => {
+  const changes = byName(programVariables(OWN, SHELL, { isForShell: true }))
   t.deepEqual(endpointsOf(changes), { AWS_ENDPOINT_URL: ENDPOINT, AWS_ENDPOINT_URL_KMS: '', AWS_ENDPOINT_URL_S3: '' })
+  t.is(
+    routingNotice({ AWS_ENDPOINT_URL_SQS: SHELL.AWS_ENDPOINT_URL_S3 }, { isForShell: true }),
+    'Your environment sends services away from hsmlab: AWS_ENDPOINT_URL_SQS (http://s3.test).',
+  )
+})
+
+test('with --services, an older variable is ignored only for a service in the list', (t) => {
+  const shell = { AWS_KMS_ENDPOINT: 'http://kms.test', AWS_S3_ENDPOINT: 'http://s3.test' }
+  const ofRun = programEnvironment([{ name: 'AWS_ENDPOINT_URL_KMS', value: ENDPOINT }], shell)
+  t.like(ofRun, { AWS_KMS_ENDPOINT: undefined, AWS_S3_ENDPOINT: 'http://s3.test' })
+  t.regex(routingNotice(shell, { services: ['kms'] }) ?? '', /AWS_S3_ENDPOINT \(.*AWS_KMS_ENDPOINT is ignored/)
 })
 
 test('with --services, all other services keep their endpoints, and the line names them', (t) => {
-  const routing = { services: ['s3'], isForKit: true } as const
+  const routing = { services: ['s3'] } as const
   t.deepEqual(endpointsOf(byName(programVariables(OWN, SHELL, routing))), { AWS_ENDPOINT_URL_S3: ENDPOINT })
   t.regex(routingNotice(SHELL, routing) ?? '', /only s3\. .*emulator\.test.*_KMS \(.*_SQS \(/)
 })

@@ -64,9 +64,10 @@ const shellVariables = async (
 ): Variables => {
   const own = await ownVariables(instance, options, environment, warn)
   if (E.isLeft(own)) return own
-  const notice = routingNotice(environment, options, own.right)
+  const routing = { services: options.services, isForShell: true }
+  const notice = routingNotice(environment, routing, own.right)
   if (notice !== undefined) warn(notice)
-  const variables = programVariables(own.right, environment, options)
+  const variables = programVariables(own.right, environment, routing)
   const format = options.json ? 'json' : options.format
   if (format === 'json' || format === 'github') return withBoundProfile(variables, folderOf(instance, environment))
   if (format !== 'dotenv') return E.right(variables)

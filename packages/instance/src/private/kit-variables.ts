@@ -19,7 +19,7 @@ export const kitVariables = async (
   warn: Warn,
   services?: Routing['services'],
 ): AsyncResult<KitVariables> => {
-  const routing = { services, isForKit: true }
+  const routing = { services }
   const notice = routingNotice(inherited, routing, variables)
   if (notice !== undefined) warn(notice)
   const bound = await boundModule(dataDirectory)

@@ -7,11 +7,11 @@ import type { Environment } from '@hsmlab/adapter-node/local'
 import { endpointVariantsInUse, endpointVariantVariables } from './aws-profiles.ts'
 import type { Variable } from './remote-variables.ts'
 import {
-  GLOBAL_ENDPOINT,
   ignoredEndpoints,
-  keyEndpointVariables,
   onlyServices,
   type Routing,
+  serviceEndpointVariables,
+  servicesIn,
 } from './service-endpoints.ts'
 
 export const PROFILE_VARIABLES: ReadonlyArray<string> = ['AWS_PROFILE', 'AWS_DEFAULT_PROFILE']
@@ -66,7 +66,7 @@ export const programVariables = (
   const own = onlyServices(ofInstance, routing.services)
   const has = (name: string): boolean => own.some((each) => each.name === name)
   const overriding = [
-    ...(has(GLOBAL_ENDPOINT) ? ignoredEndpoints(inherited, routing) : []),
+    ...ignoredEndpoints(inherited, { ...routing, services: servicesIn(own) }),
     // With --iam the instance has no access keys, and users bring their own.
     ...(has('AWS_ACCESS_KEY_ID') ? OF_AN_ACCOUNT : []),
     ...(has('HSMLAB_DATA') ? BEFORE_THE_FOLDER : []),
@@ -81,7 +81,7 @@ export const programVariables = (
 
 /** The variables that a container must not take from its image, because they would override the `environment` of a program. */
 export const overridingVariables = (environment: Environment): ReadonlyArray<string> => [
-  ...keyEndpointVariables(),
+  ...serviceEndpointVariables(),
   ...endpointVariantVariables(),
   ...(environment['AWS_ACCESS_KEY_ID'] ? OF_AN_ACCOUNT : []),
 ]

@@ -28,21 +28,32 @@ export type ServiceName = keyof typeof SERVICE_ENDPOINTS
 export type Routing = Readonly<{
   /** The value of `--services`. All other services keep the user's endpoints. */
   services?: ReadonlyArray<ServiceName> | undefined
-  /** A test suite must not depend on the shell, so no variable sends a service of hsmlab elsewhere. */
-  isForKit?: boolean
+  /** The variables are for the user's own shell, which keeps its endpoints for the services that hsmlab lacks. */
+  isForShell?: boolean
 }>
 
-/** These services handle keys and credentials. Only `--services` sends them elsewhere. */
-const KEY_SERVICES: ReadonlyArray<ServiceName> = ['cloudhsmv2', 'kms', 'sts']
-
 /** Vault and Terraform prefer these older variables to the standard ones. */
-const OLDER_ENDPOINTS = ['AWS_KMS_ENDPOINT', 'AWS_STS_ENDPOINT']
+const OLDER_ENDPOINTS: Readonly<Record<string, ServiceName>> = {
+  AWS_IAM_ENDPOINT: 'iam',
+  AWS_KMS_ENDPOINT: 'kms',
+  AWS_S3_ENDPOINT: 's3',
+  AWS_STS_ENDPOINT: 'sts',
+  TF_AWS_IAM_ENDPOINT: 'iam',
+  TF_AWS_S3_ENDPOINT: 's3',
+  TF_AWS_STS_ENDPOINT: 'sts',
+}
 
-/** The variables that can send keys or credentials past `AWS_ENDPOINT_URL`. */
-export const keyEndpointVariables = (): ReadonlyArray<string> => [
-  ...KEY_SERVICES.map((service) => SERVICE_ENDPOINTS[service]),
-  ...OLDER_ENDPOINTS,
+/** The variables that can send one of hsmlab's services past `AWS_ENDPOINT_URL`. */
+export const serviceEndpointVariables = (): ReadonlyArray<string> => [
+  ...Object.values(SERVICE_ENDPOINTS),
+  ...Object.keys(OLDER_ENDPOINTS),
 ]
+
+/** The endpoint variables of single services that the user has set. */
+const endpointVariablesIn = (inherited: Environment): ReadonlyArray<string> =>
+  Object.keys(inherited)
+    .filter((name) => inherited[name] && (name.startsWith(`${GLOBAL_ENDPOINT}_`) || name in OLDER_ENDPOINTS))
+    .toSorted()
 
 /** Replaces the endpoint of all services with one endpoint for each of `services`. */
 export const onlyServices = (
@@ -60,12 +71,22 @@ export const onlyServices = (
   ]
 }
 
-/** The user's endpoint variables that programs do not get, if the instance serves all services. */
-export const ignoredEndpoints = (inherited: Environment, { isForKit = false }: Routing): ReadonlyArray<string> => {
-  // A service at the same address as one of these belongs to another instance, as after `hsmlab env --services kms,s3`.
-  const addresses = new Set(KEY_SERVICES.map((service) => inherited[SERVICE_ENDPOINTS[service]]))
-  const standard = Object.values(SERVICE_ENDPOINTS).filter((name) => isForKit || addresses.has(inherited[name]))
-  return [...standard, ...OLDER_ENDPOINTS].filter((name) => inherited[name])
+/** The user's endpoint variables that programs do not get. Only `--services` lets a program under test reach another endpoint. */
+export const ignoredEndpoints = (
+  inherited: Environment,
+  { services, isForShell = false }: Routing,
+): ReadonlyArray<string> =>
+  endpointVariablesIn(inherited).filter((name) =>
+    services === undefined
+      ? !isForShell || serviceEndpointVariables().includes(name)
+      : services.some((service) => OLDER_ENDPOINTS[name] === service),
+  )
+
+/** The services that these variables of an instance lead to. `undefined`: all of them. */
+export const servicesIn = (variables: ReadonlyArray<Variable>): Routing['services'] => {
+  const has = (name: string): boolean => variables.some((each) => each.name === name)
+  const all = Object.keys(SERVICE_ENDPOINTS) as ReadonlyArray<ServiceName>
+  return has(GLOBAL_ENDPOINT) ? undefined : all.filter((service) => has(SERVICE_ENDPOINTS[service]))
 }
 
 export type ConfiguredEndpoint = Readonly<{
@@ -80,7 +101,7 @@ export type ConfiguredEndpoint = Readonly<{
 
 /** All endpoints that the user's variables and shared files name. */
 export const configuredEndpoints = (inherited: Environment): ReadonlyArray<ConfiguredEndpoint> => {
-  const own = new Set([GLOBAL_ENDPOINT, ...Object.values(SERVICE_ENDPOINTS), ...OLDER_ENDPOINTS])
+  const own = new Set([GLOBAL_ENDPOINT, ...serviceEndpointVariables()])
   const selected = selectedProfiles(inherited)
   return [
     ...Object.entries(inherited).flatMap(([name, url]) =>
@@ -127,18 +148,16 @@ export const routingNotice = (
   const replaced: ReadonlyArray<string> = (services ?? ['s3control' as const]).map(
     (service) => SERVICE_ENDPOINTS[service],
   )
-  const foreign = Object.keys(inherited)
-    .filter((name) => name.startsWith(`${GLOBAL_ENDPOINT}_`) || OLDER_ENDPOINTS.includes(name))
-    .filter((name) => inherited[name] && !replaced.includes(name))
+  const foreign = endpointVariablesIn(inherited)
+    .filter((name) => !replaced.includes(name))
     .filter((name) => !own.some(({ value }) => value === inherited[name]))
-    .toSorted()
-  const ignored = services ? [] : ignoredEndpoints(inherited, routing).filter((name) => foreign.includes(name))
+  const ignored = ignoredEndpoints(inherited, routing).filter((name) => foreign.includes(name))
   const kept = foreign.filter((name) => !ignored.includes(name)).map((name) => `${name} (${originOf(inherited[name])})`)
   const sentences = [
     services && restOf(services, inherited[GLOBAL_ENDPOINT], own),
     kept.length > 0 && `Your environment sends services away from hsmlab: ${kept.join(', ')}.`,
     ignored.length > 0 &&
-      `${ignored.join(', ')} ${ignored.length === 1 ? 'is' : 'are'} ignored, so that these calls reach hsmlab.`,
+      `${ignored.join(', ')} ${ignored.length === 1 ? 'is' : 'are'} ignored, so that these calls reach hsmlab. To use another endpoint, see docs/guides/aws-endpoint.md#send-a-service-elsewhere`,
   ]
   return sentences.filter(Boolean).join(' ') || undefined
 }

@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 # These cover the suffixes in botocore's partitions.json. FIPS and VPC endpoints are subdomains of them.
 AWS_DOMAIN = re.compile(r"\.((amazonaws|amazonwebservices)\.(com|com\.cn|eu)|aws|aws\.scloud|ic\.gov|sc2s\.sgov\.gov|adc-e\.uk):\d+$")
 LOOPBACK = re.compile(r"(^|(?<=\.))(127\.0\.0\.1|0\.0\.0\.0|::1)$")
-ENDPOINT_VARIABLE = re.compile(r"AWS_ENDPOINT_URL(_\w+)?|AWS_(KMS|STS)_ENDPOINT")
+ENDPOINT_VARIABLE = re.compile(r"AWS_ENDPOINT_URL(_\w+)?|AWS_KMS_ENDPOINT|(TF_)?AWS_(IAM|S3|STS)_ENDPOINT")
 ENDPOINT_SETTING = re.compile(r"^\s*endpoint_url\s*[=:]\s*(\S+)", re.MULTILINE | re.IGNORECASE)
 SERVICES_SETTING = re.compile(r"^[ \t]*services[ \t]*[=:](.*)", re.MULTILINE | re.IGNORECASE)
 SECTION = re.compile(r"^[ \t]*\[(.*?)]", re.MULTILINE)

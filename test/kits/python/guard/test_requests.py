@@ -118,7 +118,7 @@ def test_passes_to_the_own_server():
 
 def test_passes_to_the_emulator_of_another_service():
     with pytest.raises(ClientError, match="400"):
-        boto3.client("sqs").list_queues()
+        boto3.client("sqs", endpoint_url="http://127.0.0.1:4568").list_queues()
 
 
 def test_passes_without_a_signature():
