@@ -14,7 +14,13 @@ import { hasTools, toolOf } from '../support/tools.ts'
 
 const COMMITS = { '0.2.0': '8b5326d', '0.3.0': '2b75d2f', '0.4.0': '12da266', '0.5.0': '2c138a7' }
 /** These releases have `install-client`. CI tests the newest one. */
-const INSTALLED_COMMITS = { '0.6.0': '807b934', '0.7.0': '4c16f10', '0.8.0': '53ccf22', '0.9.0': 'f8006fa' }
+const INSTALLED_COMMITS = {
+  '0.6.0': '807b934',
+  '0.7.0': '4c16f10',
+  '0.8.0': '53ccf22',
+  '0.9.0': 'f8006fa',
+  '1.0.0': '03237ed',
+}
 const PACKAGES = ['packages/pkcs11-module', 'packages/jce-provider']
 /** A compiler that skips the libraries for OpenSSL, which are most of a release's build. A failed library does not fail that build. */
 const MODULE_COMPILER = `#!/bin/sh

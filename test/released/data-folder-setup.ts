@@ -39,6 +39,7 @@ const LABELS = {
   '0.7.0': ['released-7-ec', 'released-7-ec'],
   '0.8.0': ['released-8-aes', 'released-8-ec', 'released-8-ec'],
   '0.9.0': ['released-9-aes', 'released-9-ec', 'released-9-ec', 'released-9-kek'],
+  '1.0.0': ['released-10-ec', 'released-10-ec', 'released-10-kek'],
 }
 export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.1.0': ['admin', 'app_user', 'auditor2', 'user1'],
@@ -50,6 +51,7 @@ export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.7.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'released7', 'user1'],
   '0.8.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'released7', 'user1'],
   '0.9.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'released7', 'user1'],
+  '1.0.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'released7', 'user1'],
 }
 
 type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
