@@ -1,3 +1,4 @@
+import * as E from 'fp-ts/lib/Either.js'
 import type { ProxySocket } from '@hsmlab/cloudhsm-cli'
 import { CKF, CKU } from '@hsmlab/pkcs11'
 import { HsmError } from './hsm-error.ts'
@@ -72,7 +73,15 @@ export const logIn = async (
     connection.abort()
     throw error
   })
-  const pooled = sessionPool(open)
+  // After lost sessions, a new session is logged out, and would report private keys as missing. The main session shows that loss.
+  const openLoggedIn = async (): Promise<number> => {
+    const session = await open()
+    const checked = await call('C_GetSessionInfo', [mainSession])
+    if (E.isLeft(checked)) void call('C_CloseSession', [session])
+    valueOf(checked)
+    return session
+  }
+  const pooled = sessionPool(openLoggedIn)
   const inSession: InSession = (work) =>
     inTime(timeout, (check) =>
       pooled((session, discard) => {

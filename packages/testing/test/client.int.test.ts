@@ -52,6 +52,18 @@ for (const name of FUNCTIONS) {
   })
 }
 
+for (const fault of ['lose-sessions', 'lose-login'] as const) {
+  test.serial(`after ${fault}, every search rejects, also on a new session`, async (t) => {
+    await using hsm = await open()
+    const label = crypto.randomUUID()
+    await hsm.generateKeyPair('P-256', { label })
+    await cluster.inject({ fault })
+    const search = () => [hsm.findKeys(label), hsm.findKeys(label, { type: 'private' }), hsm.listKeys()]
+    for (let round = 0; round < 3; round++)
+      await Promise.all(search().map((each) => t.throwsAsync(each, { message: /call connect again/ })))
+  })
+}
+
 for (const fault of ['lose-sessions', 'lose-login', 'lose-handles'] as const) {
   test.serial(`${fault} fails the next call with advice that works`, async (t) => {
     const hsm = await open()
