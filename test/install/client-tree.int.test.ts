@@ -113,6 +113,7 @@ test.serial('a C program compiles against the installed header', async (t) => {
   const program = `#include <cloudhsm_pkcs11_vendor_defs.h>
 CK_PRF_DATA_PARAM label = { SP800_108_PRF_LABEL, "label", 5 };
 CK_SP800_108_KDF_PARAMS parameters = { 0x251UL, 1, &label };
+CK_EDDSA_PARAMS prehashed = { .phFlag = 1, .ulContextDataLen = 0, .pContextData = 0 };
 CK_CLOUDHSM_ML_DSA_PARAMETER_SET_TYPE parameterSet = CKP_CLOUDHSM_ML_DSA_44;
 _Static_assert(CKM_CLOUDHSM_AES_GCM == (CKM_VENDOR_DEFINED | 0x1087UL), "AES GCM");
 `

@@ -32,8 +32,12 @@ const FLAG_OF: Readonly<Record<MechanismFunction, number>> = {
 /** PKCS#11 v3.1 §6.3: prime fields, named curves, uncompressed points. */
 const EC_FLAGS = CKF.CKF_EC_F_P | CKF.CKF_EC_NAMEDCURVE | CKF.CKF_EC_UNCOMPRESS
 
-/** The result of C_GetMechanismList, in table order. It is the same in both modes, as in CloudHSM's library. */
-export const mechanismTypes = (): ReadonlyArray<number> => MECHANISMS.map(({ type }) => type)
+/**
+ * The result of C_GetMechanismList, in table order. It is the same in both modes, as in CloudHSM's library. That library lists the counter
+ * KDF only under its own number, and AWS's sample `mechanism_info` fails on the number of PKCS#11 v3.
+ */
+export const mechanismTypes = (): ReadonlyArray<number> =>
+  MECHANISMS.filter(({ name }) => name !== 'CKM_SP800_108_COUNTER_KDF').map(({ type }) => type)
 
 /**
  * The result of C_GetMechanismInfo in both modes; `undefined` means CKR_MECHANISM_INVALID. CKF_HW is set for mechanisms that run on the

@@ -141,3 +141,9 @@ test('a hash-and-sign mechanism splits into its hash and the mechanism for preco
     t.is(prehashed(type), undefined)
   }
 })
+
+test("the counter KDF is listed only under CloudHSM's number, and accepted under both", (t) => {
+  const unlisted = MECHANISMS.map(({ type }) => type).filter((type) => !mechanismTypes().includes(type))
+  t.deepEqual(unlisted, [0x3ac])
+  for (const type of [0x3ac, 0x80000001]) t.is(checkMechanism(type, 'FIPS', 'CKK_AES', 'derive'), undefined)
+})

@@ -74,7 +74,7 @@ test('mechanism info is the same in FIPS and non-FIPS mode', async (t) => {
   t.is(await flagsIn('NON_FIPS'), CKF.CKF_SIGN | CKF.CKF_ENCRYPT)
 })
 
-test('mechanism info exists for exactly the listed mechanisms', async (t) => {
+test('mechanism info exists for the listed mechanisms, and not for an unknown one', async (t) => {
   const { p11 } = await program(t)
   const types = await done(t, p11.C_GetMechanismList(SLOT))
   t.true(types.includes(CKM.CKM_ECDSA))

@@ -22,6 +22,27 @@
 #define CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD 0x8000210aUL
 #define CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD 0x8000216fUL
 
+/* The parameter of CKM_CLOUDHSM_EDDSA. The headers of PKCS#11 v2.40 lack it. Those of v3 declare it, with CKM_EDDSA. */
+#ifndef CKM_EDDSA
+
+#ifdef _WIN32
+#pragma pack(push, 1)
+#endif
+
+typedef struct CK_EDDSA_PARAMS {
+  unsigned char phFlag;
+  CK_ULONG ulContextDataLen;
+  unsigned char *pContextData;
+} CK_EDDSA_PARAMS;
+
+#ifdef _WIN32
+#pragma pack(pop)
+#endif
+
+typedef CK_EDDSA_PARAMS *CK_EDDSA_PARAMS_PTR;
+
+#endif
+
 /* ML-DSA keys */
 #define CKK_CLOUDHSM_ML_DSA 0x80485301UL
 #define CKA_CLOUDHSM_PARAMETER_SET 0x80485301UL
