@@ -6,9 +6,9 @@ import { parseCertificate, type ParsedCertificate } from './certificate.ts'
 import { pemBlocks } from './pem.ts'
 import { checkCaExtensions, checkCaKey, checkLeafExtensions, checkSignatureAlgorithm, checkValidity } from './rules.ts'
 
-/** API Reference: InitializeCluster, and the guide's "chain of at most four certificates, 16 KB". */
-const SIGNED_CERT_SIZE_MAX = 20_000
-const TRUST_ANCHOR_SIZE_MAX = 16_384
+/** "Initialize the cluster" in the User Guide. The sizes are compared with the PEM text of the request. */
+const SINGLE_CERTIFICATE_SIZE_MAX = 8192
+const CHAIN_SIZE_MAX = 16_384
 const TRUST_ANCHOR_CERTIFICATES_MAX = 4
 
 type Verdict = CertificateRejection | undefined
@@ -19,7 +19,7 @@ export const readAll = (
   sizeMax: number,
   countMax: number,
 ): E.Either<CertificateRejection, ReadonlyArray<ParsedCertificate>> => {
-  if (text.length > sizeMax) return E.left({ _tag: 'CertificateTooLarge', role, limit: sizeMax })
+  if (Buffer.byteLength(text) > sizeMax) return E.left({ _tag: 'CertificateTooLarge', role, limit: sizeMax })
   const blocks = pemBlocks(text, 'CERTIFICATE')
   const found = pemKind(text)
   const malformed = { _tag: 'CertificateMalformed', role, ...(found !== undefined && { found }) } as const
@@ -33,9 +33,10 @@ export const readAll = (
 export type Chain = Readonly<{ leaf: ParsedCertificate; issuers: ReadonlyArray<ParsedCertificate> }>
 
 export const readChain = (signedCert: string, trustAnchor: string): E.Either<CertificateRejection, Chain> => {
-  const leaf = readAll(signedCert, 'SignedCert', SIGNED_CERT_SIZE_MAX, 1)
+  const leaf = readAll(signedCert, 'SignedCert', SINGLE_CERTIFICATE_SIZE_MAX, 1)
   if (E.isLeft(leaf)) return leaf
-  const issuers = readAll(trustAnchor, 'TrustAnchor', TRUST_ANCHOR_SIZE_MAX, TRUST_ANCHOR_CERTIFICATES_MAX)
+  const sizeMax = pemBlocks(trustAnchor, 'CERTIFICATE').length > 1 ? CHAIN_SIZE_MAX : SINGLE_CERTIFICATE_SIZE_MAX
+  const issuers = readAll(trustAnchor, 'TrustAnchor', sizeMax, TRUST_ANCHOR_CERTIFICATES_MAX)
   if (E.isLeft(issuers)) return issuers
   const [only] = leaf.right
   return only === undefined

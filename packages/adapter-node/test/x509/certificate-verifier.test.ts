@@ -106,8 +106,17 @@ test('more than four certificates in a trust anchor are refused', (t) => {
   t.is(verdict(signedCert.repeat(2)), 'CertificateCount')
 })
 
-test('a trust anchor over 16 KB is refused', (t) => {
-  t.is(verdict(signedCert, anchor + ' '.repeat(16_384)), 'CertificateTooLarge')
+test('a single certificate may have 8,192 bytes, and a chain 16,384', (t) => {
+  const chain = openssl.intermediate('sized', 'root') + anchor
+  openssl.write('below-sized.csr', csr)
+  const below = openssl.sign('below-sized', 'sized')
+  const verdictsAt = (excess: number) => [
+    verdict(signedCert.padEnd(8192 + excess, '\n')),
+    verdict(signedCert, anchor.padEnd(8192 + excess, '\n')),
+    verdict(below, chain.padEnd(16_384 + excess, '\n')),
+  ]
+  t.deepEqual(verdictsAt(0), ['accepted', 'accepted', 'accepted'])
+  t.deepEqual(verdictsAt(1), ['CertificateTooLarge', 'CertificateTooLarge', 'CertificateTooLarge'])
 })
 
 for (const [name, extensions, expected] of [
