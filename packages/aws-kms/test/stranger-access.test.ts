@@ -227,6 +227,25 @@ for (const [what, isOpen, statements, key] of [
   ['one network', false, [allowIf('kms:*', 'IpAddress', 'aws:SourceIp', ['127.0.0.0/8', '223.77.0.0/16'])]],
   ['half of the internet', true, [allowIf('kms:*', 'IpAddress', 'aws:SourceIp', '0.0.0.0/1')]],
   ['all IPv6 addresses', true, [allowIf('kms:*', 'IpAddress', 'aws:SourceIp', '::/0')]],
+  ['a block of IPv6 addresses', true, [allowIf('kms:*', 'IpAddress', 'aws:SourceIp', '2600::/12')]],
+  ['one IPv6 network', false, [allowIf('kms:*', 'IpAddress', 'aws:SourceIp', '2600:1f18::/32')]],
+  ['one organization', false, [allowIf('kms:*', 'StringEquals', 'aws:PrincipalOrgID', 'o-abc')]],
+  ['its own organization', false, [allowIf('kms:*', 'StringEquals', 'aws:PrincipalOrgID', '${aws:ResourceOrgID}')]],
+  ['one unit', false, [allowIf('kms:*', 'ForAnyValue:StringLike', 'aws:PrincipalOrgPaths', 'o-abc/r-a/ou-a/*')]],
+  [
+    'the trails of one account',
+    false,
+    [allowIf('kms:*', 'ArnLike', 'aws:SourceArn', `arn:aws:cloudtrail:*:${OWNER}:*`)],
+  ],
+  ['a Deny outside one endpoint', false, [OPEN, denyIf('StringNotEquals', 'aws:SourceVpce', 'vpce-1')]],
+  [
+    'a range in one VPC',
+    false,
+    [
+      allowIf('kms:*', 'IpAddress', 'aws:VpcSourceIp', '10.0.0.0/16'),
+      denyIf('StringNotEquals', 'aws:SourceVpc', 'vpc-1'),
+    ],
+  ],
   ['a user name', true, [allowIf('kms:*', 'StringEquals', 'aws:username', 'alice')]],
   ['the sessions of one role', false, [allowIf('kms:*', 'StringLike', 'aws:userid', 'AROAEXAMPLE:*')]],
   ['a session name', true, [allowIf('kms:*', 'StringLike', 'aws:userid', 'AROA*:alice')]],
@@ -281,8 +300,8 @@ for (const [what, isOpen, statements, key] of [
   ],
 ] as const) {
   test(`a policy for everybody with ${what} is ${isOpen ? 'open' : 'closed'}`, (t) => {
-    const { statements: found, isComplete } = accessUnder(statements, key)
-    t.deepEqual([found.length > 0, isComplete], [isOpen, true])
+    const { statements: found, isComplete, unknownKeys } = accessUnder(statements, key)
+    t.deepEqual([found.length > 0, isComplete, unknownKeys], [isOpen, true, []])
   })
 }
 
@@ -291,4 +310,26 @@ test('a search that reaches its limit is incomplete', (t) => {
   const denies = tags.map((key) => denyIf('StringEquals', key, 'a'))
   const last = ['true', 'false'].map((value) => denyIf('Null', 'aws:PrincipalTag/last', value))
   t.like(accessUnder([OPEN, ...denies, ...last]), { statements: [], isComplete: false })
+})
+
+for (const [operator, negated, key, value] of [
+  ['IpAddress', 'NotIpAddress', 'aws:VpcSourceIp', '10.0.0.0/16'],
+  ['StringEquals', 'StringNotEquals', 'aws:ResourceOrgID', 'o-abc'],
+  ['StringLike', 'StringNotLike', 'aws:PrincipalOrgID', 'o-*'],
+  ['ArnLike', 'ArnNotLike', 'aws:SourceArn', 'arn:aws:cloudtrail:*:*:trail/a'],
+  ['StringEquals', 'StringNotEquals', 'kms:RecipientAttestation:PCR0', 'abc'],
+] as const) {
+  test(`a policy that depends on ${key} ${value} is undecided, and names that key`, (t) => {
+    const undecided = { statements: [], isComplete: true, unknownKeys: [key] }
+    t.deepEqual(accessUnder([allowIf('kms:*', operator, key, value)]), undecided)
+    t.deepEqual(accessUnder([OPEN, denyIf(negated, key, value)]), undecided)
+    t.deepEqual(accessUnder([allow('kms:*', { ...to(PARTNER), ...when(operator, key, value) })]).unknownKeys, [])
+  })
+}
+
+test('a policy for any organization or any VPC endpoint is undecided', (t) => {
+  t.like(accessUnder([allowIf('kms:*', 'Null', 'aws:PrincipalOrgID', 'false')]), {
+    unknownKeys: ['aws:PrincipalOrgID'],
+  })
+  t.like(accessUnder([OPEN, denyIf('Null', 'aws:SourceVpce', 'true')]), { unknownKeys: ['aws:SourceVpce'] })
 })

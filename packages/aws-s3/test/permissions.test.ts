@@ -185,3 +185,19 @@ test('a policy that requires If-None-Match allows uploading parts, but denies an
   await lab.putPolicy(Bucket, deny('s3:PutObject', { Condition }))
   t.deepEqual(await (await begin(lab, Bucket))(lab.owner), ['allowed', 'allowed', 'allowed', 'denied'])
 })
+
+test("with RestrictPublicBuckets, a public policy still admits the owner's account, and no other", async (t) => {
+  const lab = await withIam()
+  const { Bucket } = await stored(lab)
+  const block = (RestrictPublicBuckets: boolean) =>
+    lab.owner.s3.putPublicAccessBlock({ Bucket, PublicAccessBlockConfiguration: { RestrictPublicBuckets } })
+  const callers = [lab.limitedTo(allow('s3:ListAllMyBuckets')), lab.as('guest')]
+  const reads = () => Promise.all(callers.map(({ s3 }) => verdict(s3.getObject({ Bucket, Key }))))
+  await block(false)
+  await lab.putPolicy(Bucket, allow('s3:GetObject', to(PARTNER)), allow('s3:GetObject', to('*')))
+  t.deepEqual(await reads(), ['allowed', 'allowed'])
+  await block(true)
+  t.deepEqual(await reads(), ['allowed', 'denied'])
+  await lab.putPolicy(Bucket, allow('s3:GetObject', to(PARTNER)))
+  t.deepEqual(await reads(), ['denied', 'allowed'])
+})

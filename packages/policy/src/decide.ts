@@ -47,6 +47,8 @@ export type Policies = Readonly<{
      * they always apply.
      */
     mustAllow?: boolean
+    /** The policy's Allow statements apply only to the owner's account and to AWS services, as under S3's RestrictPublicBuckets. */
+    isRestricted?: boolean
     /** Replaces the hint of a denial, if the service's API cannot change this policy. */
     cure?: string | undefined
   }>
@@ -114,6 +116,10 @@ const has = (statements: ReadonlyArray<Statement>, wanted: Statement['effect']):
 
 const notAllowedBy = (kind: PolicyKind): Denial => ({ kind, isExplicit: false })
 
+/** Whether the resource is restricted to its owner's account and to AWS services, and the principal is neither. */
+export const isShutOut = ({ resource }: Policies, { account, arn }: Principal): boolean =>
+  resource?.isRestricted === true && account !== resource.account && !(account === '' && arn !== '')
+
 /**
  * Evaluates a request as documented in "Policy evaluation logic" (IAM User Guide) and "Troubleshooting key access" (AWS KMS). An explicit
  * Deny overrides every Allow, and a request that no policy allows is denied.
@@ -132,6 +138,8 @@ export const decide = (policies: Policies, request: PolicyRequest): 'allowed' | 
   if (has(boundary ?? [], 'Deny')) return { kind: 'permissions boundary', isExplicit: true }
   if (has(session ?? [], 'Deny')) return { kind: 'session policy', isExplicit: true }
   if (has(resource, 'Deny')) return { kind: 'resource-based policy', isExplicit: true }
+
+  if (isShutOut(policies, principal)) return notAllowedBy('resource-based policy')
 
   const isOwn = account === principal.account
   const [byPolicy, byGrants] = [reachByPolicy(resource, principal), reachByGrants(policies.grants, request)]

@@ -4,6 +4,7 @@ import {
   applies,
   type Denial,
   isAbout,
+  isShutOut,
   namesAction,
   namesResource,
   type Policies,
@@ -155,6 +156,12 @@ export const denialReason = (
   request: PolicyRequest,
   { kind, isExplicit }: Denial,
 ): DenialReason => {
+  if (!isExplicit && isShutOut(policies, request.principal)) {
+    return {
+      cause: "The bucket policy is public, so RestrictPublicBuckets admits only the owner's account and AWS services.",
+      cure: `Remove the public statements with ${awsCommand('s3api put-bucket-policy')}.`,
+    }
+  }
   const side = sideOf(policies, request, kind)
   const reason = isExplicit
     ? explicit(side, request)

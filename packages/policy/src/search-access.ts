@@ -5,10 +5,9 @@
  */
 
 import { keysIn } from './condition-keys.ts'
-import { ADDRESS, isInRange, NUMBER } from './condition-values.ts'
+import { NUMBER } from './condition-values.ts'
 import { applies, decide, isAbout, namesAction, type PolicyRequest } from './decide.ts'
 import { filledIn, withoutWildcards } from './pattern.ts'
-import { PREFIX_MIN } from './public-policy.ts'
 import { type ConditionValues, type RequestContext, requestContext } from './request-context.ts'
 import type { ResourcePolicy, ResourceStatement } from './resource-policy.ts'
 import { sampleTexts, type TextForm } from './sample-texts.ts'
@@ -96,20 +95,6 @@ const joined = (values: ConditionValues, option: ConditionValues): ConditionValu
     all.set(key, typeof known === 'object' && typeof value === 'object' ? [...known, ...value] : (value ?? known))
   }
   return Object.fromEntries(all)
-}
-
-/** One address for each combination of the wide `ranges`. None is in a narrow range, which is somebody's own network. */
-export const publicAddresses = (ranges: ReadonlyArray<string>): ReadonlyArray<string> => {
-  const known = ranges.flatMap((text) => ADDRESS.read(text) ?? [])
-  const addresses = [
-    ...Array.from({ length: 223 }, (_, index) => `${223 - index}.77.77.77`),
-    ...(ranges.some((text) => text.includes(':')) ? ['2a77::77'] : []),
-  ].flatMap((text) => {
-    const address = ADDRESS.read(text)
-    const around = known.filter((range) => address !== undefined && isInRange(range, address))
-    return around.some(({ bits }) => bits >= PREFIX_MIN) ? [] : [[JSON.stringify(around), text] as const]
-  })
-  return [...new Map(addresses).values()]
 }
 
 /** Finds the Allow statements that let a request of this space through, if the caller's own account allows it too. */

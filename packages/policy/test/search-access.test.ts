@@ -21,7 +21,12 @@ test('there is one sample for each combination of matching patterns', (t) => {
 test('public addresses are inside and outside the wide ranges, and never in a narrow one', (t) => {
   t.deepEqual(publicAddresses(['1.0.0.0/8']), ['2.77.77.77'])
   t.deepEqual(publicAddresses(['0.0.0.0/7']), ['2.77.77.77', '1.77.77.77'])
-  t.deepEqual(publicAddresses(['::/0']), ['1.77.77.77', '2a77::77'])
+  t.deepEqual(publicAddresses(['::/0']), ['2000:0000:0000:0000:0000:0000:0000:0000', '1.77.77.77'])
+  const ipv6Of = (...ranges: ReadonlyArray<string>) =>
+    publicAddresses(ranges).flatMap((each) => /^\w+:\w+/.exec(each) ?? [])
+  t.deepEqual(ipv6Of('2600::/12', '2600::/32'), ['2600:0001'])
+  t.deepEqual(ipv6Of('2600::/12', '2600::/13'), ['2600:0000', '2608:0000'])
+  t.deepEqual(ipv6Of('2001:db8::/32', 'fc00::/7'), [])
 })
 
 const [A, B] = ['aws:PrincipalTag/a', 'aws:PrincipalTag/b']

@@ -1,10 +1,9 @@
 import type { Alarm, AlarmDefect } from '@hsmlab/aws-cloudwatch'
 import type { Dependant } from '@hsmlab/aws-kit'
-import type { KmsKey, KeyState, KeyStore } from '@hsmlab/aws-kms'
+import type { KmsKey, KeyState, KeyStore, StrangerAccess } from '@hsmlab/aws-kms'
 import type { FixedAttributes, KeyOrigin, MutableAttributes, QuorumPolicy, Shares } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
 import type { ClusterBackup } from '@hsmlab/domain/cluster'
-import type { AccessSearch } from '@hsmlab/policy'
 import type { ClientTool } from '@hsmlab/ports'
 import type { Resets } from '@hsmlab/protocol/local'
 import type { LogGap } from '../actions/action.ts'
@@ -115,7 +114,7 @@ export type KmsKeyFacts = Readonly<{
   rotationRecord?: RecordRef | undefined
   deletionRecord?: RecordRef | undefined
   /** The statements of its policy that let a stranger in. Empty for an AWS managed key. */
-  strangerAccess: AccessSearch
+  strangerAccess: StrangerAccess
   /** Calls that tried to use it after its deletion was scheduled: the first few, and their number. */
   attempts: ReadonlyArray<UseRef>
   attemptCount: number

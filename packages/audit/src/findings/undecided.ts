@@ -36,9 +36,18 @@ export const undecidedRulesOf = (facts: Facts, lacksUses: boolean): ReadonlyArra
       undecidedRule('exported-key', log, `The log ${log} has lost records, which may include reads in the clear.`),
     ),
     ...kmsKeys
-      .filter(({ strangerAccess }) => !strangerAccess.isComplete && strangerAccess.statements.length === 0)
-      .map(({ key }) =>
-        undecidedRule('open-key-policy', key.keyId, `The policy of ${key.arn} has too many conditions to evaluate.`),
+      .filter(
+        ({ strangerAccess: { statements, isComplete, unknownKeys } }) =>
+          statements.length === 0 && (!isComplete || unknownKeys.length > 0),
+      )
+      .map(({ key, strangerAccess: { unknownKeys } }) =>
+        undecidedRule(
+          'open-key-policy',
+          key.keyId,
+          unknownKeys.length === 0
+            ? `The policy of ${key.arn} has too many conditions to evaluate.`
+            : `The policy of ${key.arn} may be open on AWS: hsmlab cannot evaluate its conditions on ${unknownKeys.join(', ')}.`,
+        ),
       ),
     ...(isUnusedHidden
       ? [undecidedRule('unused-key', 'uses', 'Some keys have no use on record, but uses may have been lost.')]

@@ -305,6 +305,13 @@ test('a policy that is too large to evaluate leaves its rule undecided', async (
   t.like(undecided, [{ id: `open-key-policy/missing:${KEY_ID}`, severity: 'high' }])
 })
 
+test('a condition that hsmlab cannot evaluate leaves the rule undecided, and is named', async (t) => {
+  const Condition = { IpAddress: { 'aws:VpcSourceIp': '10.0.0.0/16' } }
+  const { undecided } = evaluateFacts(right(await factsIn(logsOf([createKey(), policy({ Condition })]))))
+  t.like(undecided, [{ id: `open-key-policy/missing:${KEY_ID}` }])
+  t.regex(JSON.stringify(undecided), /cannot evaluate its conditions on aws:VpcSourceIp\./)
+})
+
 const STORE = {
   storeId: 'cks-11111111111111111',
   clusterId: CLUSTER,

@@ -21,6 +21,7 @@ import { algorithmsOf, factsOf, KEY_SPECS } from '../state/specs.ts'
 import type { KmsKey } from '../state/state.ts'
 import { possibleFor } from './grant-operations.ts'
 import { contextValues, keyValues, viaService } from './key-values.ts'
+import { atItsWidest, ownIdentifiers, unknownKeysOf } from './unknown-conditions.ts'
 
 const NAME = /[\w+=,.@-]/
 const TAG = /[\p{L}\p{Z}\p{N}_.:/=+@-]/u
@@ -128,12 +129,12 @@ const contextChoices = (keys: ReadonlyArray<string>): ReadonlyArray<Choice> => {
   return [...names.map(ofName), others]
 }
 
-/** The statements of the key's `policy` through which a stranger can call it, whatever the state of the key. `nowMicros` is Unix time on the machine's clock. */
-export const strangerAccess = (
+const searchPolicy = (
   key: KmsKey,
   policy: ResourcePolicy,
   aliases: ReadonlyArray<string>,
   nowMicros: number,
+  more: ReadonlyArray<Choice> = [],
 ): AccessSearch => {
   const { arn: resource, account, region, tags: resourceTags } = key
   const isForAll = policy.some(
@@ -182,7 +183,7 @@ export const strangerAccess = (
 
   const free = keys.flatMap((each) => (FREE_KEY.test(each) ? anyText(each) : []))
   const table: ReadonlyArray<OperationChoice> = [
-    ...[anyAccount(named), anyCaller, anyAddress, ...free].map((choice) => [/./, choice] as const),
+    ...[anyAccount(named), anyCaller, anyAddress, ...free, ...more].map((choice) => [/./, choice] as const),
     [/Grant/, anyRoute(true)],
     [/^(?!.*Grant)/, anyRoute(false)],
     ...parametersOf(key, aliases),
@@ -201,4 +202,23 @@ export const strangerAccess = (
     values: { ...requestValues(key, occasion, ask), ...keyValues(key), 'kms:ResourceAliases': aliases },
     choicesByAction: new Map(operations.toSorted().map((name) => [`kms:${name}`, choicesOf(name)])),
   })
+}
+
+/** `unknownKeys`: no statement was found, but one may be open on AWS, depending on these condition keys. */
+export type StrangerAccess = AccessSearch & Readonly<{ unknownKeys: ReadonlyArray<string> }>
+
+/** The statements of the key's `policy` through which a stranger can call it, whatever the state of the key. `nowMicros` is Unix time on the machine's clock. */
+export const strangerAccess = (
+  key: KmsKey,
+  policy: ResourcePolicy,
+  aliases: ReadonlyArray<string>,
+  nowMicros: number,
+): StrangerAccess => {
+  const found = { ...searchPolicy(key, policy, aliases, nowMicros), unknownKeys: [] }
+  const identifiers = ownIdentifiers(policy)
+  const unknown = [...new Set(policy.flatMap(unknownKeysOf))]
+  const unknownKeys = unknown.length > 0 ? unknown : identifiers.flatMap(({ keys }) => keys)
+  if (found.statements.length > 0 || unknownKeys.length === 0) return found
+  const widest = searchPolicy(key, policy.map(atItsWidest), aliases, nowMicros, identifiers)
+  return widest.isComplete && widest.statements.length === 0 ? found : { ...found, unknownKeys }
 }

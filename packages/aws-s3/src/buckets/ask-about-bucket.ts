@@ -20,18 +20,6 @@ export const policyOf = (bucket: Bucket): ResourcePolicy | undefined => {
   return read.get(bucket)
 }
 
-/** The bucket policy after Block Public Access is applied: a public policy grants access only to AWS services. */
-const effectivePolicyOf = (bucket: Bucket): ResourcePolicy | undefined => {
-  const policy = policyOf(bucket)
-  const isRestricted =
-    policy !== undefined && isPublicPolicy(policy) && publicAccessBlockOf(bucket).RestrictPublicBuckets
-  return isRestricted
-    ? policy.filter(
-        ({ effect, principals }) => effect === 'Deny' || principals.names.every(({ type }) => type === 'Service'),
-      )
-    : policy
-}
-
 /**
  * The permission that an operation needs on a bucket, or on the object with `key`. A missing bucket needs no permission, because the
  * operation then reports that it is missing.
@@ -46,11 +34,14 @@ export const askAboutBucket = (
   const bucket = log.state().buckets.get(name)
   if (bucket === undefined) return []
   const resource = key === undefined ? bucketArn(name) : `${bucketArn(name)}/${key}`
+  const policy = policyOf(bucket)
+  const isRestricted =
+    policy !== undefined && publicAccessBlockOf(bucket).RestrictPublicBuckets && isPublicPolicy(policy)
   return [
     {
       action: `s3:${action}`,
       resource,
-      policies: { resource: { account: bucket.owner, policy: effectivePolicyOf(bucket) } },
+      policies: { resource: { account: bucket.owner, policy, isRestricted } },
       isAlwaysEvaluated: true,
       ...more,
     },
