@@ -53,7 +53,8 @@ const droppedBy = async (model: ServiceModel): Promise<ReadonlyArray<string>> =>
       const name = path.join('.') + (value === undefined ? '' : `=${value}`)
       const { status, body } = await send(model, operation, sampleOf(model, input, path, value))
       const named = ['.', '=true.', '&gt;0.'].map((end) => `Call ${operation} without ${name}${end}`)
-      const refusals = [...named, `does not have the operation ${operation} `]
+      const replaced = `Call ${operation} with a value other than ${value} in ${path.join('.')}.`
+      const refusals = [...named, replaced, `does not have the operation ${operation} `]
       if (![400, 501].includes(status) || !refusals.some((refusal) => body.includes(refusal)))
         dropped.push(`${operation} ${name}`)
     }

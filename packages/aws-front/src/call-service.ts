@@ -56,7 +56,7 @@ export const runCall = async (
   if (current === undefined) return refused(internalError(`${model.title} has no ${operation} here.`))
   const forbidden = given.caller.apiRefusal?.(actionOf(model, operation))
   if (forbidden !== undefined) return refused(forbidden)
-  const unsupported = refuseUnsupported(service.unsupported, operation, input)
+  const unsupported = refuseUnsupported(service, operation, input)
   if (unsupported !== undefined) return refused(unsupported)
   const usual: ReadonlyArray<Ask> = [{ action: actionOf(model, operation), resource: '*' }]
   let known: Omit<CallResult, 'outcome'> = { asks: [] }

@@ -45,6 +45,8 @@ export type Shape = Readonly<{
   pattern?: string
   /** A number is accepted in place of a string. Set by services, never by AWS's model. */
   takesNumbers?: boolean
+  /** A value that passes validation, although `enum` lacks it. Set by services, never by AWS's model. */
+  unlistedValue?: string
   flattened?: boolean
   /** The member that is the whole body in REST protocols. */
   payload?: string

@@ -1,6 +1,7 @@
 import { isObject } from '@hsmlab/event-sourcing'
 import { type AwsError, awsError } from './aws-error.ts'
 import type { Input } from './protocols/protocol.ts'
+import type { ServiceModel } from './service-model.ts'
 
 /** The missing feature, as the end of the sentence "hsmlab does not have …". `code` replaces the service's error code. */
 type Feature = string | Readonly<{ feature: string; code: string }>
@@ -29,9 +30,25 @@ const isGiven = (input: Input, key: string): boolean => {
   })
 }
 
+/** Whether the structure that has the last member of `path` requires it. A path passes through lists. */
+const isRequired = (model: ServiceModel, shapeName: string | undefined, path: ReadonlyArray<string>): boolean => {
+  const [name = '', ...rest] = path
+  const { member, members, required = [] } = model.shapes[shapeName ?? ''] ?? {}
+  if (member !== undefined) return isRequired(model, member.shape, path)
+  return rest.length === 0 ? required.includes(name) : isRequired(model, members?.[name]?.shape, rest)
+}
+
+/** A required member cannot be left out, so the caller needs another value. */
+const adviceOn = (model: ServiceModel, operation: string, key: string): string => {
+  const [path = '', value] = key.split('=')
+  return value !== undefined && isRequired(model, model.operations[operation]?.input, path.split('.'))
+    ? `Call ${operation} with a value other than ${value} in ${path}.`
+    : `Call ${operation} without ${key}.`
+}
+
 /** The error that names the first unsupported member of a request, if there is one. */
 export const refuseUnsupported = (
-  unsupported: UnsupportedMembers | undefined,
+  { model, unsupported }: Readonly<{ model: ServiceModel; unsupported?: UnsupportedMembers }>,
   operation: string,
   input: Input,
 ): AwsError | undefined => {
@@ -40,5 +57,5 @@ export const refuseUnsupported = (
   if (unsupported === undefined || found === undefined) return undefined
   const [key, entry] = found
   const { feature, code } = typeof entry === 'string' ? { feature: entry, code: unsupported.code } : entry
-  return awsError(code, `hsmlab does not have ${feature}. Call ${operation} without ${key}.`, 400)
+  return awsError(code, `hsmlab does not have ${feature}. ${adviceOn(model, operation, key)}`, 400)
 }

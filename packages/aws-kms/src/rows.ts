@@ -111,6 +111,8 @@ export const onKey = <Of extends Name>(kms: Kms, operation: Of, row: KeyRow<Of>)
 type UseRow<Of extends Name> = Omit<KeyRow<Of>, 'run' | 'takesAlias' | 'isShared'> &
   Readonly<{
     usage: KeyUsage
+    /** Checks the request after the key is found, and before its usage and its state are checked. */
+    validate?: (input: Input<Of>) => Outcome<unknown>
     run: (key: KmsKey, input: Input<Of>, call: Call) => MaybePromise<Outcome<Output<Of>>>
   }>
 
@@ -131,12 +133,18 @@ export const finish = async <Result>(
   return outcome
 }
 
-export const withKey = <Of extends Name>(kms: Kms, operation: Of, { usage, run, ...row }: UseRow<Of>): Row<Of> =>
+export const withKey = <Of extends Name>(
+  kms: Kms,
+  operation: Of,
+  { usage, validate, run, ...row }: UseRow<Of>,
+): Row<Of> =>
   onKey(kms, operation, {
     ...row,
     takesAlias: true,
     isShared: true,
     run: async ({ key }, input, call) => {
+      const valid = validate?.(input)
+      if (valid !== undefined && E.isLeft(valid)) return valid
       const usable = forUse(kms, key, usage, operation)
       if (E.isLeft(usable)) return usable
       return finish(kms, key, operation, input as MayRunDry, call, await run(key, input, call))

@@ -13,12 +13,23 @@ import { kmsTrail } from './trail.ts'
 import { UNSUPPORTED } from './unsupported.ts'
 import { asymmetricRows } from './use/asymmetric.ts'
 import { dataKeyRows } from './use/data-keys.ts'
+import { SYMMETRIC } from './use/encrypt.ts'
 import { encryptRows } from './use/encrypt-rows.ts'
+
+/** The checks in which KMS differs from its published model, as the KMS tests of Floci record them. */
+const CHECKED_MODEL = {
+  ...MODEL,
+  shapes: {
+    ...MODEL.shapes,
+    KeyIdType: { type: 'string', ...MODEL.shapes['KeyIdType'], pattern: String.raw`^\p{ASCII}+$` },
+    SigningAlgorithmSpec: { type: 'string', ...MODEL.shapes['SigningAlgorithmSpec'], unlistedValue: SYMMETRIC },
+  },
+} as const
 
 /** AWS KMS: a row for each of its operations. */
 export const kmsService = (kms: Kms, env: StoreRowsEnv): Service =>
   service<Operations>(
-    MODEL,
+    CHECKED_MODEL,
     {
       ...keyRows(kms),
       ...tagRows(kms),

@@ -24,7 +24,8 @@ const SYSTEM_FIELDS = 'the system fields of centralized logs'
 
 export const LOGS_OPTIONS = {
   invalid: 'InvalidParameterException',
-  offers: 'It has log groups, and only HSMs write to them: leave out streams, subscriptions and resource policies.',
+  offers:
+    'It has log groups and metric filters. Only HSMs write events, and FilterLogEvents searches them. It has no Logs Insights queries, streams of your own, subscriptions or resource policies.',
   unsupported: {
     code: 'InvalidParameterException',
     members: {

@@ -80,7 +80,7 @@ const readString = (reading: Reading, shape: Shape, value: WireValue, path: stri
   if (reading.options.isAnsweredInXml === true && !fitsXml(text)) {
     reading.violations.push({ ...where(), constraint: 'Member must not contain control characters' })
   }
-  if (values !== undefined && !values.includes(text)) {
+  if (values !== undefined && !values.includes(text) && text !== shape.unlistedValue) {
     reading.violations.push({ ...where(), constraint: `Member must satisfy enum value set: [${values.join(', ')}]` })
   }
   return text

@@ -163,8 +163,10 @@ const revokeGrant = (kms: Kms): Row<'RevokeGrant'> =>
     circumstances: (_input, _found, call) => ({ conditions: byService(call) }),
     run: ({ key: { arn } }, { GrantId: grantId, DryRun: isDry }) =>
       change(kms, (state) => {
+        // AWS answers a dry run before it looks for the grant.
+        if (isDry === true) return dryRun
         if (!grantsOf(state, arn).has(grantId)) return noSuchGrant(grantId)
-        return isDry === true ? dryRun : decided([{ type: 'GrantRevoked', keyArn: arn, grantId }], {})
+        return decided([{ type: 'GrantRevoked', keyArn: arn, grantId }], {})
       }),
   })
 

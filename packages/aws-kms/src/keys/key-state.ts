@@ -76,9 +76,6 @@ export const refuseNewReplica = ({ arn }: KmsKey): Outcome<never> =>
 export const whenEnabled = (kms: StateContext, key: KmsKey): Outcome<KmsKey> =>
   isTooNew(kms, key) ? refuseNewReplica(key) : inState(kms.log.state(), key)
 
-/** Refuses a key that is not usable in its current state, or has another key usage. */
-export const forUse = (kms: StateContext, key: KmsKey, usage: KeyUsage, operation: string): Outcome<KmsKey> => {
-  const usable = whenEnabled(kms, key)
-  if (E.isLeft(usable)) return usable
-  return key.usage === usage ? usable : wrongUsage(key.arn, key.usage, operation)
-}
+/** Refuses a key that has another key usage, or is not usable in its current state. AWS checks in this order. */
+export const forUse = (kms: StateContext, key: KmsKey, usage: KeyUsage, operation: string): Outcome<KmsKey> =>
+  key.usage === usage ? whenEnabled(kms, key) : wrongUsage(key.arn, key.usage, operation)

@@ -187,6 +187,8 @@ const getPublicKey = (kms: Kms): Row<'GetPublicKey'> =>
     takesAlias: true,
     isShared: true,
     run: ({ key }) => {
+      const readable = inState(kms.log.state(), key, ['Enabled', 'Disabled'])
+      if (E.isLeft(readable)) return readable
       const { kind } = factsOf(key.spec)
       if (kind === 'symmetric' || kind === 'hmac') {
         return refuseWithoutMessage(
@@ -194,8 +196,6 @@ const getPublicKey = (kms: Kms): Row<'GetPublicKey'> =>
           `${key.arn} is a symmetric key. It has no public key.`,
         )
       }
-      const readable = inState(kms.log.state(), key, ['Enabled', 'Disabled'])
-      if (E.isLeft(readable)) return readable
       const material = opened(kms, key)
       if (E.isLeft(material)) return material
       return E.right({

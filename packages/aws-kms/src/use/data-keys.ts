@@ -5,8 +5,8 @@ import { type KeyMaterial, publicForm, wrappedForm } from '@hsmlab/crypto'
 import type { Circumstances } from '../access/ask-about-key.ts'
 import type { Kms } from '../kms.ts'
 import { drawMaterial } from '../material/draw-material.ts'
-import { invalid, noSuchStore, notHere, unsupported } from '../refusals.ts'
-import { type Input, type Row, withKey, wrongAlgorithm } from '../rows.ts'
+import { invalid, noSuchStore, notHere, refuse, unsupported } from '../refusals.ts'
+import { type Input, type Row, withKey } from '../rows.ts'
 import { factsOf, isKeySpec } from '../state/specs.ts'
 import type { KmsKey } from '../state/state.ts'
 import { notConnected } from '../stores/why-unavailable.ts'
@@ -23,10 +23,13 @@ const sizeIn = ({ KeySpec: spec, NumberOfBytes: bytes }: Input<'GenerateDataKey'
   return E.right(spec === undefined ? (bytes ?? 0) : SPEC_BYTES[spec])
 }
 
+const asymmetricKey = (what: string): Outcome<never> =>
+  refuse('InvalidKeyUsageException', `You cannot generate a ${what} with an asymmetric CMK`)
+
 type DataKey = Readonly<{ KeyId: string; CiphertextBlob: Uint8Array; Plaintext: Uint8Array; KeyMaterialId?: string }>
 
 const dataKey = async (kms: Kms, key: KmsKey, input: Input<'GenerateDataKey'>): Promise<Outcome<DataKey>> => {
-  if (factsOf(key.spec).kind !== 'symmetric') return wrongAlgorithm(SYMMETRIC, key)
+  if (factsOf(key.spec).kind !== 'symmetric') return asymmetricKey('data key')
   const size = sizeIn(input)
   if (E.isLeft(size)) return size
   const plaintext =
@@ -59,7 +62,7 @@ const dataKeyPair = async (
 ): Promise<Outcome<DataKeyPair>> => {
   if (!isKeySpec(spec)) return notHere(`key pairs of the spec ${spec}`)
   if (key.backing !== undefined) return unsupported(`${key.arn} is in a custom key store, which encrypts no key pairs.`)
-  if (factsOf(key.spec).kind !== 'symmetric') return wrongAlgorithm(SYMMETRIC, key)
+  if (factsOf(key.spec).kind !== 'symmetric') return asymmetricKey('data key pair')
   const material: KeyMaterial = await drawMaterial(kms.env, spec)
   const half = kms.env.engine.publicHalf(material)
   const [publicKey, privateKey] = [half && publicForm(half), wrappedForm(material)]
@@ -114,11 +117,13 @@ const generateRandom = (kms: Kms): Row<'GenerateRandom'> => ({
 export const dataKeyRows = (kms: Kms): Table<Operations> => ({
   GenerateDataKey: withKey(kms, 'GenerateDataKey', {
     ...common,
+    validate: sizeIn,
     hides: ['Plaintext'],
     run: (key, input) => dataKey(kms, key, input),
   }),
   GenerateDataKeyWithoutPlaintext: withKey(kms, 'GenerateDataKeyWithoutPlaintext', {
     ...common,
+    validate: sizeIn,
     run: async (key, input) => E.map(withoutPlaintext)(await dataKey(kms, key, input)),
   }),
   GenerateDataKeyPair: withKey(kms, 'GenerateDataKeyPair', {

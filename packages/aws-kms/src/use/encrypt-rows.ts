@@ -121,9 +121,7 @@ const decryptSource = async (
   const found = findKey(state, call.caller, keyId.right, { action: `kms:${operation}`, takesAlias: true })
   if (E.isLeft(found)) return found
   const { key } = found.right
-  const usable = forUse(kms, key, 'ENCRYPT_DECRYPT', operation)
-  if (E.isLeft(usable) && usable.left.code !== 'InvalidKeyUsageException') return usable
-  // Like AWS, report a ciphertext of another key before a wrong key usage.
+  // Like AWS, report a ciphertext of another key before the usage and the state of the named key.
   const head =
     source.algorithm === SYMMETRIC && !source.ignoresCiphertext
       ? source.blob && readCiphertext(source.blob)?.head
@@ -131,6 +129,7 @@ const decryptSource = async (
   if (head !== undefined && !isOf(key, head)) {
     return refuseOtherRegion(kms, call, call.allowed?.[0]?.action ?? 'kms:Decrypt', source) ?? incorrectKey
   }
+  const usable = forUse(kms, key, 'ENCRYPT_DECRYPT', operation)
   if (E.isLeft(usable)) return usable
   if (source.ignoresCiphertext) return dryRun
   if (source.blob === undefined)

@@ -46,7 +46,8 @@ export const decryptWith = async (
   context: EncryptionContext | undefined,
   blob: Uint8Array,
 ): Promise<Outcome<DecryptionResult>> => {
-  if (!fits(key, algorithm)) return wrongAlgorithm(algorithm, key)
+  // AWS reads a symmetric ciphertext before it compares the algorithm with the key spec.
+  if (!fits(key, algorithm)) return algorithm === SYMMETRIC ? invalidCiphertext : wrongAlgorithm(algorithm, key)
   if (algorithm === SYMMETRIC) {
     const ciphertext = readCiphertext(blob)
     const opened = ciphertext === undefined ? invalidCiphertext : await open(kms, key, context, ciphertext)

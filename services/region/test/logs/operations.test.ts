@@ -168,7 +168,12 @@ for (const [operation, input] of [
 test('writing log events is refused with a hint', async (t) => {
   const { body } = await api.logs('PutLogEvents', {})
   t.is(body['__type'], 'UnknownOperationException')
-  t.regex(JSON.stringify(body['message']), /only HSMs write to them: leave out streams/)
+  t.regex(JSON.stringify(body['message']), /Only HSMs write events/)
+})
+
+test('a query of Logs Insights is refused with the operation that searches events', async (t) => {
+  const { body } = await api.logs('StartQuery', {})
+  t.regex(JSON.stringify(body['message']), /FilterLogEvents searches them\. It has no Logs Insights queries/)
 })
 
 test.serial('while the audit log cannot be read, clients get a retryable error', async (t) => {
