@@ -8,7 +8,6 @@ incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/bp-application-integration.html
   hitBy: call
   needs: server
-strict: true
 duration: 3s
 
 load:

@@ -6,7 +6,6 @@ description: |
   can fail meanwhile.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/ki-hsm2m-medium.html
-strict: true
 duration: 1500ms
 
 load:

@@ -6,7 +6,6 @@ description: |
   with its connections and session keys.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/bp-application-integration.html
-strict: true
 duration: 2s
 
 load:

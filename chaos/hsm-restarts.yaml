@@ -5,7 +5,6 @@ description: |
   The call in flight is lost with its connection. The other HSMs, and soon this one too, serve the next calls.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/bp-cluster-management.html
-strict: true
 duration: 3s
 
 load:

@@ -6,7 +6,6 @@ description: |
   and then one in a hundred.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/ki-hsm2m-medium.html
-strict: true
 duration: 1500ms
 
 load:

@@ -6,7 +6,6 @@ description: |
   right after creating it.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/understand-key-sync.html
-strict: true
 duration: 1500ms
 
 load:

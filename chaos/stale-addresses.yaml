@@ -8,7 +8,6 @@ incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/troubleshooting-lost-connection.html
   hitBy: call
   needs: configure
-strict: true
 duration: 1500ms
 
 load:

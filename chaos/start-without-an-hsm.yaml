@@ -7,7 +7,6 @@ description: |
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/troubleshoot-key-availability-check.html
   hitBy: call
-strict: true
 duration: 3500ms
 
 load:

@@ -6,7 +6,6 @@ description: |
   the program has paused for 150 ms in total.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/troubleshoot-hsm-throttling.html
-strict: true
 duration: 1500ms
 
 load:

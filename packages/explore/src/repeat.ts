@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Host, withHosts, type PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Command, RunningInstance, Recipe } from '@hsmlab/scenario'
-import { commandText, type ExploreStep, isAtTerminal } from '@hsmlab/scenario/engine'
+import { commandText, type ExploreStep, isAtTerminal, type RepeatResult } from '@hsmlab/scenario/engine'
 import { type Foreground, hostLab } from './host/host-lab.ts'
 import { prepare, saveStartingState, type StartingState } from './host/prepare.ts'
 import { planOfStep, planText } from './plan/plan.ts'
@@ -16,9 +16,6 @@ import { causeOfFault, sentenceOf } from './search/findings.ts'
 import { type Baseline, measureBaseline } from './trial/baseline.ts'
 import { catchLabFailure, INTERRUPTION } from './trial/lab.ts'
 import { type Trial, trialRunner } from './trial/trial.ts'
-
-/** The result of one repeated run. `isReached` is false if the run allows no verdict. `text` describes the finding, or says that there is none. */
-export type RepeatResult = Readonly<{ isFinding: boolean; isReached: boolean; text: string }>
 
 const OUTPUT_LINES_MAX = 10
 const EXIT_CODE_NOTE =
@@ -93,11 +90,7 @@ const withHost = <A>(use: (host: Host) => AsyncResult<A>): AsyncResult<A> => wit
 
 /** Implements the step `do: explore` for the instance in `dataDirectory`, which was started with `instance`. */
 export const exploreStepOn =
-  (
-    dataDirectory: string,
-    instance: PrivateOptions,
-    warn: (text: string) => void,
-  ): NonNullable<RunningInstance['explore']> =>
+  (dataDirectory: string, instance: PrivateOptions): NonNullable<RunningInstance['explore']> =>
   (step, variables, signal) =>
     withHost(async (host) => {
       const state = await saveStartingState(
@@ -106,11 +99,7 @@ export const exploreStepOn =
         step,
         variables,
       )
-      const repeated = E.isLeft(state) ? state : await repeatOn(host, state.right, step, signal)
-      if (E.isLeft(repeated)) return repeated
-      const { isFinding, isReached, text } = repeated.right
-      if (!isFinding && !isReached) warn(text)
-      return E.right(isFinding ? text : undefined)
+      return E.isLeft(state) ? state : repeatOn(host, state.right, step, signal)
     })
 
 export type ForegroundOptions = Readonly<{

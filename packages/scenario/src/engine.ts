@@ -46,6 +46,7 @@ export {
   reachesHsm,
   SLACK_MILLIS,
 } from './evaluate/hits.ts'
+export type { RepeatResult } from './ports/instance.ts'
 export { isProgramFailure } from './ports/events.ts'
 export type { Fix, IncidentEvaluation, IncidentFinding, IncidentResult } from './report/incident.ts'
 export { reportSections } from './report/page.ts'

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
+import { rulesOffText } from '@hsmlab/ports'
 import type { Report } from '@hsmlab/scenario'
 import { scenarioCommand } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
@@ -20,27 +21,40 @@ import { Loaded } from '../components/loaded.tsx'
 import { valueOf } from '../loadable.ts'
 import { SmallCluster } from './small-cluster.tsx'
 
-const TONES = { passed: '', failed: 'bad', interrupted: 'mid', held: '', broken: 'bad', 'not checked': 'mid' } as const
+const TONES = {
+  passed: '',
+  failed: 'bad',
+  inconclusive: 'mid',
+  interrupted: 'mid',
+  held: '',
+  broken: 'bad',
+  'not checked': 'mid',
+} as const
 
 const milliseconds = (millis: number | undefined): string => (millis === undefined ? '–' : `${Math.round(millis)} ms`)
 
 /** The result of a scenario. It has the same content as the HTML report, in the console's layout. */
 const Found = ({ report }: Readonly<{ report: Report }>): JSX.Element => (
   <>
+    {[...(report.unchecked ?? []), report.warning ?? [], rulesOffText(report.rulesOff) ?? []].flat().map((line) => (
+      <p key={line}>{line}</p>
+    ))}
     <table>
       <thead>
         <tr>
           <th scope="col">Programs</th>
           <th scope="col">Calls</th>
+          <th scope="col">Retried</th>
           <th scope="col">Failed</th>
           <th scope="col">Longest pause</th>
         </tr>
       </thead>
       <tbody>
-        {report.clients.map(({ name, calls, failed, longestPauseMillis }) => (
+        {report.clients.map(({ name, calls, retried, failed, longestPauseMillis }) => (
           <tr key={name}>
             <td>{name}</td>
             <td>{calls.toLocaleString('en')}</td>
+            <td>{retried.toLocaleString('en')}</td>
             <td class={failed > 0 ? 'bad' : ''}>{failed.toLocaleString('en')}</td>
             <td>{milliseconds(longestPauseMillis)}</td>
           </tr>
@@ -80,9 +94,7 @@ const Result = ({ run }: Readonly<{ run: ScenarioRun }>): JSX.Element => {
         {report === undefined ? (
           <span class="f">{problem === undefined ? 'running …' : 'not run'}</span>
         ) : (
-          <span class={`dot ${TONES[report.warning === undefined ? report.verdict : 'not checked']}`}>
-            {report.warning === undefined ? report.verdict : `${report.verdict}, but ${report.warning}`}
-          </span>
+          <span class={`dot ${TONES[report.verdict]}`}>{report.verdict}</span>
         )}
       </div>
       {problem !== undefined && <p class="bad">{problem}</p>}

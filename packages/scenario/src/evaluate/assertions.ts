@@ -2,6 +2,7 @@ import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
 import type { Assertion, ParamsOf } from '../file/assertions.ts'
 import { type Inventory, RESOURCE_KINDS, RESOURCES } from '../file/resources.ts'
+import { isOwnClient } from '../file/uses.ts'
 import type { CheckResult } from '../ports/instance.ts'
 import { evaluateFires, evaluateQuiet } from './alarms.ts'
 import {
@@ -87,6 +88,29 @@ const evaluateRecovery = ({ within }: ParamsOf<'recovers'>, { recovery }: Eviden
   if (down.length > 0) return { text, holds: false, found: down.join('; ') }
   return { text, holds: millis <= within, found: `after ${seconds(millis)}` }
 }
+
+/** Whether an assertion says which failures of a client are acceptable. */
+const allowsFailures = ({ _tag, params }: Assertion, client: string): boolean => {
+  if (_tag === 'recovers') return true
+  const isAboutFailures = _tag === 'successRate' || (_tag === 'errors' && (params.only ?? params.atLeast) !== undefined)
+  return isAboutFailures && (params.of ?? client) === client
+}
+
+/** The scenario's assertions. Every run and request of the user's program must succeed, unless one of them allows failures. */
+export const assertionsOf = ({
+  scenario: { load = [], assertions = [] },
+  samples,
+}: Evidence): ReadonlyArray<Assertion> => [
+  ...load.flatMap((client, index): ReadonlyArray<Assertion> => {
+    const isImplied =
+      isOwnClient(client) &&
+      !assertions.some((each) => allowsFailures(each, client.name)) &&
+      // A client without any call makes the run inconclusive.
+      samples.some((sample) => sample.client === index)
+    return isImplied ? [{ _tag: 'successRate', params: { of: client.name, atLeast: 1 } }] : []
+  }),
+  ...assertions,
+]
 
 export const evaluateAssertion = (assertion: Assertion, evidence: Evidence): AssertionResult => {
   switch (assertion._tag) {

@@ -1,13 +1,13 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
 import type { ParamsOf } from '../file/assertions.ts'
-import { isNotStarted, OK, type Sample } from '../load/samples.ts'
+import { attemptsOf, isNotStarted, OK, type Sample } from '../load/samples.ts'
 import type { AssertionResult } from './assertions.ts'
 import { type CallSelection, type ClientCalls, clientCalls } from './client-calls.ts'
 import type { Evidence } from './evidence.ts'
 import { clientName, errorsText, exactPercent, missedText, percent, timesText, unitOf } from './format.ts'
 import { actualWindow } from './schedule.ts'
-import { dueTimes, errorCounts, latencies, percentile, successRate } from './statistics.ts'
+import { dueTimes, errorCounts, latencies, percentile, retriedCalls, successRate } from './statistics.ts'
 
 /** A smaller move of a window is not reported. */
 const MOVED_MILLIS_MIN = 250
@@ -67,10 +67,13 @@ export const evaluateSuccessRate = (params: ParamsOf<'successRate'>, evidence: E
   const counts = `${samples.filter(({ code }) => code === OK).length} of ${countText(samples.length + missed.whileFailing, unit)}`
   const dead = params.atLeast > 0 && clients.length > 1 ? clients.filter((calls) => isDead(calls, evidence)) : []
   const deadText = dead.map(({ client }) => `, but none of ${clientName(client.name)}`).join('')
+  const retried = retriedCalls(samples).length
+  const repeated = retried === 0 ? '' : `, ${retried} of them after a retry`
+  const errors = retried > 0 && rate === 1 ? '' : `; ${codesText(samples)}`
   const found =
     rate === undefined
       ? `no ${unit}s`
-      : `${counts} succeeded (${percent(rate)})${deadText}; ${codesText(samples)}${missedText(missed)}`
+      : `${counts} succeeded (${percent(rate)})${repeated}${deadText}${errors}${missedText(missed)}`
   const share = params.atLeast === 1 ? 'all' : `at least ${exactPercent(params.atLeast)} of the`
   return {
     text: `${share} ${unit}s of ${clientsText(params)} succeed`,
@@ -115,8 +118,9 @@ export const evaluateP99 = (params: ParamsOf<'p99'>, evidence: Evidence): Assert
   }
 }
 
+/** The errors of retried attempts count too, so that a scenario can show that its fault has reached a client that survives it. */
 export const evaluateErrors = (params: ParamsOf<'errors'>, evidence: Evidence): AssertionResult => {
-  const samples = samplesOf(clientCalls(params, evidence))
+  const samples = attemptsOf(samplesOf(clientCalls(params, evidence)))
   const failures = samples.filter(({ code }) => code !== OK)
   const { only, atLeast = 0 } = params
   const parts = [

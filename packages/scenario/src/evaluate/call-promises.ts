@@ -2,7 +2,7 @@ import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
 import { type Component, componentsNeededBy, type FaultName, printedName } from '@hsmlab/protocol/local'
 import { isOwnClient } from '../file/uses.ts'
-import { inFlight, NO_ANSWER, NO_CONNECTION, OK, type Sample, WRONG_RESULT } from '../load/samples.ts'
+import { attemptsOf, inFlight, NO_ANSWER, NO_CONNECTION, OK, type Sample, WRONG_RESULT } from '../load/samples.ts'
 import { TOKEN_KEY_KINDS } from '../load/work.ts'
 import type { RunEvent } from '../ports/events.ts'
 import { type Disturbance, disturbancesIn, type FailureSeries, failureSeries, isCausedByStep } from './disturbances.ts'
@@ -51,8 +51,16 @@ export const unexplainedFailures = (evidence: Evidence): ReadonlyArray<Sample> =
   return failureSeries(evidence).flatMap((series) => (isExplained(series) ? [] : series.samples))
 }
 
-/** With HSMs in three zones, single-part operations on token keys do not fail when one zone is lost. */
-export const p2 = (evidence: Evidence): Finding => {
+/** The evidence in which each attempt of a repeated call is a call. */
+const byAttempt = (evidence: Evidence): Evidence => ({ ...evidence, samples: attemptsOf(evidence.samples) })
+
+/**
+ * With HSMs in three zones, a single-part operation on a token key succeeds when it is repeated, although one zone is lost. Without the two
+ * rules that fail a call in flight, hsmlab repeats it itself, and the first attempt must succeed.
+ */
+export const p2 = (measured: Evidence): Finding => {
+  const failsInFlight = (['failover', 'repeated-request'] as const).some((rule) => !measured.rulesOff.includes(rule))
+  const evidence = failsInFlight ? measured : byAttempt(measured)
   const { scenario, samples, observations, outages } = evidence
   const isCovered = (scenario.load ?? []).map(({ kind }) => TOKEN_KEY_KINDS.has(kind))
   const own = samples.filter(({ client }) => isCovered[client] === true)
@@ -61,7 +69,6 @@ export const p2 = (evidence: Evidence): Finding => {
   if (own.length === 0) return notChecked('no client used a token key')
   if (first === undefined) return blocked('the controller did not list the HSMs')
   if (zones.size < 3) return notChecked(`it needs HSMs in three zones; this cluster had them in ${zones.size}`)
-  if (evidence.isStrict) return notChecked('in a strict run, calls under way on a lost HSM fail, as on AWS')
   const failed = failureSeries(evidence)
     .filter((series) => TOKEN_KEY_KINDS.has(series.client.kind) && !isCausedByStep(series, evidence))
     .flatMap((series) => (scopeOf(series.causes) === 'one zone' ? series.samples : []))
@@ -80,7 +87,11 @@ export const p2 = (evidence: Evidence): Finding => {
   if (covered.length === 0) return notChecked('no call was made while one zone, and nothing else, was disturbed')
   const others = own.length - succeeded.length
   const outside = others === 0 ? '' : `; ${countText(others, 'call')} failed for other causes`
-  return held(`${countText(covered.length, 'call')} with token keys succeeded while one zone was disturbed${outside}`)
+  const retried = covered.filter((sample) => sample.retried !== undefined).length
+  const repeated = retried === 0 ? '' : `, ${retried} of them after a retry`
+  return held(
+    `${countText(covered.length, 'call')} with token keys succeeded while one zone was disturbed${repeated}${outside}`,
+  )
 }
 
 /** `NoAnswer` is the code of the KMS client for a request without a response. */
@@ -96,7 +107,8 @@ const hasNoReceiver = ({ client, causes }: FailureSeries): boolean => {
 }
 
 /** Every call gets a return code, also with bad input and during faults. Nothing crashes or hangs. */
-export const p7 = (evidence: Evidence): Finding => {
+export const p7 = (measured: Evidence): Finding => {
+  const evidence = byAttempt(measured)
   const { scenario, calls, outages, pidBefore, pidAfter } = evidence
   const isCovered = (scenario.load ?? []).map((client) => !isOwnClient(client) && client.kind !== 'write-rows')
   const samples = evidence.samples.filter(({ client }) => isCovered[client] === true)

@@ -1,3 +1,4 @@
+import type { Leniency } from '@hsmlab/ports'
 import type { ProgramCall } from '@hsmlab/protocol/local'
 import type { Output } from '../command/output.ts'
 import type { Inventory } from '../file/resources.ts'
@@ -31,7 +32,10 @@ export type Evidence = Readonly<{
   /** Why the calls could not be recorded. `calls` is then empty. */
   recordingFailure?: string
   output: Output
+  /** The instance was started with `--strict`. Evaluations ask for single rules instead. */
   isStrict: boolean
+  /** The default rules that the instance does not enforce. */
+  rulesOff: ReadonlyArray<Leniency>
   isInterrupted?: boolean
   /** When the load ended. */
   endedAt: number

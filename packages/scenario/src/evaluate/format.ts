@@ -19,8 +19,8 @@ export const percent = (share: number): string => {
 
 /** Describes the scheduled calls that were never sent. The text is appended to the number of sent calls. */
 export const missedText = ({ whileFailing, behind }: MissedCounts): string =>
-  (whileFailing === 0 ? '' : `; ${whileFailing} could not be sent during a failure, and count as failed`) +
-  (behind === 0 ? '' : `; ${behind} more were not sent, because the calls were too slow for the rate`)
+  (whileFailing === 0 ? '' : `; ${whileFailing} skipped while an earlier call was failing`) +
+  (behind === 0 ? '' : `; ${behind} not sent, because the calls were too slow for the rate`)
 
 /** Names a client in a sentence. The clients `command` and `request` stand for the user's own, from the command line. */
 export const clientName = (name: string): string =>
@@ -46,6 +46,10 @@ export const errorsText = (counts: Readonly<Record<string, number>>): string =>
   Object.entries(counts)
     .map(([code, count]) => `${codeText(code)} (${timesText(count)})`)
     .join(', ')
+
+/** Describes the earlier attempts of a step. The text is appended to its result. */
+export const retriesText = (retried: ReadonlyArray<string> = []): string =>
+  retried.length === 0 ? '' : ` (retried ${timesText(retried.length)}, after ${listText([...new Set(retried)])})`
 
 /** The first sentence of a text, on one line. */
 export const firstSentence = (text: string): string => text.split(/(?<=\.)\s/)[0]?.replaceAll(/\s+/g, ' ') ?? ''

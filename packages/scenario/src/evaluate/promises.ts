@@ -94,7 +94,7 @@ export const evaluatePromises = (evidence: Evidence): ReadonlyArray<PromiseResul
       text: 'An acknowledged change survives the kill of any process, and power loss of all',
       ...p1(evidence),
     },
-    { id: 'P2', text: 'Token keys stay usable when one of three zones is lost', ...p2(evidence) },
+    { id: 'P2', text: 'When one of three zones is lost, a repeated call with a token key succeeds', ...p2(evidence) },
     {
       id: 'P3',
       text: 'After all faults are healed, all HSMs hold the same keys; deleted keys stay deleted',

@@ -9,6 +9,10 @@ export const inWindow = (samples: ReadonlyArray<Sample>, { from, to }: Window): 
 
 const isOk = ({ code }: Sample): boolean => code === OK
 
+/** The calls that succeeded, but not at the first attempt. */
+export const retriedCalls = (samples: ReadonlyArray<Sample>): ReadonlyArray<Sample> =>
+  samples.filter((sample) => isOk(sample) && sample.retried !== undefined)
+
 /** Scheduled calls that were never sent. Calls that were due while the client was failing count as failed. */
 export type MissedCounts = Readonly<{ whileFailing: number; behind: number }>
 

@@ -1,11 +1,22 @@
 import type { CkrName } from '@hsmlab/pkcs11'
+import type { Problem } from '@hsmlab/protocol/local'
 import { connectProgram } from '../program/connect-program.ts'
 import { CallFailed, type Program } from '../program/program.ts'
 import { NO_CONNECTION, OK } from './samples.ts'
 import type { LoadTarget } from './target.ts'
 
+/** A client could not prepare its AWS resources. */
+export class AwsFailed extends Error {
+  readonly code: string
+  constructor({ code, message }: Problem) {
+    super(message)
+    this.code = code
+  }
+}
+
 /** Extracts the return code from an error that a call threw. */
-export const codeOfError = (error: unknown): string => (error instanceof CallFailed ? error.code : NO_CONNECTION)
+export const codeOfError = (error: unknown): string =>
+  error instanceof CallFailed || error instanceof AwsFailed ? error.code : NO_CONNECTION
 
 /** One program, shared by its threads. It connects and logs in again after its connection was lost. */
 export type Connection = Readonly<{
@@ -22,6 +33,12 @@ export const logIn = async (program: Program, session: number, { pin, guardLogin
   )
   if (code !== OK) throw new CallFailed('C_Login', code as CkrName)
 }
+
+/** Logs in after a lost session or login, unless another thread of the program has done so. */
+export const logInAgain = (program: Program, session: number, target: Target): Promise<void> =>
+  logIn(program, session, target).catch((error: unknown) => {
+    if (codeOfError(error) !== 'CKR_USER_ALREADY_LOGGED_IN') throw error
+  })
 
 const open = async (target: Target): Promise<Program> => {
   const program = await connectProgram(target.pkcs11Socket)

@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { Client } from 'pg'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { RunningInstance } from '../ports/instance.ts'
+import { isTransient } from './retry.ts'
 import { NO_ANSWER, NO_CONNECTION, OK } from './samples.ts'
 import type { Work } from './work.ts'
 
@@ -37,17 +38,18 @@ export const database = ({ rds }: Pick<RunningInstance, 'rds'>, makePassword: ()
   const rows = new Set<string>()
   let password = ''
   let endpoint: Readonly<{ host: string; port: number }> | undefined
-  let made: AsyncResult<void> | undefined
+  let isCreated = false
+  let making: AsyncResult<void> | undefined
 
   const untilAvailable = async (): Promise<string> => {
     const end = performance.now() + AVAILABLE_MILLIS_MAX
     while (performance.now() < end) {
       const described = await rds('DescribeDBInstances', { DBInstanceIdentifier: NAME })
-      if (E.isLeft(described)) return described.left.code
-      const status = textIn(described.right, 'DBInstanceStatus') ?? ''
-      const host = textIn(described.right, 'Address')
+      if (E.isLeft(described) && !isTransient(described.left.code)) return described.left.code
+      const xml = E.isRight(described) ? described.right : ''
+      const [status, host] = [textIn(xml, 'DBInstanceStatus'), textIn(xml, 'Address')]
       if (status === 'available' && host !== undefined) {
-        endpoint = { host, port: Number(textIn(described.right, 'Port')) }
+        endpoint = { host, port: Number(textIn(xml, 'Port')) }
         return OK
       }
       if (status === 'failed') return status
@@ -69,7 +71,8 @@ export const database = ({ rds }: Pick<RunningInstance, 'rds'>, makePassword: ()
     return client
   }
   const create = async (keyArn: string): AsyncResult<void> => {
-    password = makePassword()
+    const isRepeat = password !== ''
+    password ||= makePassword()
     const created = await rds('CreateDBInstance', {
       DBInstanceIdentifier: NAME,
       DBInstanceClass: 'db.t4g.micro',
@@ -80,17 +83,18 @@ export const database = ({ rds }: Pick<RunningInstance, 'rds'>, makePassword: ()
       StorageEncrypted: 'true',
       KmsKeyId: keyArn,
     })
-    if (E.isLeft(created)) return created
+    if (E.isLeft(created) && !(isRepeat && created.left.code.startsWith('DBInstanceAlreadyExists'))) return created
     const code = await untilAvailable()
     if (code !== OK) return E.left({ code, message: `the database is not available: ${code}` })
     const client = await connect()
-    await client.query('CREATE TABLE orders (id text PRIMARY KEY)')
-    await client.end()
+    await client.query('CREATE TABLE IF NOT EXISTS orders (id text PRIMARY KEY)').finally(() => client.end())
+    isCreated = true
     return E.right(undefined)
   }
 
   return {
-    make: (keyArn) => (made ??= create(keyArn)),
+    make: async (keyArn) =>
+      isCreated ? E.right(undefined) : (making ??= create(keyArn).finally(() => (making = undefined))),
     start: async () => {
       const started = await rds('StartDBInstance', { DBInstanceIdentifier: NAME })
       return E.isLeft(started) ? started.left.code : untilAvailable()
@@ -98,11 +102,12 @@ export const database = ({ rds }: Pick<RunningInstance, 'rds'>, makePassword: ()
     writes: (writer) => {
       let client: Client | undefined
       let number = 0
-      return async () => {
-        const id = `${writer}-${(number += 1)}`
+      return async (isRepeat) => {
+        const id = `${writer}-${isRepeat ? number : (number += 1)}`
         try {
           client ??= await connect()
-          await client.query('INSERT INTO orders VALUES ($1)', [id])
+          // An earlier attempt may have been committed.
+          await client.query('INSERT INTO orders VALUES ($1) ON CONFLICT DO NOTHING', [id])
           rows.add(id)
           return OK
         } catch (error) {

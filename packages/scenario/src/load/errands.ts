@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { connectProgram } from '../program/connect-program.ts'
-import { logIn } from './connection.ts'
+import { AwsFailed, logIn } from './connection.ts'
 import { READY_MADE_ALIAS } from './key-store.ts'
+import { isSessionLost } from './retry.ts'
 import { OK } from './samples.ts'
 import { openUserTool, type UserTool } from './user-tool.ts'
 import type { Work } from './work.ts'
@@ -33,17 +34,21 @@ export const createUsersErrand = (target: LoadTarget, label: string): Work => {
     .toLowerCase()
     .replaceAll(/[^a-z0-9]/g, '_')
     .slice(-USER_PREFIX_LENGTH_MAX)
-  return async () => {
+  return async (isRepeat) => {
+    if (!isRepeat) made += 1
     if (tool === undefined) {
       const opened = await openUserTool(target)
       if (E.isLeft(opened)) return opened.left
       tool = opened.right
       target.ended.addEventListener('abort', () => tool?.close())
     }
-    const username = `${prefix}_${(made += 1)}`
+    const username = `${prefix}_${made}`
     target.clientUsers.add(username)
-    const code = await tool.createUser(username, 'crypto-user')
-    if (!code.startsWith('CKR_')) tool = undefined // The connection was lost. The next call opens a new one.
+    const code = await tool.createUser(username, 'crypto-user', isRepeat)
+    if (code.startsWith('CKR_') && !isSessionLost(code)) return code
+    // The connection or the login was lost, so the next attempt opens a new connection.
+    tool.close()
+    tool = undefined
     return code
   }
 }
@@ -51,7 +56,7 @@ export const createUsersErrand = (target: LoadTarget, label: string): Work => {
 /** Writes rows to an RDS database that is encrypted with a KMS key. The first thread creates the database. */
 export const rowsErrand = async ({ database }: LoadTarget, arn: string, label: string): Promise<Work> => {
   const created = await database.make(arn)
-  if (E.isLeft(created)) throw new Error(created.left.message)
+  if (E.isLeft(created)) throw new AwsFailed(created.left)
   return database.writes(label)
 }
 
@@ -59,7 +64,8 @@ export const rowsErrand = async ({ database }: LoadTarget, arn: string, label: s
 export const kmsErrand = async ({ keyStore, ledger }: LoadTarget, arn: string | undefined): Promise<Work> => {
   if (arn !== undefined) return () => keyStore.encryptAndDecrypt(arn)
   const key = await keyStore.loadKey()
-  if (E.isLeft(key)) throw new Error(`${READY_MADE_ALIAS} cannot be used: ${key.left.message}`)
+  if (E.isLeft(key))
+    throw new AwsFailed({ ...key.left, message: `${READY_MADE_ALIAS} cannot be used: ${key.left.message}` })
   if (key.right.storeId !== undefined) ledger.keyMade(key.right.arn)
   return () => keyStore.encryptAndDecrypt(key.right.arn)
 }

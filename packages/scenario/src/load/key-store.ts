@@ -1,8 +1,9 @@
-import { randomBytes } from 'node:crypto'
+import { randomBytes, randomUUID } from 'node:crypto'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { RunningInstance } from '../ports/instance.ts'
+import { isTransient } from './retry.ts'
 import { NO_ANSWER, OK, WRONG_RESULT } from './samples.ts'
 
 /** The HSM user that KMS logs in as. */
@@ -18,8 +19,11 @@ export interface KeyStore {
   /** Creates the key store if needed, and connects it. `password`: a new password of `kmsuser` that KMS does not know yet. */
   readonly connect: (password: string | undefined) => Promise<string>
   readonly disconnect: () => Promise<string>
-  /** Creates a key in the store that `connect` has created, or in the given one. Left: the error code. */
-  readonly createKey: (storeId?: string) => Promise<E.Either<string, KmsKey>>
+  /**
+   * Creates a key in the store that `connect` has created, or in the given one. If the last call for this name has failed, it first
+   * looks for the key of that call. Left: the error code.
+   */
+  readonly createKey: (name: string, storeId?: string) => Promise<E.Either<string, KmsKey>>
   /** Uses `alias/hsmlab`, which creates its key and connects its store if needed. */
   readonly readyMadeKey: () => AsyncResult<KmsKey & Readonly<{ storeId: string | undefined }>>
   /** The key of `alias/hsmlab`. If the cluster has a key store of the user's instead, this creates one key there. */
@@ -44,6 +48,9 @@ const NAME = 'scenario'
 /** The shortest waiting period of KMS. */
 export const DELETION_DAYS = 7
 
+const metadataOf = (response: Readonly<Record<string, unknown>>): Readonly<Record<string, string>> =>
+  response['KeyMetadata'] as Readonly<Record<string, string>>
+
 export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluster'>): KeyStore => {
   let store: Readonly<{ id: string; clusterId: string }> | undefined
 
@@ -62,9 +69,9 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
     const end = performance.now() + SETTLED_MILLIS_MAX
     while (performance.now() < end) {
       const described = await describe(id)
-      if (E.isLeft(described)) return described.left
-      const found = described.right
-      if (found?.['ConnectionState'] !== passing) return found?.['ConnectionErrorCode'] ?? OK
+      if (E.isLeft(described) && !isTransient(described.left)) return described.left
+      if (E.isRight(described) && described.right?.['ConnectionState'] !== passing)
+        return described.right?.['ConnectionErrorCode'] ?? OK
       await after(POLL_MILLIS)
     }
     return NO_ANSWER
@@ -109,6 +116,33 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
     return opened.right['Plaintext'] === plaintext ? OK : WRONG_RESULT
   }
 
+  /** The descriptions of the keys whose creation has failed, by name. */
+  const unconfirmed = new Map<string, string>()
+
+  /** Right: the ARN of the key with this description, if there is one. */
+  const findKey = async (description: string, Marker?: unknown): Promise<E.Either<string, string | undefined>> => {
+    const listed = await ask('ListKeys', { Marker })
+    if (E.isLeft(listed)) return listed
+    for (const { KeyArn } of listed.right['Keys'] as ReadonlyArray<Readonly<{ KeyArn: string }>>) {
+      const described = await ask('DescribeKey', { KeyId: KeyArn })
+      if (E.isLeft(described) && isTransient(described.left)) return described
+      if (E.isRight(described) && metadataOf(described.right)['Description'] === description) return E.right(KeyArn)
+    }
+    const { NextMarker } = listed.right
+    return NextMarker === undefined ? E.right(undefined) : findKey(description, NextMarker)
+  }
+
+  const findOrCreateKey = async (name: string, storeId: string): Promise<E.Either<string, string>> => {
+    const earlier = unconfirmed.get(name)
+    const found = earlier === undefined ? E.right(undefined) : await findKey(earlier)
+    if (E.isLeft(found)) return found
+    if (found.right !== undefined) return E.right(found.right)
+    const Description = earlier ?? `Key ${name} of a scenario, ${randomUUID()}`
+    unconfirmed.set(name, Description)
+    const created = await ask('CreateKey', { Origin: 'AWS_CLOUDHSM', CustomKeyStoreId: storeId, Description })
+    return E.isLeft(created) ? created : E.right(metadataOf(created.right)['Arn'] ?? '')
+  }
+
   let ownLoadKey: Awaited<ReturnType<KeyStore['loadKey']>> | undefined
 
   const self: KeyStore = {
@@ -132,7 +166,7 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
       if (E.isRight(key)) return key
       const own = await self.ofCluster()
       if (E.isLeft(own) || own.right?.isConnected !== true) return key
-      const created = await self.createKey(own.right.id)
+      const created = await self.createKey('load', own.right.id)
       if (E.isLeft(created))
         return E.left({ code: created.left, message: `CreateKey in ${own.right.id} failed with ${created.left}` })
       return (ownLoadKey = E.right({ ...created.right, storeId: own.right.id }))
@@ -163,9 +197,7 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
       if (E.isLeft(sealed)) return sealed
       const described = await aws('kms', 'DescribeKey', { KeyId: READY_MADE_ALIAS })
       if (E.isLeft(described)) return described
-      const { Arn: arn = '', CustomKeyStoreId: storeId } = described.right['KeyMetadata'] as Readonly<
-        Record<string, string>
-      >
+      const { Arn: arn = '', CustomKeyStoreId: storeId } = metadataOf(described.right)
       return E.right({ arn, storeId, plaintext, sealed: String(sealed.right['CiphertextBlob']) })
     },
     aliasCluster: async () => {
@@ -174,10 +206,11 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
       const described = await describe(key.right.storeId)
       return E.isLeft(described) ? undefined : described.right?.['CloudHsmClusterId']
     },
-    createKey: async (storeId = store?.id ?? '') => {
-      const created = await ask('CreateKey', { Origin: 'AWS_CLOUDHSM', CustomKeyStoreId: storeId })
-      if (E.isLeft(created)) return created
-      return encrypt(String((created.right['KeyMetadata'] as Readonly<Record<string, unknown>>)['Arn']))
+    createKey: async (name, storeId = store?.id ?? '') => {
+      const arn = await findOrCreateKey(name, storeId)
+      const key = E.isLeft(arn) ? arn : await encrypt(arn.right)
+      if (E.isRight(key)) unconfirmed.delete(name)
+      return key
     },
     decrypt,
     encryptAndDecrypt: async (arn) => {

@@ -1,8 +1,10 @@
 import { setTimeout as after } from 'node:timers/promises'
 import type { LoadClient } from '../file/scenario.ts'
-import { type Connection, codeOfError, connection } from './connection.ts'
+import type { Program } from '../program/program.ts'
+import { type Connection, codeOfError, connection, logInAgain } from './connection.ts'
 import { createUsersErrand, kmsErrand, loginErrand, rowsErrand } from './errands.ts'
 import { keepPace, type PaceContext, pacesOf } from './pace.ts'
+import { isHandleLost, isSessionLost, withRetries } from './retry.ts'
 import { NO_ANSWER, OK, type Result } from './samples.ts'
 import { type ThreadLabels, threadLabels, type Work, workIn } from './work.ts'
 import type { LoadTarget } from './target.ts'
@@ -21,29 +23,47 @@ export type RunningClient = Readonly<{
   run: (paced: PaceContext) => Promise<void>
 }>
 
-type Loop = Readonly<{ connection: Connection; labels: ThreadLabels }>
+/** A thread that can make calls. `isLost`: its program has lost the connection. */
+type ReadyThread = Readonly<{ work: Work; isLost: () => boolean }>
 
-const workOf = async (
-  { kind, key, keep }: LoadClient,
-  { connection: own, labels }: Loop,
-  target: LoadTarget,
-): Promise<Readonly<{ work: Work; isLost: () => boolean }>> => {
+/** One thread. Its `session` belongs to `program`, and `lastCode` is the result of its last attempt. */
+type Loop = {
+  readonly connection: Connection
+  readonly labels: ThreadLabels
+  ready?: ReadyThread
+  opened?: Readonly<{ program: Program; session: number }>
+  lastCode?: string
+}
+
+/** Opens a session for a thread, and logs in again if the thread has lost its login. */
+const openSession = async (loop: Loop, target: LoadTarget): Promise<NonNullable<Loop['opened']>> => {
+  const { opened: before, lastCode = OK } = loop
+  const program = await loop.connection.program()
+  const opened = (loop.opened = { program, session: await program.openSession() })
+  if (before?.program !== program) return opened
+  // The old session may be gone already.
+  void (await program.call('C_CloseSession', before.session))
+  if (isSessionLost(lastCode)) await logInAgain(program, opened.session, target)
+  return opened
+}
+
+const prepareThread = async ({ kind, key, keep }: LoadClient, loop: Loop, target: LoadTarget): Promise<ReadyThread> => {
+  const { labels } = loop
   if (kind === 'login') return { work: loginErrand(target), isLost: () => false }
   if (kind === 'create-users') return { work: createUsersErrand(target, labels.next()), isLost: () => false }
   if (kind === 'encrypt-kms') return { work: await kmsErrand(target, key), isLost: () => false }
   if (kind === 'write-rows') return { work: await rowsErrand(target, key ?? '', labels.next()), isLost: () => false }
-  const program = await own.program()
-  const thread = { program, session: await program.openSession(), labels, key, keep }
-  const work = await workIn(kind, thread, target)
-  return { work: work ?? loginErrand(target), isLost: program.isClosed }
+  const opened = await openSession(loop, target)
+  const work = await workIn(kind, { ...opened, labels, key, keep }, target)
+  return { work: work ?? loginErrand(target), isLost: opened.program.isClosed }
 }
 
-/** The return code of one call, or `NO_ANSWER`. */
-const answered = async (work: Work): Promise<string> => {
+/** The return code of one attempt, or `NO_ANSWER`. */
+const answered = async (attempt: Promise<string>): Promise<string> => {
   const late = new AbortController()
   try {
     return await Promise.race([
-      work().catch(codeOfError),
+      attempt.catch(codeOfError),
       after(ANSWER_MILLIS_MAX, NO_ANSWER, { signal: late.signal }).catch(() => NO_ANSWER),
     ])
   } finally {
@@ -61,33 +81,56 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
       return { connection: own, labels: threadLabels(`${prefix}-${client.name}.${number}`) }
     }),
   )
-  const prepared = new Map<Loop, Awaited<ReturnType<typeof workOf>>>()
+  const retry = { signal: target.interrupted }
 
-  /** Sends one call, and reconnects first if the connection was lost. */
+  /** First reconnects, logs in or looks the key up, if the last attempt has shown the need. */
+  const attempt = async (loop: Loop, isRepeat: boolean): Promise<string> => {
+    const ready = loop.ready ?? (await prepareThread(client, loop, target).catch(codeOfError))
+    if (typeof ready === 'string') return (loop.lastCode = ready)
+    const code = await answered(ready.work(isRepeat))
+    if (ready.isLost() || isSessionLost(code) || isHandleLost(code)) delete loop.ready
+    else loop.ready = ready
+    return (loop.lastCode = code)
+  }
+
   const call = async (loop: Loop): Promise<Result> => {
-    const ready = prepared.get(loop) ?? (await workOf(client, loop, target).catch(codeOfError))
-    if (typeof ready === 'string') return { code: ready }
-    const code = await answered(ready.work)
-    if (ready.isLost()) prepared.delete(loop)
-    else prepared.set(loop, ready)
-    return { code }
+    const result = await withRetries((isRepeat) => attempt(loop, isRepeat), retry)
+    // The next call does not continue a change that this call has given up.
+    delete loop.labels.creating
+    delete loop.labels.deleting
+    return result
+  }
+
+  /** Rejects with the error of the last attempt. */
+  const prepare = async (loop: Loop): Promise<void> => {
+    let failure: unknown
+    const { code } = await withRetries(async () => {
+      try {
+        loop.ready = await prepareThread(client, loop, target)
+        return OK
+      } catch (error) {
+        failure = error
+        return (loop.lastCode = codeOfError(error))
+      }
+    }, retry)
+    if (code !== OK) throw failure
   }
 
   const disconnect = (): void => {
     for (const program of programs) program.close()
-    // A new program generates a new key.
-    for (const { labels } of loops) delete labels.own
-    prepared.clear()
+    for (const loop of loops) {
+      // A new program generates a new key.
+      delete loop.labels.own
+      delete loop.labels.creating
+      delete loop.ready
+    }
   }
 
   return {
     disconnect,
     prepare: async () => {
       // Threads log in sequentially, because many simultaneous logins would add load.
-      for (const loop of loops) {
-        if (target.ended.aborted) return
-        prepared.set(loop, await workOf(client, loop, target))
-      }
+      for (const loop of loops) if (!target.ended.aborted) await prepare(loop)
     },
     run: async (paced) => {
       const paces = pacesOf(client, index, loops.length)

@@ -4,6 +4,8 @@ export type Result = Readonly<{
   code: string
   /** The error output of a failed command or request. */
   why?: string
+  /** The codes of the earlier attempts, if a built-in client has repeated the call. */
+  retried?: ReadonlyArray<string>
 }>
 
 /** One call, as the client measured it. Times are in milliseconds; `at` is its scheduled time, and `late` the wait for earlier calls. */
@@ -30,6 +32,10 @@ export const WRONG_RESULT = 'wrong result'
 export const NO_ANSWER = 'no answer'
 /** The run was interrupted during the call. Such a call is not counted. */
 export const INTERRUPTED = 'interrupted'
+
+/** One sample for each attempt of each call. The attempts of a call share its times. */
+export const attemptsOf = (samples: ReadonlyArray<Sample>): ReadonlyArray<Sample> =>
+  samples.flatMap((sample) => sample.retried?.map((code): Sample => ({ ...sample, code })).concat(sample) ?? sample)
 
 /** The time in which a call was really under way. */
 export const inFlight = ({ at, millis, late = 0 }: Sample): Readonly<{ from: number; to: number }> => ({

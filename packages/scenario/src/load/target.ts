@@ -19,8 +19,12 @@ export type LoadTarget = Readonly<{
   clientUsers: Set<string>
   /** The passwords that the run gave to users. */
   passwords: Map<string, string>
+  /** The passwords of users whose creation was sent, but not acknowledged. */
+  unconfirmedPasswords: Map<string, string>
   /** Creates a new random password. */
   makePassword: () => string
   /** Aborted when the load ends. */
   ended: AbortSignal
+  /** Aborted when the run is interrupted. Until then, a call is repeated even after the load has ended. */
+  interrupted: AbortSignal
 }>

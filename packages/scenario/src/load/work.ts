@@ -6,14 +6,26 @@ import type { LoadKind } from '../file/scenario.ts'
 import { CallFailed, type Program } from '../program/program.ts'
 import { attributes, mechanism } from '../program/template.ts'
 import { p256PublicKey, rsaPublicKey } from './public-key.ts'
+import type { Attempt } from './retry.ts'
 import { OK, WRONG_RESULT } from './samples.ts'
 import type { LoadTarget } from './target.ts'
 
 /** Makes one call, or the few calls that belong together. Resolves to the first error code, or CKR_OK. */
-export type Work = () => Promise<string>
+export type Work = Attempt
 
-/** The labels of one thread, which outlast its connections. No label is given to two keys, so that the ledger can tell them apart. */
-export type ThreadLabels = { readonly next: () => string; readonly kept: string[]; own?: string }
+/**
+ * The labels of one thread, which outlast its connections. No label is given to two keys, so that the ledger can tell them apart. A repeated
+ * creation takes a new label too, because the first key may be on a lost HSM, and return with it.
+ */
+export type ThreadLabels = {
+  readonly next: () => string
+  readonly kept: string[]
+  own?: string
+  /** The key whose creation was sent, but not acknowledged. */
+  creating?: string
+  /** The key that the current call has yet to delete. */
+  deleting?: string
+}
 
 export const threadLabels = (prefix: string): ThreadLabels => {
   let count = 0
@@ -53,14 +65,18 @@ const keyOf = async <A>(
   find: (label: string) => Promise<A | undefined>,
   create: (label: string) => Promise<A>,
 ): Promise<A> => {
-  const known = labels.own ?? key
+  const known = labels.own ?? labels.creating ?? key
   const found = known === undefined ? undefined : await find(known)
-  if (found !== undefined) return found
+  if (found !== undefined) {
+    if (labels.creating !== undefined) labels.own ??= labels.creating
+    return found
+  }
   if (labels.own !== undefined && ledger.facts().keys.has(labels.own))
     throw new CallFailed('C_FindObjects', 'CKR_KEY_HANDLE_INVALID')
-  const label = labels.next()
+  const label = (labels.creating = labels.next())
   ledger.keyUnsure(label)
   const created = await create(label)
+  delete labels.creating
   ledger.keyMade(label, Array.isArray(created))
   labels.own = label
   return created
@@ -138,37 +154,50 @@ const encryptAesGcm = async (thread: Thread, target: LoadTarget): Promise<Work> 
 const aesTemplate = (label: string, isToken: boolean) =>
   attributes({ CKA_VALUE_LEN: 32, CKA_TOKEN: isToken, CKA_ENCRYPT: true, ...labelled(label) })
 
-const generateKey = async ({ program, session }: Thread, target: LoadTarget, label: string) => {
-  // The outcome is unknown until the call is acknowledged.
-  target.ledger.keyUnsure(label)
-  const created = await program.call('C_GenerateKey', session, mechanism('CKM_AES_KEY_GEN'), aesTemplate(label, true))
-  if (E.isRight(created)) target.ledger.keyMade(label)
-  return created
+/** A key that a repeat finds was never acknowledged, so the ledger stays unsure about it. Rejects with `CallFailed`. */
+const generateKey = async (
+  { program, session, labels }: Thread,
+  { ledger }: LoadTarget,
+): Promise<Readonly<{ label: string; key: number }>> => {
+  const { creating } = labels
+  const [found] = creating === undefined ? [] : await program.find(session, labelled(creating))
+  delete labels.creating
+  if (creating !== undefined && found !== undefined) return { label: creating, key: found }
+  const label = (labels.creating = labels.next())
+  ledger.keyUnsure(label)
+  const key = await program.done('C_GenerateKey', session, mechanism('CKM_AES_KEY_GEN'), aesTemplate(label, true))
+  delete labels.creating
+  ledger.keyMade(label)
+  return { label, key }
 }
 
 const generateKeys =
   (thread: Thread, target: LoadTarget): Work =>
-  async () =>
-    codeOf(await generateKey(thread, target, thread.labels.next()))
+  () =>
+    generateKey(thread, target).then(() => OK)
 
 const createAndDeleteKeys = (thread: Thread, target: LoadTarget): Work => {
   const { program, session, labels, keep = 0 } = thread
-  const remove = async (label: string, key: number): Promise<string> => {
-    target.ledger.keyUnsure(label)
-    const deleted = await program.call('C_DestroyObject', session, key)
-    if (E.isRight(deleted)) target.ledger.keyDeleted(label)
-    return codeOf(deleted)
+  const remove = async (label: string, known?: number): Promise<string> => {
+    labels.deleting = label
+    // A handle would not outlast a reconnect.
+    const key = known ?? (await program.find(session, labelled(label)))[0]
+    // An acknowledged key that is not found stays acknowledged, so that P1 looks for it. Otherwise an earlier attempt has deleted it.
+    if (key === undefined && target.ledger.facts().keys.get(label) === 'made') return 'CKR_KEY_HANDLE_INVALID'
+    if (key !== undefined) {
+      target.ledger.keyUnsure(label)
+      await program.done('C_DestroyObject', session, key)
+      target.ledger.keyDeleted(label)
+    }
+    delete labels.deleting
+    return OK
   }
   return async () => {
-    const label = labels.next()
-    const key = await generateKey(thread, target, label)
-    if (E.isLeft(key)) return key.left
-    if (keep === 0) return remove(label, key.right)
+    if (labels.deleting !== undefined) return remove(labels.deleting)
+    const { label, key } = await generateKey(thread, target)
+    if (keep === 0) return remove(label, key)
     const oldest = labels.kept.push(label) > keep ? labels.kept.shift() : undefined
-    if (oldest === undefined) return OK
-    // A handle would not outlast a reconnect. A key that is not found stays acknowledged, so that P1 looks for it.
-    const [found] = await program.find(session, labelled(oldest))
-    return found === undefined ? 'CKR_KEY_HANDLE_INVALID' : remove(oldest, found)
+    return oldest === undefined ? OK : remove(oldest)
   }
 }
 

@@ -9,6 +9,8 @@ export type RunEvent = Readonly<{
   alarm?: Readonly<{ name: string; state: string }>
   /** The scenario expected another result. */
   isUnexpected?: boolean
+  /** The step could not check what it was meant to, so the run is inconclusive. */
+  isUnchecked?: true
   /** For the kind `problem`: the user's program has exited. */
   isExit?: boolean
   /** For an exit: the program's last lines, or that its runtime has reported an uncaught error. */

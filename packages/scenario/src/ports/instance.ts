@@ -11,6 +11,9 @@ import type {
 import type { ExploreStep } from '../file/explore-step.ts'
 import type { Inventory } from '../file/resources.ts'
 
+/** The result of one repeated run. `isReached` is false if the run allows no verdict. `text` describes the finding, or says that there is none. */
+export type RepeatResult = Readonly<{ isFinding: boolean; isReached: boolean; text: string }>
+
 /** The keys and users of one HSM. They are read from its log, so the HSM does not have to be running. */
 export type HsmContent = Readonly<{
   hsmId: string
@@ -126,12 +129,12 @@ export interface RunningInstance {
   readonly searchFiles: (texts: ReadonlyArray<string>) => Promise<CheckResult | undefined>
   readonly containers?: Containers
   /**
-   * Repeats one run of the search on copies of this instance. `variables` are added to the program's environment. Right: the finding, if
-   * there is one. Only an instance that was started for the scenario has this method.
+   * Repeats one run of the search on copies of this instance. `variables` are added to the program's environment.
+   * Only an instance that was started for the scenario has this method.
    */
   readonly explore?: (
     step: ExploreStep,
     variables: Readonly<Record<string, string>>,
     signal: AbortSignal,
-  ) => AsyncResult<string | undefined>
+  ) => AsyncResult<RepeatResult>
 }

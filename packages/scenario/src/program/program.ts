@@ -104,9 +104,12 @@ export const programOver = (client: P11KitClient, ends: Pick<Program, 'close' | 
       ),
     find: async (session, template) => {
       await done('C_FindObjectsInit', session, attributes(template))
-      const found = await done('C_FindObjects', session, FOUND_MAX)
-      await done('C_FindObjectsFinal', session)
-      return typeof found === 'number' ? [] : found
+      const found = await call('C_FindObjects', session, FOUND_MAX)
+      // A failed search must be ended too, or the session refuses the next one.
+      const ended = await call('C_FindObjectsFinal', session)
+      if (E.isLeft(found)) throw new CallFailed('C_FindObjects', found.left)
+      if (E.isLeft(ended)) throw new CallFailed('C_FindObjectsFinal', ended.left)
+      return typeof found.right === 'number' ? [] : found.right
     },
     sign,
     signDigest: (session, key, digest) => sign(session, 'CKM_ECDSA', key, digest, P256_SIGNATURE_SIZE),

@@ -22,14 +22,17 @@ const OF_DATA: Readonly<Partial<Record<PromiseResult['id'], string>>> = {
 
 /** The titles and rows of the table of clients. The list is empty if the scenario has no client. */
 export const clientRows = ({ clients }: Report): ReadonlyArray<ReadonlyArray<string>> => {
-  const rows = clients.map(({ name, kind, calls, failed, p50, p99, longestPauseMillis }) => [
+  const rows = clients.map(({ name, kind, calls, retried, failed, p50, p99, longestPauseMillis }) => [
     name,
     kind === 'command' ? 'runs of a command' : kind,
     String(calls),
+    String(retried),
     String(failed),
     ...[p50, p99, longestPauseMillis].map((millis) => (millis === undefined || calls === 0 ? '-' : seconds(millis))),
   ])
-  return rows.length === 0 ? [] : [['CLIENT', 'LOAD', 'COUNT', 'FAILED', 'MEDIAN', 'P99', 'LONGEST PAUSE'], ...rows]
+  return rows.length === 0
+    ? []
+    : [['CLIENT', 'LOAD', 'COUNT', 'RETRIED', 'FAILED', 'MEDIAN', 'P99', 'LONGEST PAUSE'], ...rows]
 }
 
 const faultsOf = ({ during, after }: Failure): ReadonlyArray<string> =>
@@ -44,7 +47,10 @@ const briefFailureLines = (report: Report): ReadonlyArray<string> => {
   )
   const codes = listText([...new Set(summed.map(({ code }) => codeText(code)))])
   const when = summed.every(({ during }) => during.length > 0) ? 'Faults at that time' : 'Faults at or before that time'
+  const retried = report.clients.reduce((sum, client) => sum + client.retried, 0)
+  const retriedCodes = listText([...new Set(report.clients.flatMap(({ retriedErrors }) => Object.keys(retriedErrors)))])
   return [
+    ...(retried === 0 ? [] : [`${countText(retried, 'call')} got ${retriedCodes}, and succeeded after a retry.`]),
     ...(summed.length === 0
       ? []
       : [

@@ -1,7 +1,7 @@
 import { type Markup, multiline, NOTHING, html as xml } from '@hsmlab/html-report'
 import { incidentLines, isHarmful } from './incident.ts'
 import type { Report } from './report.ts'
-import { aboutSubject, failureLines, historyLines, quoted } from './text.ts'
+import { aboutSubject, clientLines, failureLines, headline, historyLines, quoted } from './text.ts'
 
 /** The report of a scenario, or the reason why it could not run. */
 export type JunitRun = Readonly<{ file: string; report?: Report; problem?: Readonly<{ message: string }> }>
@@ -16,9 +16,19 @@ export type JunitCase = Readonly<{
 
 type Suite = Readonly<{ name: string; cases: ReadonlyArray<JunitCase>; millis: number; output: string }>
 
-const casesOf = ({ report, problem }: JunitRun, isHitRequired: boolean): ReadonlyArray<JunitCase> => {
-  if (report === undefined) return [{ name: 'the scenario runs', outcome: 'error', message: problem?.message ?? '' }]
-  const { verdict, warning, assertions, promises, events, hits, incident } = aboutSubject(report)
+const NOT_RUN = 'the scenario runs'
+
+/** A run that has not passed always has a failure or an error. */
+const verdictCases = ({ verdict, unchecked = [], warning, incident }: Report): ReadonlyArray<JunitCase> => {
+  if (verdict === 'interrupted') return [{ name: NOT_RUN, outcome: 'error', message: verdict }]
+  if (incident?.outcome === 'not run') return [{ name: NOT_RUN, outcome: 'error', message: incident.found }]
+  if (verdict === 'inconclusive')
+    return [{ name: 'the run is conclusive', outcome: 'error', message: `inconclusive: ${unchecked.join('; ')}` }]
+  return warning === undefined ? [] : [{ name: 'the run has no warning', outcome: 'skipped', message: warning }]
+}
+
+const casesOf = (report: Report): ReadonlyArray<JunitCase> => {
+  const { assertions, promises, events, hits, incident } = aboutSubject(report)
   const unexpected = events.filter(({ isUnexpected }) => isUnexpected === true).map(({ text }) => text)
   const checked = (name: string, holds: boolean, message: string): JunitCase => ({
     name,
@@ -26,10 +36,7 @@ const casesOf = ({ report, problem }: JunitRun, isHitRequired: boolean): Readonl
     ...(!holds && { outcome: 'failure' }),
   })
   return [
-    ...(verdict === 'interrupted' ? [{ name: 'the scenario runs', outcome: 'error', message: verdict } as const] : []),
-    ...(warning === undefined || hits?.calls === 0
-      ? []
-      : [{ name: 'the run has no warning', outcome: 'skipped', message: warning } as const]),
+    ...verdictCases(report),
     ...assertions.map(({ text, holds, isUnchecked, found }): JunitCase => ({
       ...checked(text, holds, found),
       ...(isUnchecked && { outcome: 'error' }),
@@ -40,7 +47,7 @@ const casesOf = ({ report, problem }: JunitRun, isHitRequired: boolean): Readonl
           {
             name: 'a fault hits a call of the program',
             message: hits.text,
-            ...(hits.calls === 0 && { outcome: isHitRequired ? ('error' as const) : ('skipped' as const) }),
+            ...(hits.calls === 0 && { outcome: 'skipped' as const }),
           },
         ]),
     ...(incident !== undefined && isHarmful(incident)
@@ -54,12 +61,18 @@ const casesOf = ({ report, problem }: JunitRun, isHitRequired: boolean): Readonl
   ]
 }
 
-const suiteOfRun = (run: JunitRun, isHitRequired: boolean): Suite => {
-  const { file, report } = run
-  if (report === undefined) return { name: file, cases: casesOf(run, isHitRequired), millis: 0, output: '' }
+const suiteOfRun = ({ file, report, problem }: JunitRun): Suite => {
+  if (report === undefined)
+    return {
+      name: file,
+      cases: [{ name: NOT_RUN, outcome: 'error', message: problem?.message ?? '' }],
+      millis: 0,
+      output: '',
+    }
   const details = [...report.events.flatMap(({ output }) => quoted(output)), ...failureLines(report)].join('\n')
-  const cases = casesOf(run, isHitRequired).map((each) => (each.outcome === 'failure' ? { ...each, details } : each))
-  return { name: report.scenario.name, cases, millis: report.loadMillis, output: historyLines(report).join('\n') }
+  const cases = casesOf(report).map((each) => (each.outcome === 'failure' ? { ...each, details } : each))
+  const output = [headline(report), ...report.clients.flatMap(clientLines), ...historyLines(report)].join('\n')
+  return { name: report.scenario.name, cases, millis: report.loadMillis, output }
 }
 
 const caseMarkup = (suite: string, { name, outcome, message, details }: JunitCase): Markup => {
@@ -89,5 +102,4 @@ ${suites.map(suiteMarkup)}</testsuites>
 `.markup.replaceAll(NO_XML, '\ufffd')
 
 /** The runs in JUnit's XML, for CI: a suite for each scenario, and a test for each assertion and promise. */
-export const junitXml = (runs: ReadonlyArray<JunitRun>, isHitRequired = false): string =>
-  junitDocument(runs.map((run) => suiteOfRun(run, isHitRequired)))
+export const junitXml = (runs: ReadonlyArray<JunitRun>): string => junitDocument(runs.map(suiteOfRun))

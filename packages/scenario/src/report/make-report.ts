@@ -1,16 +1,16 @@
-import { evaluateAssertion } from '../evaluate/assertions.ts'
+import { assertionsOf, evaluateAssertion } from '../evaluate/assertions.ts'
 import { wrongResults } from '../evaluate/call-promises.ts'
 import { clientCalls } from '../evaluate/client-calls.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
 import { hitsOf } from '../evaluate/hits.ts'
 import { evaluatePromises } from '../evaluate/promises.ts'
-import { errorCounts, latencies } from '../evaluate/statistics.ts'
-import { warningsOf } from '../evaluate/warnings.ts'
+import { errorCounts, latencies, retriedCalls } from '../evaluate/statistics.ts'
+import { verdictOf } from '../evaluate/verdict.ts'
 import { type Assertion, isAboutCalls } from '../file/assertions.ts'
 import { isAboutProgram, keyNamesOf } from '../file/uses.ts'
 import { isProgramFailure } from '../ports/events.ts'
 import type { KeyStatus } from '../load/ledger.ts'
-import { inFlight, OK, reportedAt, type Sample } from '../load/samples.ts'
+import { attemptsOf, inFlight, OK, reportedAt, type Sample } from '../load/samples.ts'
 import type { HsmContent } from '../ports/instance.ts'
 import { failuresOf, withStepOutput } from './failures.ts'
 import { hsmBuckets, hsmTotals } from './hsm-traffic.ts'
@@ -75,6 +75,8 @@ const clientReports = (evidence: Evidence, bucketMillis: number): ReadonlyArray<
     kind,
     calls: samples.length,
     failed: samples.filter(({ code }) => code !== OK).length,
+    retried: retriedCalls(samples).length,
+    retriedErrors: errorCounts(attemptsOf(retriedCalls(samples))),
     missed,
     longestPauseMillis: pauseMillis(),
     errors: errorCounts(samples),
@@ -196,24 +198,21 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
   const events = [...evidence.events, ...wrongResults(evidence)].map((event) =>
     mayFail && isProgramFailure(event) ? { ...event, isUnexpected: false } : event,
   )
-  const assertions = (scenario.assertions ?? [])
+  const assertions = assertionsOf(evidence)
     .filter((each) => !(mayFail && isAboutCalls(each)))
     .map((each) => ({
       ...evaluateAssertion(each, evidence),
       ...(facts.hasCommand === true && OF_HSMLAB.has(each._tag) && { isAboutHsmlab: true }),
     }))
-  const hasPassed =
-    !isHarmful(incident) &&
-    incident?.outcome !== 'not run' &&
-    assertions.every(({ holds }) => holds) &&
-    promises.every(({ verdict }) => verdict !== 'broken') &&
-    events.every(({ isUnexpected }) => isUnexpected !== true)
-  const warning = hasPassed ? warningsOf(evidence, promises, hits).join('; ') : ''
+  const hasFailed =
+    isHarmful(incident) ||
+    incident?.outcome === 'not run' ||
+    assertions.some(({ holds }) => !holds) ||
+    events.some(({ isUnexpected }) => isUnexpected === true)
   const { file, source, expanded, seed, startedAt, environment, isInterrupted } = facts
   return {
     version: 1,
-    verdict: isInterrupted ? 'interrupted' : hasPassed ? 'passed' : 'failed',
-    ...(!isInterrupted && warning !== '' && { warning }),
+    ...verdictOf(evidence, { isInterrupted, hasFailed, promises, hits }),
     subject: isAboutProgram(scenario) ? 'program' : 'hsmlab',
     ...(hits !== undefined && { hits }),
     ...(incident !== undefined && { incident }),
@@ -226,6 +225,7 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     },
     seed,
     isStrict: evidence.isStrict,
+    rulesOff: evidence.rulesOff,
     isFresh: facts.isFresh === true,
     ...(facts.composeProject !== undefined && { composeProject: facts.composeProject }),
     hsmsAtStart: evidence.observations[0]?.hsms.length ?? 0,

@@ -1,6 +1,6 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { type Frame, html, htmlPage, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
-import { clientName, missedText, percent, unitOf } from '../evaluate/format.ts'
+import { clientName, percent, unitOf } from '../evaluate/format.ts'
 import {
   alarmChart,
   callsChart,
@@ -15,7 +15,7 @@ import {
 import { brokenTable, callTable, withBreaks, failureTable, historyTable } from './page-findings.ts'
 import { incidentLines } from './incident.ts'
 import type { ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
-import { aboutSubject, assertionVerdict, limitLines, succeeded, verdictText } from './text.ts'
+import { aboutSubject, assertionVerdict, limitLines, countsText, succeeded, verdictLines } from './text.ts'
 
 const card = (title: string, content: Markup): Markup =>
   html`<h2>${title}</h2>
@@ -31,13 +31,14 @@ const figure = (value: string, name: string): Markup => html`<div><b>${value}</b
 
 const figures = ({ clients, assertions, promises, convergedMillis }: Report): Markup => {
   const calls = clients.reduce((sum, client) => sum + client.calls + client.missed.whileFailing, 0)
+  const retried = clients.reduce((sum, client) => sum + client.retried, 0)
   const longest = Math.max(0, ...clients.map((client) => client.longestPauseMillis))
   const slowest = Math.max(0, ...clients.map(({ max = 0 }) => max))
   const holding = assertions.filter(({ holds }) => holds).length
   const kept = promises.filter(({ verdict }) => verdict === 'held').length
   const checked = promises.filter(({ verdict }) => verdict !== 'not checked').length
   return html`<div class="figures">
-    ${figure(calls === 0 ? '-' : percent(succeeded(clients)), `of ${countText(calls, 'call')} succeeded`)}${figure(seconds(longest), 'longest pause of a client')}${figure(seconds(slowest), 'slowest call')}${figure(convergedMillis === undefined ? '-' : seconds(convergedMillis), 'until all HSMs held the same keys')}${figure(`${holding} of ${assertions.length}`, 'assertions passed')}${figure(`${kept} of ${checked}`, 'checked promises held')}
+    ${figure(calls === 0 ? '-' : percent(succeeded(clients)), `of ${countText(calls, 'call')} succeeded`)}${figure(String(retried), 'of them after a retry')}${figure(seconds(longest), 'longest pause of a client')}${figure(seconds(slowest), 'slowest call')}${figure(convergedMillis === undefined ? '-' : seconds(convergedMillis), 'until all HSMs held the same keys')}${figure(`${holding} of ${assertions.length}`, 'assertions passed')}${figure(`${kept} of ${checked}`, 'checked promises held')}
   </div>`
 }
 
@@ -52,11 +53,11 @@ const programFigures = ({ clients, hits, assertions }: Report): Markup => {
 }
 
 const clientSection = (client: ClientReport, { bucketMillis }: Report, frame: Frame): Markup => {
-  const { name, kind, calls, failed, p50 = 0, p99 = 0, max = 0, longestPauseMillis } = client
+  const { name, kind, calls, p50 = 0, p99 = 0, max = 0, longestPauseMillis } = client
   const summary =
     calls === 0
       ? 'no calls'
-      : `${countText(calls, unitOf(kind))}, ${failed} failed${missedText(client.missed)}; P50 ${seconds(p50)}, P99 ${seconds(p99)}, slowest ${seconds(max)}, longest pause ${seconds(longestPauseMillis)}`
+      : `${countsText(client)}; P50 ${seconds(p50)}, P99 ${seconds(p99)}, slowest ${seconds(max)}, longest pause ${seconds(longestPauseMillis)}`
   return html`<h3>${name} <span class="faint">${name === kind ? '' : `${kind}: `}${summary}</span></h3>
     ${callsChart(client, bucketMillis, frame)}${latencyChart(client, frame)}`
 }
@@ -209,17 +210,15 @@ export const reportSections = (whole: Report): Markup => {
 }
 
 export const reportPage = (report: Report): string => {
-  const { scenario, verdict, warning, incident } = report
+  const { scenario, verdict, incident } = report
   const body = html`<header>
       <h1>
         ${scenario.name}
-        <span class="badge ${warning === undefined ? verdict : ''}"
-          >${verdict}${warning === undefined ? '' : ', with a warning'}</span
-        >
+        <span class="badge ${verdict}">${verdict}</span>
       </h1>
-      ${warning === undefined ? NOTHING : html`<p class="lead">The run ${verdictText(report)}.</p>`}
+      ${verdictLines(report).map((line) => html`<p class="lead">${withBreaks(line)}</p>`)}
       ${(incident === undefined ? [] : incidentLines(incident)).map((line) => html`<p class="lead">${line}</p>`)}
     </header>
     ${reportSections(report)}`
-  return htmlPage(`hsmlab: ${scenario.name}: ${verdictText(report)}`, body)
+  return htmlPage(`hsmlab: ${scenario.name}: ${verdict}`, body)
 }

@@ -1,3 +1,4 @@
+import type { Leniency } from '@hsmlab/ports'
 import type { Output } from '../command/output.ts'
 import type { AssertionResult } from '../evaluate/assertions.ts'
 import type { SeenCall } from '../evaluate/evidence.ts'
@@ -5,12 +6,10 @@ import type { Hits } from '../evaluate/hits.ts'
 import type { PromiseResult } from '../evaluate/promises.ts'
 import type { Latencies, MissedCounts } from '../evaluate/statistics.ts'
 import type { Untried } from '../evaluate/untried.ts'
+import type { RunVerdict } from '../evaluate/verdict.ts'
 import type { FaultSpan, Outage, RunEvent } from '../ports/events.ts'
 import type { RunGaps } from '../ports/instance.ts'
 import type { Fix, IncidentResult } from './incident.ts'
-
-/** `interrupted`: the run was stopped early. */
-export type Verdict = 'passed' | 'failed' | 'interrupted'
 
 /**
  * The calls in one time bucket, which starts at `at`. `calls` and the latencies date a successful call by its planned start. `answered`
@@ -28,7 +27,11 @@ export type ClientReport = Readonly<{
   name: string
   kind: string
   calls: number
+  /** The calls whose last attempt failed. `errors` has their codes. */
   failed: number
+  /** The calls that succeeded after a failed attempt. `retriedErrors` has the codes of those attempts. */
+  retried: number
+  retriedErrors: Readonly<Record<string, number>>
   missed: MissedCounts
   longestPauseMillis: number
   errors: Readonly<Record<string, number>>
@@ -96,9 +99,6 @@ export type CallsReport = Readonly<{
  */
 export type Report = Readonly<{
   version: 1
-  verdict: Verdict
-  /** Given if the run passed, but has shown less than that suggests: a client never worked, or a fault hit nothing. */
-  warning?: string
   /** What the scenario tests. For `program`, the text, page and JUnit file show hsmlab's own checks only if they fail. */
   subject: 'hsmlab' | 'program'
   hits?: Hits
@@ -108,6 +108,8 @@ export type Report = Readonly<{
   scenario: Readonly<{ name: string; description: string; file: string; source: string; expanded?: string }>
   seed: number
   isStrict: boolean
+  /** The rules of AWS that hold by default, and were off in this run. */
+  rulesOff: ReadonlyArray<Leniency>
   /** The instance was started for this run. */
   isFresh: boolean
   /** The Compose project of a run with `--docker`. */
@@ -139,4 +141,5 @@ export type Report = Readonly<{
   convergedMillis?: number
   /** The data folder of a failed run whose instance was temporary. */
   keptLogs?: string
-}>
+}> &
+  RunVerdict

@@ -1,16 +1,7 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
-import {
-  clientName,
-  codeText,
-  errorsText,
-  listText,
-  missedText,
-  percent,
-  timesText,
-  unitOf,
-} from '../evaluate/format.ts'
-import { NO_HIT } from '../evaluate/warnings.ts'
+import { rulesOffText } from '@hsmlab/ports'
+import { clientName, codeText, errorsText, listText, missedText, timesText, unitOf } from '../evaluate/format.ts'
 import { historyOf } from './history.ts'
 import { fixLine, incidentLines } from './incident.ts'
 import type { ClientReport, Failure, Report } from './report.ts'
@@ -23,14 +14,26 @@ export const succeeded = (clients: ReadonlyArray<ClientReport>): number => {
 
 const clientTitle = (name: string): string => clientName(name).replace(/^./, (first) => first.toUpperCase())
 
-const clientText = (client: ClientReport): string => {
-  const { name, kind, calls, p50, p99, max, longestPauseMillis, errors } = client
+/** The numbers of a client's calls by result, such as `125 calls: 120 succeeded at once, 5 after a retry, 0 failed`. */
+export const countsText = ({ kind, calls, failed, retried, missed }: ClientReport): string => {
+  const ofSuccess =
+    retried === 0
+      ? `${calls - failed} succeeded`
+      : `${calls - failed - retried} succeeded at once, ${retried} after a retry`
+  return `${countText(calls, unitOf(kind))}: ${ofSuccess}, ${failed} failed${missedText(missed)}`
+}
+
+/** The result of a client, with its times and errors on further lines. */
+export const clientLines = (client: ClientReport): ReadonlyArray<string> => {
+  const { name, kind, calls, p50 = 0, p99 = 0, max = 0, longestPauseMillis, errors, retriedErrors } = client
   const title = `${clientTitle(name)}${name === kind ? '' : ` (${kind})`}`
-  if (calls === 0) return `  ${title}: no ${unitOf(kind)}s`
-  const ending = Object.keys(errors).length === 0 ? '' : `; errors: ${errorsText(errors)}`
-  const times = `p50 ${seconds(p50 ?? 0)}, p99 ${seconds(p99 ?? 0)}, max ${seconds(max ?? 0)}`
-  const pause = `longest pause ${seconds(longestPauseMillis)}`
-  return `  ${title}: ${countText(calls, unitOf(kind))}, ${percent(succeeded([client]))} succeeded, ${times}, ${pause}${ending}${missedText(client.missed)}`
+  if (calls === 0) return [`${title} made no ${unitOf(kind)}s`]
+  return [
+    `${title} made ${countsText(client)}`,
+    `  Times: p50 ${seconds(p50)}, p99 ${seconds(p99)}, max ${seconds(max)}, longest pause ${seconds(longestPauseMillis)}`,
+    ...(client.retried === 0 ? [] : [`  Retried after: ${errorsText(retriedErrors)}`]),
+    ...(client.failed === 0 ? [] : [`  Failed with: ${errorsText(errors)}`]),
+  ]
 }
 
 /** Describes when a kind of failure first occurred, and which faults were active. */
@@ -42,9 +45,12 @@ export const whenText = ({ count, firstAt, during, after }: Failure): string => 
   return `${when}, ${during.length === 0 ? without : `during ${during.join(' and ')}`}`
 }
 
-/** The verdict, with its warning if the run tested less than it seems. */
-export const verdictText = ({ verdict, warning }: Report): string =>
-  warning === undefined ? verdict : `${verdict}, but ${warning}`
+/** What belongs next to the verdict: why the run is inconclusive, its warning, and the default rules that were off. */
+export const verdictLines = ({ unchecked = [], warning, rulesOff }: Report): ReadonlyArray<string> => [
+  ...unchecked.map((reason) => `Reason: ${reason}`),
+  ...(warning === undefined ? [] : [`Warning: ${warning}`]),
+  ...[rulesOffText(rulesOff) ?? []].flat(),
+]
 
 /** The report without the checks of hsmlab that did not fail, if its subject is the user's program. */
 export const aboutSubject = (report: Report): Report =>
@@ -125,10 +131,11 @@ export const historyLines = (report: Report): ReadonlyArray<string> => [
   ...limitLines(report),
 ]
 
-/** Other warnings have names, whose case matters. */
-export const headline = ({ scenario, verdict, warning, seed, isStrict }: Report): string => {
-  const but = warning === undefined ? '' : `, BUT ${warning.replace(NO_HIT, NO_HIT.toUpperCase())}`
-  return `${scenario.name}: ${verdict.toUpperCase()}${but} (seed ${seed}${isStrict ? ', strict' : ''})`
+/** The verdict, followed by its `verdictLines`. */
+export const headline = (report: Report): string => {
+  const { scenario, verdict, seed, isStrict } = report
+  const first = `${scenario.name}: ${verdict.toUpperCase()} (seed ${seed}${isStrict ? ', strict' : ''})`
+  return [first, ...verdictLines(report).map((line) => `  ${indented(line)}`)].join('\n')
 }
 
 /** What the faults did to the user's program. */
@@ -167,7 +174,7 @@ export const reportText = (report: Report): string => {
     ...[...outsideLines(report), ...failureLines(report), ...programLines(report), ...limitLines(report)].map(
       (line) => `  ${line}`,
     ),
-    ...clients.map(clientText),
+    ...clients.flatMap(clientLines).map((line) => `  ${line}`),
     ...asserted(true),
     ...promised(true),
   ].join('\n')

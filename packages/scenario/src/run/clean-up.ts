@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { countText, utf8Bytes } from '@hsmlab/event-sourcing'
 import { listText } from '../evaluate/format.ts'
-import { connection } from '../load/connection.ts'
+import { codeOfError, connection } from '../load/connection.ts'
 import { DELETION_DAYS } from '../load/key-store.ts'
+import { isTransient, withRetries } from '../load/retry.ts'
 import { OK } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
 import type { RunningInstance } from '../ports/instance.ts'
@@ -13,7 +14,8 @@ import { userActions } from './user-actions.ts'
 /** An HSM that has just returned must be back before a user is deleted, because users are not synchronized. */
 const AGREEMENT_MILLIS_MAX = 20_000
 
-const deleteKeys = async (target: LoadTarget, labels: ReadonlyArray<string>): Promise<void> => {
+/** The caller reads the logs to see what is left, so the last error is not needed. */
+const deleteKeys = async (target: LoadTarget, labels: ReadonlyArray<string>): Promise<string> => {
   const own = connection(target)
   try {
     const program = await own.program()
@@ -21,17 +23,19 @@ const deleteKeys = async (target: LoadTarget, labels: ReadonlyArray<string>): Pr
     for (const label of labels)
       for (const key of await program.find(session, { CKA_LABEL: utf8Bytes(label) }))
         await program.done('C_DestroyObject', session, key)
-  } catch {
-    // The caller reads the logs to see what is left.
+    return OK
+  } catch (error) {
+    return codeOfError(error)
   } finally {
     own.close()
   }
 }
 
-const deleteUsers = (target: LoadTarget): Promise<string> =>
+const deleteUsers = (target: LoadTarget, isRepeat: boolean): Promise<string> =>
   userActions(target).byAdmin(async (tool) => {
-    for (const username of target.clientUsers) await tool.deleteUser(username, 'crypto-user')
-    return OK
+    const codes: string[] = []
+    for (const username of target.clientUsers) codes.push(await tool.deleteUser(username, 'crypto-user', isRepeat))
+    return codes.find(isTransient) ?? OK
   })
 
 /** The labels of the keys that the built-in clients may have left. `prefixes`: how their labels begin. */
@@ -59,10 +63,13 @@ export const cleanUp = async (
   const [keys, users] = [keysOf(target, prefixes), [...target.clientUsers]]
   if (keys.length + users.length === 0) return ofKms
   if (keeps) return [...ofKms, `${itemsText(keys, users)} stay as evidence: ${listText([...keys, ...users])}`]
-  await untilAgreed(instance, AGREEMENT_MILLIS_MAX, new AbortController().signal)
+  // The run cleans up after Ctrl-C too.
+  const { signal } = new AbortController()
+  await untilAgreed(instance, AGREEMENT_MILLIS_MAX, signal)
   if (keys.length > 0 && (await hasPublishedPassword(instance, target.pin.split(':')[0] ?? '')))
-    await deleteKeys(target, keys)
-  if (users.length > 0 && (await hasPublishedPassword(instance, target.admin.username))) await deleteUsers(target)
+    await withRetries(() => deleteKeys(target, keys), { signal })
+  if (users.length > 0 && (await hasPublishedPassword(instance, target.admin.username)))
+    await withRetries((isRepeat) => deleteUsers(target, isRepeat), { signal })
   const contents = await instance.contents()
   const { hsms, unread } = E.isRight(contents) ? contents.right : { hsms: [], unread: contents.left.message }
   if (unread !== undefined)

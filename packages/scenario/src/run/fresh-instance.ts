@@ -43,11 +43,7 @@ const upArguments = (scenario: Scenario, nats: NatsServers | undefined): Readonl
 export const withFreshInstance = async <A>(
   scenario: Scenario,
   setup: SetupResult | undefined,
-  {
-    parseUpArguments,
-    log,
-    search,
-  }: Readonly<{ search: SearchPort; parseUpArguments: ParseUpArguments; log: (text: string) => void }>,
+  { parseUpArguments, search }: Readonly<{ search: SearchPort; parseUpArguments: ParseUpArguments }>,
   use: InstanceCallback<A>,
 ): Promise<E.Either<Problem, A>> => {
   const servers = scenario.requires === 'nats' ? await startNatsServers() : E.right(undefined)
@@ -65,7 +61,7 @@ export const withFreshInstance = async <A>(
       if (E.isLeft(started)) return started
       const restored = await setup?.restoreFiles(host.dataDirectory)
       if (restored !== undefined && E.isLeft(restored)) return restored
-      const explore = search.exploreStepOn(host.dataDirectory, options.right, (text) => log(`warning: ${text}`))
+      const explore = search.exploreStepOn(host.dataDirectory, options.right)
       const region = await homeRegionAt(host.dataDirectory)
       if (E.isLeft(region)) return region
       return use(host.dataDirectory, (instance) => nats?.around(instance, region.right) ?? { ...instance, explore })

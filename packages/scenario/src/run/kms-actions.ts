@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { KMS_USER, type KmsKey, READY_MADE_ALIAS } from '../load/key-store.ts'
+import { isThrottled } from '../load/retry.ts'
 import { OK } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
 import type { UserActions } from './user-actions.ts'
@@ -8,9 +9,9 @@ import type { UserActions } from './user-actions.ts'
 export type KmsActions = Readonly<{
   connect: () => Promise<string>
   /** With a key store of the run's own, the first call also creates `kmsuser` and that store, unless the scenario has created them. */
-  createKey: (name: string) => Promise<string>
+  createKey: (name: string, isRepeat: boolean) => Promise<string>
   /** Deletes the backing key directly in the HSMs, without notifying KMS. */
-  deleteBackingKey: (key: KmsKey) => Promise<string>
+  deleteBackingKey: (key: KmsKey, isRepeat: boolean) => Promise<string>
   /** `undefined`: not a KMS key. */
   key: (name: string) => KmsKey | undefined
   createdAt: (name: string) => Date | undefined
@@ -29,27 +30,27 @@ export const kmsActions = (
   const connect = async (): Promise<string> => {
     const password = passwords.get(KMS_USER)
     const code = await keyStore.connect(password === lastSentPassword ? undefined : password)
-    lastSentPassword = password
+    if (!isThrottled(code)) lastSentPassword = password
     isConnected ||= code === OK
     return code
   }
 
-  const firstConnection = async (): Promise<string> => {
+  const firstConnection = async (isRepeat: boolean): Promise<string> => {
     if (isConnected) return OK
     const created = passwords.has(KMS_USER)
       ? OK
-      : await users.byAdmin((tool) => tool.createUser(KMS_USER, 'crypto-user'))
+      : await users.byAdmin((tool) => tool.createUser(KMS_USER, 'crypto-user', isRepeat))
     return created === OK ? connect() : created
   }
 
   let aliasStoreId: string | undefined
-  const inAliasStore = async (): Promise<E.Either<string, KmsKey>> => {
-    if (aliasStoreId !== undefined) return keyStore.createKey(aliasStoreId)
+  const inAliasStore = async (name: string): Promise<E.Either<string, KmsKey>> => {
+    if (aliasStoreId !== undefined) return keyStore.createKey(name, aliasStoreId)
     const key = await keyStore.readyMadeKey()
     if (E.isLeft(key)) {
       const own = await keyStore.ofCluster()
       return E.isRight(own) && own.right?.isConnected === true
-        ? keyStore.createKey(own.right.id)
+        ? keyStore.createKey(name, own.right.id)
         : E.left(`${key.left.code}: ${key.left.message}`)
     }
     aliasStoreId = key.right.storeId
@@ -58,23 +59,23 @@ export const kmsActions = (
 
   return {
     connect,
-    createKey: async (name) => {
-      const connected = usesAlias ? OK : await firstConnection()
+    createKey: async (name, isRepeat) => {
+      const connected = usesAlias ? OK : await firstConnection(isRepeat)
       if (connected !== OK) return connected
       const at = new Date()
-      const key = await (usesAlias ? inAliasStore() : keyStore.createKey())
+      const key = await (usesAlias ? inAliasStore(name) : keyStore.createKey(name))
       if (E.isLeft(key)) return key.left
       keys.set(name, { key: key.right, at })
       ledger.keyMade(key.right.arn)
       return OK
     },
-    deleteBackingKey: async ({ arn }) => {
+    deleteBackingKey: async ({ arn }, isRepeat) => {
       // Only KMS knows the current password, so it must be reset.
       const changed = await users.byAdmin((tool) => tool.setPassword(KMS_USER, 'crypto-user'))
       if (changed !== OK) return changed
       ledger.keyUnsure(arn)
-      const code = await users.byUser(KMS_USER, (tool) => tool.deleteKeys(arn))
-      if (code === OK) ledger.keyDeleted(arn)
+      const code = await users.byUser(KMS_USER, (tool) => tool.deleteKeys(arn, isRepeat))
+      if (code === OK && !isRepeat) ledger.keyDeleted(arn)
       return code
     },
     key: (name) => keys.get(name)?.key,

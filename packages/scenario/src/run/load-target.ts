@@ -35,7 +35,7 @@ export const hasPublishedPassword = async (instance: RunningInstance, username: 
 /** Creates the state that clients and actions share. New passwords are added to `drawn`. */
 export const loadTarget = (
   instance: RunningInstance,
-  { pin, admin }: Pick<LoadTarget, 'pin' | 'admin'>,
+  { pin, admin, signal }: Pick<LoadTarget, 'pin' | 'admin'> & Readonly<{ signal?: AbortSignal }>,
   drawn: string[],
   ended: AbortSignal,
 ): LoadTarget => {
@@ -55,7 +55,9 @@ export const loadTarget = (
     database: database(instance, makePassword),
     ledger: ledger(),
     passwords: new Map(),
+    unconfirmedPasswords: new Map(),
     makePassword,
     ended,
+    interrupted: signal ?? ended,
   }
 }

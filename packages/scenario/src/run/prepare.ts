@@ -86,7 +86,7 @@ export const checkInstance = async (
     const hint = hasDocker
       ? `HSMLAB_STRICT=true ${composeCommand(instance.containers?.project, 'up --wait')}, or add --no-strict`
       : 'hsmlab up --strict, or add --fresh or --no-strict'
-    return notRun(`${name} is a strict run, and the running instance is more lenient than AWS. Start it with: ${hint}`)
+    return notRun(`${name} is a strict run, and the running instance is not strict. Start it with: ${hint}`)
   }
   return E.right(undefined)
 }

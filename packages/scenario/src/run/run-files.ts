@@ -6,6 +6,7 @@ import { junitXml } from '../report/junit.ts'
 import { reportPage } from '../report/page.ts'
 import type { Report } from '../report/report.ts'
 import { openScenario, type ScenarioFile, warningsText } from './open-scenario.ts'
+import { unusedName } from './remove-reports.ts'
 import { type RunIo, runOpened, type ScenarioOptions } from './run-opened.ts'
 import { withSetup } from './with-setup.ts'
 import { prepareReports, writeReport } from './write-report.ts'
@@ -33,14 +34,6 @@ const keep = async (
   if (report.scenario.expanded === undefined) return E.right({ html, json })
   const expanded = join(dirname(html), `${report.scenario.name}.expanded.yaml`)
   return E.map(() => ({ html, json, expanded }))(await writeReport(expanded, report.scenario.expanded))
-}
-
-/** Returns a name that no earlier scenario of the run has, and adds it to `taken`. Some file systems ignore case. */
-const unusedName = (name: string, taken: Set<string>): string => {
-  let unused = name
-  for (let number = 2; taken.has(unused.toLowerCase()); number += 1) unused = `${name}-${number}`
-  taken.add(unused.toLowerCase())
-  return unused
 }
 
 const runOne = async (
@@ -76,7 +69,10 @@ const runAll = async (
   const all: ScenarioResult[] = []
   const taken = new Set<string>()
   for (const file of files) {
-    if (signal.aborted) break
+    if (signal.aborted) {
+      all.push({ file: file.word, problem: { code: 'Interrupted', message: 'The run was interrupted.' } })
+      continue
+    }
     const result = await runOne(file, taken, options, io, signal)
     if (E.isLeft(result)) return result
     all.push(result.right)
@@ -104,12 +100,14 @@ export const runScenarioFiles = async (
   const opened = await Promise.all(files.map(openScenario))
   const valid = E.sequenceArray(opened)
   const inFolder = join(options.reportFolder, 'report.html')
-  const { html = inFolder, jsonReport = inFolder, junit, requireHit } = options
+  const { html = inFolder, jsonReport = inFolder, junit } = options
   const writable = await prepareReports(E.isLeft(valid) ? [] : [html, jsonReport, junit ?? html])
   if (E.isLeft(writable)) return writable
   const all = E.isLeft(valid)
     ? E.right(opened.map((each, index) => refused(files[index] ?? '', each)))
     : await withSetup(options, io, signal, (prepared) => runAll(valid.right, prepared, io, signal))
-  if (E.isLeft(all) || junit === undefined) return all
-  return E.map(() => all.right)(await writeReport(junit, junitXml(all.right, requireHit)))
+  if (junit === undefined) return all
+  const runs = E.isRight(all) ? all.right : files.map((file) => ({ file, problem: all.left }))
+  const written = await writeReport(junit, junitXml(runs))
+  return E.isRight(all) && E.isLeft(written) ? written : all
 }

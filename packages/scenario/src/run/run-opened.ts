@@ -35,8 +35,6 @@ export type ScenarioOptions = Readonly<{
   fresh: boolean | undefined
   /** A scenario that asserts alarms may move the time of an instance that it has not started. */
   moveTime?: boolean | undefined
-  /** A run whose faults hit no call of the user's program is an error. */
-  requireHit?: boolean | undefined
   /** `undefined`: as the scenario says. */
   strict: boolean | undefined
   /** The user's program, which takes the place of the scenarios' clients, and its setup. */

@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import { countText } from '@hsmlab/event-sourcing'
+import { LENIENCIES } from '@hsmlab/ports'
 import type { AsyncResult, InstanceStatus, Problem, Recording } from '@hsmlab/protocol/local'
 import { commands as commandsOf } from '../command/commands.ts'
 import { secretsIn } from '../command/output.ts'
@@ -309,6 +310,7 @@ const runPhases = async (
     ...recordedCalls(recording, clock),
     output: commands.output(),
     isStrict: first.right.strict === true,
+    rulesOff: LENIENCIES.filter((rule) => first.right.rulesOff?.includes(rule)),
     isInterrupted: signal.aborted,
     endedAt,
     schedule: line.schedule(),

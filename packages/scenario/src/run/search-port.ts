@@ -56,11 +56,7 @@ export interface IncidentObserver {
 /** What a scenario needs from `@hsmlab/explore`. That package builds on this one, so the caller passes it in. */
 export interface SearchPort {
   /** Implements the step `do: explore` for the instance in `dataDirectory`, which was started with `options`. */
-  readonly exploreStepOn: (
-    dataDirectory: string,
-    options: PrivateOptions,
-    warn: (text: string) => void,
-  ) => NonNullable<RunningInstance['explore']>
+  readonly exploreStepOn: (dataDirectory: string, options: PrivateOptions) => NonNullable<RunningInstance['explore']>
   /** Starts an instance on `host`, runs the setup of the recipe, and saves the state. */
   readonly prepare: (
     host: Host,

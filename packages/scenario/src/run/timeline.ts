@@ -1,16 +1,18 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { seconds } from '@hsmlab/html-report'
 import { faultArguments, placesNamedBy, printedName, type Problem } from '@hsmlab/protocol/local'
+import { retriesText } from '../evaluate/format.ts'
 import { commandText } from '../file/own-programs.ts'
-import type { Action, ExpectedResult, Step } from '../file/steps.ts'
+import type { Action, Step } from '../file/steps.ts'
 import { startsCommand } from '../file/uses.ts'
-import { INTERRUPTED, isNotStarted, NO_ANSWER, OK, WRONG_RESULT } from '../load/samples.ts'
+import { INTERRUPTED, OK } from '../load/samples.ts'
 import { pause } from '../ports/clock.ts'
 import type { InjectedFault, RunEvent, ScheduleMark } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Actions } from './actions.ts'
 import type { AlarmWatch } from './alarm-watch.ts'
 import type { ClusterPlaces } from './cluster-places.ts'
+import { meetsExpectation, NOT_CHECKED } from './expectation.ts'
 import type { HoldCall } from './hold-call.ts'
 
 export type Timeline = Readonly<{
@@ -51,21 +53,10 @@ type PlannedHeal = Readonly<{ faultAt: number; planned: number; done: Promise<nu
 /** Smaller delays do not shift the timeline, so that the usual few milliseconds of each step do not add up. */
 const LATE_MILLIS = 250
 
-/** A colon and an explanation may follow the code. A step that has tested nothing, or got a wrong result, meets no expectation. */
-const meets = (expected: ExpectedResult, result: string): boolean => {
-  const [code = ''] = result.split(': ')
-  if (isNotStarted(code) || code === WRONG_RESULT) return false
-  if (expected === 'anything') return true
-  if (expected === 'failure') return code !== OK && code !== NO_ANSWER
-  return code === (expected === 'ok' ? OK : expected)
-}
-
 const subjectOf = (action: Action): Readonly<{ subject?: string }> => {
   if ('key' in action) return { subject: action.key }
   return 'user' in action ? { subject: action.user } : {}
 }
-
-const expectedOf = (action: Action): ExpectedResult => ('expect' in action ? (action.expect ?? 'ok') : 'ok')
 
 const actionText = (action: Action): string => {
   if (action.do === 'run' || action.do === 'explore') return `${action.do} ${commandText(action.command)}`
@@ -220,16 +211,16 @@ export const timeline = (deps: TimelineDeps): Timeline => {
 
   const act = async (action: Action): Promise<void> => {
     const step = { from: now(), isCommand: startsCommand(action) }
-    const code = await actions.run(action)
+    const { code, retried } = await actions.perform(action)
     if (code === INTERRUPTED) return
-    const isExpected = meets(expectedOf(action), code)
-    const text = `${actionText(action)}: ${code === OK ? 'done' : code}`
+    const isUnchecked = action.do === 'explore' && code.startsWith(`${NOT_CHECKED}: `)
+    const text = `${actionText(action)}: ${code === OK ? 'done' : code}${retriesText(retried)}`
     emit({
       at: now(),
       kind: 'action',
       text,
       step: { ...step, action: action.do, ...subjectOf(action), code },
-      ...(isExpected ? {} : { isUnexpected: true }),
+      ...(isUnchecked ? { isUnchecked } : !meetsExpectation(action, code) && { isUnexpected: true }),
     })
   }
 

@@ -89,7 +89,7 @@ test('calls missed during a failure count as failed, and calls missed by a slow 
   t.false(holds)
   t.regex(
     found,
-    /^100 of 200 calls succeeded \(50 %\); no errors; 100 could not be sent during a failure.*; 7 more were not sent/,
+    /^100 of 200 calls succeeded \(50 %\); no errors; 100 skipped while an earlier call was failing; 7 not sent/,
   )
 })
 

@@ -25,8 +25,7 @@ const p1 = ({ ending: { keys, users, silent } }: World): PromiseOutcome => {
 
 const p2 = (world: World): PromiseOutcome => {
   const covered = world.episodes.filter(({ cause }) => ONE_ZONE.has(cause))
-  if (world.isStrict || covered.length === 0 || !world.clients.some(({ hasTokenKey }) => hasTokenKey))
-    return 'not checked'
+  if (covered.length === 0 || !world.clients.some(({ hasTokenKey }) => hasTokenKey)) return 'not checked'
   return covered.some(failsTokenKey) ? accused(world) : 'held'
 }
 
@@ -63,14 +62,17 @@ export const hasWrongResult = ({ episodes }: World): boolean => episodes.some((e
 
 export const WARNINGS = {
   idle: /hit no call$/,
-  neverWorked: /^client third never worked$/,
-  neverRecovered: /^client third never recovered$/,
+  neverWorked: /^client third never worked: /,
+  neverRecovered: /^client third never recovered: /,
+  blocked: /could not be checked: /,
   unsent: /^\d+ of \d+ planned calls of client third were never sent$/,
   unexplained: /failed without a known cause$/,
-  blocked: /could not be checked$/,
 }
 
-/** The warnings of a run that passes. */
+/** These make a run inconclusive. The other warnings do not change its verdict. */
+export const UNCHECKED: ReadonlySet<string> = new Set(['idle', 'neverWorked', 'neverRecovered', 'blocked'])
+
+/** The reasons and warnings of a run in which nothing fails. */
 export const expectedWarnings = (world: World): ReadonlyArray<string> => {
   const { episodes, clients, ending } = world
   const fate = clients[2]?.fate
@@ -79,12 +81,12 @@ export const expectedWarnings = (world: World): ReadonlyArray<string> => {
     idle: world.hasIdleFault || calls.some(({ effect }) => effect._tag === 'none'),
     neverWorked: fate === 'dead' || fate === 'not started',
     neverRecovered: fate === 'dies' && ending.recovery === 'not tested',
+    blocked: Object.values(expectedPromises(world)).includes('blocked'),
     unsent: fate === 'overloaded',
     // The idle fault ends less than three seconds before the third client fails.
     unexplained:
       ((fate === 'dead' || fate === 'not started' || fate === 'dies') && !world.hasIdleFault) ||
       episodes.some((episode) => episode.cause === 'nothing' && codeOf(episode) !== undefined),
-    blocked: Object.values(expectedPromises(world)).includes('blocked'),
   }
   return Object.entries(isDue).flatMap(([name, due]) => (due ? name : []))
 }

@@ -4,7 +4,7 @@ import { type Assertion, type AssertionName, ASSERTIONS } from '../../src/file/a
 import { makeReport } from '../../src/report/make-report.ts'
 import type { Report } from '../../src/report/report.ts'
 import { type Case, CASES, type Outcome } from './expected-assertions.ts'
-import { expectedPromises, expectedWarnings, hasWrongResult, WARNINGS } from './expected-verdict.ts'
+import { expectedPromises, expectedWarnings, hasWrongResult, UNCHECKED, WARNINGS } from './expected-verdict.ts'
 import { play, type Run } from './play.ts'
 import { drawWorld, type World } from './world.ts'
 
@@ -32,7 +32,8 @@ const outcomeOf = ({ holds, isUnchecked }: Report['assertions'][number]): Outcom
 
 /** The assertions whose result differs from the truth. */
 const mismatches = (run: Run, cases: ReadonlyArray<NamedCase>): ReadonlyArray<string> => {
-  const { assertions } = reportOf(run, cases)
+  // The implied assertion of a command comes first.
+  const assertions = reportOf(run, cases).assertions.slice(-cases.length)
   return cases.flatMap(({ _tag, params, outcome }, i) => {
     const result = assertions[i]
     if (result !== undefined && outcomeOf(result) === outcome) return []
@@ -43,11 +44,24 @@ const mismatches = (run: Run, cases: ReadonlyArray<NamedCase>): ReadonlyArray<st
 const promisesOf = ({ promises }: Report) =>
   Object.fromEntries(promises.map(({ id, verdict, isBlocked }) => [id, isBlocked === true ? 'blocked' : verdict]))
 
-const warningsOf = ({ warning }: Report): ReadonlyArray<string> =>
-  (warning?.split('; ') ?? []).map((text) => Object.entries(WARNINGS).find(([, form]) => form.test(text))?.[0] ?? text)
+const warningsOf = ({ unchecked = [], warning }: Report): ReadonlyArray<string> => [
+  ...new Set(
+    [...unchecked, ...(warning?.split('; ') ?? [])].map(
+      (text) => Object.entries(WARNINGS).find(([, form]) => form.test(text))?.[0] ?? text,
+    ),
+  ),
+]
 
 const shouldPass = (world: World): boolean =>
   !hasWrongResult(world) && !Object.values(expectedPromises(world)).includes('broken')
+
+const expectedVerdict = (world: World): Report['verdict'] => {
+  if (!shouldPass(world)) return 'failed'
+  return expectedWarnings(world).some((name) => UNCHECKED.has(name)) ? 'inconclusive' : 'passed'
+}
+
+/** Without this assertion, any failure of a command fails the run. */
+const MAY_FAIL: NamedCase = { _tag: 'successRate', params: { atLeast: 0 }, outcome: 'held' }
 
 const described = (world: World): string => `\nThe world: ${JSON.stringify(world)}`
 
@@ -72,17 +86,14 @@ test.serial('the promises, the verdict and its warnings match the planted truth'
     const { world } = run
     // A scenario about alarms has no warning for a fault that hit no call.
     const holding = casesOf(run).filter(({ _tag, outcome }) => outcome === 'held' && !_tag.startsWith('alarm'))
-    const report = reportOf(
-      run,
-      holding.filter((_, i) => i % 10 === 0),
-    )
+    const report = reportOf(run, [MAY_FAIL, ...holding.filter((_, i) => i % 10 === 0)])
     const hasProblem = report.events.some(({ isUnexpected }) => isUnexpected === true)
     t.is(hasProblem, hasWrongResult(world), described(world))
     t.deepEqual(
       { promises: promisesOf(report), verdict: report.verdict, warnings: warningsOf(report) },
       {
         promises: expectedPromises(world),
-        verdict: shouldPass(world) ? 'passed' : 'failed',
+        verdict: expectedVerdict(world),
         warnings: shouldPass(world) ? expectedWarnings(world) : [],
       },
       described(world),
@@ -137,14 +148,16 @@ test.serial('a slower machine gives the same results for the same assertions and
 })
 
 for (const unrelated of ['controller', 'audit', 'aws'] as const) {
-  test.serial(`an unrelated fault (${unrelated}) changes no assertion, promise or verdict`, async (t) => {
+  test.serial(`an unrelated fault (${unrelated}) changes no assertion or promise, and fails no run`, async (t) => {
     // Without both the controller and the log, a run cannot know of an outage from outside.
     for (const run of seededRuns().filter(({ world }) => world.ending.silent !== 'outage log')) {
       const disturbed = await play({ ...run.world, unrelated })
-      const report = reportOf(disturbed, [])
+      const report = reportOf(disturbed, [MAY_FAIL])
       t.deepEqual(mismatches(disturbed, casesOf(run)), [], described(disturbed.world))
       t.deepEqual(promisesOf(report), expectedPromises(run.world), described(disturbed.world))
-      t.is(report.verdict, shouldPass(run.world) ? 'passed' : 'failed', described(disturbed.world))
+      // No client calls KMS, so the fault `aws` is never reached.
+      const isIdle = unrelated === 'aws' && shouldPass(run.world)
+      t.is(report.verdict, isIdle ? 'inconclusive' : expectedVerdict(run.world), described(disturbed.world))
     }
   })
 }

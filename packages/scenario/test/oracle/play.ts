@@ -165,7 +165,7 @@ const portsOf = ({ episodes }: World, model: Model, gate: LoadGate, { now, sleep
       fault: async (fault: unknown) => E.right(fault),
       zonesAt: (places: ReadonlyArray<string>) => places.filter((place) => place.startsWith('us-east')),
     },
-    actions: { run },
+    actions: { perform: async (action: Action) => ({ code: await run(action) }) },
     alarms: { begin, end, look: async () => undefined, lookAtCauses: async () => undefined },
   }
 }

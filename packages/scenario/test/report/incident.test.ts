@@ -14,7 +14,7 @@ const reportOf = (finding: IncidentFinding, change: Partial<Evidence> = {}, isIn
   const incident = { outcome: 'failed', found: '', findings: [finding] } as const
   return makeReport(evidence({ scenario, ...change }), {
     ...facts,
-    evaluateIncident: () => ({ incident, hits: undefined }),
+    evaluateIncident: () => ({ incident, hits: { calls: 1, text: '' } }),
   })
 }
 

@@ -174,10 +174,8 @@ const OF_COMMAND: Partial<Evidence> = {
 
 test("the verdict on a user's program says whether a fault hit a call, and omits the promises that held", (t) => {
   const missed = reported(OF_COMMAND)
-  t.regex(reportText(missed), /^test: PASSED, BUT NO CALL WAS HIT/)
-  t.regex(reportPage(missed), /passed, but no call was hit/)
+  t.regex(reportText(missed), /^test: INCONCLUSIVE.*\n {2}Reason: no fault hit a call/)
   t.regex(junitXml([{ file: '', report: missed }]), /<skipped message="No call/)
-  t.regex(junitXml([{ file: '', report: missed }], true), /<error message="No call/)
   t.notRegex(reportText(missed) + reportPage(missed), /\bP[1-8]\b/)
   const call = {
     api: 'pkcs11' as const,
@@ -189,7 +187,7 @@ test("the verdict on a user's program says whether a fault hit a call, and omits
     result: 'CKR_DEVICE_ERROR',
   }
   const spans = (OF_COMMAND.spans ?? []).map((span) => ({ ...span, hasHeldCall: true }))
-  t.like(reported({ ...OF_COMMAND, spans, calls: [call] }), { warning: undefined, hits: { calls: 1 } })
+  t.like(reported({ ...OF_COMMAND, spans, calls: [call] }), { verdict: 'passed', hits: { calls: 1 } })
   t.regex(reportText(reported({ ...OF_COMMAND, convergedMillis: undefined })), /P3 BROKEN/)
 })
 
@@ -207,7 +205,7 @@ test('a wrong result fails the run, except that of a search for a key that a ste
       samples: calls(10, (at) => (at < 5000 ? 'CKR_OK' : 'wrong result')),
       events: [{ at: 4950, kind: 'action', text: 'delete-key k2: done', step }],
     }).verdict
-  t.deepEqual([verdictOf('find'), verdictOf('sign-p256')], ['passed', 'failed'])
+  t.deepEqual([verdictOf('find'), verdictOf('sign-p256')], ['inconclusive', 'failed'])
 })
 
 test("the verdict says when most calls in an assertion's window were never sent", (t) => {
@@ -222,11 +220,12 @@ test("the verdict says when most calls in an assertion's window were never sent"
 
 test('the verdict says that a client never recovered if one of its threads still fails', (t) => {
   const other = calls(9, (at) => (at < 5000 ? 'CKR_OK' : 'CKR_SESSION_CLOSED')).map((each) => ({ ...each, thread: 1 }))
-  t.regex(reported({ samples: [...other, ...calls(10)] }).warning ?? '', /client signers never recovered/)
+  t.regex(reported({ samples: [...other, ...calls(10)] }).unchecked?.join() ?? '', /client signers never recovered/)
 })
 
 test('the verdict says when a command has failed outside all faults', (t) => {
-  const scenario = { ...SCENARIO, load: [{ name: 'job', kind: 'command', command: 'sign' } as const] }
+  const assertions = [{ _tag: 'successRate', params: { atLeast: 0.5 } } as const]
+  const scenario = { ...SCENARIO, load: [{ name: 'job', kind: 'command', command: 'sign' } as const], assertions }
   const samples = calls(10, (at) => (at === 500 ? 'exit 3' : 'CKR_OK'))
   t.is(reported({ scenario, samples }).warning, '1 call failed without a known cause')
 })
@@ -297,7 +296,7 @@ test('a service that has taken its recording with it makes the hits unknown', (t
     { recordingFailure: 'Away.' },
   ]) {
     const report = reported({ ...OF_COMMAND, ...change })
-    t.like(report, { warning: 'the recording of calls is incomplete', hits: { calls: 0, isIncomplete: true } })
+    t.like(report, { unchecked: ['the recording of calls is incomplete'], hits: { calls: 0, isIncomplete: true } })
     t.regex(reportText(report), /(client-proxy|region) went down|could not be recorded/)
     t.notRegex(reportText(report) + reportPage(report), /no call|recorded no/i)
   }
@@ -307,7 +306,7 @@ test('a service that has taken its recording with it makes the hits unknown', (t
     ofOutage({ isOutside: false }),
     ofOutage({ fault: 'latency' }),
   ])
-    t.is(reported({ ...OF_COMMAND, ...change }).warning, 'no call was hit by a fault')
+    t.deepEqual(reported({ ...OF_COMMAND, ...change }).unchecked, ['no fault hit a call of the program'])
 })
 
 test('a failure of the program during a fault is a hit, also without its recording', (t) => {
@@ -337,15 +336,15 @@ test('an incident without its recording is not run, unless it has a result', (t)
 })
 
 test('a lost recording is no evidence that a fault hit no call', (t) => {
-  const warningOf = (service: string) => {
+  const reasonOf = (service: string) => {
     const spans = [
       injected({ fault: 'aws', action: 'kms:Encrypt' } as never, [], 0, 500),
       ...ofService('kill-service', service).spans,
     ]
-    return reported({ spans }).warning
+    return reported({ spans }).unchecked?.join()
   }
-  t.regex(warningOf('audit') ?? '', /hit no call/)
-  t.is(warningOf('region'), undefined)
+  t.regex(reasonOf('audit') ?? '', /hit no call/)
+  t.is(reasonOf('region'), undefined)
 })
 
 test('the verdict of a random run names the services and zones that it did not try', (t) => {
@@ -393,5 +392,5 @@ test('the brief text claims only the promises that held, and keeps what limits t
     /^4 calls failed with CKR_DEVICE_ERROR, as .* or before that time: kill-az, cut\n.*Other.*no known fault/m,
   )
   t.regex(brief({ failures, subject: 'program' }), /^Client signers failed 2 times with CKR_DEVICE_ERROR/m)
-  t.deepEqual(clientRows(failing)[1]?.slice(2, 4), ['100', '1'])
+  t.deepEqual(clientRows(failing)[1]?.slice(2, 5), ['100', '0', '1'])
 })

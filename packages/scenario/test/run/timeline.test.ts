@@ -40,7 +40,7 @@ const run = async (
       heal: async (zone: string) => perform(`heal ${zone}`).then(() => E.right({})),
     },
     places: { expand: (fault: unknown) => [fault], fault: async (fault: unknown) => E.right(fault), zonesAt: () => [] },
-    actions: { run: () => perform('action').then(() => result) },
+    actions: { perform: () => perform('action').then(() => ({ code: result })) },
     alarms: {
       begin: async (_: Step, take: () => Promise<unknown>) => void (await take()),
       end: (_: Step, heal: () => Promise<void>) => heal(),

@@ -57,6 +57,7 @@ export const evidence = (change: Partial<Evidence> = {}): Evidence => ({
   unrecorded: 0,
   output: { lines: [], leftOut: 0 },
   isStrict: false,
+  rulesOff: [],
   endedAt: 10_000,
   schedule: [],
   loadPauses: [],

@@ -39,12 +39,12 @@ const textOf = (table: RanIncidents): string => {
   ].join('\n\n')
 }
 
-const exitOf = (table: RanIncidents, { requireHit = false }: Options, signal: AbortSignal): ExitCode => {
+const exitOf = (table: RanIncidents, signal: AbortSignal): ExitCode => {
   const outcomes = table.incidents.map(resultText)
   if (signal.aborted) return EXIT.interrupted
   if (outcomes.includes('not run')) return EXIT.usage
   if (outcomes.includes('failed')) return EXIT.failed
-  return requireHit && isUntested(table) ? EXIT.inconclusive : EXIT.done
+  return isUntested(table) ? EXIT.inconclusive : EXIT.done
 }
 
 /** `chaos run incidents`. Its progress is one line for each incident. Left: why no incident could run. */
@@ -56,5 +56,5 @@ export const incidentsResult = async (options: Options, io: RunIo, signal: Abort
     signal,
   )
   if (E.isLeft(result)) return result
-  return E.right(commandResult(result.right, textOf(result.right), exitOf(result.right, options, signal)))
+  return E.right(commandResult(result.right, textOf(result.right), exitOf(result.right, signal)))
 }

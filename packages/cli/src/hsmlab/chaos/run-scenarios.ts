@@ -1,4 +1,5 @@
 import { statSync } from 'node:fs'
+import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, isRemote, NOT_RUNNING, system, withControl } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
@@ -6,6 +7,8 @@ import { type Report, searchPort, SYMPTOM_KINDS } from '@hsmlab/explore'
 import {
   hasRandomStep,
   openScenario,
+  removeReports,
+  removeScenarioReports,
   type ScenarioResult,
   type RunIo,
   runsCommands,
@@ -36,39 +39,27 @@ const textOf = (result: ScenarioResult, options: ScenarioOptions, { args, isBrie
     : resultText({ ...result, report }, options, args, isBrief)
 }
 
-/** Nothing broke, but no fault is known to have hit a call of the user's program. */
-const isInconclusive = ({ report }: ScenarioResult): boolean => report?.verdict === 'passed' && report.hits?.calls === 0
+type RunOutcome = NonNullable<ScenarioResult['report']>['verdict'] | 'not run'
 
-const exitOf = (all: ReadonlyArray<ScenarioResult>, { requireHit = false }: ScenarioOptions): ExitCode => {
-  const verdicts = all.map(({ report }) => report?.verdict)
-  if (verdicts.includes('interrupted') || all.some(({ problem }) => problem?.code === 'Interrupted'))
-    return EXIT.interrupted
-  if (verdicts.includes(undefined)) return EXIT.usage
-  if (verdicts.includes('failed')) return EXIT.failed
-  return requireHit && all.some(isInconclusive) ? EXIT.inconclusive : EXIT.done
-}
+const outcomeOf = ({ report, problem }: ScenarioResult): RunOutcome =>
+  report?.verdict ?? (problem?.code === 'Interrupted' ? 'interrupted' : 'not run')
+
+/** The first of these outcomes that any scenario has decides the exit code. */
+const EXIT_CODES: ReadonlyArray<readonly [RunOutcome, ExitCode]> = [
+  ['interrupted', EXIT.interrupted],
+  ['not run', EXIT.usage],
+  ['failed', EXIT.failed],
+  ['inconclusive', EXIT.inconclusive],
+]
+
+const exitOf = (all: ReadonlyArray<ScenarioResult>): ExitCode =>
+  EXIT_CODES.find(([outcome]) => all.map(outcomeOf).includes(outcome))?.[1] ?? EXIT.done
 
 const summary = (all: ReadonlyArray<ScenarioResult>): ReadonlyArray<string> => {
   if (all.length < 2) return []
-  const count = (wanted: string | undefined): number => all.filter(({ report }) => report?.verdict === wanted).length
-  const missed = all.filter(isInconclusive).length
-  const counts = `${count('passed') - missed} passed, ${count('failed')} failed, ${count(undefined)} not run`
-  const warned = all.filter(({ report }) => report?.warning !== undefined).length - missed
-  const warnings = warned === 0 ? '' : ` ${warned} passed only with a warning.`
-  return [`${all.length} scenarios: ${counts}${missed === 0 ? '' : `, ${missed} inconclusive`}.${warnings}`]
-}
-
-const inconclusiveLines = (
-  all: ReadonlyArray<ScenarioResult>,
-  { requireHit = false }: ScenarioOptions,
-): ReadonlyArray<string> => {
-  const inconclusive = all.filter(isInconclusive)
-  const files = inconclusive.map(({ file }) => file)
-  const hit = inconclusive.some(({ report }) => report?.hits?.isIncomplete) ? 'is known to have hit' : 'hit'
-  const hint = requireHit ? '' : ' To exit with 5 in this case, add --require-hit.'
-  return files.length === 0
-    ? []
-    : [`INCONCLUSIVE: no fault of ${files.join(', ')} ${hit} a call of the program.${hint}`]
+  const count = (wanted: RunOutcome): string => `${all.filter((each) => outcomeOf(each) === wanted).length} ${wanted}`
+  const rare = (['inconclusive', 'interrupted'] as const).filter((outcome) => all.map(outcomeOf).includes(outcome))
+  return [`${all.length} scenarios: ${(['passed', 'failed', 'not run', ...rare] as const).map(count).join(', ')}.`]
 }
 
 /** The word that stands for all shipped incidents, unless a file has this name. */
@@ -191,15 +182,22 @@ const withFileSettings = async (
     isFresh ? warn : undefined,
   )
   if (E.isLeft(read)) return read
-  const { hsms, empty, strict, requireHit } = read.right
+  const { hsms, empty, strict } = read.right
   const isStrict = options.strict ?? (strict === false ? false : undefined)
   return E.right({
     ...options,
     recipe: recipe && { ...recipe, strict: isStrict ?? recipe.strict },
     strict: isStrict,
-    requireHit: options.requireHit ?? requireHit,
     defaultHsms: isFresh && !empty ? hsms : undefined,
   })
+}
+
+/** This comes before anything that can fail, so that CI never publishes an earlier pass as the result of this run. */
+const removeEarlierReports = (files: ReadonlyArray<string>, options: ScenarioOptions): AsyncResult<unknown> => {
+  if (!files.some(isIncidents)) return removeScenarioReports(files, options)
+  const inFolder = (ending: string): string => join(options.reportFolder, `incidents.${ending}`)
+  const { html = inFolder('html'), jsonReport = inFolder('json'), junit = inFolder('xml') } = options
+  return removeReports([html, jsonReport, junit])
 }
 
 /** Runs scenarios one after the other. Ctrl-C heals the faults and stops. */
@@ -211,6 +209,8 @@ export const runScenarios = async (
   io: Pick<HsmlabIo, 'environment' | 'errors' | 'onStopSignal'>,
   confirm: RunIo['confirm'],
 ): Promise<Outcome> => {
+  const removed = await removeEarlierReports(files, chosen)
+  if (E.isLeft(removed)) return notRun(removed.left)
   const read = await readRecipe(typed)
   if (E.isLeft(read)) return notRun(read.left)
   const strict = read.right?.strict === false ? (chosen.strict ?? false) : chosen.strict
@@ -250,10 +250,6 @@ export const runScenarios = async (
   const ran = await runScenarioFiles(files, options, runIo, stopping.signal)
   if (E.isLeft(ran)) return notRun(ran.left)
   const all = ran.right
-  const text = [
-    ...all.map((each) => textOf(each, options, chosen)),
-    ...summary(all),
-    ...inconclusiveLines(all, options),
-  ].join('\n\n')
-  return E.right(commandResult({ runs: all }, text, exitOf(all, options)))
+  const text = [...all.map((each) => textOf(each, options, chosen)), ...summary(all)].join('\n\n')
+  return E.right(commandResult({ runs: all }, text, exitOf(all)))
 }

@@ -25,7 +25,6 @@ type RunCommandOptions = Common &
     yes?: true
     docker?: true
     moveTime?: true
-    requireHit?: boolean
     strict?: boolean
     timeout?: number
     setup?: string
@@ -70,10 +69,11 @@ With --docker, the program can be one of your containers. Name it with
 
 Exit codes:
   0  all scenarios passed
-  1  an assertion or an incident failed, an assertion could not be checked, or
-     one of hsmlab's promises was broken
+  1  an assertion, an incident or your program failed, an assertion could not
+     be checked, or one of hsmlab's promises was broken
   2  a scenario could not run
-  5  with --require-hit: no fault hit a call of your program
+  5  a scenario was inconclusive: a fault hit no call, a client never worked or
+     never recovered, or a promise could not be checked
 
 Examples:
   hsmlab chaos run az-outage --fresh
@@ -124,8 +124,7 @@ export const addScenarioCommands = (chaos: Command, context: Context): void => {
     .option('--check <COMMAND>', 'shell command that verifies the result after the faults are healed', shellLine)
     .option('--scenario <FILE>', 'take the setup, deployment, program, request and check from this scenario')
     .option('--service <NAME>', 'with --docker: test the container of this compose service in the place of COMMAND')
-    .option('--require-hit', 'exit with 5 if no fault hit a call of your program')
-    .addOption(new Option('--no-require-hit').hideHelp())
+    .option('--require-hit', 'exit with 5 if no fault hit a call of your program [always on]')
     .option(
       '--seed <N>',
       'seed for random faults [a new one], and for any-zone and any-hsm [1]',
@@ -141,8 +140,8 @@ export const addScenarioCommands = (chaos: Command, context: Context): void => {
       '--fresh',
       'start a temporary instance for each scenario [on for your own program, unless --data or HSMLAB_URL is given]',
     )
-    .option('--strict', 'fail calls where AWS would fail them [on for your own program]')
-    .option('--no-strict', 'turn off strict mode')
+    .option('--strict', 'enforce all rules of AWS, not only the default ones [on for your own program]')
+    .option('--no-strict', 'enforce none of these rules')
     .addOption(dockerOption)
     .option('--yes', 'do not ask before your own scenario destroys the last copy of a key or user')
     .option(
@@ -171,7 +170,7 @@ export const addScenarioCommands = (chaos: Command, context: Context): void => {
     const [program, ...rest] = behind.length < all.length ? behind : []
     const command = program === undefined ? undefined : ([program, ...rest] as const)
     const { fresh, docker = false, report, fromConsole = false, configure, reconfigure, check } = options
-    const { strict, seed, duration, html, jsonReport, junit, hsms, moveTime, requireHit } = options
+    const { strict, seed, duration, html, jsonReport, junit, hsms, moveTime } = options
     const isChosen = docker || options.data !== undefined || isRemote(instance(options))
     const chosen = {
       args,
@@ -201,7 +200,6 @@ export const addScenarioCommands = (chaos: Command, context: Context): void => {
         junit,
         hsms,
         moveTime,
-        requireHit,
         configure,
         reconfigure,
         check,

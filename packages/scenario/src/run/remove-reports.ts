@@ -1,0 +1,71 @@
+import { existsSync, lstatSync, statSync } from 'node:fs'
+import { readdir, readFile, rm, truncate } from 'node:fs/promises'
+import { join, resolve } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import * as t from 'io-ts'
+import { tryFile } from '@hsmlab/adapter-node/local'
+import { parseJson } from '@hsmlab/event-sourcing'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import { openScenario } from './open-scenario.ts'
+import type { ScenarioOptions } from './run-opened.ts'
+
+export type ReportPaths = Pick<ScenarioOptions, 'reportFolder' | 'html' | 'jsonReport' | 'junit'>
+
+const EarlierReport = t.type({ scenario: t.type({ name: t.string, file: t.string }) })
+
+/** Returns a name that no earlier scenario of the run has, and adds it to `taken`. Some file systems ignore case. */
+export const unusedName = (name: string, taken: Set<string>): string => {
+  let unused = name
+  for (let number = 2; taken.has(unused.toLowerCase()); number += 1) unused = `${name}-${number}`
+  taken.add(unused.toLowerCase())
+  return unused
+}
+
+/** A file that cannot be opened has no name, so its reports are found by the path that their JSON file has recorded. */
+const earlierNamesOf = async (files: ReadonlyArray<string>, folder: string): Promise<ReadonlyArray<string>> => {
+  if (files.length === 0) return []
+  const paths = new Set(files.map((file) => resolve(file)))
+  const names: string[] = []
+  // A folder or file that cannot be read holds no report that this run could identify.
+  for (const entry of await readdir(folder).catch(() => [])) {
+    const report = entry.endsWith('.json') && parseJson(await readFile(join(folder, entry), 'utf8').catch(() => ''))
+    if (EarlierReport.is(report) && paths.has(resolve(report.scenario.file))) names.push(entry.replace(/\.json$/, ''))
+  }
+  return names
+}
+
+/** A link stays, and so does a device such as /dev/stdout. */
+const removeFile = async (path: string): Promise<void> => {
+  if (!existsSync(path) || !statSync(path).isFile()) return
+  await (lstatSync(path).isSymbolicLink() ? truncate(path) : rm(path, { force: true }))
+}
+
+/** Removes these reports of an earlier run. */
+export const removeReports = async (paths: ReadonlyArray<string | undefined>): AsyncResult<unknown> => {
+  for (const path of paths.filter((each) => each !== undefined)) {
+    const removed = await tryFile(`Cannot remove the earlier report ${path}`, () => removeFile(path))
+    if (E.isLeft(removed)) return E.left({ code: 'ReportNotWritten', message: removed.left })
+  }
+  return E.right(undefined)
+}
+
+/** Removes every report that a run of these files would replace. Whatever then stops the run, no earlier pass is left in its place. */
+export const removeScenarioReports = async (files: ReadonlyArray<string>, paths: ReportPaths): AsyncResult<unknown> => {
+  const { reportFolder, html, jsonReport, junit } = paths
+  const opened = await Promise.all(files.map(openScenario))
+  const taken = new Set<string>()
+  const names = [
+    ...opened.flatMap((each) => (E.isRight(each) ? unusedName(each.right.scenario.name, taken) : [])),
+    ...(await earlierNamesOf(
+      files.filter((_, i) => opened[i]?._tag === 'Left'),
+      reportFolder,
+    )),
+  ]
+  const inFolder = (ending: string): ReadonlyArray<string> =>
+    names.map((name) => join(reportFolder, `${name}.${ending}`))
+  return removeReports([
+    junit,
+    ...(html === undefined ? inFolder('html') : [html]),
+    ...(jsonReport === undefined ? inFolder('json') : [jsonReport]),
+  ])
+}
