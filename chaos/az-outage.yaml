@@ -2,8 +2,8 @@
 name: az-outage
 description: |
   An Availability Zone loses its power while programs sign.
-  With one HSM in each of three zones no call with a token key may fail: calls that the lost HSM had begun are asked
-  again of another one, so there is a pause, and no error. What is created meanwhile must reach the HSM when it is back.
+  With one HSM in each of three zones a repeated call with a token key succeeds. A call in flight to the lost HSM
+  fails, and the program's retry goes to another one. Keys that are created meanwhile must reach the HSM when it is back.
 duration: 8s
 
 load:

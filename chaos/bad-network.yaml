@@ -2,8 +2,8 @@
 name: bad-network
 description: |
   Of ten messages to and from one zone, one is lost, one is late, one comes twice.
-  Frames carry numbers that only increase, so a message that is late or comes twice is dropped and counted. What is lost
-  is asked again.
+  Frames carry numbers that only increase, so a message that is late or comes twice is dropped and counted. A call whose
+  message is lost can fail, and succeeds when the program repeats it.
 duration: 10s
 
 load:

@@ -3,7 +3,7 @@ name: deaf-zone
 description: |
   What programs send does not reach the HSM of one zone, while everybody still hears it.
   It says that it lives, and does nothing that it is asked. So it is with a zone whose network comes back piece by piece. An
-  HSM that no longer hears a client is silent towards it, and its calls go to the others within 2.5 s.
+  HSM that no longer hears a client is silent towards it, so its calls fail, and their retries go to the others.
 duration: 9s
 
 load:

@@ -16,3 +16,4 @@ timeline:
 
 assertions:
   - errors: { of: signers, atLeast: 1 }
+  - successRate: { of: signers, atLeast: 100% }

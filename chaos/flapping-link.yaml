@@ -2,7 +2,7 @@
 name: flapping-link
 description: |
   The network of one zone comes and goes five times a second.
-  The proxy must neither believe each silence nor each sign of life: calls move elsewhere and stay there.
+  The proxy must neither believe each silence nor each sign of life: new and repeated calls move elsewhere and stay there.
 duration: 10s
 
 load:

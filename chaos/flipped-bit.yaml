@@ -3,7 +3,7 @@ name: flipped-bit
 description: |
   A bit of an HSM's log changes on its disk, and its power is cut.
   The HSM refuses to start on such a log. The service puts another one in its place, which gets everything from a backup
-  and its peers, and no program notices. `hsmlab replay --verify` still names the HSM and its damaged log.
+  and its peers, and a repeated call succeeds. `hsmlab replay --verify` still names the HSM and its damaged log.
 duration: 8s
 
 load:

@@ -16,4 +16,4 @@ timeline:
   - { at: 500ms, do: wait-until-agreed }
 
 assertions:
-  - errors: { of: signers, only: [CKR_DEVICE_ERROR, CKR_FUNCTION_FAILED] }
+  - successRate: { of: signers, atLeast: 100% }

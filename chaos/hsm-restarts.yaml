@@ -14,4 +14,4 @@ timeline:
   - { at: 500ms, fault: restart-hsm, hsm: hsm-1 }
 
 assertions:
-  - errors: { of: signers, only: [CKR_DEVICE_ERROR, CKR_FUNCTION_FAILED] }
+  - successRate: { of: signers, atLeast: 100% }

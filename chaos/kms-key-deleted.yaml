@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: kms-key-deleted
 description: |
-  Somebody logs in as kmsuser and deletes the key of a KMS key from the HSMs.
+  Somebody disconnects the key store for a moment, logs in as kmsuser and deletes the key of a KMS key from the HSMs.
   What it encrypted is lost for ever. KMS says KMSInvalidStateException, and other keys of the key store still work.
 duration: 8s
 

@@ -19,3 +19,4 @@ timeline:
 
 assertions:
   - errors: { of: signers, only: [CKR_GENERAL_ERROR], atLeast: 1 }
+  - successRate: { of: signers, atLeast: 100% }

@@ -2,7 +2,7 @@
 name: nats-leader-loss
 description: |
   One NATS server after the other dies and comes back, so that one of them was the leader of the stream.
-  The proxy holds a connection to each server and reaches every HSM through another one, so calls pause and do not fail.
+  The proxy holds a connection to each server and reaches every HSM through another one, so a repeated call succeeds.
   The election of a new leader delays what HSMs tell each other and the audit sink, and nothing else.
 requires: nats
 duration: 24s

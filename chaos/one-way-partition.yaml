@@ -3,7 +3,7 @@ name: one-way-partition
 description: |
   What the HSM of one zone sends reaches nobody, while it still hears everything.
   It executes requests, and nobody gets its replies: the worst partition for a client that takes silence for failure.
-  Calls are retried on other HSMs. A key that is made meanwhile is on the other two, and in the end on all.
+  Its calls fail, and their retries go to other HSMs. A key that is made meanwhile is on the other two, and in the end on all.
 duration: 10s
 
 load:

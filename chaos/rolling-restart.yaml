@@ -3,7 +3,7 @@ name: rolling-restart
 description: |
   One HSM after the other loses its power and gets it back, as in a maintenance window.
   The next one waits until the one before has caught up; whoever does not wait may find a key on one HSM only. With
-  three HSMs no call with a token key fails.
+  three HSMs a repeated call with a token key succeeds.
 duration: 10s
 
 load:

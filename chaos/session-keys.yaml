@@ -3,7 +3,7 @@ name: session-keys
 description: |
   A zone goes while programs use session keys.
   A session key lives on the one HSM that made it, and ends with it: such calls fail, with a code that says so, and the
-  next key is made elsewhere. Token keys are not touched.
+  program starts again with a new key on another HSM. Token keys are not lost.
 duration: 9s
 
 load:

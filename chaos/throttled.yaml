@@ -6,7 +6,7 @@ description: |
   the program has paused for 150 ms in total.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/troubleshoot-hsm-throttling.html
-duration: 1500ms
+duration: 2500ms
 
 load:
   - { name: signers, kind: sign-p256, rate: 20/s }
@@ -18,3 +18,4 @@ timeline:
 
 assertions:
   - errors: { of: signers, only: [CKR_FUNCTION_FAILED], atLeast: 1 }
+  - successRate: { of: signers, atLeast: 100% }

@@ -3,7 +3,7 @@ name: torn-write
 description: |
   The power of an HSM fails in the middle of a write, and the end of what it wrote last is missing.
   The HSM refuses to start on such a log. The service puts another one in its place, which gets everything from a backup
-  and its peers, and no program notices. `hsmlab replay --verify` still names the HSM and its damaged log.
+  and its peers, and a repeated call succeeds. `hsmlab replay --verify` still names the HSM and its damaged log.
 duration: 8s
 
 load:

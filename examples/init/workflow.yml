@@ -12,7 +12,7 @@ jobs:
       - run: echo "$PWD/node_modules/.bin" >> "$GITHUB_PATH"
       - run: npm test
       # Remove the incidents if your program uses only standard KMS keys, because they cannot hit it.
-      - run: hsmlab chaos run incidents --scenario hsmlab-scenario.yaml --fail-on 4 --require-hit
+      - run: hsmlab chaos run incidents --scenario hsmlab-scenario.yaml --fail-on 4
       - run: hsmlab chaos explore --scenario hsmlab-scenario.yaml --fail-on 4 --junit hsmlab-reports/explore.xml
         if: ${{ !cancelled() }}
       - uses: actions/upload-artifact@v7

@@ -61,7 +61,7 @@ test.serial('a zone can be killed and healed with the mouse while signing contin
     return isSeen
   }, Boolean)
   signing.kill('SIGINT')
-  t.regex(await report, /100 % succeeded/)
+  t.regex(await report, /, 0 failed/)
 
   await page.getByRole('link', { name: 'HSM calls', exact: true }).click()
   await page.getByRole('cell', { name: /^Signs with CKM_ECDSA/ }).waitFor()

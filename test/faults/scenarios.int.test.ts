@@ -105,8 +105,8 @@ test.serial('every built-in scenario is valid, and is listed with a description'
 
 test.serial('scenarios with the same name get reports and JUnit suites of their own', async (t) => {
   const home = await startInstance(t)
-  await writeFile(home.file('first.yaml'), 'name: outage\nduration: 100ms')
-  await writeFile(home.file('second.yaml'), 'name: Outage\nduration: 100ms')
+  await writeFile(home.file('first.yaml'), 'name: outage\nduration: 100ms\nassertions: [audit: complete]')
+  await writeFile(home.file('second.yaml'), 'name: Outage\nduration: 100ms\nassertions: [audit: complete]')
   const reports = ['--report', home.file('reports'), '--junit', home.file('junit.xml')]
   const { status, text } = await home.hsmlab(
     'chaos',

@@ -118,21 +118,25 @@ export const evaluateP99 = (params: ParamsOf<'p99'>, evidence: Evidence): Assert
   }
 }
 
-/** The errors of retried attempts count too, so that a scenario can show that its fault has reached a client that survives it. */
+/** `only` limits the calls that failed for good. `atLeast` also counts retried attempts, which show that a fault has reached its client. */
 export const evaluateErrors = (params: ParamsOf<'errors'>, evidence: Evidence): AssertionResult => {
-  const samples = attemptsOf(samplesOf(clientCalls(params, evidence)))
-  const failures = samples.filter(({ code }) => code !== OK)
+  const samples = samplesOf(clientCalls(params, evidence))
   const { only, atLeast = 0 } = params
+  const failures = attemptsOf(samples).filter(({ code }) => code !== OK)
   const parts = [
     ...(only === undefined ? [] : [only.length === 0 ? 'do not fail' : `fail only with ${only.join(', ')}`]),
     ...(atLeast === 0 ? [] : [`fail at least ${timesText(atLeast)}`]),
   ]
-  const isNamed = only === undefined || failures.every(({ code }) => only.includes(code))
-  const counted = failures.filter(({ code }) => only !== undefined || !isNotStarted(code))
-  const notStarted = counted.length < failures.length ? '; a command that cannot be started does not count' : ''
+  const isNamed = only === undefined || samples.every(({ code }) => code === OK || only.includes(code))
+  const counted = failures.filter(({ code }) => only?.includes(code) ?? !isNotStarted(code))
+  const retried = samples.some((sample) => sample.retried !== undefined) ? ', including retried attempts' : ''
+  const notStarted =
+    only === undefined && counted.length < failures.length ? '; a command that cannot be started does not count' : ''
   return {
     text: `calls of ${clientsText(params)} ${parts.join(', and ')}`,
     holds: samples.length > 0 && isNamed && counted.length >= atLeast,
-    found: (samples.length === 0 ? 'no calls' : codesText(samples) + notStarted) + movedText(params, evidence),
+    found:
+      (samples.length === 0 ? 'no calls' : codesText(attemptsOf(samples)) + retried + notStarted) +
+      movedText(params, evidence),
   }
 }

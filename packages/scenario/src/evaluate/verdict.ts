@@ -38,6 +38,8 @@ export type RunResults = Readonly<{
   hasFailed: boolean
   promises: ReadonlyArray<PromiseResult>
   hits: Hits | undefined
+  /** Why an incident has not reached the user's program. */
+  notHit: string | undefined
 }>
 
 const endOf = ({ at, millis }: Pick<Sample, 'at' | 'millis'>): number => at + millis
@@ -119,13 +121,13 @@ const isEmpty = (scenario: Scenario): boolean =>
   [scenario.timeline, scenario.assertions].every((list = []) => list.length === 0)
 
 /** Says what a run without a failure has not checked. */
-const uncheckedOf = (evidence: Evidence, { promises, hits }: RunResults): ReadonlyArray<string> => {
+const uncheckedOf = (evidence: Evidence, { promises, hits, notHit }: RunResults): ReadonlyArray<string> => {
   const { scenario, events } = evidence
   const blocked = promises.filter(({ isBlocked }) => isBlocked === true)
   const clients = isEvaluatedIncident(scenario, hits) ? [] : clientCalls({}, evidence)
   return [
     ...(isEmpty(scenario) ? ['the scenario has no client, step or assertion'] : []),
-    ...idleFaultsText(evidence, hits),
+    ...(notHit === undefined ? idleFaultsText(evidence, hits) : [notHit]),
     ...events.flatMap(({ isUnchecked, text }) => (isUnchecked === true ? text : [])),
     ...clients.flatMap((calls) => deadClientText(calls, evidence)),
     ...blocked.map(({ id, found }) => `promise ${id} could not be checked: ${found}`),

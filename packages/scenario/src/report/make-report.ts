@@ -209,10 +209,11 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     incident?.outcome === 'not run' ||
     assertions.some(({ holds }) => !holds) ||
     events.some(({ isUnexpected }) => isUnexpected === true)
+  const notHit = incident?.outcome === 'not hit' ? 'the incident did not hit the program' : undefined
   const { file, source, expanded, seed, startedAt, environment, isInterrupted } = facts
   return {
     version: 1,
-    ...verdictOf(evidence, { isInterrupted, hasFailed, promises, hits }),
+    ...verdictOf(evidence, { isInterrupted, hasFailed, promises, hits, notHit }),
     subject: isAboutProgram(scenario) ? 'program' : 'hsmlab',
     ...(hits !== undefined && { hits }),
     ...(incident !== undefined && { incident }),

@@ -10,7 +10,7 @@ export type KmsActions = Readonly<{
   connect: () => Promise<string>
   /** With a key store of the run's own, the first call also creates `kmsuser` and that store, unless the scenario has created them. */
   createKey: (name: string, isRepeat: boolean) => Promise<string>
-  /** Deletes the backing key directly in the HSMs, without notifying KMS. */
+  /** Deletes the backing key directly in the HSMs. The store is disconnected meanwhile, because a logged-in user's password cannot be changed. */
   deleteBackingKey: (key: KmsKey, isRepeat: boolean) => Promise<string>
   /** `undefined`: not a KMS key. */
   key: (name: string) => KmsKey | undefined
@@ -57,6 +57,19 @@ export const kmsActions = (
     return aliasStoreId === undefined ? E.left(`${READY_MADE_ALIAS} names a key outside the HSMs`) : key
   }
 
+  /** Only KMS knows the current password, so it must be reset. */
+  const deleteAsKmsUser = async ({ arn }: KmsKey, isRepeat: boolean): Promise<string> => {
+    const changed = await users.byAdmin((tool) => tool.setPassword(KMS_USER, 'crypto-user'))
+    if (changed !== OK) return changed
+    ledger.keyUnsure(arn)
+    const code = await users.byUser(KMS_USER, (tool) => tool.deleteKeys(arn, isRepeat))
+    if (code === OK && !isRepeat) ledger.keyDeleted(arn)
+    return code
+  }
+
+  /** `deleteBackingKey` has disconnected the store, and has not connected it again yet. */
+  let mustReconnect = false
+
   return {
     connect,
     createKey: async (name, isRepeat) => {
@@ -69,14 +82,16 @@ export const kmsActions = (
       ledger.keyMade(key.right.arn)
       return OK
     },
-    deleteBackingKey: async ({ arn }, isRepeat) => {
-      // Only KMS knows the current password, so it must be reset.
-      const changed = await users.byAdmin((tool) => tool.setPassword(KMS_USER, 'crypto-user'))
-      if (changed !== OK) return changed
-      ledger.keyUnsure(arn)
-      const code = await users.byUser(KMS_USER, (tool) => tool.deleteKeys(arn, isRepeat))
-      if (code === OK && !isRepeat) ledger.keyDeleted(arn)
-      return code
+    deleteBackingKey: async (key, isRepeat) => {
+      const store = await keyStore.ofCluster()
+      if (E.isLeft(store)) return store.left.code
+      const isUsed = store.right?.isConnected === true
+      mustReconnect ||= isUsed
+      const disconnected = isUsed ? await keyStore.disconnect() : OK
+      const deleted = disconnected === OK ? await deleteAsKmsUser(key, isRepeat) : disconnected
+      const connected = mustReconnect ? await connect() : OK
+      mustReconnect &&= connected !== OK
+      return deleted === OK ? connected : deleted
     },
     key: (name) => keys.get(name)?.key,
     createdAt: (name) => keys.get(name)?.at,

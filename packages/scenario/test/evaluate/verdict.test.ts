@@ -138,6 +138,7 @@ test('every report counts a retried call apart from the failed ones', (t) => {
   const assertions: ReadonlyArray<Assertion> = [
     { _tag: 'successRate', params: { atLeast: 1 } },
     { _tag: 'errors', params: { only: [LOST], atLeast: 2 } },
+    { _tag: 'errors', params: { only: [] } },
   ]
   const report = reported({ ...retriedAfter(LOST), scenario: scenarioWith({ assertions }) })
   t.is(report.verdict, 'passed')
@@ -147,6 +148,11 @@ test('every report counts a retried call apart from the failed ones', (t) => {
     t.regex(text, /100 calls: 99 succeeded at once, 1 after a retry, 0 failed/)
   t.deepEqual(clientRows(report)[1]?.slice(2, 5), ['100', '1', '0'])
   t.true(briefParagraphs(report).flat().includes(`1 call got ${LOST}, and succeeded after a retry.`))
+})
+
+test('the assertion errors counts only the retried attempts with its codes', (t) => {
+  const assertions = [{ _tag: 'errors', params: { only: ['CKR_FUNCTION_FAILED'], atLeast: 1 } }] as const
+  t.is(reported({ ...retriedAfter(LOST), scenario: scenarioWith({ assertions }) }).verdict, 'failed')
 })
 
 test('P2 allows a retry in every mode in which a call in flight can fail', (t) => {

@@ -29,6 +29,13 @@ test('an incident whose findings are accepted passes, although runs have failed 
   t.is(reportOf({ ...LOSS, waiver: 'accepted' }, { events, samples: calls(10, () => 'exit 1') }).verdict, 'passed')
 })
 
+test('an incident that has not hit the program is inconclusive', (t) => {
+  const facts = { file: '', source: '', seed: 1, startedAt: '', environment: {}, isInterrupted: false }
+  const evaluateIncident = () =>
+    ({ incident: { outcome: 'not hit', found: '' }, hits: { calls: 1, text: '' } }) as const
+  t.is(makeReport(evidence(), { ...facts, evaluateIncident }).verdict, 'inconclusive')
+})
+
 test('a run in which hsmlab failed, or which was interrupted, gives no verdict on the program', (t) => {
   const refused = { at: 2000, kind: 'problem', text: 'kill-hsm was refused', isUnexpected: true } as const
   for (const trouble of [{ events: [refused] }, { convergedMillis: undefined }, { recordingFailure: 'no answer' }])
