@@ -64,6 +64,19 @@ x-service-environment: &environment
   HSMLAB_ALLOW_RULE: ${HSMLAB_ALLOW_RULE:-}
   HSMLAB_HEALTH_SOCKET: /tmp/health.sock
 
+# The user's own files. /dev/null stands in for a file that is not named.
+x-fixtures-file: &fixtures-file
+  type: bind
+  source: ${HSMLAB_FIXTURES:-/dev/null}
+  target: /setup/HSMLAB_FIXTURES
+  read_only: true
+
+x-iam-file: &iam-file
+  type: bind
+  source: ${HSMLAB_IAM:-/dev/null}
+  target: /setup/HSMLAB_IAM
+  read_only: true
+
 # A service does not wait until the servers are healthy: that needs JetStream and two servers, and keys need neither.
 x-after-nats: &after-nats
   nats-us-east-1a:
@@ -94,7 +107,14 @@ services:
       HSMLAB_REGION: ${HSMLAB_REGION:-}
       HSMLAB_JCE_JAR: ${HSMLAB_JCE_JAR:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
+      HSMLAB_STRICT: ${HSMLAB_STRICT:-}
+      HSMLAB_ALLOW_RULE: ${HSMLAB_ALLOW_RULE:-}
+      HSMLAB_FIXTURES: ${HSMLAB_FIXTURES:-}
+      HSMLAB_IAM: ${HSMLAB_IAM:-}
+      HSMLAB_SWITCHES: ${HSMLAB_SWITCHES:-}
     volumes:
+      - *fixtures-file
+      - *iam-file
       - ${HSMLAB_COMPOSE_DATA:-operator}:/data
       - ${HSMLAB_COMPOSE_DATA:-hsm-node-us-east-1a}:/services/hsm-node-us-east-1a
       - ${HSMLAB_COMPOSE_DATA:-hsm-node-us-east-1b}:/services/hsm-node-us-east-1b
@@ -197,11 +217,13 @@ services:
       HSMLAB_ENDPOINT_NAMES: ${HSMLAB_ENDPOINT_NAMES:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
       HSMLAB_TIME_SCALE: ${HSMLAB_TIME_SCALE:-fast}
+      HSMLAB_IAM: ${HSMLAB_IAM:-}
       HSMLAB_DATABASE_LISTEN: 0.0.0.0
       LD_LIBRARY_PATH: /opt/postgresql/libraries
     volumes:
       - ${HSMLAB_COMPOSE_DATA:-region}:/data
       - postgres:/opt/postgresql:ro
+      - *iam-file
     ports:
       - '127.0.0.1:${HSMLAB_PORT:-4580}:4580'
     networks: [region, control, programs]
@@ -263,6 +285,8 @@ services:
       HSMLAB_VERSION: 2.0.0 # Only images up to 0.5.0 read it.
       HSMLAB_MODE: ${HSMLAB_MODE:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
+      HSMLAB_FIXTURES: ${HSMLAB_FIXTURES:-}
+      HSMLAB_IAM: ${HSMLAB_IAM:-}
       HSMLAB_CLUSTER_ID_FILE: /programs/cluster-id
       # A fix of `hsmlab status` repeats these, so that it acts on this project, and a new container gets the settings of the old one.
       HSMLAB_COMPOSE_VARIABLES: |
@@ -280,8 +304,10 @@ services:
         HSMLAB_CONSOLE_PORT=${HSMLAB_CONSOLE_PORT:-}
         HSMLAB_EMPTY=${HSMLAB_EMPTY:-}
         HSMLAB_ENDPOINT_NAMES=${HSMLAB_ENDPOINT_NAMES:-}
+        HSMLAB_FIXTURES=${HSMLAB_FIXTURES:-}
         HSMLAB_GID=${HSMLAB_GID:-}
         HSMLAB_HSM_QUOTA=${HSMLAB_HSM_QUOTA:-}
+        HSMLAB_IAM=${HSMLAB_IAM:-}
         HSMLAB_IMAGE=${HSMLAB_IMAGE:-}
         HSMLAB_JCE_JAR=${HSMLAB_JCE_JAR:-}
         HSMLAB_MODE=${HSMLAB_MODE:-}
@@ -289,12 +315,15 @@ services:
         HSMLAB_PROXY_PORT=${HSMLAB_PROXY_PORT:-}
         HSMLAB_REGION=${HSMLAB_REGION:-}
         HSMLAB_STRICT=${HSMLAB_STRICT:-}
+        HSMLAB_SWITCHES=${HSMLAB_SWITCHES:-}
         HSMLAB_TIME_SCALE=${HSMLAB_TIME_SCALE:-}
         HSMLAB_UID=${HSMLAB_UID:-}
         NATS_IMAGE=${NATS_IMAGE:-}
     volumes:
       - ${HSMLAB_COMPOSE_DATA:-operator}:/data
       - programs:/programs
+      - *fixtures-file
+      - *iam-file
     ports:
       - '127.0.0.1:${HSMLAB_CONSOLE_PORT:-4581}:4581'
     networks:
@@ -316,7 +345,7 @@ services:
       - -c
       - >-
         pkcs11="pkcs11-tool --module /opt/cloudhsm/lib/libcloudhsm_pkcs11.so --login --pin user1:password1 --id 0a" &&
-        $$pkcs11 --keypairgen --key-type EC:prime256v1 --label application &&
+        $$pkcs11 --keypairgen --key-type EC:prime256v1 --label application --private &&
         echo message | $$pkcs11 --sign --mechanism ECDSA-SHA256 --signature-format openssl | od -A n -t x1
     volumes:
       - programs:/opt/cloudhsm:ro,nocopy

@@ -34,7 +34,8 @@ symlinkSync('../customerCA.crt', join(VOLUME, 'etc/customerCA.crt'))
 // compose/client.yml gives each container an empty tmpfs for these folders, which gets the mode of its mount point.
 for (const name of ['etc', 'run']) chmodSync(join(VOLUME, name), 0o1777)
 cluster.hsm_ca_file = 'customerCA.crt'
-write('lib/cloudhsm-default.cfg', { is_default: true, ...settings })
+for (const tool of ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider'])
+  write(`lib/cloudhsm-${tool}.cfg`, { is_default: true, ...settings })
 
 // compose/client.yml explains the profile without a name.
 writeFileSync(join(VOLUME, 'aws-config'), '[default]\n[profile ""]\n')

@@ -53,7 +53,7 @@ const SHELLS = {
 const SIGNERS = {
   'pkcs11-tool': ({ type, write, shell }, label, id) => {
     const p11 = `pkcs11-tool --module ${shell.variable('HSMLAB_PKCS11_MODULE')} --login --pin user1:password1`
-    type(`${p11} --keypairgen --key-type EC:prime256v1 --label ${label} --id ${id}`)
+    type(`${p11} --keypairgen --key-type EC:prime256v1 --label ${label} --id ${id} --private`)
     write('document', 'a document\n')
     type(`${p11} --sign --mechanism ECDSA-SHA256 --signature-format openssl --id ${id} -i document -o signature`)
     type(`${p11} --read-object --type pubkey --id ${id} -o ${label}.der`)

@@ -50,7 +50,7 @@ export const outputOf = (t: ExecutionContext, child: Child): ((pattern: RegExp) 
 
 /** The example's count of signatures, if none has failed. */
 export const totalIn = (t: ExecutionContext, output: string): number => {
-  const total = /^Total: ([1-9]\d*) signed and verified, \d+\/s, 0 failed, longest pause \d+ ms$/m
+  const total = /^Total: ([1-9]\d*) signed and verified, \d+\/s, \d+ retried, 0 failed, longest pause \d+ ms$/m
   t.regex(output, total)
   t.log(total.exec(output)?.[0])
   return Number(total.exec(output)?.[1])

@@ -20,8 +20,8 @@ test.serial('in strict mode, in-flight signatures in a lost zone fail, and later
 })
 
 test.serial('with --default-retry-mode off, in-flight signatures in a lost zone fail', async (t) => {
-  const instance = await startInstance(t)
-  t.is((await instance.status()).strict, undefined)
+  const instance = await startInstance(t, { args: ['--no-strict'] })
+  t.false((await instance.status()).strict)
   t.is((await instance.configure('configure-pkcs11', '--default-retry-mode', 'off')).status, 0)
   const failures = await failuresInLostZone(t, instance, await wireSigners(t, instance, 6))
   t.regex([...failures].join('\n'), /^.*CKR_DEVICE_ERROR.*$/)

@@ -9,7 +9,7 @@ type Service = Readonly<{
   image: string
   restart?: string
   pull_policy?: string
-  volumes?: ReadonlyArray<string>
+  volumes?: ReadonlyArray<string | Readonly<{ source: string; read_only?: boolean }>>
   logging?: Readonly<{ options: Readonly<Record<string, string>> }>
 }>
 
@@ -19,7 +19,7 @@ const { services, volumes } = parse(text.replaceAll(/\$\{\w+:-([^}]*)\}/g, '$1')
   volumes: object
 }>
 const sourcesOf = (service: Service): ReadonlyArray<string> =>
-  (service.volumes ?? []).map((mount) => mount.split(':')[0] ?? '')
+  (service.volumes ?? []).flatMap((mount) => (typeof mount === 'string' ? (mount.split(':')[0] ?? '') : []))
 
 test('no volume is mounted by two long-running services', (t) => {
   const mounted = Object.values(services)
@@ -35,6 +35,10 @@ test("no container mounts a path of the host, such as docker's socket", (t) => {
     mounted.filter((source) => !Object.hasOwn(volumes, source)),
     [],
   )
+  const files = Object.values(services).flatMap(
+    (service) => service.volumes?.filter((mount) => typeof mount !== 'string') ?? [],
+  )
+  t.deepEqual([...new Set(files.map(({ source, read_only }) => `${source} ${read_only}`))], ['/dev/null true'])
 })
 
 test('each service has a volume, to which the first start writes its credentials', (t) => {

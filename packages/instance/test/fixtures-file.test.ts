@@ -8,7 +8,9 @@ const PEM = privateKey.export({ format: 'pem', type: 'pkcs8' })
 const [ONE, OTHER, READY_MADE] = ['111122223333', '444455556666', '000000000000']
 
 const read = (file: string | object, ...accounts: ReadonlyArray<string>) =>
-  readFixtures(typeof file === 'string' ? file : JSON.stringify(file), 'f.yaml', accounts)
+  readFixtures(typeof file === 'string' ? file : JSON.stringify(file), 'f.yaml', {
+    people: accounts.map((account) => ({ account })),
+  })
 
 const fixturesOf = (...args: Parameters<typeof read>): Fixtures =>
   E.getOrElse((problem: string): Fixtures => {

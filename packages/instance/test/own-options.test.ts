@@ -13,7 +13,6 @@ test('options that the run has already are no difference, however their paths ar
     switches: { copyObject: true },
   } as const
   t.deepEqual(differences(own, run), {})
-  t.deepEqual(differences({ strict: false }, RUN), {})
   t.deepEqual(differences({ strict: true }, { ...RUN, environment: { HSMLAB_STRICT: 'true' } }), {})
 })
 
@@ -31,6 +30,12 @@ test('a variable is a difference if the suite has set it, and not if the suite h
   const environment = { HSMLAB_STRICT: 'false', HSMLAB_MODE: 'NON_FIPS' }
   t.deepEqual(differences({ environment }, { ...RUN, strict: true }), { strict: false, mode: 'NON_FIPS' })
   t.deepEqual(differences({ environment }, { ...RUN, strict: true, mode: 'FIPS', environment }), {})
+})
+
+test('a suite that turns rules off does not get the instance of a run with the default rules', (t) => {
+  t.deepEqual(differences({ strict: false }, RUN), { strict: false })
+  t.deepEqual(differences({ environment: { HSMLAB_ALLOW_RULE: 'failover' } }, RUN), { allowedRules: ['failover'] })
+  t.deepEqual(differences({ allowedRules: [] }, { ...RUN, allowedRules: ['failover'] }), {})
 })
 
 test('a further instance combines the options of the run and the suite, and shares no address with the run', (t) => {

@@ -57,7 +57,7 @@ static bool find_instance_of(const char *settings, char data[PATH_ROOM]) {
 static bool configuration_beside(const char *library, char configuration[PATH_ROOM]) {
   ON_HEAP(char, folder, PATH_ROOM, false);
   if (!copy_path(folder, library) || !to_parent(folder) || !join(configuration, folder, "../etc/" SETTINGS_NAME)) return false;
-  return exists(configuration) || join(configuration, folder, "../lib/cloudhsm-default.cfg");
+  return exists(configuration) || join(configuration, folder, "../lib/" SETTINGS_NAME);
 }
 
 /* On Windows the settings are in a separate folder. They apply only to a library that has AWS's file name. */

@@ -61,9 +61,11 @@ CK_SLOT_ID begin_on_slot(call_t *call, uint32_t number, CK_SLOT_ID slot) {
   start(call);
   call->function = number;
   call->code = link_take(cluster, &call->link);
+  bool is_refused = call->code == CKR_OK && !is_listed;
   refuse_unless(call, is_listed, CKR_SLOT_ID_INVALID,
                 "There is no slot %lu. CloudHSM's first slot is 0x2000000000000001. Take it from C_GetSlotList, and keep all 64 bits"
                 RULE_NOTE("slot-number"), slot);
+  if (is_refused) print_reason();
   put_u32(&call->request, number);
   put_u64(&call->request, slot - cluster);
   return slot - cluster;

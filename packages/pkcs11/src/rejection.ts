@@ -22,6 +22,8 @@ export type Rejection = Readonly<{
   reasonCode?: ReasonCode
   component?: 'hsm' | 'controller' | 'client-proxy'
   outcome?: Outcome
+  /** The rule of AWS that refused the call, if a user can turn it off. */
+  rule?: string
 }>
 
 export const rejection = (code: CkrName, message: string, fix?: string): Rejection =>

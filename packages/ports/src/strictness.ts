@@ -121,6 +121,7 @@ export const byRule = <F extends Readonly<{ message: string; cure?: string | und
 ): F => ({
   ...failure,
   cure: ruleNote(rule, failure.cure),
+  rule,
 })
 
 /** Like `byRule`, for a result. */

@@ -3,10 +3,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import { clientFiles, readFileIfAny, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
 import { configurationOf } from '@hsmlab/client'
 import type { ClientTool } from '@hsmlab/ports'
-import { CLIENT_SWITCHES } from '@hsmlab/instance/facts'
+import { CLIENT_SWITCHES, switchFlag } from '@hsmlab/instance/facts'
 import type { Problem } from '@hsmlab/protocol/local'
 import { statusOnClock } from './moved-clock.ts'
-import { switchFlag } from './program/switch-options.ts'
 import type { StartSummary } from './start-text.ts'
 
 /** Ids of the clusters in the configuration of a client tool. */

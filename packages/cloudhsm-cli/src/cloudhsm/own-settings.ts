@@ -53,7 +53,7 @@ export const configuredTools = (home: string): ReadonlyArray<ClientTool> => {
 }
 
 /** Under Compose, this file applies while the settings folder has none for the tool. */
-const DEFAULT_PATH = 'lib/cloudhsm-default.cfg'
+const defaultPath = (tool: NodeTool): string => `lib/cloudhsm-${tool}.cfg`
 
 const settingsPath = (environment: Environment, tool: NodeTool): string | undefined => {
   const { CLOUDHSM_CONFIG_FILENAME: named = '' } = environment
@@ -65,7 +65,7 @@ const settingsPath = (environment: Environment, tool: NodeTool): string | undefi
     tool === 'cli'
       ? clientHome(environment)
       : clientHome(environment, () => (isInProject ? undefined : sharedClientFolder()))
-  const installed = [home.configurationFile(tool), join(home.folder, DEFAULT_PATH)].find(existsSync)
+  const installed = [home.configurationFile(tool), join(home.folder, defaultPath(tool))].find(existsSync)
   if (!home.isInstalled || installed === undefined) return inData
   return inData !== undefined && isDataNamed(environment) && isUnconfigured(installed, home.folder) ? inData : installed
 }

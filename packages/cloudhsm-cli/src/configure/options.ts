@@ -104,7 +104,7 @@ const PKCS11_ONLY: ReadonlyArray<CliOption> = [
   ...onOff('certificate-storage', 'store certificates as objects'),
   ...onOff(
     'non-private-keys',
-    'accept CKA_PRIVATE false for new keys, as pkcs11-tool needs it; CloudHSM and --strict do not',
+    'accept CKA_PRIVATE false for new keys, if the rule non-private-key is off; CloudHSM never does',
   ),
   ...onOff('copy-object', "copy and change keys, as Java's key store does; CloudHSM does not"),
 ]

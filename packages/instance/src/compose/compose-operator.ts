@@ -2,21 +2,30 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { pinoLogger } from '@hsmlab/adapter-node'
 import { forwardSocket } from '@hsmlab/adapter-node/link'
-import { composeCommandOf, composeProjectOf, takePidFile, writeWholeFile } from '@hsmlab/adapter-node/local'
+import {
+  composeCommandOf,
+  composeProjectOf,
+  type Environment,
+  systemReason,
+  takePidFile,
+  writeWholeFile,
+} from '@hsmlab/adapter-node/local'
 import { type ClusterMode, regionWarning } from '@hsmlab/domain/cluster'
-import type { Leniency, Logger } from '@hsmlab/ports'
+import { defaultRulesOff, type Leniency, type Logger, rulesOffText } from '@hsmlab/ports'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { instanceFileOf } from '../data-folder/instance-file.ts'
 import { type Instance, keepInstance } from '../data-folder/instance-folder.ts'
 import { openLinks } from '../hosts/open-links.ts'
 import { type Operator, startOperator, untilLinked } from '../operator/start-operator.ts'
 import { clientProxy } from '../services/client-proxy.ts'
+import { derivedOwnKey } from '../services/open-iam.ts'
 import { titleOf } from '../services/service.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { strictVariables } from '../strict-mode.ts'
 import { natsSettings, nkeySeedOf, OPERATOR_AT, OWN_SOCKETS } from './containers.ts'
 import { natsCa } from './nats-certificates.ts'
 import { openPreparedVolume } from './prepare-volumes.ts'
+import { readUserSetUp, recordFixtures, wereFixturesCreated } from './user-set-up.ts'
 
 export type ComposeOptions = Readonly<{
   /** The operator's volume. */
@@ -35,6 +44,8 @@ export type ComposeOptions = Readonly<{
   mode?: ClusterMode | undefined
   strict?: boolean | undefined
   allowedRules?: ReadonlyArray<Leniency> | undefined
+  /** The variables that name the user's fixtures and IAM file. */
+  environment: Environment
   /** The variables of docker-compose.yml, as lines of `NAME=value`. */
   composeVariables?: string | undefined
   version: string
@@ -44,7 +55,7 @@ export type ComposeOptions = Readonly<{
 const CONSOLE_PORT = 4581
 
 /** Further client proxies can join from containers on the composition's networks. */
-const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logger) => {
+const linksOf = async (instance: Instance, options: ComposeOptions, hasIam: boolean, logger: Logger) => {
   const { folder, hostFolder, version, controllerUrl } = options
   const secrets = { ca: (await natsCa(folder)).certificate, nkeySeed: await nkeySeedOf(folder, clientProxy) }
   const { nats, variables } = natsSettings(instance.region, clientProxy, secrets)
@@ -58,7 +69,7 @@ const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logg
       nats,
       variables: { ...variables, ...strictVariables(options) },
     }),
-    shell: () => ({ endpoint: controllerUrl, hasIam: false }),
+    shell: () => ({ endpoint: controllerUrl, hasIam }),
   })
 }
 
@@ -74,7 +85,12 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
   if (E.isLeft(opened)) return abandon(closers, opened.left)
   const warning = regionWarning(opened.right.region)
   if (warning !== undefined) logger.log('warn', warning)
-  const links = await linksOf(opened.right, options, logger)
+  const rulesOff = rulesOffText(defaultRulesOff(options))
+  if (rulesOff !== undefined) logger.log('warn', rulesOff)
+  const setUp = await readUserSetUp(options.environment, opened.right.region)
+  if (E.isLeft(setUp)) return abandon(closers, { _tag: 'ServiceFailed', message: setUp.left })
+  const { hasIam, fixtures } = setUp.right
+  const links = await linksOf(opened.right, options, hasIam, logger)
   if (E.isLeft(links)) return abandon(closers, links.left)
   const { hub } = links.right
   closers.push(hub.close, links.right.pollLast)
@@ -94,6 +110,8 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
     ...options,
     composeVariables: `COMPOSE_PROJECT_NAME=${composeProjectOf(folder) ?? ''}\n${options.composeVariables ?? ''}`,
     root: folder,
+    fixtures: (await wereFixturesCreated(folder, setUp.right)) ? undefined : fixtures,
+    ownKey: hasIam ? derivedOwnKey(opened.right) : undefined,
     logger,
     runMode: 'compose',
     ...(consoleUrl !== undefined && {
@@ -110,6 +128,11 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
   })
   if (E.isLeft(operator)) return abandon(closers, operator.left)
   closers.push(operator.right.close)
+  // On a full disk the operator must still start. Its next start then checks the fixtures again.
+  if (fixtures !== undefined)
+    await recordFixtures(folder, setUp.right).catch((cause: unknown) =>
+      logger.log('warn', `The fixtures cannot be recorded: ${systemReason(cause)}`),
+    )
   const [path, clusterId] = [options.clusterIdFile, operator.right.readyMade?.clusterId]
   if (path !== undefined && clusterId !== undefined) {
     try {

@@ -7,6 +7,7 @@ import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { fingerprintOf } from '@hsmlab/adapter-node/link'
 import {
   composeProjectFile,
+  type Environment,
   isSystemError,
   ownComposeProject,
   writeCertificate,
@@ -16,20 +17,28 @@ import { composeCommand } from '@hsmlab/user-files'
 import { rightsOf } from '../bus-rights.ts'
 import { chooseZones, type DataOrigin } from '../data-folder/choose-zones.ts'
 import { dataFolderProblem } from '../data-folder/data-folder-problem.ts'
-import { clearUnfinished, type Instance, lendKeys, openInstance } from '../data-folder/instance-folder.ts'
+import { clearUnfinished, homeRegionOf, type Instance, lendKeys, openInstance } from '../data-folder/instance-folder.ts'
 import { hasOwnFiles } from '../data-folder/own-files.ts'
 import { credentialsOf, servicePaths, writeCredentials } from '../link/credentials.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { homeSecret, readRoster, type Roster, writeRoster } from '../link/roster.ts'
 import type { Variables } from '../processes/service-variables.ts'
 import { customerCa } from '../ready-made/make-ready-made.ts'
+import { clientProxy } from '../services/client-proxy.ts'
+import { derivedOwnKey, ownKeyVariable } from '../services/open-iam.ts'
 import { type Service, titleOf } from '../services/service.ts'
 import type { StartFailure } from '../start-failure.ts'
+import { readStrictMode } from '../strict-mode.ts'
+import type { ClientSwitches } from '../switches/client-switches.ts'
+import { readSwitches } from '../switches/read-switches.ts'
+import { writeSwitches } from '../switches/write-switches.ts'
 import { acceptVolume, checkVolume } from './check-volumes.ts'
 import { COMPOSE_ZONES, composeNameOf } from '../services/compose-zone.ts'
 import { natsSettings, nkeySeedOf, OPERATOR_AT, OWN_SOCKETS } from './containers.ts'
 import { certifyNatsServer, natsCa } from './nats-certificates.ts'
 import { natsConfiguration, natsNearName, natsServerName, type NatsUser } from './nats-configuration.ts'
+import { shareSwitches } from './share-switches.ts'
+import { forgetFixtures, readUserSetUp } from './user-set-up.ts'
 
 /** The volumes of a composition, as mounted in the container that prepares them. */
 export type Volumes = Readonly<{
@@ -43,6 +52,8 @@ export type Volumes = Readonly<{
   empty: boolean
   /** The value of `HSMLAB_REGION`. */
   region?: string | undefined
+  /** The variables that name the user's fixtures, IAM file and switches. */
+  environment?: Environment
 }>
 
 const removeAll = (): string => composeCommand(ownComposeProject(), 'down --volumes')
@@ -102,7 +113,8 @@ const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Pr
       nats,
       ...(!volumes.isOneFolder && { hasOwnVolume: true }),
     }
-    const all = { ...variables, ...(await placeSockets(volumes, service)) }
+    const ownKey = service.hasEndpoint === true && ownKeyVariable(derivedOwnKey(instance))
+    const all = { ...variables, ...ownKey, ...(await placeSockets(volumes, service)) }
     await writeCredentials(volume, service, credentialsOf(instance, service, { ...given, variables: all }))
     const logs = instance.logsToMake.flatMap((log) => (log.service === service ? [log.folder] : []))
     // `acceptLoss` may have listed logs too.
@@ -123,6 +135,19 @@ const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Pr
   }
 }
 
+/** The client proxy's data folder keeps the switches, as that of `hsmlab up` does. */
+const applySwitches = async (
+  volumes: Volumes,
+  instance: Instance,
+  switches: ClientSwitches,
+): Promise<E.Either<StartFailure, void>> => {
+  const folder = volumeOf(volumes, instance, clientProxy)
+  const written = await writeSwitches(folder, switches)
+  if (E.isLeft(written)) return written
+  const shared = await shareSwitches(folder, join(volumes.others, 'programs'))
+  return E.isLeft(shared) ? E.left({ _tag: 'SwitchesFailed', why: shared.left }) : shared
+}
+
 const originOf = ({ isOneFolder }: Volumes): DataOrigin => ({
   name: 'The composition',
   fix: `${isOneFolder ? 'name another folder in HSMLAB_COMPOSE_DATA, and remove the volumes' : 'remove all data'} with: ${removeAll()}`,
@@ -137,6 +162,14 @@ export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFa
   if (problem !== undefined) return E.left({ _tag: 'ServiceFailed', message: problem.message })
   const zones = await chooseZones(volumes.root, { variable: volumes.region }, originOf(volumes))
   if (E.isLeft(zones)) return E.left({ _tag: 'ServiceFailed', message: zones.left.message })
+  const { environment = {} } = volumes
+  // A mistake must fail this container, because the others would be restarted again and again.
+  const setUp = await readUserSetUp(environment, homeRegionOf(zones.right))
+  if (E.isLeft(setUp)) return E.left({ _tag: 'ServiceFailed', message: setUp.left })
+  const switches = readSwitches(environment['HSMLAB_SWITCHES'] ?? '')
+  if (E.isLeft(switches)) return E.left({ _tag: 'ServiceFailed', message: `HSMLAB_SWITCHES: ${switches.left}` })
+  const strictMode = readStrictMode(environment)
+  if (E.isLeft(strictMode)) return E.left({ _tag: 'ServiceFailed', message: strictMode.left })
   const opened = await openOperatorVolume(volumes.root, zones.right)
   if (E.isLeft(opened)) return opened
   const instance = opened.right
@@ -159,7 +192,9 @@ export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFa
       const checked = await checkVolume(instance, service, volumeOf(volumes, instance, service))
       if (E.isLeft(checked)) return checked
     }
-    return E.right(await handOut(volumes, instance, roster.right))
+    await handOut(volumes, instance, roster.right)
+    await forgetFixtures(volumes.root)
+    return await applySwitches(volumes, instance, switches.right)
   } catch (cause) {
     return E.left({ _tag: 'FolderUnavailable', path: volumes.root, cause })
   }

@@ -136,9 +136,8 @@ const readFixturesFile = async (
   if (E.isLeft(text)) return E.left({ code: 'FixturesUnreadable', message: text.left })
   // Imported lazily, because it loads the YAML parser.
   const { readFixtures } = await import('../fixtures/fixtures-file.ts')
-  const accounts = iam && [...new Set(iam.people.map(({ account }) => account))]
   return E.mapLeft((message: string) => ({ code: 'FixturesMalformed', message }))(
-    readFixtures(text.right, path, accounts, homeRegion),
+    readFixtures(text.right, path, iam, homeRegion),
   )
 }
 

@@ -5,6 +5,7 @@ import type { Chaos } from '@hsmlab/operator'
 import { FaultState, type ServiceCredentials } from '@hsmlab/protocol/local'
 import { placeVariables } from '@hsmlab/reachability'
 import type { Instance } from '../data-folder/instance-folder.ts'
+import { ownKeyVariable } from '../services/open-iam.ts'
 import type { Service } from '../services/service.ts'
 import { strictVariables } from '../strict-mode.ts'
 import type { ProcessesOptions } from './start-processes.ts'
@@ -48,7 +49,7 @@ const endpointVariables = (
   HSMLAB_ALLOW_ORIGIN: allowedOrigins.join(','),
   HSMLAB_IAM: iam?.name ?? '',
   HSMLAB_IAM_TEXT: iam?.text ?? '',
-  HSMLAB_OWN_KEY: iam === undefined ? '' : `${iam.ownKey.accessKeyId}:${iam.ownKey.secretAccessKey}`,
+  ...ownKeyVariable(iam?.ownKey),
 })
 
 /** The settings of a service that apply on every host. */

@@ -1,10 +1,9 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
-import { invariant } from '@hsmlab/event-sourcing'
 import type { Chaos } from '@hsmlab/operator'
 import type { LogLevel } from '@hsmlab/ports'
-import { type InstanceFile, type NatsAccess, RegionKeys, type ServiceCredentials } from '@hsmlab/protocol/local'
+import { type InstanceFile, type NatsAccess, type ServiceCredentials } from '@hsmlab/protocol/local'
 import type { JoinAddress } from '../addresses/join-address.ts'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { instanceFileOf } from '../data-folder/instance-file.ts'
@@ -115,13 +114,6 @@ const handOut = async (
   }
 }
 
-/** The region's own secret, from which the operator's access key is derived. */
-const regionSecret = ({ keys }: Instance): string => {
-  const region = RegionKeys.decode([...keys].find(([service]) => service.hasEndpoint === true)?.[1])
-  invariant(E.isRight(region), 'an instance has the keys of its region')
-  return region.right.rootKey
-}
-
 /**
  * Starts one process for each service that has not moved to another host. The services communicate over NATS. This process is the operator,
  * and restarts services that die.
@@ -154,7 +146,7 @@ export const startProcesses = async (options: ProcessesRequest): Promise<E.Eithe
   if (refused !== undefined) return abandon(closers, refused)
 
   const socket = instanceSockets(root, options)
-  const iam = options.iamFile && { ...options.iamFile, ownKey: derivedOwnKey(regionSecret(instance)) }
+  const iam = options.iamFile && { ...options.iamFile, ownKey: derivedOwnKey(instance) }
   const settingsOf = (service: Service) => commonSettings({ ...options, nats }, instance, iam, service)
   /** The endpoint of the region on this host. A restarted region reuses its port. */
   let ownEndpoint: string | undefined

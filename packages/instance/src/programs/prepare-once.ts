@@ -15,6 +15,7 @@ export const prepareOnce = async (environment: Readonly<Record<string, string | 
         isOneFolder: Boolean(environment['HSMLAB_HOST_DATA']),
         region: environment['HSMLAB_REGION'],
         empty: environment['HSMLAB_EMPTY'] === 'true',
+        environment,
       })
   if (E.isRight(prepared)) return 0
   const { left } = prepared

@@ -36,6 +36,7 @@ export const startOperatorService = async (environment: Environment): Promise<E.
     empty,
     mode,
     ...strictMode.right,
+    environment,
     composeVariables: environment['HSMLAB_COMPOSE_VARIABLES'] ?? '',
     version: packageVersion(),
   })

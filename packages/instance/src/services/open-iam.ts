@@ -1,8 +1,12 @@
 import { createHmac } from 'node:crypto'
+import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import type { Access, Directory, Sessions } from '@hsmlab/aws-front'
 import type { Iam, InternalAccessKey } from '@hsmlab/aws-front'
+import { invariant } from '@hsmlab/event-sourcing'
 import type { Logger, Random } from '@hsmlab/ports'
+import { RegionKeys } from '@hsmlab/protocol/local'
+import type { Instance } from '../data-folder/instance-folder.ts'
 import { READY_MADE } from '../ready-made/facts.ts'
 
 const KEY_BYTES = 16
@@ -15,15 +19,22 @@ export const drawOwnKey = (random: Random): InternalAccessKey => ({
   secretAccessKey: hex(random),
 })
 
-/** The same key at each start, for a region that outlives the operator. `secret` is known only to those two. */
-export const derivedOwnKey = (secret: string): InternalAccessKey => {
+/** The same key at each start, for a region that outlives the operator. Only those two know the region's root key. */
+export const derivedOwnKey = ({ keys }: Pick<Instance, 'keys'>): InternalAccessKey => {
+  const region = RegionKeys.decode([...keys].find(([service]) => service.hasEndpoint === true)?.[1])
+  invariant(E.isRight(region), 'an instance has the keys of its region')
   const derive = (label: string): string =>
-    createHmac('sha256', secret)
+    createHmac('sha256', region.right.rootKey)
       .update(label)
       .digest('hex')
       .slice(0, 2 * KEY_BYTES)
   return { accessKeyId: `hsmlab_${derive('own access key id')}`, secretAccessKey: derive('own secret access key') }
 }
+
+/** The variable that passes hsmlab's own access key to the region. */
+export const ownKeyVariable = (key: InternalAccessKey | undefined): Readonly<{ HSMLAB_OWN_KEY: string }> => ({
+  HSMLAB_OWN_KEY: key === undefined ? '' : `${key.accessKeyId}:${key.secretAccessKey}`,
+})
 
 /** The code that verifies signatures is loaded only if IAM is enabled. */
 export const openIam = async (

@@ -27,6 +27,7 @@ import type { StartFailure } from '../start-failure.ts'
 import { openEndpointTls } from './endpoint-tls.ts'
 import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
 import { keyStorePorts } from './key-store-ports.ts'
+import { readMountedFile } from '../compose/mounted-file.ts'
 import { openIam } from './open-iam.ts'
 import { nodeCallMemory } from './node-call-memory.ts'
 import { operatorServer, type ServiceHost, type ServiceOptions, readOwnKeys, type OpenService } from './open-service.ts'
@@ -226,12 +227,17 @@ const RETRIED = [
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** `HSMLAB_IAM` and `HSMLAB_IAM_TEXT`: the name and text of the IAM file. `HSMLAB_OWN_KEY`: the access key for hsmlab's own calls. */
+/**
+ * `HSMLAB_IAM` and `HSMLAB_IAM_TEXT`: the name and text of the IAM file, which Compose mounts instead. `HSMLAB_OWN_KEY`: the access key for
+ * hsmlab's own calls.
+ */
 const readIam = async (environment: Environment): Promise<E.Either<string, ServiceOptions>> => {
-  const path = environment['HSMLAB_IAM'] ?? ''
-  if (path === '') return E.right({})
+  const { HSMLAB_IAM: name = '', HSMLAB_IAM_TEXT: text } = environment
+  if (name === '') return E.right({})
+  const file = text === undefined ? await readMountedFile(environment, 'HSMLAB_IAM') : E.right({ text })
+  if (E.isLeft(file)) return file
   const { readIamFile } = await import('@hsmlab/aws-front')
-  const iam = readIamFile(environment['HSMLAB_IAM_TEXT'] ?? '', path)
+  const iam = readIamFile(file.right?.text ?? '', name)
   if (E.isLeft(iam)) return iam
   const [accessKeyId = '', secretAccessKey = ''] = (environment['HSMLAB_OWN_KEY'] ?? '').split(':')
   return E.right({ iam: iam.right, ownKey: accessKeyId === '' ? undefined : { accessKeyId, secretAccessKey } })

@@ -8,13 +8,10 @@ import { problemText } from '@hsmlab/user-files'
 /** Relative, so that a saved state works in another data folder. */
 export const HSM_CA_FILE = 'customerCA.crt'
 
-/** Changes a tool's settings in a data folder. Right: whether the file has changed. Left: why it could not be changed. */
-export const changeSettings = async (
-  dataDirectory: string,
-  tool: ClientTool,
-  change: (before: ClientConfiguration) => ClientConfiguration,
-): Promise<E.Either<string, boolean>> => {
-  const path = clientConfigurationPath(dataDirectory, tool)
+type SettingsChange = (before: ClientConfiguration) => ClientConfiguration
+
+/** Right: whether the file has changed. Left: why it could not be changed. */
+export const changeSettingsFile = async (path: string, change: SettingsChange): Promise<E.Either<string, boolean>> => {
   const text = await readNamedFileIfAny(path)
   if (E.isLeft(text)) return text
   const read = readClientConfiguration(text.right ?? '{}', HSM_CA_FILE)
@@ -28,3 +25,10 @@ export const changeSettings = async (
     return E.left(`Cannot write ${path}: ${systemReason(cause)}.`)
   }
 }
+
+/** Like `changeSettingsFile`, for a tool's settings in a data folder. */
+export const changeSettings = (
+  dataDirectory: string,
+  tool: ClientTool,
+  change: SettingsChange,
+): Promise<E.Either<string, boolean>> => changeSettingsFile(clientConfigurationPath(dataDirectory, tool), change)

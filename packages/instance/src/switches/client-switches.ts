@@ -54,7 +54,7 @@ const SWITCHES = {
     isInverse: true,
   },
   nonPrivateKeys: {
-    summary: 'refuse new keys with CKA_PRIVATE false, as CloudHSM does',
+    summary: 'refuse new keys with CKA_PRIVATE false even if the rule non-private-key is off',
     tools: ['pkcs11'],
     setting: 'disable_non_private_keys',
     isInverse: true,
@@ -73,6 +73,9 @@ export type SwitchName = keyof typeof SWITCHES
 export const CLIENT_SWITCHES = Object.entries(SWITCHES).map(
   ([name, own]): ClientSwitch & Readonly<{ name: SwitchName }> => ({ name: name as SwitchName, ...own }),
 )
+
+/** The name of a switch on the command line and in the settings file. */
+export const switchFlag = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
 
 /** True, false, or one of the switch's `choices`. A switch without a value keeps its setting in the data folder. */
 export type ClientSwitches = Readonly<Partial<Record<SwitchName, boolean | string | undefined>>>

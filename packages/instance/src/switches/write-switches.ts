@@ -15,7 +15,7 @@ const optionsFor = (tool: ClientTool, switches: ClientSwitches): ClientOptions =
     }),
   )
 
-const withOptions = (configuration: ClientConfiguration, options: ClientOptions): ClientConfiguration => ({
+export const withOptions = (configuration: ClientConfiguration, options: ClientOptions): ClientConfiguration => ({
   ...configuration,
   clusters: (configuration.clusters.length > 0 ? configuration.clusters : [unnamedCluster(HSM_CA_FILE)]).map((one) => ({
     ...one,

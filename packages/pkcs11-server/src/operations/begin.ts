@@ -9,7 +9,7 @@ import {
   unknownMechanism,
 } from '@hsmlab/crypto'
 import { keyName, type KeyTemplate, NO_CRYPTO_USER, usageRefusal } from '@hsmlab/domain/hsm'
-import { type Logger, ruleNote } from '@hsmlab/ports'
+import { type Logger, refusedBy } from '@hsmlab/ports'
 import { CKM, type CkrName, refuse } from '@hsmlab/pkcs11'
 import type { CallResult, Reply } from '../call-result.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
@@ -79,10 +79,13 @@ const longHmacKey = (
   const [bytes, max = Infinity] = [shape.bits / 8, advertised?.sizes?.max]
   const isLong = algorithm === 'hmac' && bytes > max && settings.isJce !== true
   return isLong && settings.strictness.refuses('long-hmac-key')
-    ? refuse(
-        'CKR_KEY_SIZE_RANGE',
-        `The ${keyName(attributes)} has ${bytes} bytes, and ${name} takes at most ${max}.`,
-        ruleNote('long-hmac-key'),
+    ? refusedBy(
+        'long-hmac-key',
+        refuse(
+          'CKR_KEY_SIZE_RANGE',
+          `The ${keyName(attributes)} has ${bytes} bytes, and ${name} takes at most ${max}.`,
+          'Use a shorter key, or a longer hash.',
+        ),
       )
     : undefined
 }
@@ -121,10 +124,13 @@ const failsInDecrypt = ({ settings, mode }: BeginContext, type: number, keyFunct
 
 const NO_DECRYPTION: Pick<Application, 'decrypt'> = {
   decrypt: async () =>
-    refuse(
-      'CKR_ENCRYPTED_DATA_INVALID',
-      'A FIPS cluster does not decrypt with PKCS#1 v1.5.',
-      ruleNote('pkcs1-decryption', `Use CKM_RSA_PKCS_OAEP. ${NON_FIPS_HINT}`),
+    refusedBy(
+      'pkcs1-decryption',
+      refuse(
+        'CKR_ENCRYPTED_DATA_INVALID',
+        'A FIPS cluster does not decrypt with PKCS#1 v1.5.',
+        `Use CKM_RSA_PKCS_OAEP. ${NON_FIPS_HINT}`,
+      ),
     ),
 }
 

@@ -11,7 +11,7 @@ import {
   takesParameter,
 } from '@hsmlab/crypto'
 import { CKD, CKG, CKM, CKZ, type Mechanism, type MechanismParameter, nameOf, NO_PARAMETER } from '@hsmlab/pkcs11'
-import { refusedBy, ruleNote } from '@hsmlab/ports'
+import { refusedBy } from '@hsmlab/ports'
 import type { CallResult } from '../call-result.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import { blockBytes, type KeyShape } from '../keys/key-shape.ts'
@@ -165,23 +165,26 @@ const strictFault = ({ mechanism, wanted, settings: { strictness, isJce } }: Par
   if (type === CKM.CKM_AES_GCM && isSeal(wanted) && returnsParameter !== true && strictness.refuses('own-gcm-iv'))
     return refusedBy('own-gcm-iv', IV_WOULD_BE_LOST)
   if ('lacksIvBits' in parameter && strictness.refuses('short-gcm-parameter'))
-    return badParameter(
-      'CloudHSM takes no CK_GCM_PARAMS without ulIvBits.',
-      `Use the structure of PKCS#11 v3.0. ${ruleNote('short-gcm-parameter')}`,
+    return refusedBy(
+      'short-gcm-parameter',
+      badParameter('CloudHSM takes no CK_GCM_PARAMS without ulIvBits.', 'Use the structure of PKCS#11 v3.0.'),
     )
   if ('pointsToEmptyLabel' in parameter && strictness.refuses('oaep-label-pointer'))
-    return badParameter(
-      'CloudHSM takes no pointer to an empty OAEP label.',
-      `Set pSourceData to NULL_PTR. ${ruleNote('oaep-label-pointer')}`,
+    return refusedBy(
+      'oaep-label-pointer',
+      badParameter('CloudHSM takes no pointer to an empty OAEP label.', 'Set pSourceData to NULL_PTR.'),
     )
   if (parameter._tag === 'oaep' && parameter.sourceData.length > 0) strictness.noteExtension('oaep-label')
   // A Java program names its KDF, and the provider chooses the number.
   if (parameter._tag !== 'ecdh' || isJce === true || !STANDARD_KDFS.has(parameter.kdf)) return undefined
   if (!strictness.refuses('standard-kdf')) return undefined
   const name = nameOf(CKD, parameter.kdf)
-  return badParameter(
-    `CloudHSM does not have the KDF ${name}.`,
-    `Use ${name.replace('CKD', 'CKD_CLOUDHSM_X963')} from cloudhsm_pkcs11_vendor_defs.h. ${ruleNote('standard-kdf')}`,
+  return refusedBy(
+    'standard-kdf',
+    badParameter(
+      `CloudHSM does not have the KDF ${name}.`,
+      `Use ${name.replace('CKD', 'CKD_CLOUDHSM_X963')} from cloudhsm_pkcs11_vendor_defs.h.`,
+    ),
   )
 }
 

@@ -30,7 +30,7 @@ const finish = (writer: WireWriter): Uint8Array => {
 }
 
 /**
- * Return values with many possible causes. Our module prints their reason to the program's stderr. Other return values need no explanation,
+ * Return values with many possible causes. Our module prints their reason to the program's stderr, like a rule's. Other return values need no explanation,
  * or are expected by the program.
  */
 const AMBIGUOUS_CODES: ReadonlySet<CkrName> = new Set<CkrName>([
@@ -60,7 +60,7 @@ export const errorFrame = (
   writer.u64(ckrValue(refusal._tag))
   if (dialect.ofModule) {
     const reason = reasonOf(refusal)
-    writer.string(utf8Bytes(AMBIGUOUS_CODES.has(refusal._tag) ? reason : ''))
+    writer.string(utf8Bytes(AMBIGUOUS_CODES.has(refusal._tag) || refusal.rule !== undefined ? reason : ''))
     // Modules of earlier releases would log an empty string as a line. They ignore the third text.
     writer.string(logLine === undefined ? undefined : utf8Bytes(logLine))
     writer.string(utf8Bytes(reason))

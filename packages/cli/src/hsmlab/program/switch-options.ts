@@ -1,8 +1,5 @@
 import { Option } from 'commander'
-import { CLIENT_SWITCHES, type ClientSwitches } from '@hsmlab/instance/facts'
-
-/** The name of a switch on the command line and in the settings file. */
-export const switchFlag = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+import { CLIENT_SWITCHES, type ClientSwitches, switchFlag } from '@hsmlab/instance/facts'
 
 const HEADING = 'Client switches, as in the configure tools:'
 

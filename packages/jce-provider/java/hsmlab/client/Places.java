@@ -14,7 +14,7 @@ public final class Places {
   private static final String SETTINGS = "etc/" + NAME;
   /** The original settings that `hsmlab install-client` writes, relative to the parent of the settings folder. */
   private static final String UNCONFIGURED = "lib/hsmlab/unconfigured.cfg";
-  private static final String DEFAULT = "lib/cloudhsm-default.cfg";
+  private static final String DEFAULT = "lib/" + NAME;
   private static final List<String> TOOLS = List.of("pkcs11", "cli", "jce", "dyn", "openssl-provider", "ksp");
   private static final Path OF_AWS = Platform.AWS_SETTINGS.resolve(NAME);
 
