@@ -26,7 +26,7 @@ test('public addresses are inside and outside the wide ranges, and never in a na
     publicAddresses(ranges).flatMap((each) => /^\w+:\w+/.exec(each) ?? [])
   t.deepEqual(ipv6Of('2600::/12', '2600::/32'), ['2600:0001'])
   t.deepEqual(ipv6Of('2600::/12', '2600::/13'), ['2600:0000', '2608:0000'])
-  t.deepEqual(ipv6Of('2001:db8::/32', 'fc00::/7'), [])
+  t.deepEqual(ipv6Of('2001:db8::/32', '4000::/3', 'fc00::/7'), [])
 })
 
 const [A, B] = ['aws:PrincipalTag/a', 'aws:PrincipalTag/b']
