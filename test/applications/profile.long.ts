@@ -43,7 +43,7 @@ test.serial(
   async (t) => {
     if (!hasTools(t, 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return
     const tool = 'pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" --login --pin user1:password1 --id 01'
-    const generate = `${tool} --keypairgen --key-type EC:prime256v1 --usage-sign`
+    const generate = `${tool} --keypairgen --private --key-type EC:prime256v1 --usage-sign`
     const sign = `echo order | ${tool} --sign -m ECDSA-SHA256 -o /dev/null`
     t.deepEqual((await profileOf(t, `${generate} --private && ${sign}`)).found, [])
     t.deepEqual((await profileOf(t, `${generate} && for each in $(seq 12); do ${sign}; done`)).found, [

@@ -12,7 +12,7 @@ import { requireTool, toolOf } from '../support/tools.ts'
 import { QUIET_CASES, REQUEST_CASES, UNAVAILABLE_CASES } from './request-cases.ts'
 import { type Driver, prepareKeys, prepareTokens, runCases, withCli, withDriver } from './request-drivers.ts'
 
-const shared = shareInstance(test, { permanent: true })
+const shared = shareInstance(test, { permanent: true, args: ['--allow-rule', 'non-sensitive-key'] })
 
 const linesOf = async ({ data }: Instance): Promise<AllActions['lines']> => {
   const answer = await withControl(data, (control) => control.call('actions', {}))

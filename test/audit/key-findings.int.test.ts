@@ -69,7 +69,7 @@ test.serial(
   'PyKCS11 extracts exactly the keys that are reported as extractable, and none after the fixes',
   async (t) => {
     if (!hasClient(t)) return
-    const instance = await startInstance(t)
+    const instance = await startInstance(t, { args: ['--allow-rule', 'non-sensitive-key'] })
     const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
     if (programs === undefined) return
     const { cli, set, user, aes, trust } = stepsOn(t, instance)
@@ -82,7 +82,17 @@ test.serial(
     await aes(KEEPER, 'decrypts', `${ONLY_WRAP} decrypt=true`)
     await aes(KEEPER, 'unwraps', `${ONLY_WRAP} unwrap=true`)
     await writeFile(instance.file('known'), KNOWN_KEY)
-    const imported = ['--write-object', 'known', '--type', 'secrkey', '--key-type', 'AES:32', '--label', 'imported']
+    const imported = [
+      '--private',
+      '--write-object',
+      'known',
+      '--type',
+      'secrkey',
+      '--key-type',
+      'AES:32',
+      '--label',
+      'imported',
+    ]
     await programs.succeeds('--login', '--pin', KEEPER.pin, ...imported, '--sensitive', '--private')
     for (const [name, value] of [
       ['wrap', true],

@@ -43,6 +43,7 @@ export const signer = async (
   await writeFile(home.file('message'), 'x'.repeat(mechanism === 'ECDSA' ? 32 : 5000))
   await programs.asUser(
     '--keypairgen',
+    '--private',
     '--key-type',
     'EC:prime256v1',
     '--id',
@@ -83,7 +84,7 @@ const showsOneGap = async (t: ExecutionContext, home: Home): Promise<void> => {
 
 /** `args`: options of `hsmlab up`. */
 export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<void> => {
-  const instance = await startInstance(t, { permanent: true, args })
+  const instance = await startInstance(t, { permanent: true, args: [...args, '--allow-rule', 'non-sensitive-key'] })
   const programs = ownModule(t, instance)
   if (programs === undefined) return
   const sign = await signer(instance, programs)
@@ -92,8 +93,8 @@ export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray
     () => lengthIn(instance),
     (length) => length === 2,
   )
-  await programs.asUser('--keygen', '--key-type', 'AES:32', '--label', 'idle', '--sensitive')
-  await programs.asUser('--keygen', '--key-type', 'AES:32', '--label', 'open', '--extractable')
+  await programs.asUser('--keygen', '--private', '--key-type', 'AES:32', '--label', 'idle', '--sensitive')
+  await programs.asUser('--keygen', '--private', '--key-type', 'AES:32', '--label', 'open', '--extractable')
   const read = () => programs.tool('--login', '--pin', PIN, '--read-object', '--type', 'secrkey', '--label', 'open')
   const reads = async () => (await historyOf(instance, 'open')).lines.filter(({ kind }) => kind === 'export').length
   const readsBefore = await reads()

@@ -34,7 +34,17 @@ test.serial(
     if (programs === undefined) return
     const { asUser, tool, seen } = programs
     const sign = await signer(instance, programs)
-    await asUser('--keygen', '--key-type', 'AES:32', '--id', '02', '--usage-decrypt', '--usage-wrap', '--sensitive')
+    await asUser(
+      '--keygen',
+      '--private',
+      '--key-type',
+      'AES:32',
+      '--id',
+      '02',
+      '--usage-decrypt',
+      '--usage-wrap',
+      '--sensitive',
+    )
     const cbc = ['--mechanism', 'AES-CBC-PAD', '--iv', '00'.repeat(16), '--id', '02']
     const verify = ['--verify', '--mechanism', 'ECDSA-SHA256', '--id', '01', '--signature-file', seen('signature')]
     const started = Date.now()

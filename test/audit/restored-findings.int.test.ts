@@ -34,7 +34,9 @@ const idsOf = (report: FindingsReport) =>
 
 test.serial('every rule about keys and users gives the same findings after a restore', async (t) => {
   if (!hasTools(t, 'pytest with PyKCS11', 'libhsmlab_pkcs11.so')) return
-  const instance = await startInstance(t, { args: ['--no-key-availability-check'] })
+  const instance = await startInstance(t, {
+    args: ['--no-key-availability-check', '--allow-rule', 'non-sensitive-key'],
+  })
   const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs === undefined) return
   const cli = cliOf(t, instance)
@@ -63,7 +65,17 @@ test.serial('every rule about keys and users gives the same findings after a res
   await aes(KEEPER, 'reformed', 'wrap=true')
   await set(KEEPER, 'reformed', 'extractable', false)
   await writeFile(instance.file('known'), KNOWN_KEY)
-  const imported = ['--write-object', 'known', '--type', 'secrkey', '--key-type', 'AES:32', '--label', 'imported']
+  const imported = [
+    '--private',
+    '--write-object',
+    'known',
+    '--type',
+    'secrkey',
+    '--key-type',
+    'AES:32',
+    '--label',
+    'imported',
+  ]
   await programs.succeeds('--login', '--pin', KEEPER.pin, ...imported, '--sensitive', '--private')
   for (const label of ['kek', 'vault'])
     await cli(KEEPER, `key share --filter attr.label=${label} --username user1 --role crypto-user`)

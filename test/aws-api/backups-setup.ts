@@ -50,7 +50,17 @@ export const signInAnotherRegion = async (t: ExecutionContext, instance: Instanc
   }
   const [here, there] = [client('us-east-1'), client('eu-west-1')]
 
-  const pair = ['--keypairgen', '--key-type', 'EC:prime256v1', '--id', '07', '--label', 'traveller', '--usage-sign']
+  const pair = [
+    '--keypairgen',
+    '--private',
+    '--key-type',
+    'EC:prime256v1',
+    '--id',
+    '07',
+    '--label',
+    'traveller',
+    '--usage-sign',
+  ]
   await programs.asUser(...pair)
   const publicKey = await programs.exportKey('07')
   // Deleting an HSM triggers a backup first, so the newest backup contains the key.

@@ -45,7 +45,7 @@ for (const [index, [way, programsOf]] of Object.entries(WAYS).entries()) {
     if (programs === undefined) return
     const { only, record } = await operatorOf(t, home)
     const id = ['--id', `0${index + 1}`]
-    const make = ['--keypairgen', '--key-type', 'EC:prime256v1', ...id, '--label', `made-${index}`]
+    const make = ['--keypairgen', '--private', '--key-type', 'EC:prime256v1', ...id, '--label', `made-${index}`]
     const tool = async (...args: ReadonlyArray<string>) => (await programs.tool(...LOGIN, ...args)).text
     const sign = () => tool('--sign', '-m', 'ECDSA', ...id, '-i', home.file('digest'), '-o', home.file('signature'))
     const pairs = async () => (await tool('--list-objects', '--type', 'privkey')).split(`made-${index}`).length - 1

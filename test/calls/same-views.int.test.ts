@@ -226,7 +226,7 @@ test("a key's history has its first share, and one line for one read by pkcs11-t
       { env },
     )
   // The tool also reads the value of a key that it has generated, to display it.
-  await tool('--keygen --key-type AES:32 --extractable --private')
+  await tool('--keygen --sensitive --key-type AES:32 --extractable --private')
   const { length } = await linesOf('plain')
   await tool('--read-object --type secrkey')
   t.deepEqual((await linesOf('plain')).slice(length), ['read in the clear '])

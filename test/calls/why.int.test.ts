@@ -24,9 +24,29 @@ test.serial("pkcs11-tool's refusals appear with cause and fix in its log and in 
   t.is((await instance.hsmlab('why')).text, 'Nothing was refused since each service last started.\n')
   const { tool, asUser, openssl } = programs
   await instance.configure('configure-pkcs11', '--log-file', instance.file('log'))
-  await asUser('--keypairgen', '--key-type', 'rsa:2048', '--id', '01', '--usage-decrypt')
-  await asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--id', '02', '--label', 'agree', '--usage-derive')
-  await asUser('--keygen', '--key-type', 'AES:32', '--id', '03', '--usage-wrap', '--sensitive', '--extractable')
+  await asUser('--keypairgen', '--private', '--key-type', 'rsa:2048', '--id', '01', '--usage-decrypt')
+  await asUser(
+    '--keypairgen',
+    '--private',
+    '--key-type',
+    'EC:prime256v1',
+    '--id',
+    '02',
+    '--label',
+    'agree',
+    '--usage-derive',
+  )
+  await asUser(
+    '--keygen',
+    '--private',
+    '--key-type',
+    'AES:32',
+    '--id',
+    '03',
+    '--usage-wrap',
+    '--sensitive',
+    '--extractable',
+  )
   await openssl(
     ...'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key -subj /CN=x -outform DER -out crt'.split(
       ' ',
@@ -48,7 +68,7 @@ test.serial("pkcs11-tool's refusals appear with cause and fix in its log and in 
       /C_DeriveKey: CKR_MECHANISM_PARAM_INVALID: .* without a KDF.* CKA_SENSITIVE must be true.* --enable-ecdh-without-kdf/,
     ],
     [
-      '--keygen --key-type DES3:24',
+      '--keygen --private --sensitive --key-type DES3:24',
       /C_GenerateKey: CKR_FUNCTION_FAILED: .* FIPS mode.* CKM_DES3_KEY_GEN.* takes no CKA_VALUE_LEN/,
     ],
     [

@@ -45,7 +45,7 @@ test('a Java image for AWS survives the incidents behind a proxy, and each conta
   t.regex(await inNewContainer('echo "[$(id -u; command -v node; ls etc)]"'), /\[10001]/)
   t.regex(await inNewContainer('getent hosts postgres'), /^[\d.]+ +postgres/m)
   t.regex(
-    await inNewContainer(`${LOGIN} && ${LOGIN} --keygen --key-type AES:5; ls run`),
+    await inNewContainer(`${LOGIN} && ${LOGIN} --keygen --private --sensitive --key-type AES:5; ls run`),
     /label: +invoices[^]*cloudhsm-pkcs11\.log/,
   )
   t.regex(await inNewContainer('bin/cloudhsm-cli user list'), /"user1"/)

@@ -18,7 +18,8 @@ const owner = sharedOwner(test)
 
 let instance: Instance
 test.before(async () => {
-  instance = await startInstance(owner)
+  // With this rule off, the console also shows calls that another HSM has taken over.
+  instance = await startInstance(owner, { args: ['--allow-rule', 'failover'] })
 })
 
 const HOSTILE = '<img src=x onerror=alert(1)>'
@@ -43,6 +44,7 @@ test.serial('a zone can be killed and healed with the mouse while signing contin
   signing.stderr.resume()
   const { page, errors } = await openPage(browser, instance.ready.console)
   await page.getByText('No call fails.').waitFor()
+  await page.getByText('A default rule is off (failover)').waitFor()
   const zone = page.getByRole('region', { name: 'us-east-1b', exact: true })
   await zone.getByRole('button', { name: /^Break/ }).click()
   await page.getByRole('button', { name: /^Kill the zone/ }).hover()

@@ -18,7 +18,7 @@ test('the module of a test kit reaches its own instance, although the environmen
   const call = (module = '', ...args: ReadonlyArray<string>) =>
     run(toolOf(t, 'pkcs11-tool'), ['--module', module, '-l', '-p', cluster.pin, ...args], { env: other.env })
   for (const [at, module] of modules.entries())
-    await call(module, '--keygen', '--key-type', 'AES:32', '--label', `key-${at}`)
+    await call(module, '--keygen', '--private', '--sensitive', '--key-type', 'AES:32', '--label', `key-${at}`)
   for (const [at, module] of modules.entries())
     t.deepEqual((await call(module, '-O')).text.match(/key-\d/g), [`key-${at}`])
 })

@@ -4,7 +4,7 @@ import { systemPrograms } from '../support/pkcs11.ts'
 import { startInstance, USER1 } from '../support/instance.ts'
 import { pkcs11ToolSigner, tlsServerSigner, wireSigners } from '../support/signers.ts'
 
-test.serial('no signature fails while a zone is lost, and the zone catches up when it returns', async (t) => {
+test.serial('repeated signatures succeed while a zone is lost, and the zone catches up when it returns', async (t) => {
   const instance = await startInstance(t)
   const programs = systemPrograms(t, instance)
   if (programs === undefined) return

@@ -9,7 +9,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { connectProgram } from '@hsmlab/scenario/program'
 import { wireSigners } from '../support/signers.ts'
 
-test.serial('no signature fails while the HSMs are killed and healed one after another', async (t) => {
+test.serial('repeated signatures succeed while the HSMs are killed and healed one after another', async (t) => {
   const instance = await startInstance(t, { permanent: true })
   const signers = await wireSigners(t, instance, 4)
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))

@@ -57,7 +57,7 @@ const usesKeys = async (t: ExecutionContext, instance: Instance): Promise<void> 
   const programs = systemPrograms(t, instance)
   if (programs === undefined) return
   const id = Buffer.from(random.bytes(4)).toString('hex')
-  await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', id, '--id', id)
+  await programs.asUser('--keypairgen', '--private', '--key-type', 'EC:prime256v1', '--label', id, '--id', id)
   await signsAndVerifies(t, instance, programs, id)
   t.true((await labelsOf(instance)).includes(id))
   await usesKeyStore(t, instance.ready.endpoint)

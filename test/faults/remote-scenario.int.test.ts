@@ -15,7 +15,7 @@ setup: { users: [{ name: bob }] }
 load: [{ name: signers, kind: sign-p256, rate: 10/s }]
 timeline:
   - { at: 0s, fault: kill-az, zone: zone-1, for: 1s }
-  - { at: 0s, do: run, command: '${tool} --module "$HSMLAB_PKCS11_MODULE" -l -p user1:password1 --keygen --key-type AES:32' }
+  - { at: 0s, do: run, command: '${tool} --module "$HSMLAB_PKCS11_MODULE" -l -p user1:password1 --keygen --private --sensitive --key-type AES:32' }
   - { at: 1s, do: create-hsm, zone: zone-2 }
   - { at: 1s, do: wait-until-agreed }
 assertions: [{ successRate: { atLeast: 100% } }, { hsms: { active: 4 } }, { audit: complete }, { replay: verifies }]

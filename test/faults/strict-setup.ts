@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { ExecutionContext } from 'ava'
-import { moreSignatures, succeeds } from '../support/cluster.ts'
+import { moreSignatures, noneFailed, succeeds } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
 import { PIN, type Instance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
@@ -9,9 +9,9 @@ import { killGroup, launch } from '../support/run.ts'
 import type { Signer } from '../support/signers.ts'
 import { toolOf } from '../support/tools.ts'
 
-/** Takes a zone down while the signers run. Returns their failures, after which they must sign again. */
+/** Takes a zone down while the signers run. Returns the errors of their calls, each of which must succeed when it is repeated. */
 export const failuresInLostZone = async (t: ExecutionContext, instance: Instance, signers: ReadonlyArray<Signer>) => {
-  const failures = (): ReadonlyArray<string> => signers.flatMap((signer) => signer.failures())
+  const failures = (): ReadonlyArray<string> => signers.flatMap((signer) => signer.retries())
   const stop = async (): Promise<void> => void (await Promise.all(signers.map((signer) => signer.stop())))
   t.teardown(stop)
   await moreSignatures(signers, 3)
@@ -24,6 +24,7 @@ export const failuresInLostZone = async (t: ExecutionContext, instance: Instance
   await moreSignatures(signers, 10)
   await stop()
   await succeeds(t, instance, 'chaos', 'heal')
+  noneFailed(t, signers, 'after a retry')
   t.true(failures().length <= signers.length, 'each signer has one call under way')
   return new Set(failures())
 }

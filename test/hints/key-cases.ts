@@ -109,7 +109,7 @@ export const KEY_CASES: ReadonlyArray<HintCase> = [
     title: 'a wrapped key in PKCS#1',
     command: 'openssl pkcs8',
     source: 'hsm-node/src/operations/key-routes.ts',
-    setup: `p11 --write-object in --type secrkey --key-type AES:32 --label kek --usage-wrap
+    setup: `p11 --write-object in --type secrkey --key-type AES:32 --label kek --usage-wrap --private --sensitive
       ${SET} --filter attr.label=kek --name unwrap --value true
       openssl genrsa 2048 | openssl rsa -traditional -outform DER -out key`,
     call: `openssl enc -id-aes256-wrap-pad -K ${'00'.repeat(32)} -iv A65959A6 -in key -out wrapped && unwrap aes-zero-pad rsa-private`,

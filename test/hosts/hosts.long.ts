@@ -21,7 +21,17 @@ const keyMakers = (t: ExecutionContext, proxies: ReadonlyArray<Host>) => {
   const loops = proxies.map(async (host) => {
     for (let count = 0; !isStopping; count += 1) {
       const label = `${host.address}/${count}`
-      const result = await pkcs11Tool(t, host, '--keygen', '--key-type', 'AES:32', '--label', label, '--private')
+      const result = await pkcs11Tool(
+        t,
+        host,
+        '--keygen',
+        '--sensitive',
+        '--key-type',
+        'AES:32',
+        '--label',
+        label,
+        '--private',
+      )
       if (result.status === 0) made.push(label)
       // An HSM has room for some thousand keys.
       await new Promise((resolve) => setTimeout(resolve, 300))
@@ -168,7 +178,10 @@ test('with each service on a host of its own, hosts are cut off and killed under
   )
   finding(t, `hosts: ${keys.made.length} keys were acknowledged, and none is lost; ${signers[0]?.count()} signatures`)
 
-  await succeeds(t, pkcs11Tool(t, far, '--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'far', '--id', '0f'))
+  await succeeds(
+    t,
+    pkcs11Tool(t, far, '--keypairgen', '--private', '--key-type', 'EC:prime256v1', '--label', 'far', '--id', '0f'),
+  )
   await writeFile(far.file('digest'), Buffer.alloc(32))
   await succeeds(
     t,

@@ -83,7 +83,7 @@ test('a TLS server on a clean Debian with only the installed client and Node kee
     return child
   }
 
-  const pair = ['--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'server', '--id', '01']
+  const pair = ['--keypairgen', '--private', '--key-type', 'EC:prime256v1', '--label', 'server', '--id', '01']
   await type('pkcs11-tool', '--module', module, '--login', '--pin', PIN, ...pair)
   const certificate = ['-x509', '-subj', '/CN=server', '-key', KEY, '-out', '/mnt/server.crt']
   await type('openssl', 'req', ...PROVIDERS, ...certificate)

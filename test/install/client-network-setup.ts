@@ -35,4 +35,4 @@ export const installClient = async (
   }
 }
 
-export const PAIR = ['--keypairgen', '--key-type', 'EC:prime256v1', '--id', '05']
+export const PAIR = ['--keypairgen', '--private', '--key-type', 'EC:prime256v1', '--id', '05']

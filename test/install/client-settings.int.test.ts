@@ -17,7 +17,9 @@ import { until } from '../support/until.ts'
 import { type Case, CASES, type Settings, type Transport, type Where } from './client-settings-cases.ts'
 
 const address = ownAddress()
-const instance = shareInstance(test, { args: ['--listen', address] })
+/** The cases write settings without an address or a CA, and Debian 12's OpenSSL is too old for AWS's provider. */
+const RULES_OFF = 'client-address,cluster-ca,provider-openssl'
+const instance = shareInstance(test, { args: ['--listen', address, '--allow-rule', RULES_OFF] })
 
 /** `signs`: a command that signs with the only key, run in the instance's home folder. */
 type Client = Readonly<{

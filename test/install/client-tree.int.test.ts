@@ -97,7 +97,7 @@ test.serial('pkcs11-tool signs with the installed library', async (t) => {
     t.is(result.status, 0, result.text)
   }
   await writeFile(join(folder, 'message'), 'a message')
-  await sign('--keypairgen', '--key-type', 'EC:prime256v1')
+  await sign('--keypairgen', '--private', '--key-type', 'EC:prime256v1')
   await sign('--sign', '--mechanism', 'ECDSA-SHA256', '--input-file', 'message', '--output-file', 'signature')
   await sign('--verify', '--mechanism', 'ECDSA-SHA256', '--input-file', 'message', '--signature-file', 'signature')
 })

@@ -17,9 +17,9 @@ const CLIENTS = {
   jce: 'HSM_USER=user1 HSM_PASSWORD=password1 java -XX:TieredStopAtLevel=1 -cp ".:client/java/*" SignOnce',
 }
 
-test.serial('in strict mode, each client of a configured installation needs its own address and the CA', async (t) => {
+test.serial('each client of a configured installation needs its own address and the CA', async (t) => {
   if (!hasTools(t, 'pkcs11-tool', 'javac', 'cloudhsm-jce.jar')) return
-  const { hsmlab, file, folder, env } = await startInstance(t, { args: ['--strict'] })
+  const { hsmlab, file, folder, env } = await startInstance(t, { permanent: true })
   await hsmlab('install-client', '--prefix', file('client'))
   const outcomeOf = async (line: string): Promise<string> => {
     const { status, text } = await run(SH, ['-c', line], { env, cwd: folder })

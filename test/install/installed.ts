@@ -106,7 +106,7 @@ export const signs = async (t: ExecutionContext, place: Installation, env: NodeJ
     t.is(status, 0, text)
   }
   await writeFile(join(place.folder, 'message'), 'message')
-  await tool('--keypairgen', '--key-type', 'EC:prime256v1', '--id', '01')
+  await tool('--keypairgen', '--private', '--key-type', 'EC:prime256v1', '--id', '01')
   const files = ['--input-file', 'message', '--output-file', 'signature']
   await tool('--sign', '--id', '01', '--mechanism', 'ECDSA-SHA256', ...files)
   await tool(

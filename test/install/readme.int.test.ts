@@ -69,7 +69,16 @@ test.serial('the manual mentions every warning of pkcs11-tool', async (t) => {
   const instance = await startInstance(t)
   const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs === undefined) return
-  const { stderr } = await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '-a', 'second', '-d', '02')
+  const { stderr } = await programs.asUser(
+    '--keypairgen',
+    '--private',
+    '--key-type',
+    'EC:prime256v1',
+    '-a',
+    'second',
+    '-d',
+    '02',
+  )
   const warned = [...stderr.matchAll(/^warning: .*$/gm)].map(([line]) => line)
   t.true(warned.length > 0)
   const page = read('docs/guides/troubleshooting.md')

@@ -20,7 +20,9 @@ test('/metrics is valid for Prometheus, and counts calls and keys', async (t) =>
   const { ready, env } = await startInstance(t)
   const before = await scrape(ready.endpoint)
   const login = ['--module', module, '--login', '--pin', PIN]
-  const make = await run(tool, [...login, '--keypairgen', '--key-type', 'EC:prime256v1', '--id', '01'], { env })
+  const make = await run(tool, [...login, '--keypairgen', '--private', '--key-type', 'EC:prime256v1', '--id', '01'], {
+    env,
+  })
   t.is(make.status, 0, make.text)
   const digest = Buffer.alloc(32, 1)
   const sign = await run(tool, [...login, '--sign', '--mechanism', 'ECDSA', '--id', '01'], { env, input: digest })

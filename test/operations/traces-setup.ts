@@ -11,7 +11,9 @@ export const signs = async (t: ExecutionContext, { env }: Instance): Promise<boo
   const module = requireTool(t, 'p11-kit-client.so')
   if (tool === undefined || module === undefined) return false
   const login = ['--module', module, '--login', '--pin', PIN]
-  const make = await run(tool, [...login, '--keypairgen', '--key-type', 'EC:prime256v1', '--id', '01'], { env })
+  const make = await run(tool, [...login, '--keypairgen', '--private', '--key-type', 'EC:prime256v1', '--id', '01'], {
+    env,
+  })
   t.is(make.status, 0, make.text)
   const input = Buffer.alloc(32, 1)
   const sign = await run(tool, [...login, '--sign', '--mechanism', 'ECDSA', '--id', '01'], { env, input })

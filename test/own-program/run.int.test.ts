@@ -33,7 +33,7 @@ const startWaiter = async (t: ExecutionContext) => {
 test('the command uses the private instance even if the environment points to another instance', async (t) => {
   if (!hasTools(t, 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return
   const home = await privateHome(t, { HSMLAB_PKCS11_SOCKET: '/nowhere/pkcs11.sock' })
-  const script = `pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" -l -p ${PIN} --keypairgen --key-type EC:prime256v1 -a first`
+  const script = `pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" -l -p ${PIN} --keypairgen --private --key-type EC:prime256v1 -a first`
   const result = await home.hsmlab('run', '--', 'sh', '-c', script)
   t.is(result.status, 0, result.text)
   t.regex(result.text, /label: +first/)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { dataOf, USER1 } from '../support/instance.ts'
+import { dataOf, startInstance, USER1 } from '../support/instance.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 
@@ -17,21 +17,18 @@ test.serial('the token information matches an hsm2m.medium', async (t) => {
   t.regex((await programs.succeeds('--show-info')).text, /Cryptoki version 2\.40[^]*\(ver 5\.18\)/)
 })
 
-test.serial(
-  'pkcs11-tool generates key pairs unless CKA_PRIVATE false is configured to fail as in CloudHSM',
-  async (t) => {
-    const instance = await sharedInstance()
-    const programs = systemPrograms(t, instance, MODULE)
-    if (programs === undefined) return
-    const pair = ['--keypairgen', '--key-type', 'EC:prime256v1', '--id', '21']
-    await programs.asUser(...pair)
-    await instance.configure('configure-pkcs11', '--disable-non-private-keys')
-    const refused = await programs.tool('--login', '--pin', 'user1:password1', ...pair)
-    t.regex(refused.text, /CKR_ATTRIBUTE_VALUE_INVALID/)
-    await instance.configure('configure-pkcs11', '--enable-non-private-keys')
-    await programs.asUser(...pair)
-  },
-)
+test.serial('without its rule, CKA_PRIVATE false is accepted unless it is configured to fail', async (t) => {
+  const instance = await startInstance(t, { args: ['--allow-rule', 'non-private-key'] })
+  const programs = systemPrograms(t, instance, MODULE)
+  if (programs === undefined) return
+  const pair = ['--keypairgen', '--key-type', 'EC:prime256v1', '--id', '21']
+  await programs.asUser(...pair)
+  await instance.configure('configure-pkcs11', '--disable-non-private-keys')
+  const refused = await programs.tool('--login', '--pin', 'user1:password1', ...pair)
+  t.regex(refused.text, /CKR_ATTRIBUTE_VALUE_INVALID/)
+  await instance.configure('configure-pkcs11', '--enable-non-private-keys')
+  await programs.asUser(...pair)
+})
 
 type KeyResponse = Readonly<{
   key: Readonly<{ 'key-info': Readonly<Record<string, unknown>>; attributes: Readonly<Record<string, unknown>> }>

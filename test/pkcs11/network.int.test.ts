@@ -18,7 +18,7 @@ test.serial("a program on another host signs, given only an address and the cust
   if (programs === undefined) return
   const { asUser, openssl, exportKey, home } = programs
   await writeFile(home.file('message'), 'over the network')
-  await asUser('--keypairgen', '--key-type', 'EC:prime256v1', ...KEY)
+  await asUser('--keypairgen', '--private', '--key-type', 'EC:prime256v1', ...KEY)
   const sign = ['--sign', '--mechanism', 'ECDSA-SHA256', '--signature-format', 'openssl', ...KEY]
   await asUser(...sign, ...files(programs, 'message', 'signature'))
   const verify = ['dgst', '-sha256', '-verify', await exportKey('01'), '-signature', 'signature', 'message']

@@ -56,9 +56,19 @@ test.serial(
       ['hsm1', 'hsm2'],
       listed.text,
     )
-    await asUser('--slot', '2', '--keypairgen', '--key-type', 'EC:prime256v1', ...KEY, '--label', 'second')
-    t.regex((await asUser('--slot', '2', '--list-objects')).text, /second/)
-    t.notRegex((await asUser('--slot', '1', '--list-objects')).text, /second/)
+    await asUser(
+      '--slot-index',
+      '1',
+      '--keypairgen',
+      '--private',
+      '--key-type',
+      'EC:prime256v1',
+      ...KEY,
+      '--label',
+      'second',
+    )
+    t.regex((await asUser('--slot-index', '1', '--list-objects')).text, /second/)
+    t.notRegex((await asUser('--slot-index', '0', '--list-objects')).text, /second/)
     t.regex((await asUser('--slot', '0x2000000000000002', '--list-objects')).text, /second/)
     t.notRegex((await asUser('--slot', '0x2000000000000001', '--list-objects')).text, /second/)
     t.like(dataOf(await home.cloudhsmCli(USER1, 'key', 'list', '--cluster-id', idOf(other))), { total_key_count: 2 })
@@ -76,7 +86,7 @@ test.serial(
     const left = await tool('--list-slots')
     t.regex(left.text, new RegExp(`${idOf(instance)} at ${address} port 2223: Connection refused`))
     t.regex(left.text, /hsm2/)
-    await asUser('--slot', '2', '--list-objects')
+    await asUser('--slot-index', '1', '--list-objects')
   },
 )
 

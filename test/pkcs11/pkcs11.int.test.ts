@@ -155,7 +155,18 @@ test.serial(
   onDebian12(async (t, bench) => {
     const { asUser, tool, file, seen } = bench
     await asUser('--keygen', '--key-type', 'AES:32', '--label', 'blue', '--id', '06', '--private', '--sensitive')
-    await asUser('--keygen', '--key-type', 'GENERIC:32', '--label', 'red', '--id', '07', '--private', '--usage-sign')
+    await asUser(
+      '--keygen',
+      '--sensitive',
+      '--key-type',
+      'GENERIC:32',
+      '--label',
+      'red',
+      '--id',
+      '07',
+      '--private',
+      '--usage-sign',
+    )
     const { text: listed } = await asUser('--list-objects')
     t.regex(listed, /Secret Key Object; AES length 32\s+label: +blue/)
     t.regex(listed, /Secret Key Object; Generic secret length 32\s+label: +red/)
@@ -226,7 +237,7 @@ test.serial(
     const { tool, succeeds, asUser, cloudhsmCli } = bench
     await cloudhsmCli(ADMIN, 'user', 'create', '--username', 'bob', '--role', 'crypto-user', '--password', 'password2')
     await pair(bench, 'EC:prime256v1', '09', '--usage-sign')
-    await asUser('--keygen', '--key-type', 'AES:32', '--label', 'blue', '--id', '0a', '--private')
+    await asUser('--keygen', '--sensitive', '--key-type', 'AES:32', '--label', 'blue', '--id', '0a', '--private')
     const asBob = (...args: Arguments) => tool('--login', '--pin', 'bob:password2', ...args)
     for (const { text } of [await succeeds('--list-objects'), await asBob('--list-objects')]) {
       t.regex(text, /Public Key Object; EC/)
@@ -288,7 +299,7 @@ test.serial(
   'AES-CBC, AES-CTR and AES-GCM match results computed from AES-ECB',
   onDebian13(async (t, bench) => {
     const { asUser, file } = bench
-    await asUser('--keygen', '--key-type', 'AES:32', '--id', '04', '--private', '--usage-decrypt')
+    await asUser('--keygen', '--sensitive', '--key-type', 'AES:32', '--id', '04', '--private', '--usage-decrypt')
     const encrypt = async (plain: Buffer, ...mechanism: Arguments): Promise<Buffer> => {
       await writeFile(file('plain'), plain)
       await asUser('--encrypt', '--id', '04', '--mechanism', ...mechanism, ...files(bench, 'plain', 'cipher'))

@@ -22,7 +22,7 @@ test.serial('the PKCS#11 module reports why a 1024-bit RSA key is rejected', asy
   t.is(small.status, 0, small.text)
   const [from, to] = [instance.file('small.pem'), instance.file('small.der')]
   await programs.command('openssl', 'rsa', '-in', from, '-pubout', '-outform', 'DER', '-out', to)
-  const taken = await programs.tool('-l', '-p', USER1.pin, '--write-object', to, '--type', 'pubkey', '--label', 'small')
+  const taken = await programs.tool('-l', '-p', USER1.pin, '--write-object', to, '--type', 'pubkey', '--private')
   t.regex(taken.text, /libhsmlab_pkcs11: The RSA key has a modulus of 1024 bits/)
 })
 

@@ -48,7 +48,7 @@ test('status finds each container that Docker kills, pauses or disconnects, and 
     const result = await run(toolOf(t, 'pkcs11-tool'), [...login, ...args], { env, millisMax: CALL_MILLIS })
     if (result.status !== 0) throw new Error(result.text)
   }
-  const generate = (id: string) => pkcs11('--keypairgen', '--key-type', 'EC:prime256v1', '--id', id)
+  const generate = (id: string) => pkcs11('--keypairgen', '--private', '--key-type', 'EC:prime256v1', '--id', id)
   await generate('01')
   await writeFile(file('digest'), new Uint8Array(32))
   let keys = 0x1000

@@ -13,27 +13,37 @@ import { killGroup, launch } from './run.ts'
 import { hasTools, requireTool, toolOf } from './tools.ts'
 import { connectProgram, type Program } from '@hsmlab/scenario/program'
 
-/** A client that signs in a loop and verifies each signature. */
+/** A client that signs in a loop and verifies each signature. As AWS advises, it repeats a call whose HSM was lost. */
 export type Signer = Readonly<{
   name: string
   /** Signatures so far. */
   count: () => number
   /** The longest time that one signature took, in milliseconds. */
   longestMillis: () => number
+  /** The errors of the signatures that were given up, and of those that were repeated. */
   failures: () => ReadonlyArray<string>
+  retries: () => ReadonlyArray<string>
   stop: () => Promise<void>
 }>
 
+const ATTEMPTS = 3
+
 /** Calls `sign` until the signer is stopped. `sign` returns `undefined` on success, or the cause of the failure. */
-const loop = (name: string, sign: () => Promise<string | undefined>): Signer => {
+const loop = (name: string, sign: () => Promise<string | undefined>, retryable = /CKR_DEVICE_ERROR/): Signer => {
   let stopping = false
   let count = 0
   let longest = 0
-  const failures: string[] = []
+  const [failures, retries]: [string[], string[]] = [[], []]
+  const signWithRetries = async (attempt = 1): Promise<string | undefined> => {
+    const failure = await sign().catch((cause: unknown) => String(cause))
+    if (failure === undefined || !retryable.test(failure) || attempt === ATTEMPTS) return failure
+    retries.push(failure)
+    return signWithRetries(attempt + 1)
+  }
   const run = async (): Promise<void> => {
     while (!stopping) {
       const begin = performance.now()
-      const failure = await sign().catch((cause: unknown) => String(cause))
+      const failure = await signWithRetries()
       longest = Math.max(longest, performance.now() - begin)
       if (failure === undefined) count += 1
       else failures.push(failure)
@@ -45,6 +55,7 @@ const loop = (name: string, sign: () => Promise<string | undefined>): Signer => 
     count: () => count,
     longestMillis: () => longest,
     failures: () => failures,
+    retries: () => retries,
     stop: async () => {
       stopping = true
       await ended
@@ -103,7 +114,7 @@ export const tlsServerSigner = async (
     if (port > 0) break
   }
   server.stdout.resume()
-  return loop('openssl s_server', () => handshake(port, certificate))
+  return loop('openssl s_server', () => handshake(port, certificate), /alert internal error/)
 }
 
 const POINT_PREFIX = Buffer.from('3059301306072a8648ce3d020106082a8648ce3d030107034200', 'hex')
