@@ -179,7 +179,16 @@ const untilReady = (child: ChildProcess, said: Running['said']): Promise<Ready> 
 const here: Enter = (command, args) => [command, args]
 
 const upIn = async (enter: Enter, t: Owner, home: Home, args: Arguments): Promise<Running> => {
-  const upArgs = [bin('hsmlab'), 'up', '--json', '--data', home.data, '--port', '0', ...args]
+  const unlessGiven = (flag: string, value: string): Arguments =>
+    args.some((each) => each.split('=')[0] === flag) ? [] : [flag, value]
+  const upArgs = [
+    bin('hsmlab'),
+    'up',
+    '--json',
+    ...unlessGiven('--data', home.data),
+    ...unlessGiven('--port', '0'),
+    ...args,
+  ]
   const [command, entered] = enter(NODE, upArgs)
   const child = launch(command, entered, { cwd: home.folder })
   const output = { output: '', errors: '' }

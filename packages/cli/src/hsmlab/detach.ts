@@ -148,3 +148,11 @@ export const startDetached = (
   interrupted?: Promise<void>,
 ): Promise<E.Either<Problem, StartSummary>> =>
   runDetached(dataDirectory, ['up', ...args], (millis) => startedOn(dataDirectory, millis), variables, interrupted)
+
+/** The arguments that a background process inherits. Its parent prints the result, and has chosen the data folder and read the settings. */
+export const inheritedArguments = (args: ReadonlyArray<string>): ReadonlyArray<string> =>
+  args.filter(
+    (argument, index) =>
+      !/^(?:-d+|--detach|--json|--(?:data|config)(?:=.*)?)$/s.test(argument) &&
+      !/^--(?:data|config)$/.test(args[index - 1] ?? ''),
+  )

@@ -6,6 +6,7 @@ import { closest } from '@hsmlab/event-sourcing'
 import { differences, type OwnOptions, type PrivateOptions, type Routing, type UpOptions } from '@hsmlab/instance'
 import { expandPathOptions } from './path-options.ts'
 import { addPrivateOptions, privateOptionsOf } from './program/private-options.ts'
+import { refuseRepeats } from './program/refuse-repeats.ts'
 import { servicesOption } from './program/services-option.ts'
 import { addUpCommand } from './program/up-options.ts'
 import { oppositeOf } from './settings-file.ts'
@@ -77,7 +78,7 @@ export const readArguments = async (
   environment: Environment,
   { warn = () => undefined, switchedOff = [] }: Reading = {},
 ): Promise<E.Either<string, CodeOptions>> => {
-  const command = commandForCode()
+  const command = refuseRepeats(commandForCode())
   for (const name of switchedOff) command.setOptionValueWithSource(name, undefined, 'cli')
   try {
     const { operands, unknown } = command.parseOptions([...args])

@@ -116,6 +116,15 @@ const settingsIn = (
   const addProblem = (position: number, message: string): void =>
     void problems.push({ line: lineOfOffset(position), message })
   const settings: Setting[] = []
+  const add = (setting: Setting, position: number): void => {
+    const opposite = oppositeOf(setting.option, options)
+    if (settings.some(({ option }) => option === opposite))
+      addProblem(
+        position,
+        `an earlier line sets ${setting.option.name().replace(/^no-/, '')} the other way; remove one of them`,
+      )
+    settings.push(setting)
+  }
   const read = ({ key, value }: Pair): void => {
     const position = isScalar(key) ? (key.range?.[0] ?? 0) : 0
     const name = String(isScalar(key) ? key.value : key)
@@ -129,7 +138,7 @@ const settingsIn = (
     const isFlag = option.isBoolean() || option.negate
     const setting = isFlag ? flagSetting(option, value, options) : valueSetting(option, value, folder)
     if (E.isLeft(setting)) addProblem(position, `${name}: ${setting.left}`)
-    else if (setting.right !== undefined) settings.push(setting.right)
+    else if (setting.right !== undefined) add(setting.right, position)
   }
   contents.items.forEach(read)
   return problems.length > 0 ? E.left(problems) : E.right(settings)

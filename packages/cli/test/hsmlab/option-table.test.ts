@@ -1,20 +1,16 @@
 import { PassThrough } from 'node:stream'
 import test from 'ava'
-import type { Command } from 'commander'
 import { optionNames } from '../../src/hsmlab/from-code.ts'
 import { contextOf } from '../../src/hsmlab/program/context.ts'
 import { ONLY_FOR_UP } from '../../src/hsmlab/program/private-options.ts'
 import { programOf } from '../../src/hsmlab/program/run.ts'
+import { leavesOf } from '../support/option-samples.ts'
 
 const stream = () => new PassThrough().resume()
 const newProgram = () =>
   programOf(
     contextOf({ environment: {}, output: stream(), errors: stream(), input: stream, onStopSignal: () => undefined }),
   )
-const leavesOf = (command: Command, path: string[] = []): Array<[string, Command]> =>
-  command.commands.length === 0
-    ? [[path.join(' '), command]]
-    : command.commands.flatMap((each) => leavesOf(each, [...path, each.name()]))
 
 test('every entry point takes every option of an instance', (t) => {
   const commands = new Map(leavesOf(newProgram()))

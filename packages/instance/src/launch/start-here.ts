@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { limitedFile, pinoLogger, systemClock } from '@hsmlab/adapter-node'
 import {
@@ -199,6 +200,8 @@ const startOnFolder = async (
   const { restore } = await import('../saved-state/restore.ts')
   let settings: RegionalResult | undefined
   const check = async (draft: string): Promise<Problem | undefined> => {
+    if (options.empty && existsSync(join(draft, 'customerCA.key')))
+      return { code: 'InvalidArgument', message: `${file} has the ready-made cluster. Remove --empty or --from.` }
     settings = isInterrupted() ? E.left(INTERRUPTED) : await regionalSettings(draft, options, iam)
     return E.isLeft(settings) ? settings.left : undefined
   }

@@ -1,4 +1,4 @@
-import { type Command, InvalidArgumentError, Option } from 'commander'
+import { type Command, Option } from 'commander'
 import type { EventsOptions } from '../events/events.ts'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
 
@@ -33,11 +33,6 @@ const listArgument = (text: string, before: ReadonlyArray<string> = []): Readonl
   ...text.split(',').map((each) => each.trim()),
 ]
 
-const oneKey = (name: string, before: string | undefined): string => {
-  if (before === undefined || before === name) return name
-  throw new InvalidArgumentError('Give --key only once.')
-}
-
 export const addEventsCommand = (program: Command, context: Context): Command =>
   commandUnder(program, 'events', 'List or follow the events of all logs')
     .option(
@@ -46,7 +41,7 @@ export const addEventsCommand = (program: Command, context: Context): Command =>
       listArgument,
     )
     .option('--type <TYPES>', 'list only these types, such as KeyGenerated,KeyDeleted', listArgument)
-    .option('--key <NAME>', 'list only the events of this key: a label, a key reference, an alias or an ARN', oneKey)
+    .option('--key <NAME>', 'list only the events of this key: a label, a key reference, an alias or an ARN')
     .option('--from <POINT>', 'start at this point')
     .option('--to <POINT>', 'end at this point, including its whole day, minute or second')
     .option('-n, --lines <N>', 'list only the last N events, before any new ones', wholeNumber(0, LINES_MAX))

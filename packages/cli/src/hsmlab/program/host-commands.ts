@@ -2,7 +2,7 @@ import type { Command } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { NatsCredentialOptions } from '@hsmlab/instance'
 import { type ClientSwitches, DEFAULT_PORT } from '@hsmlab/instance/facts'
-import { runDetached } from '../detach.ts'
+import { inheritedArguments, runDetached } from '../detach.ts'
 import { forget, invite, joinedOn } from '../hosts.ts'
 import { watchStopSignals } from '../stop-signals.ts'
 import { addressArgument, commandUnder, type Common, type Context, durationArgument, wholeNumber } from './context.ts'
@@ -89,7 +89,7 @@ const addJoinCommand = (program: Command, context: Context): void => {
     const token = typed ?? (context.io.environment['HSMLAB_JOIN_TOKEN'] || undefined)
     if (options.detach !== true) return joinHere(context, token, options)
     const folder = context.dataHere(options)
-    const args = program.args.filter((argument) => !/^(?:-d+|--detach|--json)$/.test(argument))
+    const args = inheritedArguments(program.args)
     context.printOutcome(await runDetached(folder, [...args, '--data', folder], () => joinedOn(folder)), options)
   })
 }

@@ -6,7 +6,7 @@ import type { Leniency, LogLevel } from '@hsmlab/ports'
 import { hideLogins, type NatsOptions, type UpOptions } from '@hsmlab/instance'
 import { type ClientSwitches, readAddress } from '@hsmlab/instance/facts'
 import type { Problem } from '@hsmlab/protocol/local'
-import { startDetached } from '../detach.ts'
+import { inheritedArguments, startDetached } from '../detach.ts'
 import { down } from '../down.ts'
 import { env, type EnvOptions } from '../env.ts'
 import { ENV_FORMATS } from '../env-format.ts'
@@ -110,7 +110,7 @@ const upInBackground = async (
   settled: ResolvedSettings,
 ): Promise<void> => {
   const folder = context.dataHere(options)
-  const others = [...typed, ...settled.args].filter((argument) => !/^(?:-d+|--detach|--json)$/.test(argument))
+  const others = inheritedArguments([...typed, ...settled.args])
   const { args, variables } = hideLogins(
     [...others, '--no-config', '--data', folder],
     [...options.nats, ...options.natsMonitor],

@@ -54,6 +54,8 @@ export const privateOptionsOf = async (
   const options = command.opts<Omit<Up, 'port' | 'console'> & Readonly<{ port?: number }>>()
   if (options.hsms !== undefined && (options.from ?? options.empty) !== undefined)
     reader.warn(`--hsms ${options.hsms} is not used, because --${options.empty ? 'empty' : 'from'} creates no cluster.`)
+  if (options.mode !== undefined && options.empty === true)
+    reader.warn(`--mode ${options.mode} is not used, because --empty creates no cluster.`)
   const ofUp = upOptionsOf({ port: 0, consolePort: 0, ...options, console: true }, reader.environment)
   return E.right({ ...ofUp, origin: settled.right.origin })
 }

@@ -30,6 +30,7 @@ import { addLearnCommand } from './learn-command.ts'
 import { addLifecycleCommands } from './lifecycle-commands.ts'
 import { manualText } from './manual.ts'
 import { addMetricsCommand } from './metrics-command.ts'
+import { refuseRepeats } from './refuse-repeats.ts'
 import { addRunCommands } from './run-commands.ts'
 import { addShortHelp, type ShortHelp } from './short-help.ts'
 import { addSimulateCommand } from './simulate-command.ts'
@@ -133,7 +134,7 @@ export const programOf = (context: Context): Command => {
   describeSavedStates(program)
   groupCommands(program, COMMAND_GROUPS)
   addShortHelp(program, SHORT_HELP, context)
-  return program
+  return refuseRepeats(program)
 }
 
 /** Runs `hsmlab` with `args`, and resolves to its exit code. */

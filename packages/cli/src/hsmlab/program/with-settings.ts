@@ -6,6 +6,7 @@ import type { SettingsOrigin } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Limit } from '@hsmlab/profile'
 import { findSettings } from './find-settings.ts'
+import { unusedOption } from './unused-option.ts'
 
 /** Whether HSMLAB_DATA sets the data folder. All tools read that variable. */
 const namesData = ({ HSMLAB_DATA: named = '' }: Environment): boolean => named !== ''
@@ -65,10 +66,12 @@ const applySettings = async (
 
 /**
  * Sets the options of `command` from its settings file, which `--config` can name. Command-line options take precedence. Warns of a Region
- * without CloudHSM.
+ * without CloudHSM. Left: the file is invalid, or an option would have no effect.
  */
 export const withSettings: typeof applySettings = async (command, reader) => {
   const applied = await applySettings(command, reader)
+  const message = E.isRight(applied) ? unusedOption(command) : undefined
+  if (message !== undefined) return E.left({ code: 'InvalidArgument', message })
   const { region: regions = [] } = command.opts<{ region?: ReadonlyArray<string> }>()
   const warning = regionWarning(regions[0] ?? reader.environment['HSMLAB_REGION'] ?? '')
   if (warning !== undefined) reader.warn(warning)
