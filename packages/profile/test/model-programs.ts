@@ -100,6 +100,7 @@ export const profiled = async (instanceCount = 1) => {
         atMicros: START_MICROS,
         micros: micros - START_MICROS,
         refusals: mergedCauses([]),
+        rulesOff: [],
       }
       const profile = profileOf(
         run,

@@ -66,14 +66,23 @@ test('without calls or without counts, no limit holds and no text claims that th
   const empty = await world.end([limit('warnings', 0)])
   const ended = await world.profiler.api.endProfile()
   if (E.isRight(ended)) return t.fail('A profile that does not run has counts.')
-  const lost = profileOf({ command: 'model', exitCode: 0, atMicros: 0, micros: 1, refusals: empty.refusals }, ended, [
-    limit('warnings', 0),
-  ])
+  const lost = profileOf(
+    { command: 'model', exitCode: 0, atMicros: 0, micros: 1, refusals: empty.refusals, rulesOff: [] },
+    ended,
+    [limit('warnings', 0)],
+  )
   t.deepEqual([empty.verdict, lost.verdict, 'warnings' in lost], ['no-calls', 'not-recorded', false])
   for (const profile of [empty, lost]) {
     t.like(profile.limits, [{ outcome: 'not-checked' }])
     t.notRegex(summaryLines(profile).join() + profilePage(profile), /no warnings|badge passed/i)
   }
+})
+
+test('the text and the page name the default rules that were off', async (t) => {
+  const profile = await (await profiled()).end([])
+  const lenient = { ...profile, rulesOff: ['failover'] }
+  for (const text of [summaryLines(lenient).join(), profilePage(lenient)]) t.regex(text, /rule is off \(failover\)/)
+  t.notRegex(summaryLines(profile).join(), /off/)
 })
 
 test('a limit with an unknown name is refused with the nearest name', async (t) => {

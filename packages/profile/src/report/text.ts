@@ -1,5 +1,6 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
+import { rulesOffText } from '@hsmlab/ports'
 import { isFailure, programName } from '@hsmlab/protocol/local'
 import { type CheckedLimit, PER_OPERATION } from '../rules/limits.ts'
 import type { ProfileFigures, Profile } from '../rules/profile.ts'
@@ -79,5 +80,6 @@ export const summaryLines = (profile: Profile): ReadonlyArray<string> => [
   ...(profile.exitCode === 0
     ? []
     : [`The command ended with exit code ${profile.exitCode}, so it may not have made all its calls.`]),
+  ...[rulesOffText(profile.rulesOff) ?? []].flat(),
   ...profile.limits.map(limitLine),
 ]

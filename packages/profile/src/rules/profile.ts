@@ -13,6 +13,8 @@ type CommandRun = Readonly<{
   atMicros: number
   micros: number
   refusals: RefusalCauses
+  /** The rules that hold by default, and were off in an instance of the run. */
+  rulesOff: ReadonlyArray<string>
 }>
 
 export type ProfileFigures = Omit<Usage, 'retries' | 'leniencies' | 'programsOfServices'> &

@@ -76,9 +76,13 @@ export const profileRun = async (
   if (problem !== undefined) return E.left({ exit: RUN_EXIT.notStarted, problem })
   const counted: E.Either<Problem, ReadonlyArray<CallCounts>>[] = []
   const refused = runRefusals()
+  const rulesOff = new Set<string>()
   let startMicros: number | undefined
   return E.right({
     watch: async (dataDirectory) => {
+      const status = await withControl(dataDirectory, ({ call }) => call('status', {}))
+      if (E.isLeft(status)) return status
+      for (const rule of status.right.rulesOff ?? []) rulesOff.add(rule)
       const started = await withControl(dataDirectory, ({ call }) => call('startProfile', {}))
       if (E.isLeft(started)) return started
       startMicros ??= Math.round(systemClock.wallMicros())
@@ -101,7 +105,7 @@ export const profileRun = async (
       )
       const refusals = refused.collected()
       const profile = profileOf(
-        { command, exitCode, atMicros, micros: endMicros - atMicros, refusals },
+        { command, exitCode, atMicros, micros: endMicros - atMicros, refusals, rulesOff: [...rulesOff] },
         services,
         limits,
       )
