@@ -79,7 +79,8 @@ test('in examples/compose, the signer outlasts lost zones, and the incidents giv
 test('the container of examples/compose works again after random faults', async (t) => {
   const example = await openExample(t)
   if (example === undefined) return
-  const random = 'random --scenario zones.yaml --seed 2'
+  await example.type(`sed '/^timeline:/,$d' zones.yaml > signer.yaml`)
+  const random = 'random --scenario signer.yaml --seed 2'
   const commands = commandsUnder(PAGE, 'An application that signs while zones fail')
   const text = await example.type(commands.replace('zones.yaml', () => random))
   t.regex(text, /random: PASSED[^]*Assertion passed: every client and service works/)

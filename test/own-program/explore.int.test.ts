@@ -40,6 +40,33 @@ test('explore finds that an SDK retry creates a second KMS key, and its scenario
   t.regex(repeated.text, /the run leaves an extra KMS key/)
 })
 
+test('explore searches each client of a scenario, names the rules that are off, and leaves no earlier report', async (t) => {
+  const home = await privateHome(t)
+  await writeMaker(home)
+  const reader = [
+    NODE,
+    '-e',
+    `new (require(${JSON.stringify(join(root, 'node_modules/@aws-sdk/client-kms'))}).KMS)().listKeys({})`,
+  ]
+  const load = [
+    { name: 'reader', kind: 'command', command: reader },
+    { name: 'maker', kind: 'command', command: [NODE, 'make-key.cjs'] },
+  ]
+  await writeFile(home.file('two.yaml'), JSON.stringify({ name: 'two', duration: '1s', load }))
+  const common = ['--scenario', 'two.yaml', '--empty', '--jobs', '1', '--allow-rule', 'failover']
+  const found = await runExplore(home, ...common, '--only', 'lost-answer')
+  t.like(found, { status: 1, rulesOff: ['failover'] })
+  t.deepEqual(idsOf(found), ['leaves-more/kms-key/kms:CreateKey#1@maker'])
+  t.like(found, { calls: [{ test: 'reader' }, { test: 'maker' }] })
+  t.regex(await readFile(home.file(found.page), 'utf8'), /A default rule is off \(failover\)/)
+  t.regex((await home.hsmlab('chaos', 'run', found.findings[0]?.scenario ?? '')).text, /leaves an extra KMS key/)
+
+  const misspelled = await home.hsmlab('chaos', 'explore', ...common, '--only', 'kms:CreateKye,kms:ListKeys')
+  t.is(misspelled.status, 2)
+  t.regex(misspelled.text, /matches --only kms:CreateKye\./)
+  await t.throwsAsync(readFile(home.file(found.page)), { code: 'ENOENT' })
+})
+
 test('explore takes the program from a scenario, gives it an input, and passes with an accepted finding', async (t) => {
   const home = await privateHome(t)
   await writeMaker(home)

@@ -8,24 +8,25 @@ import { countText } from '@hsmlab/event-sourcing'
 import { type Host, withHosts, type PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { Recipe } from '@hsmlab/scenario'
-import { commandsOn, commandText, PORT, reachesHsm, type Subject } from '@hsmlab/scenario/engine'
-import { containerProblem } from './host/container-command.ts'
+import { commandsOn, PORT, type Subject } from '@hsmlab/scenario/engine'
+import { recipeProblem } from './host/container-command.ts'
 import { hostLab } from './host/host-lab.ts'
 import { prepare } from './host/prepare.ts'
 import { watchingFolder } from './host/shared-files.ts'
-import { keyOf, type Outage } from './plan/plan.ts'
-import type { Selection } from './plan/selection.ts'
+import { keyOf } from './plan/plan.ts'
+import { type Selection, unmatchedCalls } from './plan/selection.ts'
 import { omittedRunsOf, omittedText } from './report/coverage.ts'
 import { roughTime, runMillisOf } from './report/estimate.ts'
 import { reportPage } from './report/page.ts'
 import { type Report, reportOf } from './report/report.ts'
+import { baselineOf, clientRunner, type Clients, measureClients, outagesFor, splitPlan } from './search/clients.ts'
+import { scenarioOf } from './search/finding-scenario.ts'
 import { sentenceOf } from './search/findings.ts'
-import { scenarioOf } from './search/recipe.ts'
+import { commandsText } from './search/recipe.ts'
 import { type Finding, search, type SearchOptions, type SearchResult } from './search/search.ts'
 import { type ListOptions, type RunList, runListOf } from './search/run-list.ts'
 import { type Baseline, measureBaseline } from './trial/baseline.ts'
 import { catchLabFailure, INTERRUPTION, type Lab } from './trial/lab.ts'
-import { planRunner } from './trial/plan-runner.ts'
 
 export type ExploreOptions = Readonly<{
   recipe: Recipe
@@ -59,18 +60,12 @@ const defaultJobs = (): number => Math.min(JOBS_DEFAULT_MAX, 2 * availableParall
 const hasFixedPort = ({ ready, request }: Subject): boolean =>
   ready?.port !== undefined || [ready?.url, request?.url].some((url) => url?.includes(PORT) === false)
 
-const restrictionOf = (subject: Subject, { twice }: Baseline): ListOptions['restriction'] => {
-  if (twice === undefined) return 'suite'
-  return hasFixedPort(subject) ? 'fixed-port' : undefined
+const restrictionOf = (clients: Clients): ListOptions['restriction'] => {
+  if (clients.some(({ baseline }) => baseline.twice === undefined)) return 'suite'
+  return clients.some(({ subject }) => hasFixedPort(subject)) ? 'fixed-port' : undefined
 }
 
-/** Only a program that uses the HSMs gets outages. In a suite that names its tests, the first such test gets them. */
-const outagesFor = ({ calls }: Baseline, outages: ReadonlyArray<Outage>): ReadonlyArray<Outage> => {
-  const call = calls.find((each) => each.phase !== 'start-up' && reachesHsm(each))
-  if (call === undefined) return []
-  const { test } = call
-  return test === undefined ? outages : outages.map((outage) => ({ ...outage, test }))
-}
+const suffixOf = (shard: ExploreOptions['shard']): string => (shard === undefined ? '' : `-shard-${shard.index}`)
 
 /** Names the scenarios after the prefixes of the ids. Findings of one run share a scenario. */
 const scenarioNames = (findings: ReadonlyArray<Finding>): ((finding: Finding) => string) => {
@@ -85,11 +80,17 @@ const scenarioNames = (findings: ReadonlyArray<Finding>): ((finding: Finding) =>
   return (finding) => names.get(keyFor(finding)) ?? ''
 }
 
-const nothingSelected = ({ calls }: Baseline, { omitted }: RunList): Problem => {
-  const names = [...new Set(calls.map(({ name }) => name))].join(', ')
+const callsText = ({ calls }: Baseline): string =>
+  `The program calls: ${[...new Set(calls.map(({ name }) => name))].join(', ')}`
+
+const nothingSelected = (baseline: Baseline, { omitted }: RunList): Problem => {
   const reasons = omittedRunsOf(omitted).map((each) => omittedText(each, false))
-  return { code: 'NoFaults', message: [`There is no fault to try. The program calls: ${names}`, ...reasons].join('\n') }
+  return { code: 'NoFaults', message: [`There is no fault to try. ${callsText(baseline)}`, ...reasons].join('\n') }
 }
+
+/** The page of a search. The reports of all shards may end up in one folder. */
+export const pagePath = (folder: string, shard: ExploreOptions['shard']): string =>
+  join(folder, `explore${suffixOf(shard)}.html`)
 
 type SearchSummary = Readonly<{
   result: SearchResult
@@ -100,11 +101,11 @@ type SearchSummary = Readonly<{
 
 const searchOn = async (
   labOf: (job: number, subject: Subject) => Lab,
-  baseline: Baseline,
+  clients: Clients,
   options: ExploreOptions & ListOptions & Readonly<{ jobs: number }>,
 ): AsyncResult<SearchSummary> => {
-  const { seconds = Infinity, signal, recipe } = options
-  const { run, leftOut } = planRunner(recipe.subject, baseline, signal)
+  const { seconds = Infinity, signal } = options
+  const { run, leftOut } = clientRunner(clients, signal)
   const begin = performance.now()
   let runs = 0
   let problem: Problem | undefined
@@ -123,13 +124,13 @@ const searchOn = async (
     },
   })
   return problem === undefined
-    ? E.right({ result, runs, leftOut, millis: Math.round(performance.now() - begin) })
+    ? E.right({ result, runs, leftOut: leftOut(), millis: Math.round(performance.now() - begin) })
     : E.left(problem)
 }
 
 const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions): AsyncResult<Report> => {
   const { recipe, instance, seconds, shard, reportFolder, signal, log } = options
-  const unusable = containerProblem(recipe.subject.command)
+  const unusable = recipeProblem(recipe)
   if (unusable !== undefined) return E.left(unusable)
   const state = await prepare(hostOf(0), instance, recipe, signal)
   if (E.isLeft(state)) return state
@@ -139,18 +140,24 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
     void warnings.push(
       `The file ${path} changed during a run, and is not reset between runs. Keep a run's files in $HSMLAB_DATA.`,
     )
-  const measured = await catchLabFailure(() =>
-    measureBaseline(labOf(0, recipe.subject), recipe.subject, signal, (run) => watchingFolder(run, onWrite)),
+  const measured = await measureClients(recipe, (subject) =>
+    measureBaseline(labOf(0, subject), subject, signal, (run) => watchingFolder(run, onWrite)),
   )
   if (E.isLeft(measured)) return measured
-  const baseline = measured.right
-  const { calls, millis, limits } = baseline
-  const jobs = options.jobs ?? (warnings.length > 0 || hasFixedPort(recipe.subject) ? 1 : defaultJobs())
+  const [clients, baseline] = [measured.right, baselineOf(measured.right)]
+  const { calls, millis } = baseline
+  const isShared = warnings.length > 0 || clients.some(({ subject }) => hasFixedPort(subject))
+  const jobs = options.jobs ?? (isShared ? 1 : defaultJobs())
   const listed = {
     ...options,
     calls,
-    outages: outagesFor(baseline, state.right.outages),
-    restriction: restrictionOf(recipe.subject, baseline),
+    outages: outagesFor(clients, state.right.outages),
+    restriction: restrictionOf(clients),
+  }
+  const unmatched = unmatchedCalls(options.selection, calls)
+  if (unmatched.length > 0) {
+    const message = `No call of the clean run matches ${unmatched.join(' or ')}. Correct or remove that. ${callsText(baseline)}`
+    return E.left({ code: 'InvalidArgument', message })
   }
   const list = runListOf(listed)
   if (list.plans.length === 0 && !list.omitted.some(({ reason }) => reason === 'shard'))
@@ -158,27 +165,28 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
 
   const limit = seconds === undefined ? '' : `, for up to ${seconds} s`
   const tests = new Set(calls.flatMap(({ test }) => test ?? [])).size
-  const estimate = (list.plans.length * runMillisOf(baseline, tests)) / Math.min(jobs, availableParallelism())
+  const estimate =
+    (list.plans.length * runMillisOf(baseline, recipe.clients === undefined ? tests : 0)) /
+    Math.min(jobs, availableParallelism())
   log(
-    `The clean run made ${countText(calls.length, 'call')}${tests === 0 ? '' : ` in ${countText(tests, 'test')},`} in ${(millis / 1000).toFixed(1)} s. Trying ${countText(list.plans.length, 'fault')} in ${countText(jobs, 'job')}${limit}. Without hangs and stalls, that takes ${roughTime(estimate)}.`,
+    `The clean run made ${countText(calls.length, 'call')}${tests === 0 ? '' : ` in ${countText(tests, recipe.clients === undefined ? 'test' : 'client')},`} in ${(millis / 1000).toFixed(1)} s. Trying ${countText(list.plans.length, 'fault')} in ${countText(jobs, 'job')}${limit}. Without hangs and stalls, that takes ${roughTime(estimate)}.`,
   )
-  const searched = await searchOn(labOf, baseline, { ...listed, jobs })
+  const searched = await searchOn(labOf, clients, { ...listed, jobs })
   if (E.isLeft(searched)) return searched
 
   const { result, ...facts } = searched.right
   const { masked } = commandsOn(instance.environment, signal)
   const nameOf = scenarioNames(result.findings)
-  // The reports of all shards may end up in one folder.
-  const suffix = shard === undefined ? '' : `-shard-${shard.index}`
-  const scenarioPath = (finding: Finding): string => join(reportFolder, `${nameOf(finding)}${suffix}.yaml`)
+  const scenarioPath = (finding: Finding): string => join(reportFolder, `${nameOf(finding)}${suffixOf(shard)}.yaml`)
   const report = reportOf(
     {
       ...facts,
-      command: masked(commandText(recipe.subject.command)),
+      command: masked(commandsText(recipe)),
       seed: options.seed,
       failOn: options.failOn,
       isInterrupted: signal.aborted,
-      page: join(reportFolder, `explore${suffix}.html`),
+      page: pagePath(reportFolder, shard),
+      rulesOff: state.right.rulesOff,
       ...(shard && { shard }),
       warnings,
       acceptances: options.acceptances,
@@ -189,10 +197,10 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
     result,
   )
   const setup = { ...recipe.setup, ...(instance.empty && { product: 'empty' as const }) }
-  const limited = { ...recipe, setup, subject: { ...recipe.subject, timeout: limits.timeout } }
   for (const finding of result.findings.toReversed()) {
-    const { example } = finding
-    await writeFile(scenarioPath(finding), scenarioOf(nameOf(finding), sentenceOf(example), example.plan, limited))
+    const { client, plan } = splitPlan(clients, finding.example.plan)
+    const limited = { ...recipe, setup, subject: { ...client.subject, timeout: client.baseline.limits.timeout } }
+    await writeFile(scenarioPath(finding), scenarioOf(nameOf(finding), sentenceOf(finding.example), plan, limited))
   }
   await writeFile(report.page, reportPage(report))
   return E.right(report)

@@ -1,4 +1,4 @@
-export { explore } from './explore.ts'
+export { explore, pagePath } from './explore.ts'
 export { exploreJunit } from './report/junit.ts'
 export { searchPort } from './search-port.ts'
 export { type RanIncidents, runIncidents } from './incidents/run-incidents.ts'

@@ -3,6 +3,7 @@ import { isWaived } from '@hsmlab/scenario'
 import type { ExitEvidence } from '@hsmlab/scenario/engine'
 import { incidentsJunit } from '../src/incidents/junit.ts'
 import { incidentsPage } from '../src/incidents/page.ts'
+import { tableVerdict } from '../src/incidents/table.ts'
 import { incidentOfModel, type IncidentOptions, type Program } from './model-incident.ts'
 
 const careful: Program =
@@ -259,7 +260,14 @@ test("the page and the JUnit file have each outcome, and show the user's text as
     await incidentOfModel(withoutRetry, { failOn: 4 }),
   ]
   const incidents = results.map((result, i) => ({ ...result, name: `n${i}`, title: evil, source: 'a page' }))
-  const table = { command: evil, deployment: '', incidents, skipped: ['new-key'] }
+  const table = {
+    verdict: tableVerdict(incidents),
+    command: evil,
+    deployment: '',
+    rulesOff: [],
+    incidents,
+    skipped: ['new-key'],
+  }
   t.regex(incidentsJunit(table), /tests="5" failures="1" errors="1" skipped="2"/)
   t.true(
     incidentsPage(table).includes(
@@ -267,6 +275,25 @@ test("the page and the JUnit file have each outcome, and show the user's text as
     ),
   )
   for (const text of [incidentsJunit(table), incidentsPage(table)]) t.false(text.includes('<script'))
+})
+
+test('incidents that hit nothing, or whose fault missed its call, are inconclusive in every report', (t) => {
+  const row = { name: 'n', title: '', source: '', found: '' }
+  const [survived, notHit] = [{ ...row, outcome: 'survived' } as const, { ...row, outcome: 'not hit' } as const]
+  t.is(tableVerdict([survived, notHit]), 'passed')
+  for (const incidents of [[notHit], [survived, { ...notHit, isMissed: true } as const]]) {
+    const table = {
+      verdict: tableVerdict(incidents),
+      command: '',
+      deployment: '',
+      rulesOff: [],
+      incidents,
+      skipped: [],
+    }
+    t.is(table.verdict, 'inconclusive')
+    t.regex(incidentsJunit(table), /errors="1"/)
+    t.regex(incidentsPage(table), /INCONCLUSIVE/)
+  }
 })
 
 test('a check that keeps failing with the error of an outage never passes, whatever is waived', async (t) => {

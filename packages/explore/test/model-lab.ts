@@ -299,6 +299,7 @@ export const exploreModel = (model: Model, options: Options = {}): Promise<Repor
       millis: 0,
       page: '',
       warnings: [],
+      rulesOff: [],
       ...(options.shard && { shard: options.shard }),
     }
     const report = reportOf(

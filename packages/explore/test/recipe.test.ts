@@ -10,7 +10,19 @@ const BUILT_IN = 'load: [{ name: signers, kind: sign-p256 }]'
 const CONTAINER = `program: { service: shop, ready: { port: 8080 } }\nload: [${WEB}]`
 
 const CASES = [
-  ['a command client is the program', `load: [${WEB}, ${BATCH}]`, undefined, { command: 'sign', timeout: 2000 }],
+  ['a command client is the program', `load: [${BATCH}]`, undefined, { command: 'sign', timeout: 2000 }],
+  [
+    'a request needs a program',
+    `load: [${WEB}, ${BATCH}]`,
+    undefined,
+    'its client web has no program to call. Add a program, or remove that client',
+  ],
+  [
+    'one command does not replace two',
+    `load: [${BATCH}, { name: other, kind: command, command: verify }]`,
+    'mine',
+    'one command cannot replace its clients batch, other. Remove the command after --',
+  ],
   [
     'a command client is the request of a program',
     `program: { command: serve }\nload: [${BATCH}]`,

@@ -4,9 +4,11 @@ import { CLI_CALLS, PKCS11_FUNCTIONS, readFault, STALE_ACTIONS } from '@hsmlab/p
 import { exploreStepOf, readScenario } from '@hsmlab/scenario'
 import { apiOf, type Call } from '../src/plan/failure-modes.ts'
 import { injectionOf, keyOf, type Outage, type Plan, planOfStep } from '../src/plan/plan.ts'
+import { unmatchedCalls } from '../src/plan/selection.ts'
 import type { Report } from '../src/report/report.ts'
 import { faultsOf, runListOf, RUNS_MAX } from '../src/search/run-list.ts'
-import { recipeOf, scenarioOf, setupStep } from '../src/search/recipe.ts'
+import { scenarioOf } from '../src/search/finding-scenario.ts'
+import { recipeOf, setupStep } from '../src/search/recipe.ts'
 import { search, type SearchOptions, type SearchResult } from '../src/search/search.ts'
 import { hasCrashed, type Symptom } from '../src/trial/symptom.ts'
 import { exploreModel, type Model } from './model-lab.ts'
@@ -177,6 +179,25 @@ test('the shards together try and find exactly what one search does', async (t) 
     t.deepEqual(shards.flatMap(triedIn).toSorted(), triedIn(whole).toSorted())
     t.deepEqual(idsIn(shards), idsIn([whole]))
   }
+})
+
+test('a shard without a fault is inconclusive', async (t) => {
+  const selection = { only: ['kms:GenerateRandom', 'error'], skip: [] }
+  const command: Model['command'] = (world) =>
+    retrying(world, STYLE)(() => world.call('kms:GenerateRandom', () => undefined))
+  const verdicts = await Promise.all(
+    [1, 2].map(
+      async (index) =>
+        (await exploreModel({ objects: {}, command }, { selection, shard: { index, count: 2 } })).verdict,
+    ),
+  )
+  t.deepEqual(verdicts.toSorted(), ['inconclusive', 'passed'])
+})
+
+test('each name in --only and --skip must match a call of the clean run', (t) => {
+  const calls = [{ api: 'pkcs11', name: 'C_Login', nth: 1 }] as const
+  const selection = { only: ['C_Sing', 'C_Login', 'error'], skip: ['C_*', 'C_Login#2'] }
+  t.deepEqual(unmatchedCalls(selection, calls), ['--only C_Sing', '--skip C_Login#2'])
 })
 
 test('a success without the result of a call gets a note, and a success after a retry gets none', async (t) => {

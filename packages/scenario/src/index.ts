@@ -17,11 +17,18 @@ export type { RunEvent } from './ports/events.ts'
 export type { HsmContent, RunningInstance, CheckResult } from './ports/instance.ts'
 export { rdsClient, textIn } from './run/rds-client.ts'
 export { meantComposition, operatorOf } from './run/with-composition.ts'
-export { warningsText, listShippedScenarios, openScenario, TOPICS } from './run/open-scenario.ts'
+export {
+  isShipped,
+  warningsText,
+  listShippedScenarios,
+  openScenario,
+  type ScenarioFile,
+  TOPICS,
+} from './run/open-scenario.ts'
 export { type ScenarioResult, runScenarioFiles } from './run/run-files.ts'
 export { removeReports, removeScenarioReports } from './run/remove-reports.ts'
 export type { Progress, RunIo, ScenarioOptions } from './run/run-opened.ts'
 export { exploreStepOf, type Recipe } from './file/recipe.ts'
 export { hasRandomStep } from './file/expand-random.ts'
 export { KEPT_RUNS_MAX } from './run/keep-logs.ts'
-export { runsCommands } from './file/uses.ts'
+export { isOwnClient, runsCommands } from './file/uses.ts'

@@ -1,6 +1,7 @@
 import { system } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
-import type { Command } from '@hsmlab/scenario'
+import type { Command, Recipe } from '@hsmlab/scenario'
+import { commandsIn } from '../search/recipe.ts'
 
 const DOCKER_RUN = /^docker (?:container )?run (.*)/
 /** These commands bypass the wrapper that labels the containers of `docker run`. */
@@ -53,3 +54,7 @@ export const containerProblem = (command: Command): Problem | undefined => {
     message: `${cause}. Start the program with: docker run --hsmlab IMAGE (docs/guides/search.md#containers)`,
   }
 }
+
+/** Why a search or the incidents cannot test one of the commands of a recipe. */
+export const recipeProblem = (recipe: Recipe): Problem | undefined =>
+  commandsIn(recipe).map(containerProblem).find(Boolean)

@@ -27,7 +27,7 @@ import { outagesOf } from '../search/run-list.ts'
 import type { RunSetup } from './host-lab.ts'
 import { saveSetupFiles } from './setup-files.ts'
 
-export type StartingState = RunSetup & Readonly<{ outages: ReadonlyArray<Outage> }>
+export type StartingState = RunSetup & Readonly<{ outages: ReadonlyArray<Outage>; rulesOff: ReadonlyArray<string> }>
 
 const INPUT_BYTES_MAX = 64 * 1024 * 1024
 
@@ -61,6 +61,7 @@ export const saveStartingState = async (
       stateOrigin: instance.stateOrigin ?? { stateFile: instance.stateFile, fixturesFile: instance.fixturesFile },
     },
     outages: outagesOf(withOneCluster(status.right)),
+    rulesOff: status.right.rulesOff ?? [],
   })
 }
 

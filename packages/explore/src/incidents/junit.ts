@@ -16,6 +16,11 @@ export const incidentsJunit = (table: IncidentTable): string => {
     const [message = '', ...details] = incidentLines(row)
     return { name: `${row.name}: ${row.title}`, message, details: details.join('\n'), ...OUTCOMES[resultText(row)] }
   })
+  const unproven: ReadonlyArray<JunitCase> =
+    table.verdict === 'inconclusive'
+      ? [{ name: 'the incidents reach a verdict', outcome: 'error', message: countsText(table) }]
+      : []
   const millis = table.incidents.reduce((sum, { report }) => sum + (report?.loadMillis ?? 0), 0)
-  return junitDocument([{ name: 'incidents', cases, millis, output: `${table.deployment} ${countsText(table)}` }])
+  const output = `${table.deployment} ${countsText(table)}`
+  return junitDocument([{ name: 'incidents', cases: [...cases, ...unproven], millis, output }])
 }

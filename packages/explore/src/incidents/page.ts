@@ -11,9 +11,11 @@ const STYLE_OF: Readonly<Record<ReturnType<typeof resultText>, string>> = {
   'not run': 'warned',
 }
 
+const anchorOf = ({ name, client }: IncidentRow): string => (client === undefined ? name : `${name}-${client}`)
+
 const tableRow = (row: IncidentRow): Markup =>
   html`<tr>
-    <td class="lead-cell"><a href="#${row.name}">${row.title}</a></td>
+    <td class="lead-cell"><a href="#${anchorOf(row)}">${row.title}</a></td>
     <td class="${STYLE_OF[resultText(row)]} result">${resultText(row)}</td>
     ${cellsOf(row)
       .slice(2)
@@ -30,7 +32,7 @@ const section = (row: IncidentRow): Markup => {
           <summary>The run of the scenario ${name}</summary>
           ${reportSections(report)}
         </details>`
-  return html`<h2 id="${name}">${title}: <span class="${STYLE_OF[outcome]}">${outcome}</span></h2>
+  return html`<h2 id="${anchorOf(row)}">${title}: <span class="${STYLE_OF[outcome]}">${outcome}</span></h2>
     <section class="card">
       ${incidentLines(row).map((line) => html`<p class="reason">${line}</p>`)}
       <p class="faint">Source: ${source}</p>

@@ -1,28 +1,31 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { countText } from '@hsmlab/event-sourcing'
+import { rulesOffText } from '@hsmlab/ports'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Recipe, Report, RunIo, ScenarioOptions } from '@hsmlab/scenario'
 import {
+  type ClientRun,
   commandsOn,
-  commandText,
   firstSentence,
   type IncidentResult,
   NEEDS_SERVER,
   openShippedScenarios,
   prepareReports,
   runOpened,
+  runsOf,
   type ScenarioFile,
   withSetup,
   writeReport,
 } from '@hsmlab/scenario/engine'
-import { containerProblem } from '../host/container-command.ts'
+import { recipeProblem } from '../host/container-command.ts'
 import { timersText } from '../report/text.ts'
+import { commandsText } from '../search/recipe.ts'
 import { FULL_WAIT_MILLIS } from '../trial/recovery.ts'
 import { incidentsJunit } from './junit.ts'
 import { incidentsPage } from './page.ts'
 import { FILES_NOT_CHECKED } from './result.ts'
-import type { IncidentRow, IncidentTable } from './table.ts'
+import { type IncidentRow, type IncidentTable, tableVerdict } from './table.ts'
 
 /** The table, and the paths of its files. */
 export type RanIncidents = IncidentTable & Readonly<{ html: string; json: string; junit: string }>
@@ -53,23 +56,30 @@ const incidentsWithout = async (skip: ReadonlyArray<string>): AsyncResult<Readon
   return E.left({ code: 'InvalidArgument', message })
 }
 
-const rowOf = ({ scenario }: ScenarioFile, result: IncidentResult, report?: Report): IncidentRow => ({
+const rowOf = ({ file: { scenario }, client }: ClientRun, result: IncidentResult, report?: Report): IncidentRow => ({
   name: scenario.name,
-  title: firstSentence(scenario.description ?? '').replace(/\.$/, ''),
+  ...(client !== undefined && { client }),
+  title: firstSentence(scenario.description ?? '').replace(/\.$/, '') + (client === undefined ? '' : `, for ${client}`),
   source: scenario.incident?.source.trim() ?? '',
   ...result,
   ...(report !== undefined && { report }),
 })
 
-const deploymentText = (rows: ReadonlyArray<IncidentRow>, { recipe, strict }: IncidentOptions): string => {
+const rulesOffIn = (rows: ReadonlyArray<IncidentRow>): ReadonlyArray<string> => [
+  ...new Set(rows.flatMap(({ report }) => report?.rulesOff ?? [])),
+]
+
+const deploymentText = (rows: ReadonlyArray<IncidentRow>, { recipe }: IncidentOptions): string => {
   const { configure, reconfigure, request, watch } = recipe.subject
   const hsms = rows.find(({ report }) => report !== undefined)?.report?.hsmsAtStart
   const when = reconfigure === true ? 'before each start' : 'once'
   const client = configure === undefined ? "hsmlab's own client settings" : `a client that is configured ${when}`
   const program =
     recipe.service === undefined ? `${client}.` : `the container of the service ${recipe.service}. ${FILES_NOT_CHECKED}`
-  const lenient = strict === false ? ' Strict mode was off, so a program that survived may still fail on AWS.' : ''
-  return `The deployment has ${hsms === undefined ? '' : `${countText(hsms, 'HSM')}, and `}${program}${lenient}${request === undefined ? '' : ` ${timersText(watch)}`}`
+  const notes = [rulesOffText(rulesOffIn(rows)) ?? [], request === undefined ? [] : timersText(watch)].flat()
+  return [`The deployment has ${hsms === undefined ? '' : `${countText(hsms, 'HSM')}, and `}${program}`, ...notes].join(
+    ' ',
+  )
 }
 
 const runAll = async (
@@ -80,24 +90,25 @@ const runAll = async (
   signal: AbortSignal,
 ): AsyncResult<ReadonlyArray<IncidentRow>> => {
   const rows: IncidentRow[] = []
-  const run = async (file: ScenarioFile): AsyncResult<IncidentRow> => {
-    const result = signal.aborted ? undefined : await runOpened(file, options, io, signal)
+  const run = async (own: ClientRun): AsyncResult<IncidentRow> => {
+    const result = signal.aborted ? undefined : await runOpened(own.opened, own.options, io, signal)
     if (result !== undefined && E.isRight(result) && result.right.incident !== undefined)
-      return E.right(rowOf(file, result.right.incident, result.right))
+      return E.right(rowOf(own, result.right.incident, result.right))
     if (result === undefined || E.isRight(result) || signal.aborted)
-      return E.right(rowOf(file, { outcome: 'not run', found: 'The run was interrupted.' }))
+      return E.right(rowOf(own, { outcome: 'not run', found: 'The run was interrupted.' }))
     const { code, message: found } = result.left
-    if (code === NEEDS_SERVER) return E.right(rowOf(file, { outcome: 'not hit', found }))
-    // A program that does not work without faults would fail in the same way before every incident.
-    return rows.some(({ report }) => report !== undefined)
-      ? E.right(rowOf(file, { outcome: 'not run', found }))
-      : result
+    if (code === NEEDS_SERVER) return E.right(rowOf(own, { outcome: 'not hit', found }))
+    // A client that does not work without faults would fail in the same way before every incident.
+    if (rows.some(({ client, report }) => client === own.client && report !== undefined))
+      return E.right(rowOf(own, { outcome: 'not run', found }))
+    return own.client === undefined ? result : E.left({ code, message: `The client ${own.client}: ${found}` })
   }
-  for (const file of files) {
-    const row = await run(file)
+  const runs = runsOf(files, options)
+  for (const own of runs) {
+    const row = await run(own)
     if (E.isLeft(row)) return row
     rows.push(row.right)
-    if (!signal.aborted) onIncident(row.right, rows.length, files.length)
+    if (!signal.aborted) onIncident(row.right, rows.length, runs.length)
   }
   return E.right(rows)
 }
@@ -112,7 +123,7 @@ export const runIncidents = async (
   onIncident: OnIncident,
   signal: AbortSignal,
 ): AsyncResult<RanIncidents> => {
-  const unusable = options.docker === undefined ? containerProblem(options.recipe.subject.command) : undefined
+  const unusable = options.docker === undefined ? recipeProblem(options.recipe) : undefined
   if (unusable !== undefined) return E.left(unusable)
   const shipped = await incidentsWithout(options.skip)
   if (E.isLeft(shipped)) return shipped
@@ -132,7 +143,9 @@ export const runIncidents = async (
   )
   if (E.isLeft(rows)) return rows
   const table = {
-    command: commandsOn(io.environment, signal).masked(commandText(options.recipe.subject.command)),
+    verdict: tableVerdict(rows.right),
+    command: commandsOn(io.environment, signal).masked(commandsText(options.recipe)),
+    rulesOff: rulesOffIn(rows.right),
     deployment: deploymentText(rows.right, options),
     incidents: rows.right,
     skipped: [...new Set(options.skip)],

@@ -1,5 +1,6 @@
 import { namesAction } from '@hsmlab/protocol/local'
 import { FAILURE_MODES, PHASES } from '@hsmlab/scenario/engine'
+import type { Call } from './failure-modes.ts'
 import { phaseOf, type PlannedFault } from './plan.ts'
 
 /** The values of `--only` and `--skip`: names of faults, phases, and calls such as `C_Sign`, `kms:*` or `kms:Encrypt#2`. */
@@ -13,12 +14,23 @@ export const SELECTOR_NAMES: ReadonlyArray<string> = [...FAULT_NAMES, ...PHASES]
 
 export const isSelector = (text: string): boolean => SELECTOR_NAMES.includes(text) || CALL.test(text)
 
+const namesCall = (selector: string, call: Call): boolean => {
+  const [, name = '', nth] = CALL.exec(selector) ?? []
+  return namesAction(name, call.name) && (nth === undefined || Number(nth) === call.nth)
+}
+
+/** The values that name a call which the program does not make, each with its option. A misspelled name is one of them. */
+export const unmatchedCalls = (selection: Selection, calls: ReadonlyArray<Call>): ReadonlyArray<string> =>
+  (['only', 'skip'] as const).flatMap((option) =>
+    selection[option]
+      .filter((selector) => CALL.test(selector) && !calls.some((call) => namesCall(selector, call)))
+      .map((selector) => `--${option} ${selector}`),
+  )
+
 const matches = (selector: string, fault: PlannedFault): boolean => {
   if (selector === phaseOf(fault)) return true
   if (fault._tag === 'outage') return selector === 'outage'
-  const [, name, nth] = CALL.exec(selector) ?? []
-  if (name === undefined) return selector === fault.mode
-  return namesAction(name, fault.call.name) && (nth === undefined || Number(nth) === fault.call.nth)
+  return CALL.test(selector) ? namesCall(selector, fault.call) : selector === fault.mode
 }
 
 /** Values of `--only` of one kind are alternatives. If there are several kinds, a fault must match each of them. */

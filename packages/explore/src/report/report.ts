@@ -35,7 +35,7 @@ export type ReportedFinding = Readonly<{
   id: string
   /** The first two parts of the id. Findings with the same prefix often have the same fix. */
   prefix: string
-  /** The test of a suite in which the finding appears. */
+  /** The test of a suite, or the one of several clients, in which the finding appears. */
   test?: string
   rank: Rank
   cause: Cause
@@ -70,6 +70,8 @@ export type Report = Readonly<{
   /** The least harmful rank that fails the search. 0: none does. */
   failOn: Rank | 0
   command: string
+  /** The rules that hold by default, and were off. */
+  rulesOff: ReadonlyArray<string>
   seed: number
   isInterrupted: boolean
   shard?: Shard
@@ -143,7 +145,7 @@ const reported = (finding: Finding, scenario: string): ReportedFinding => {
 
 export type ReportOptions = Pick<
   Report,
-  'command' | 'seed' | 'isInterrupted' | 'runs' | 'millis' | 'page' | 'failOn' | 'warnings' | 'shard'
+  'command' | 'seed' | 'isInterrupted' | 'runs' | 'millis' | 'page' | 'failOn' | 'warnings' | 'shard' | 'rulesOff'
 > &
   Readonly<{
     acceptances: ReadonlyArray<Acceptance>
@@ -217,8 +219,7 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
   const notHit = missedFaultsOf(all)
   const isDone =
     omitted.every(({ reason }) => reason !== 'time' && reason !== 'test') && !searched.findings.some(isUnconfirmed)
-  const isConclusive =
-    isDone && (all.some(hasReached) || facts.shard !== undefined) && !notHit.some(({ isGap }) => isGap)
+  const isConclusive = isDone && all.some(hasReached) && !notHit.some(({ isGap }) => isGap)
   const withoutFailure = isConclusive ? 'passed' : 'inconclusive'
   return {
     version: 1,
@@ -238,6 +239,9 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
     testsLeftOut: [...leftOut.keys()],
     warnings: [
       ...facts.warnings,
+      ...(facts.shard !== undefined && isDone && !all.some(hasReached)
+        ? ['No fault of this shard hit a call, so it has checked nothing. Use fewer shards.']
+        : []),
       ...baseline.warnings,
       ...[...leftOut].map(([test, reason]) => `The test ${plainLine(test)} was not searched. ${reason}`),
       ...waitWarnings(all),

@@ -1,4 +1,5 @@
 import { countText } from '@hsmlab/event-sourcing'
+import { rulesOffText } from '@hsmlab/ports'
 import { commandText, plainLine } from '@hsmlab/scenario/engine'
 import { visible } from '@hsmlab/user-files'
 import { RANKS } from '../trial/symptom.ts'
@@ -44,7 +45,8 @@ export const coverageText = (report: Report): string => {
   const count = `${countText(runs, 'run')} in ${(millis / 1000).toFixed(1)} s, for ${countText(calls.length, 'call')} of the clean run.`
   const lines = gaps.length === 0 ? [`${count} Every planned fault was tried.`] : [count, ...gaps]
   const timers = report.watchMillis === undefined ? [] : [timersText(report.watchMillis)]
-  return [...lines, ...timers, ...(report.hasCheck || report.verdict === 'failed' ? [] : [NOT_CHECKED])].join('\n')
+  const unchecked = report.hasCheck || report.verdict === 'failed' ? [] : [NOT_CHECKED]
+  return [...lines, ...timers, ...unchecked, rulesOffText(report.rulesOff) ?? []].flat().join('\n')
 }
 
 const LABEL_WIDTH = 9

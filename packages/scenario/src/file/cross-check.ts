@@ -173,11 +173,20 @@ const checkOwnClient = ({ program }: Scenario, client: LoadClient, path: Mistake
   ]
 }
 
+/** The time at which the load ends, unless an action delays that. */
+const plannedEnd = ({ duration, timeline = [] }: Scenario): number =>
+  Math.max(duration, ...timeline.map((step) => step.at + (('for' in step ? step.for : 0) ?? 0)))
+
 const checkClient = (scenario: Scenario, client: LoadClient, i: number): Mistake[] => {
   const { key, kind, start = 0, stop = scenario.duration } = client
   const path = ['load', String(i)]
   const ofAll = [
     ...mistakeIf(start >= stop, path, 'this client stops before it starts'),
+    ...mistakeIf(
+      start < stop && start >= plannedEnd(scenario),
+      [...path, 'start'],
+      `the client ${client.name} starts after the end of the scenario; lower start, or raise duration`,
+    ),
     ...Object.entries(ONLY_FOR).flatMap(([own, kinds]) =>
       mistakeIf(own in client && !kinds.includes(kind), [...path, own], `${own} is for the kind ${kinds.join(' or ')}`),
     ),
@@ -217,11 +226,7 @@ const checkSetup = ({ setup = {} }: Scenario): Mistake[] => {
 }
 
 /** The latest time at which the load can end. An action has no time limit. */
-const endAtMost = ({ duration, timeline = [] }: Scenario): number =>
-  Math.max(
-    duration,
-    ...timeline.map((step) => (step._tag === 'action' ? Infinity : step.at + (('for' in step ? step.for : 0) ?? 0))),
-  )
+const endAtMost = (scenario: Scenario): number => (actionsOf(scenario).length > 0 ? Infinity : plannedEnd(scenario))
 
 type Calls = Readonly<{ of?: string; from?: number; to?: number }>
 

@@ -6,9 +6,12 @@ import { actionsOf } from './uses.ts'
 /** Everything that a run needs besides its faults: the instance, the steps that create the starting state, and the program. */
 export type Recipe = Readonly<{
   setup: NonNullable<Scenario['setup']>
-  strict: boolean
+  /** `undefined`: neither the command line nor the scenario says. */
+  strict: boolean | undefined
   steps: ReadonlyArray<Action>
   subject: Subject
+  /** If the scenario has several clients, each is tested on its own. `subject` is then the first one. */
+  clients?: ReadonlyArray<Readonly<{ name: string; subject: Subject }>>
   /** The program is the container of this compose service. The subject's command then only names it in reports. */
   service?: string
 }>

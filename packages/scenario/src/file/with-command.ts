@@ -35,13 +35,20 @@ const clientOf = ({ command, request, timeout }: Subject): LoadClient => {
 
 /**
  * Replaces the clients of a scenario with the user's command. A command with a request is a server: it becomes the scenario's program, and
- * the request replaces the clients. A client is kept only if a step needs its database.
+ * the request replaces the clients. A client is kept only if a step needs its database. The assertions about a replaced client apply to the command.
  */
 export const withCommand = (scenario: Scenario, subject: Subject, service?: string): Scenario => {
   const { load = [], assertions = [] } = scenario
   const { command, request, ready } = subject
   const kept = actionsOf(scenario).some(needsRows) ? load.filter(({ kind }) => kind === 'write-rows') : []
   const client = clientOf(subject)
+  const carriedOver = (each: Assertion): ReadonlyArray<Assertion> => {
+    if (!isAboutCalls(each) || kept.some(({ name }) => name === each.params.of)) return [each]
+    if (each._tag === 'successRate') return []
+    return [
+      each.params.of === undefined ? each : ({ ...each, params: { ...each.params, of: client.name } } as Assertion),
+    ]
+  }
   const what = request === undefined ? 'Your command runs in a loop' : 'Your server gets requests'
   return {
     ...scenario,
@@ -51,17 +58,19 @@ export const withCommand = (scenario: Scenario, subject: Subject, service?: stri
       program: { ...(service === undefined ? { command } : { service }), ...(ready !== undefined && { ready }) },
     }),
     load: [client, ...kept],
-    assertions: [...ratesOf(scenario, client.name), ...assertions.filter((each) => !isAboutCalls(each))],
+    assertions: [...ratesOf(scenario, client.name), ...assertions.flatMap(carriedOver)],
   }
 }
 
 /**
- * Removes what a shipped scenario expects only of its built-in clients and its own cluster: the errors of an incident's clients, and a key
- * that is created during an outage just to be found afterwards. That needs three HSMs.
+ * Removes what a shipped scenario expects only of its built-in clients and its own cluster: the durations and return codes of single calls,
+ * and a key that is created during an outage just to be found afterwards. That needs three HSMs.
  */
-export const forOwnDeployment = (scenario: Scenario, hsms = HSMS_FOR_OUTAGE): Scenario => {
-  const { incident, timeline = [], assertions = [] } = scenario
-  if (incident !== undefined) return { ...scenario, assertions: [] }
+export const forOwnDeployment = (shipped: Scenario, hsms = HSMS_FOR_OUTAGE): Scenario => {
+  const { incident, timeline = [] } = shipped
+  if (incident !== undefined) return { ...shipped, assertions: [] }
+  const assertions = (shipped.assertions ?? []).filter((each) => !isAboutCalls(each) || each._tag === 'successRate')
+  const scenario = { ...shipped, assertions }
   const [only, more] = actionsOf(scenario)
   const isNamedByFault = timeline.some(
     (step) =>

@@ -21,15 +21,18 @@ export const unusedName = (name: string, taken: Set<string>): string => {
   return unused
 }
 
-/** A file that cannot be opened has no name, so its reports are found by the path that their JSON file has recorded. */
+/**
+ * A file that cannot be opened has no name, and the run of one of several clients has a longer one. Their reports are found by the path
+ * that their JSON file has recorded.
+ */
 const earlierNamesOf = async (files: ReadonlyArray<string>, folder: string): Promise<ReadonlyArray<string>> => {
-  if (files.length === 0) return []
   const paths = new Set(files.map((file) => resolve(file)))
   const names: string[] = []
   // A folder or file that cannot be read holds no report that this run could identify.
   for (const entry of await readdir(folder).catch(() => [])) {
     const report = entry.endsWith('.json') && parseJson(await readFile(join(folder, entry), 'utf8').catch(() => ''))
-    if (EarlierReport.is(report) && paths.has(resolve(report.scenario.file))) names.push(entry.replace(/\.json$/, ''))
+    const { name, file } = EarlierReport.is(report) ? report.scenario : {}
+    if (entry === `${name}.json` && paths.has(resolve(file ?? ''))) names.push(entry.replace(/\.json$/, ''))
   }
   return names
 }
@@ -57,7 +60,7 @@ export const removeScenarioReports = async (files: ReadonlyArray<string>, paths:
   const names = [
     ...opened.flatMap((each) => (E.isRight(each) ? unusedName(each.right.scenario.name, taken) : [])),
     ...(await earlierNamesOf(
-      files.filter((_, i) => opened[i]?._tag === 'Left'),
+      opened.map((each, i) => (E.isRight(each) ? each.right.file : (files[i] ?? ''))),
       reportFolder,
     )),
   ]

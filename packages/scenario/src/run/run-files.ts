@@ -8,6 +8,7 @@ import type { Report } from '../report/report.ts'
 import { openScenario, type ScenarioFile, warningsText } from './open-scenario.ts'
 import { unusedName } from './remove-reports.ts'
 import { type RunIo, runOpened, type ScenarioOptions } from './run-opened.ts'
+import { runsOf } from './runs-of.ts'
 import { withSetup } from './with-setup.ts'
 import { prepareReports, writeReport } from './write-report.ts'
 
@@ -68,12 +69,12 @@ const runAll = async (
 ): AsyncResult<ReadonlyArray<ScenarioResult>> => {
   const all: ScenarioResult[] = []
   const taken = new Set<string>()
-  for (const file of files) {
+  for (const run of runsOf(files, options)) {
     if (signal.aborted) {
-      all.push({ file: file.word, problem: { code: 'Interrupted', message: 'The run was interrupted.' } })
+      all.push({ file: run.file.word, problem: { code: 'Interrupted', message: 'The run was interrupted.' } })
       continue
     }
-    const result = await runOne(file, taken, options, io, signal)
+    const result = await runOne(run.opened, taken, run.options, io, signal)
     if (E.isLeft(result)) return result
     all.push(result.right)
   }

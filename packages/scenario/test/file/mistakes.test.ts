@@ -87,7 +87,7 @@ const replaced = (lines: string) => {
   return withCommand(read.right, { command: ['pytest'] })
 }
 
-test('a command inherits the highest success rate of each window, but no limits for single calls', (t) => {
+test('a command inherits the highest success rate of each window, and the limits for the calls of its clients', (t) => {
   const { load, assertions } = replaced(`load: [{ name: a, kind: find }, { name: b, kind: find }]
 assertions:
   - successRate: { of: a, atLeast: 90% }
@@ -98,7 +98,12 @@ assertions:
   t.deepEqual(load, [{ name: 'command', kind: 'command', command: ['pytest'] }])
   t.deepEqual(
     assertions?.map(({ params }) => params),
-    [{ of: 'command', atLeast: 0.9 }, { of: 'command', atLeast: 1, to: 2000 }, 'complete'],
+    [
+      { of: 'command', atLeast: 0.9 },
+      { of: 'command', atLeast: 1, to: 2000 },
+      { of: 'command', atMost: 1000 },
+      'complete',
+    ],
   )
 })
 

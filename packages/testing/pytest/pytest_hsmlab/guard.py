@@ -28,7 +28,8 @@ NO_INSTANCE = (
 )
 STOPPED = "The cluster has stopped with its pytest session. Move the call into a fixture, or into another program if it is meant for AWS."
 NO_SERVICE = (
-    "hsmlab does not have this service. Mock it, or leave it to an emulator's address with the option \"services\"."
+    "hsmlab does not have this service. Mock it, or start the tests with an emulator's address in AWS_ENDPOINT_URL, "
+    "under: hsmlab run --services NAMES"
 )
 
 

@@ -1,4 +1,5 @@
-import { mkdir, writeFile } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, tryFile } from '@hsmlab/adapter-node/local'
@@ -9,6 +10,7 @@ import {
   explore,
   exploreJunit,
   isSelector,
+  pagePath,
   repeatInForeground,
   type Report,
   reportText,
@@ -21,7 +23,7 @@ import type { HsmlabIo } from '../program/context.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
 import { watchStopSignals } from '../stop-signals.ts'
 import { writeText } from '../write-text.ts'
-import { commandOf, invalid, type ProgramFlags, readRecipe } from './read-recipe.ts'
+import { commandOf, invalid, isStrictFor, type ProgramFlags, readRecipe } from './read-recipe.ts'
 import { searchProgress } from './search-progress.ts'
 
 export type ExploreFlags = ProgramFlags &
@@ -34,7 +36,7 @@ export type ExploreFlags = ProgramFlags &
     jobs?: number
     only?: ReadonlyArray<string>
     skip?: ReadonlyArray<string>
-    seed: number
+    seed?: number
     report: string
     junit?: string
     accepted?: string
@@ -50,15 +52,16 @@ type ExploreArguments = Readonly<{
 }>
 
 const mistakeIn = (
-  { flags: { only = [], skip = [], shard }, upArguments }: ExploreArguments,
+  { flags: { only = [], skip = [], shard, seed }, upArguments }: ExploreArguments,
   { strict, setup }: Recipe,
 ): string | undefined => {
   if (setup.hsms !== undefined && upArguments.includes('--empty'))
     return '--empty starts without a cluster, so remove --hsms.'
-  if (strict && upArguments.includes('--non-private-keys'))
+  if (strict === true && upArguments.includes('--non-private-keys'))
     return '--non-private-keys has no effect in strict mode, because CloudHSM refuses such keys. Add --no-strict.'
   if (shard !== undefined && only.includes('pair'))
     return '--only pair draws from the results of a whole search, so it cannot be combined with --shard.'
+  if (seed !== undefined && !only.includes('pair')) return '--seed chooses pairs of faults. Add --only pair.'
   const unknown = [...only, ...skip].find((each) => !isSelector(each))
   return unknown === undefined
     ? undefined
@@ -82,19 +85,19 @@ const open = async (typed: ExploreArguments, { environment, errors }: HsmlabIo):
   const step = foreground === undefined ? E.right(undefined) : await readFinding(foreground)
   if (E.isLeft(step)) return step
   const command = foreground === undefined ? commandOf(typed.args) : undefined
-  const read = await readRecipe({ ...typed, command, file: scenario ?? foreground })
+  const warn = (text: string): void => writeText(errors, `hsmlab: ${text}\n`)
+  const read = await readRecipe({ ...typed, command, file: scenario ?? foreground }, warn)
   if (E.isLeft(read)) return read
   if (read.right === undefined)
     return invalid('Name the program after --, or a --scenario. For example: hsmlab chaos explore -- python3 sign.py')
   const own = { ...read.right, setup: { ...read.right.setup, ...(hsms !== undefined && { hsms }) } }
-  const warn = (text: string): void => writeText(errors, `hsmlab: ${text}\n`)
   const parsed = await parseUpArguments([...quotaArguments(own), ...(own.setup.options ?? [])], environment, true, warn)
   if (E.isLeft(parsed)) return parsed
-  const { hsms: ofFile, empty, strict } = parsed.right
+  const { hsms: ofFile, empty } = parsed.right
   const hasCluster = !empty && own.setup.product !== 'empty'
   const recipe = {
     ...own,
-    strict: typed.flags.strict ?? (own.strict && strict !== false),
+    strict: isStrictFor(own, typed.flags, parsed.right),
     setup: { ...(ofFile !== undefined && hasCluster && { hsms: ofFile }), ...own.setup },
   }
   const mistake = mistakeIn(typed, recipe)
@@ -140,7 +143,7 @@ const search = async (
     mkdir(flags.report, { recursive: true }),
   )
   if (E.isLeft(folder)) return invalid(folder.left)
-  const { only = [], skip = [], seconds, jobs, seed, failOn = 5 } = flags
+  const { only = [], skip = [], seconds, jobs, seed = 1, failOn = 5 } = flags
   const stop = new AbortController()
   void watchStopSignals(io.onStopSignal).first.then(() => stop.abort())
   const progress = searchProgress(io.errors)
@@ -179,14 +182,17 @@ const writeJunit = async (path: string | undefined, text: string): AsyncResult<v
 
 /** `hsmlab chaos explore`. Left: why the search could not run. */
 export const runExplore = async (typed: ExploreArguments, io: HsmlabIo): Promise<Outcome> => {
-  const { junit } = typed.flags
+  const { junit, report, shard } = typed.flags
   const opened = await open(typed, io)
   if (E.isRight(opened) && opened.right.step !== undefined)
     return inForeground(opened.right, opened.right.step, typed, io)
   // A wrong path must fail before the search, and a killed search must not leave an earlier verdict.
   const emptied = await writeJunit(junit, '')
   if (E.isLeft(emptied)) return emptied
-  const found = E.isLeft(opened) ? opened : await search(opened.right, typed, io)
+  const page = pagePath(report, shard)
+  const removed = await tryFile(`--report: cannot replace ${page}`, async () => existsSync(page) && rm(page))
+  const ready = E.isLeft(removed) ? invalid(removed.left) : opened
+  const found = E.isLeft(ready) ? ready : await search(ready.right, typed, io)
   const written = await writeJunit(junit, exploreJunit(found))
   if (E.isLeft(written)) return written
   return E.isLeft(found) ? found : E.right(commandResult(found.right, reportText(found.right), exitOf(found.right)))

@@ -15,8 +15,6 @@ import { titledTable } from '../table.ts'
 
 type Options = Parameters<typeof runIncidents>[0]
 
-const isUntested = ({ incidents }: RanIncidents): boolean => incidents.every(({ outcome }) => outcome === 'not hit')
-
 const detailText = (row: IncidentRow): string =>
   [`${row.title} (${row.name}): ${resultText(row)}`, ...incidentLines(row)].join('\n').replaceAll('\n', '\n  ')
 
@@ -25,7 +23,7 @@ const textOf = (table: RanIncidents): string => {
   const { incidents, deployment, html } = table
   const rows = incidents.map(cellsOf)
   const closing = [
-    `${isUntested(table) ? 'INCONCLUSIVE: ' : ''}${countsText(table)} ${deployment}`,
+    `${countsText(table)} ${deployment}`,
     ...(incidents.some(({ checks }) => checks?.includes('check') === false) ? [NOT_CHECKED] : []),
     'To repeat one incident, put its name in the place of "incidents".',
     `Report: ${html}`,
@@ -39,12 +37,11 @@ const textOf = (table: RanIncidents): string => {
   ].join('\n\n')
 }
 
-const exitOf = (table: RanIncidents, signal: AbortSignal): ExitCode => {
-  const outcomes = table.incidents.map(resultText)
-  if (signal.aborted) return EXIT.interrupted
-  if (outcomes.includes('not run')) return EXIT.usage
-  if (outcomes.includes('failed')) return EXIT.failed
-  return isUntested(table) ? EXIT.inconclusive : EXIT.done
+const EXIT_CODES: Readonly<Record<RanIncidents['verdict'], ExitCode>> = {
+  passed: EXIT.done,
+  failed: EXIT.failed,
+  inconclusive: EXIT.inconclusive,
+  'not run': EXIT.usage,
 }
 
 /** `chaos run incidents`. Its progress is one line for each incident. Left: why no incident could run. */
@@ -52,9 +49,13 @@ export const incidentsResult = async (options: Options, io: RunIo, signal: Abort
   const result = await runIncidents(
     options,
     { ...io, progressOf: () => ({ onEvent: () => undefined, stop: () => undefined }) },
-    (row, done, all) => io.log(`${String(done).padStart(2)}/${all} ${row.name}: ${resultText(row)}`),
+    (row, done, all) =>
+      io.log(
+        `${String(done).padStart(2)}/${all} ${[row.name, row.client ?? []].flat().join(', for ')}: ${resultText(row)}`,
+      ),
     signal,
   )
   if (E.isLeft(result)) return result
-  return E.right(commandResult(result.right, textOf(result.right), exitOf(result.right, signal)))
+  const exit = signal.aborted ? EXIT.interrupted : EXIT_CODES[result.right.verdict]
+  return E.right(commandResult(result.right, textOf(result.right), exit))
 }

@@ -1,7 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { PrivateOptions, Warn } from '@hsmlab/instance'
+import { readStrictMode } from '@hsmlab/instance/facts'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
-import { type Command, openScenario, type Recipe } from '@hsmlab/scenario'
+import { type Command, isOwnClient, isShipped, openScenario, type Recipe, type Scenario } from '@hsmlab/scenario'
 import { EMPTY_RECIPE, recipeOf, setupStep } from '@hsmlab/explore'
+import { upArgumentsError } from '../program/parse-up-arguments.ts'
 
 /** The options that describe the user's program, for `chaos explore` and `chaos run`. Times are in milliseconds. */
 export type ProgramFlags = Readonly<{
@@ -26,7 +29,7 @@ export type TypedProgram = Readonly<{
   file: string | undefined
   upArguments: ReadonlyArray<string>
   flags: ProgramFlags
-  /** Whether the program may be a compose service. */
+  /** Whether the program is for `chaos run`. Only there can it be a compose service. */
   acceptsService?: boolean
 }>
 
@@ -42,7 +45,9 @@ const readyOf = (text: string): NonNullable<Recipe['subject']['ready']> => {
   return /^\d+$/.test(text) ? { port: Number(text) } : { output: text }
 }
 
-const mistakeIn = ({ request, ready }: ProgramFlags, { subject }: Recipe): string | undefined => {
+const mistakeIn = ({ request, ready }: ProgramFlags, { subject, clients }: Recipe): string | undefined => {
+  if (request !== undefined && clients !== undefined)
+    return `--request cannot replace the clients ${clients.map(({ name }) => name).join(', ')}. Add it to the file of --scenario.`
   if (subject.reconfigure === true && subject.configure === undefined) return '--reconfigure needs --configure COMMAND'
   if (ready !== undefined && subject.request === undefined) return '--ready is for a server. Add its --request.'
   if (subject.watch !== undefined && subject.request === undefined) return '--watch is for a server. Add its --request.'
@@ -55,55 +60,105 @@ const mistakeIn = ({ request, ready }: ProgramFlags, { subject }: Recipe): strin
   return broken === undefined ? undefined : `${broken} is not a complete URL. Put a URL with $PORT in single quotes.`
 }
 
-/** Options take precedence over the scenario that `base` comes from. */
-const withOptions = (
-  base: Omit<Recipe, 'subject'>,
-  subject: Recipe['subject'],
-  { flags, upArguments }: TypedProgram,
-): Recipe => {
-  const { setup, check, configure, reconfigure, input, request, ready, timeout, stall, lease, watch } = flags
-  const options = [...(base.setup.options ?? []), ...upArguments]
+const subjectWith = (subject: Recipe['subject'], flags: ProgramFlags): Recipe['subject'] => {
+  const { check, configure, reconfigure, input, request, ready, timeout, stall, lease, watch } = flags
   const given = Object.entries({ check, configure, reconfigure, input, timeout, stall, lease, watch }).filter(
     ([, value]) => value !== undefined,
   )
   return {
-    setup: { ...base.setup, ...(options.length > 0 && { options }) },
-    strict: base.strict && flags.strict !== false,
-    steps: [...base.steps, ...(setup === undefined ? [] : [setupStep(setup)])],
-    subject: {
-      ...subject,
-      ...Object.fromEntries(given),
-      ...(request !== undefined && { request: isUrl(request) ? { url: request } : { command: request } }),
-      ...(ready !== undefined && { ready: readyOf(ready) }),
-    },
+    ...subject,
+    ...Object.fromEntries(given),
+    ...(request !== undefined && { request: isUrl(request) ? { url: request } : { command: request } }),
+    ...(ready !== undefined && { ready: readyOf(ready) }),
   }
 }
 
-const readUnchecked = async (typed: TypedProgram): AsyncResult<Recipe | undefined> => {
-  const { file, flags, acceptsService = false } = typed
-  if (typed.command !== undefined && flags.service !== undefined)
-    return invalid('--service names your program. Remove the command after --.')
-  const opened = file === undefined ? undefined : await openScenario(file)
-  if (opened !== undefined && E.isLeft(opened)) return opened
-  const scenario = opened?.right.scenario
-  const service =
-    acceptsService && typed.command === undefined ? (flags.service ?? scenario?.program?.service) : undefined
-  const command: Command | undefined = service === undefined ? typed.command : ['docker', 'compose', 'start', service]
-  const base = scenario === undefined ? undefined : recipeOf(scenario, command)
-  if (base !== undefined && E.isLeft(base))
-    return invalid(`${file} cannot describe your program, because ${base.left}.`)
-  const subject = base?.right.subject ?? (command === undefined ? undefined : { command })
+/** Options take precedence over the scenario that `base` comes from. */
+const withOptions = (base: Recipe, { flags, upArguments, acceptsService = false }: TypedProgram): Recipe => {
+  // The instances of scenarios get only the options of a recipe.
+  const empty = acceptsService && base.setup.product === 'empty' ? ['--empty'] : []
+  const options = [...(base.setup.options ?? []), ...empty, ...upArguments]
+  return {
+    setup: { ...base.setup, ...(options.length > 0 && { options }) },
+    strict: flags.strict ?? base.strict,
+    steps: [...base.steps, ...(flags.setup === undefined ? [] : [setupStep(flags.setup)])],
+    subject: subjectWith(base.subject, flags),
+    ...(base.clients && {
+      clients: base.clients.map(({ name, subject }) => ({ name, subject: subjectWith(subject, flags) })),
+    }),
+  }
+}
+
+/** Explains why `hsmlab up` would refuse the options in the setup of a scenario. */
+export const setupOptionsError = (file: string, { setup }: Scenario): string | undefined => {
+  const error = setup?.options && upArgumentsError(setup.options)
+  return error && `${file}: setup.options: ${error}`
+}
+
+/** The faults and assertions of a shipped scenario are not the user's, so it gives only its setup. */
+const readDescription = async (word: string): AsyncResult<Scenario> => {
+  const opened = await openScenario(word)
+  if (E.isLeft(opened)) return opened
+  const { file, scenario } = opened.right
+  const { name, duration, setup, requires } = scenario
+  const error = setupOptionsError(word, scenario)
+  if (error !== undefined) return invalid(error)
   return E.right(
-    subject && {
-      ...withOptions(base?.right ?? EMPTY_RECIPE, subject, typed),
-      ...(service !== undefined && { service }),
-    },
+    isShipped(file) ? { name, duration, ...(setup && { setup }), ...(requires && { requires }) } : scenario,
   )
 }
 
+/** These keys of a step `do: explore` mean something only to the search. */
+const OF_THE_SEARCH = ['input', 'stall', 'test'] as const
+
+const recipeIn = (
+  scenario: Scenario,
+  command: Command | undefined,
+  { file, acceptsService = false }: TypedProgram,
+  warn: Warn,
+): E.Either<Problem, Recipe> => {
+  const recipe = recipeOf(scenario, command)
+  if (E.isLeft(recipe)) return invalid(`${file} cannot describe your program, because ${recipe.left}.`)
+  const key = OF_THE_SEARCH.find((each) => acceptsService && each in recipe.right.subject)
+  if (key !== undefined) return invalid(`${file}: only "hsmlab chaos explore" uses ${key}. Remove it.`)
+  for (const client of scenario.load ?? []) {
+    if (!isOwnClient(client)) warn(`${file}: your command replaces the client ${client.name}.`)
+    else if (client.rate !== undefined)
+      warn(`${file}: the rate of the client ${client.name} is not used, because this command sets its own pace.`)
+  }
+  return recipe
+}
+
 /** Reads the user's program and its setup from the command line. `undefined`: neither a command nor a scenario is named. */
-export const readRecipe = async (typed: TypedProgram): AsyncResult<Recipe | undefined> => {
-  const recipe = await readUnchecked(typed)
-  const mistake = E.isRight(recipe) && recipe.right !== undefined ? mistakeIn(typed.flags, recipe.right) : undefined
-  return mistake === undefined ? recipe : invalid(mistake)
+export const readRecipe = async (typed: TypedProgram, warn: Warn): AsyncResult<Recipe | undefined> => {
+  const { file, flags, acceptsService = false } = typed
+  if (typed.command !== undefined && flags.service !== undefined)
+    return invalid('--service names your program. Remove the command after --.')
+  const read = file === undefined ? E.right(undefined) : await readDescription(file)
+  if (E.isLeft(read)) return read
+  const scenario = read.right
+  const service =
+    acceptsService && typed.command === undefined ? (flags.service ?? scenario?.program?.service) : undefined
+  const command: Command | undefined = service === undefined ? typed.command : ['docker', 'compose', 'start', service]
+  const plain = command === undefined ? undefined : { ...EMPTY_RECIPE, subject: { command } }
+  const base = scenario === undefined ? E.right(plain) : recipeIn(scenario, command, typed, warn)
+  if (E.isLeft(base) || base.right === undefined) return base
+  const recipe = { ...withOptions(base.right, typed), ...(service !== undefined && { service }) }
+  const mistake = mistakeIn(flags, recipe)
+  return mistake === undefined ? E.right(recipe) : invalid(mistake)
+}
+
+/**
+ * Whether the user's program gets all rules, or none. An option decides first, then `false` in a file, then `true` in a file, and then
+ * HSMLAB_STRICT. `instance`: the options of the instance, with its settings.
+ */
+export const isStrictFor = (
+  recipe: Recipe,
+  { strict }: Readonly<{ strict?: boolean | undefined }>,
+  instance: PrivateOptions,
+): boolean => {
+  if (strict !== undefined || instance.strict === false) return strict ?? false
+  const mode = readStrictMode(instance.environment, instance)
+  // The start refuses an invalid variable.
+  return recipe.strict ?? (E.isLeft(mode) || mode.right.strict !== false)
 }

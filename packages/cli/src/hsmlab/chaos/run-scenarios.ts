@@ -22,8 +22,9 @@ import { findSettings } from '../program/find-settings.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
 import { incidentsResult } from './incidents.ts'
 import { progressOn } from './progress.ts'
-import { readRecipe, type TypedProgram } from './read-recipe.ts'
+import { isStrictFor, readRecipe, type TypedProgram } from './read-recipe.ts'
 import { resultText } from './result-text.ts'
+import { replacementNotices, unusedInput } from './unused-input.ts'
 import { missingFolderText } from '../missing-folder.ts'
 import { writeText } from '../write-text.ts'
 
@@ -183,11 +184,11 @@ const withFileSettings = async (
   )
   if (E.isLeft(read)) return read
   const { hsms, empty, strict } = read.right
-  const isStrict = options.strict ?? (strict === false ? false : undefined)
+  const isStrict = recipe === undefined ? strict : isStrictFor(recipe, options, read.right)
   return E.right({
     ...options,
-    recipe: recipe && { ...recipe, strict: isStrict ?? recipe.strict },
-    strict: isStrict,
+    recipe: recipe && { ...recipe, strict: isStrict },
+    strict: options.strict ?? (isStrict === false ? false : undefined),
     defaultHsms: isFresh && !empty ? hsms : undefined,
   })
 }
@@ -209,9 +210,10 @@ export const runScenarios = async (
   io: Pick<HsmlabIo, 'environment' | 'errors' | 'onStopSignal'>,
   confirm: RunIo['confirm'],
 ): Promise<Outcome> => {
+  const warn = (text: string): void => writeText(io.errors, `hsmlab: ${text}\n`)
   const removed = await removeEarlierReports(files, chosen)
   if (E.isLeft(removed)) return notRun(removed.left)
-  const read = await readRecipe(typed)
+  const read = await readRecipe(typed, warn)
   if (E.isLeft(read)) return notRun(read.left)
   const strict = read.right?.strict === false ? (chosen.strict ?? false) : chosen.strict
   const upArguments = read.right?.setup.options ?? chosen.upArguments
@@ -223,8 +225,13 @@ export const runScenarios = async (
   if (E.isLeft(settled)) return notRun(settled.left)
   const options = settled.right
   const { recipe } = options
-  const mistake = dockerMistake(options) ?? mistakeIn(files, typed, options) ?? (await gateMistake(files, gate))
+  const valid = (await Promise.all(files.map(openScenario))).filter(E.isRight).map(({ right }) => right)
+  const hasIncident = files.some(isIncidents) || valid.some(({ scenario }) => scenario.incident !== undefined)
+  const input = { files: valid, hasIncident, flags: typed.flags, options }
+  const mistake =
+    dockerMistake(options) ?? mistakeIn(files, typed, options) ?? (await gateMistake(files, gate)) ?? unusedInput(input)
   if (mistake !== undefined) return notRun({ code: 'InvalidArgument', message: mistake })
+  replacementNotices(input).forEach(warn)
   const missing = whyNotRunnable(typed)
   if (missing !== undefined) return notRun({ code: 'CommandNotRunnable', message: missing })
   const acceptances = await acceptedIn(gate.accepted, SYMPTOM_KINDS)

@@ -65,7 +65,7 @@ const addProgramOptions = (command: Command): Command =>
     )
     .option('--check <COMMAND>', 'shell command that verifies the result after each run, without faults', shellLine)
     .option('--input <FILE>', "file for the program's standard input")
-    .option('--scenario <FILE>', 'take the setup, deployment, program, request and check from this scenario')
+    .option('--scenario <FILE>', 'take the setup, deployment, program, clients and check from this scenario')
     .option(
       '--timeout <TIME>',
       'a run that takes longer counts as a hang; a server gets at least 65s to recover [10s plus 5 times the clean run]',
@@ -95,9 +95,9 @@ const addSearchOptions = (command: Command): Command =>
       shardArgument,
     )
     .option('--all-calls', 'try every fault on every repetition of a call, even if that takes more than 400 runs')
-    .option('--seed <N>', 'seed that chooses the pairs of faults for --only pair', wholeNumber(0, SEED_MAX), 1)
+    .option('--seed <N>', 'seed that chooses the pairs of faults for --only pair [1]', wholeNumber(0, SEED_MAX))
     .addOption(new Option('--strict').hideHelp())
-    .option('--no-strict', 'turn off strict mode')
+    .option('--no-strict', 'turn off all rules, so that calls succeed that fail on AWS')
     .optionsGroup('Results:')
     .option('--json', 'print JSON')
     .option('--report <DIR>', 'folder for the HTML report and the scenarios that repeat the findings', REPORTS)
@@ -120,6 +120,11 @@ const addSearchOptions = (command: Command): Command =>
         'accepted',
         'configure',
         'reconfigure',
+        'seconds',
+        'jobs',
+        'allCalls',
+        'seed',
+        'failOn',
       ]),
     )
 

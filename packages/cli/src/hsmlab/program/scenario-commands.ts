@@ -122,7 +122,7 @@ export const addScenarioCommands = (chaos: Command, context: Context): void => {
       shellLine,
     )
     .option('--check <COMMAND>', 'shell command that verifies the result after the faults are healed', shellLine)
-    .option('--scenario <FILE>', 'take the setup, deployment, program, request and check from this scenario')
+    .option('--scenario <FILE>', 'take the setup, deployment, program, clients and check from this scenario')
     .option('--service <NAME>', 'with --docker: test the container of this compose service in the place of COMMAND')
     .option('--require-hit', 'exit with 5 if no fault hit a call of your program [always on]')
     .option(
