@@ -1,12 +1,12 @@
 import test from 'ava'
-import { LENIENCIES } from '@hsmlab/ports'
+import { enforcedRules, STRICT_ONLY } from '@hsmlab/ports'
 import { filesUnder, read } from './support/repository.ts'
 
 /** A row that accepts what AWS refuses needs a leniency, or a cause in the list "What strict mode cannot catch". */
 
 const INDEX = 'docs/reference/fidelity/README.md'
 const CAUSES_MAX = 8
-const DIRECTION = /(?:^| )(?:Stricter|Neutral|(?:Lenient|Uncaught): [^.]+)\.$/
+const DIRECTION = /(?:^| )(?:Stricter|Neutral|(?:Rule|Lenient|Uncaught): [^.]+)\.$/
 /** Typical wording of a row that accepts more than AWS. */
 const ACCEPTS_MORE =
   /\b(?:which AWS refuses|(?:is|are) (?:not checked|ignored|also accepted)|accepted too|need not exist)\b/
@@ -39,6 +39,7 @@ const rows = filesUnder('docs/reference/fidelity')
     sign,
     hsmlab,
     tests,
+    rules: namesAfter('Rule', hsmlab),
     leniencies: namesAfter('Lenient', hsmlab),
     causes: namesAfter('Uncaught', hsmlab),
   }))
@@ -66,9 +67,10 @@ test('every difference from AWS ends with its direction', (t) => {
 })
 
 test('every page begins with the differences that can change a result, grouped by their direction', (t) => {
-  const marks = ['Uncaught: ', 'Lenient: ', 'Stricter.']
+  const marks = ['Uncaught: ', 'Rule: ', 'Lenient: ', 'Stricter.']
   const headings = [
     'Differences that strict mode does not catch',
+    'Rules that hold by default',
     'Differences that strict mode removes',
     'What hsmlab refuses or lacks',
   ]
@@ -92,8 +94,9 @@ test('no row is marked as harmless although its text says that hsmlab accepts mo
   )
 })
 
-test('the rows name exactly the leniencies that exist', (t) => {
-  t.deepEqual([...new Set(rows.flatMap(({ leniencies }) => leniencies))].sort(), LENIENCIES.toSorted())
+test('the rows name exactly the default rules, and those of strict mode', (t) => {
+  t.deepEqual([...new Set(rows.flatMap(({ rules }) => rules))].sort(), enforcedRules({}).toSorted())
+  t.deepEqual([...new Set(rows.flatMap(({ leniencies }) => leniencies))].sort(), STRICT_ONLY.toSorted())
 })
 
 test('the rows name exactly the causes in the short list of what strict mode cannot catch', (t) => {

@@ -33,10 +33,10 @@ export const causedBy = (component: FailedComponent, error: AwsError): AwsError 
   reason: { cause: error.message, ...error.reason, component },
 })
 
-/** Adds the fix and the name of a rule to an error. They follow AWS's message, because that is all that SDKs and tools print. */
+/** Adds the name of a rule and its fix to an error. They follow AWS's message, because that is all that SDKs and tools print. */
 export const withRule = (rule: Leniency, error: AwsError, fix: string): AwsError => ({
   ...explained(error, `${error.reason?.cause ?? error.message} ${ruleNote(rule)}`, fix),
-  message: `${error.message}${error.message.endsWith('.') ? '' : '.'} ${ruleNote(rule, fix)}`,
+  message: `${error.message} ${ruleNote(rule)} ${fix}`,
 })
 
 /** Like `withRule`, for an outcome. */
