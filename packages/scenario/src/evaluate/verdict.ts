@@ -61,7 +61,8 @@ const deadClientText = ({ client, samples }: ClientCalls, { recovery, scenario }
 
 const unsentText = (selection: CallSelection, evidence: Evidence): ReadonlyArray<readonly [string, string]> =>
   clientCalls(selection, evidence).flatMap(({ client: { name, kind }, samples, missed }) => {
-    const unsent = missed.behind + missed.whileFailing
+    // Calls that were skipped during a failure already count as failed.
+    const unsent = missed.behind
     const calls = `${unsent} of ${countText(unsent + samples.length, `planned ${unitOf(kind)}`)}`
     const text = `${calls} of ${clientsText({ ...selection, of: name })} were never sent`
     return unsent > samples.length ? [[name, text] as const] : []

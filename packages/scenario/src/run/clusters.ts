@@ -19,11 +19,6 @@ const POLL_MILLIS = 100
 
 const refused = (message: string): E.Either<Problem, never> => E.left({ code: 'AwsRefused', message })
 
-const byAws = async <A>(answer: Promise<E.Either<string, A>>): AsyncResult<A> => {
-  const answered = await answer
-  return E.isLeft(answered) ? refused(answered.left) : answered
-}
-
 /** The scenario actions on clusters, implemented with the AWS API. */
 export const awsClusters = (
   api: AwsApiClient,
@@ -34,11 +29,18 @@ export const awsClusters = (
   const { subnets } = defaultVpc({ account: READY_MADE.account, region }, homeZonesOf(region))
   const subnetIds = subnets.map(({ subnetId }) => subnetId)
 
+  /** A refusal begins with AWS's error code, which a step can expect or retry. */
+  const ask = async (operation: string, input: object): AsyncResult<Readonly<Record<string, unknown>>> => {
+    const answer = await api.ask('cloudhsm', operation, input)
+    return E.isLeft(answer) ? refused(`${answer.left.code}: ${operation}: ${answer.left.message}`) : answer
+  }
+
   /** The cluster that clients use. */
   const first = async (): AsyncResult<DescribedCluster> => {
-    const clusters = await byAws(api.describeClusters())
-    if (E.isLeft(clusters)) return clusters
-    const living = clusters.right.filter(({ State }) => !State.startsWith('DELETE'))
+    const described = await ask('DescribeClusters', {})
+    if (E.isLeft(described)) return described
+    const clusters = described.right['Clusters'] as ReadonlyArray<DescribedCluster>
+    const living = clusters.filter(({ State }) => !State.startsWith('DELETE'))
     const used = living.length > 1 ? await status() : undefined
     if (used !== undefined && E.isLeft(used)) return used
     const cluster = living.find(({ ClusterId }) => ClusterId === used?.right.clusters[0]?.clusterId) ?? living[0]
@@ -56,13 +58,13 @@ export const awsClusters = (
     return refused(`${what} took too long`)
   }
 
-  const onFirst = async <A>(use: (clusterId: string) => Promise<E.Either<string, A>>): AsyncResult<A> => {
+  const onFirst = async (operation: string, input: object): AsyncResult<unknown> => {
     const cluster = await first()
-    return E.isLeft(cluster) ? cluster : byAws(use(cluster.right.ClusterId))
+    return E.isLeft(cluster) ? cluster : ask(operation, { ClusterId: cluster.right.ClusterId, ...input })
   }
 
   const newestBackup = async (before: Date): AsyncResult<Backup> => {
-    const listed = await api.ask('cloudhsm', 'DescribeBackups', { Filters: { states: ['READY'] } })
+    const listed = await ask('DescribeBackups', { Filters: { states: ['READY'] } })
     if (E.isLeft(listed)) return listed
     const backups = listed.right['Backups'] as ReadonlyArray<Backup>
     const backup = backups.find(({ CreateTimestamp }) => CreateTimestamp * 1000 < before.getTime())
@@ -81,19 +83,19 @@ export const awsClusters = (
         ? refused(`The CA certificate of ${clusterId} is not there yet`)
         : E.right({ clusterId, trustAnchor })
     },
-    createCluster: () => byAws(api.createCluster(subnetIds)),
-    createHsm: (zone) => onFirst((clusterId) => api.createHsm(clusterId, zone)),
-    deleteHsm: (hsmId) => onFirst((clusterId) => api.deleteHsm(clusterId, hsmId)),
+    createCluster: () => ask('CreateCluster', { HsmType: READY_MADE.hsmType, Mode: READY_MADE.mode, SubnetIds: subnetIds }),
+    createHsm: (AvailabilityZone) => onFirst('CreateHsm', { AvailabilityZone }),
+    deleteHsm: (HsmId) => onFirst('DeleteHsm', { HsmId }),
     deleteCluster: async () => {
       const cluster = await first()
       if (E.isLeft(cluster)) return cluster
       const { ClusterId, Hsms } = cluster.right
-      for (const { HsmId = '' } of Hsms) {
-        const deleted = await byAws(api.deleteHsm(ClusterId, HsmId))
+      for (const { HsmId } of Hsms.filter(({ State }) => State !== 'DELETE_IN_PROGRESS')) {
+        const deleted = await ask('DeleteHsm', { ClusterId, HsmId })
         if (E.isLeft(deleted)) return deleted
       }
       const emptied = await until('the deletion of the HSMs', (now) => now.Hsms.length === 0)
-      return E.isLeft(emptied) ? emptied : api.ask('cloudhsm', 'DeleteCluster', { ClusterId })
+      return E.isLeft(emptied) ? emptied : ask('DeleteCluster', { ClusterId })
     },
     restoreCluster: async (before) => {
       const backup = await newestBackup(before)
