@@ -189,12 +189,12 @@ duration: 3s
 load: [{ name: signers, kind: sign-p256, rate: 20/s }]
 timeline:
   - { at: 0s, fault: call, function: C_Sign, error: CKR_FUNCTION_FAILED, nth: 2, times: 3, after: true }
-assertions: [successRate: { atLeast: 100% }]
+assertions: [successRate: { atLeast: 100% }, errors: { atLeast: 3 }]
 `
   await writeFile(home.file('struck.yaml'), scenario)
   const calls = await record(async () => {
     const { status, text } = await home.hsmlab('chaos', 'run', 'struck.yaml')
-    t.is(status, 1, text)
+    t.is(status, 0, text)
   })
   t.is(calls.filter(({ struck }) => struck === true).length, 3)
 })

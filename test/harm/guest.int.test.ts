@@ -32,7 +32,8 @@ timeline:
   - { at: 0s, fault: aws, action: 'rds:DeleteDBSnapshot', latency: 1ms, for: 100ms }
 `,
     )
-    t.is(status, 0, stderr)
+    // The fault of RDS hits no call, so the run is inconclusive.
+    t.is(status, 5, stderr)
     t.regex(stderr, /your own fault of that kind goes on/)
     const { lost, added } = await changesSince(instance, before)
     t.deepEqual(lost, [])

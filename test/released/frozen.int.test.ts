@@ -27,11 +27,17 @@ test.serial('a TypeScript program of 0.9.0 compiles and passes, with its setting
 })
 
 // offered.int.test.ts runs zone-outage.yaml, for its report.
-for (const name of ['own-program', 'key-store']) {
-  test.serial(`the scenario ${name} of 0.9.0 passes`, async (t) =>
-    succeeds(t, await frozenProject(t), 'chaos', 'run', `${name}.yaml`, '--fresh'),
-  )
-}
+test.serial('the scenario key-store of 0.9.0 passes', async (t) =>
+  succeeds(t, await frozenProject(t), 'chaos', 'run', 'key-store.yaml', '--fresh'),
+)
+
+test.serial(
+  'the scenario own-program of 0.9.0 fails nowhere, and is inconclusive because its commands make no call',
+  async (t) => {
+    const { status, text } = await (await frozenProject(t)).hsmlab('chaos', 'run', 'own-program.yaml', '--fresh')
+    t.is(status, 5, text)
+  },
+)
 
 test.serial('a scenario of 0.9.0 with many forms of values is still valid', async (t) =>
   succeeds(t, await frozenProject(t), 'chaos', 'check', 'many-forms.yaml'),

@@ -29,7 +29,7 @@ export const awsClusters = (
   const { subnets } = defaultVpc({ account: READY_MADE.account, region }, homeZonesOf(region))
   const subnetIds = subnets.map(({ subnetId }) => subnetId)
 
-  /** A refusal begins with AWS's error code, which a step can expect or retry. */
+  /** A refusal begins with AWS's error code, by which a step decides whether to retry. */
   const ask = async (operation: string, input: object): AsyncResult<Readonly<Record<string, unknown>>> => {
     const answer = await api.ask('cloudhsm', operation, input)
     return E.isLeft(answer) ? refused(`${answer.left.code}: ${operation}: ${answer.left.message}`) : answer
@@ -83,7 +83,8 @@ export const awsClusters = (
         ? refused(`The CA certificate of ${clusterId} is not there yet`)
         : E.right({ clusterId, trustAnchor })
     },
-    createCluster: () => ask('CreateCluster', { HsmType: READY_MADE.hsmType, Mode: READY_MADE.mode, SubnetIds: subnetIds }),
+    createCluster: () =>
+      ask('CreateCluster', { HsmType: READY_MADE.hsmType, Mode: READY_MADE.mode, SubnetIds: subnetIds }),
     createHsm: (AvailabilityZone) => onFirst('CreateHsm', { AvailabilityZone }),
     deleteHsm: (HsmId) => onFirst('DeleteHsm', { HsmId }),
     deleteCluster: async () => {
