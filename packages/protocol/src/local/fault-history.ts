@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
 import { isObject, oneOf, struct } from '@hsmlab/event-sourcing'
-import type { ActiveFault, EndedFault } from './control-methods.ts'
+import type { ActiveFault, EndedFault } from './instance-status.ts'
 import { Capability } from './diagnosis.ts'
 import type { Fault } from './faults.ts'
 

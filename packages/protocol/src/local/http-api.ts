@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
-import { ApiStatus, CONTROL_METHODS, FORWARD_MILLIS_MAX, RegionTime, WorkDone } from './control-methods.ts'
+import { CONTROL_METHODS, FORWARD_MILLIS_MAX, RegionTime, WorkDone } from './control-methods.ts'
+import { ApiStatus } from './instance-status.ts'
 import { type FaultParams, flagParam, numberParam } from './fault-params.ts'
 import { FAULT_MILLIS_MAX } from './faults.ts'
 import { SLOT_PARAM } from './fixture-scopes.ts'

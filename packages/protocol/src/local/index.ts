@@ -26,15 +26,11 @@ export { STALE_ACTIONS, transientErrorsOf } from './aws-fault-facts.ts'
 export { callMatcher } from './iam-names.ts'
 export type { LocalConnection, LocalPeer } from './connection.ts'
 export {
-  ActiveFault,
   AuditRange,
   ClusterLogins,
-  ClusterStatus,
   CONTROL_METHODS,
   type ControlMethods,
-  EndedFault,
   FORWARD_MILLIS_MAX,
-  HsmStatus,
   LOG_EVENT_BYTES_MAX,
   LOG_EVENT_RECORDS_MAX,
   LogName,
@@ -42,12 +38,18 @@ export {
   HeldToken,
   type NotBack,
   LoginState,
-  InstanceStatus,
   RegionTime,
   STATE_EVENT_BYTES_MAX,
-  type UncheckedPart,
   WorkDone,
 } from './control-methods.ts'
+export {
+  ActiveFault,
+  ClusterStatus,
+  EndedFault,
+  HsmStatus,
+  InstanceStatus,
+  type UncheckedPart,
+} from './instance-status.ts'
 export { bytesText, DISK_HINT, type DiskUsage, diskText, isDiskLow, START_BYTES, warningsOf } from './warnings.ts'
 export { lockedUsersOf } from './locked-users.ts'
 export { clusterOfTool, LOGIN_CAUSES, PUBLISHED_LOGINS, publishedLoginProblem } from './published-logins.ts'

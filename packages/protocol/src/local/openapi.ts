@@ -1,6 +1,7 @@
 import type * as t from 'io-ts'
 import { AuditGap } from './audit-repair.ts'
-import { ActiveFault, ApiStatus, ClusterStatus, EndedFault, HsmStatus, RegionTime } from './control-methods.ts'
+import { RegionTime } from './control-methods.ts'
+import { ActiveFault, ApiStatus, ClusterStatus, EndedFault, HsmStatus } from './instance-status.ts'
 import type { FaultParams } from './fault-params.ts'
 import { Fault, faultKind, type FaultName, faultNames } from './faults.ts'
 import { API_OPERATIONS, type ApiOperation, FOR_MILLIS_PARAM } from './http-api.ts'

@@ -1,4 +1,5 @@
-import type { ClusterLogins, InstanceStatus, LoginState } from './control-methods.ts'
+import type { ClusterLogins, LoginState } from './control-methods.ts'
+import type { InstanceStatus } from './instance-status.ts'
 
 /** The users of the ready-made cluster. The manual prints their passwords, and their owner may have changed them. */
 export const PUBLISHED_LOGINS = {
