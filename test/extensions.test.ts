@@ -29,6 +29,7 @@ const CLIENT_OPTIONS: Readonly<Record<keyof ClientOptions, Verdict>> = {
 
 const BEHAVIOUR_OPTIONS: Readonly<Record<string, Verdict>> = {
   '--strict': 'it only refuses more',
+  '--no-strict': 'the profile reports its leniencies',
   '--allow-rule': 'the profile reports its leniencies',
   '--iam': 'it only refuses more',
   '--time-scale': 'it changes only times and rates',

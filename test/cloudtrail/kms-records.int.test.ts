@@ -72,7 +72,9 @@ test('the record of CreateKey has the default parameters and the new key', async
 test('records of key usage have the key and the encryption context, but no plaintext or ciphertext', async (t) => {
   const { Arn, KeyId } = await makeKey()
   const EncryptionContext = { order: '7' }
-  const sealed = await call('kms', 'Encrypt', { KeyId, Plaintext: TEXT, EncryptionContext, GrantTokens: ['token'] })
+  const grant = { KeyId, GranteePrincipal: 'arn:aws:iam::000000000000:root', Operations: ['Encrypt'] }
+  const GrantTokens = [(await call('kms', 'CreateGrant', grant))['GrantToken']]
+  const sealed = await call('kms', 'Encrypt', { KeyId, Plaintext: TEXT, EncryptionContext, GrantTokens })
   const CiphertextBlob = String(sealed['CiphertextBlob'])
   await call('kms', 'Decrypt', { CiphertextBlob, EncryptionContext })
   const moved = { CiphertextBlob, SourceEncryptionContext: EncryptionContext, DestinationKeyId: KeyId }

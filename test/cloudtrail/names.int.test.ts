@@ -112,8 +112,11 @@ const delivered = async (endpoint: string): Promise<string> => {
   return until(read, (text) => text.includes('"DeleteObject"'))
 }
 
-test("a trail that selects by operation name receives the events under CloudTrail's event name, except in strict mode", async (t) => {
-  const [usual, strict] = await Promise.all([instance(), startInstance(t, { args: ['--empty', '--strict'] })])
-  t.regex(await delivered(usual.ready.endpoint), /"eventName":"ListObjects"/)
-  t.notRegex(await delivered(strict.ready.endpoint), /ListObjects/)
+test("a trail that selects by operation name receives the events under CloudTrail's event name only if its rule is off", async (t) => {
+  const [usual, lenient] = await Promise.all([
+    instance(),
+    startInstance(t, { args: ['--empty', '--allow-rule', 'selector-name'] }),
+  ])
+  t.regex(await delivered(lenient.ready.endpoint), /"eventName":"ListObjects"/)
+  t.notRegex(await delivered(usual.ready.endpoint), /ListObjects/)
 })

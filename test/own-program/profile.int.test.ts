@@ -14,7 +14,19 @@ test('planted habits get warnings and exceed a limit, and no output has the PIN'
     (habits) => `hsmlab chaos call C_Sign --error CKR_DEVICE_ERROR --times 1000 >&2 && ${HABITS} retry ${habits}`,
   )
   const script = `export CLOUDHSM_PIN=${PIN}; ${programs.join(' && hsmlab chaos heal >&2 && ')}`
-  const result = await home.hsmlab('run', '--profile', '--json', '--max', 'warnings=0', '--', 'sh', '-c', script)
+  const result = await home.hsmlab(
+    'run',
+    '--profile',
+    '--json',
+    '--max',
+    'warnings=0',
+    '--allow-rule',
+    'non-private-key',
+    '--',
+    'sh',
+    '-c',
+    script,
+  )
   t.deepEqual([result.status, result.stdout.toString()], [123, 'signed\n'.repeat(3)], result.text)
   const profile = JSON.parse(result.stderr.trim().split('\n').at(-1) ?? '') as Profile
   t.deepEqual(profile.verdict === 'warnings' && profile.warnings.map(({ rule }) => rule), [

@@ -65,7 +65,16 @@ test('a key without a usage attribute gets a warning, unless the program can use
   if (!hasTools(t, ...TOOLS)) return
   const home = await privateHome(t)
   const run = (program: string) =>
-    home.hsmlab('run', '--json', '--max=unusable-key=0', '--', 'sh', '-c', suite(t, program))
+    home.hsmlab(
+      'run',
+      '--json',
+      '--max=unusable-key=0',
+      '--allow-rule=non-sensitive-key',
+      '--',
+      'sh',
+      '-c',
+      suite(t, program),
+    )
   const usable = await run('usable')
   t.deepEqual([usable.status, warningsOf(usable)], [0, ['not-strict non-sensitive-key']], usable.text)
   const unusable = await run('unusable')
@@ -93,7 +102,17 @@ test('limits in hsmlab.yaml imply a profile, and the command line overrides them
   if (!hasTools(t, ...TOOLS)) return
   const home = await privateHome(t)
   await writeFile(home.file('hsmlab.yaml'), 'max:\n  C_Login: 0\n  calls: 0\n')
-  const ran = await home.hsmlab('run', '--json', '--max', 'calls=1000', '--', 'sh', '-c', suite(t, 'usable'))
+  const ran = await home.hsmlab(
+    'run',
+    '--json',
+    '--max',
+    'calls=1000',
+    '--allow-rule=non-sensitive-key',
+    '--',
+    'sh',
+    '-c',
+    suite(t, 'usable'),
+  )
   t.is(ran.status, 123, ran.text)
   t.like(jsonOf(ran).limits, [
     { name: 'C_Login', outcome: 'exceeded' },
