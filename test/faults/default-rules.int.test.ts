@@ -9,17 +9,17 @@ import { launch, run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
 /** Signs without a retry while a zone dies. `OPTIONS`: the test kit starts the instance, with these options. */
-const SIGNER = `import { execFile } from 'node:child_process'
-import { promisify } from 'node:util'
-import { connect } from 'hsmlab/client'
+const SIGNER = `import { connect } from 'hsmlab/client'
 import { startCluster } from 'hsmlab/testing'
 const cluster = process.env.OPTIONS && (await startCluster(JSON.parse(process.env.OPTIONS)))
 const hsm = await (cluster ? cluster.login() : connect({ username: 'user1', password: 'password1' }))
 const { privateKey } = await hsm.generateKeyPair('P-256', { label: 'orders' })
 const sign = () => hsm.sign(privateKey, 'ECDSA-SHA256', 'order')
 let isKilled = false
-const env = { ...process.env, ...(cluster && { HSMLAB_DATA: cluster.dataDirectory }) }
-const kill = promisify(execFile)(process.execPath, [process.env.HSMLAB, 'chaos', 'kill-az', 'us-east-1a'], { env })
+const fault = { fault: 'kill-az', zone: 'us-east-1a' }
+const { HSMLAB_API_URL: url, HSMLAB_API_TOKEN: token } = process.env
+const headers = { authorization: 'Bearer ' + token, 'content-type': 'application/json' }
+const kill = cluster ? cluster.inject(fault) : fetch(url + '/v1/faults', { method: 'POST', headers, body: JSON.stringify(fault) })
 kill.then(() => (isKilled = true))
 try {
   while (!isKilled) await sign()
@@ -49,10 +49,7 @@ test.serial('a signer without a retry fails under up, run and a test kit', async
 test.serial('a signer without a retry survives if its rule is off, and hsmlab run says so', async (t) => {
   const all = /^survived\nhsmlab: All 45 default rules are off \(--no-strict\)/
   t.regex(await outputOf([...underRun(), NODE, ...SIGN], { HSMLAB_STRICT: 'false' }), all)
-  t.regex(
-    await outputOf([...underRun('--allow-rule', 'failover'), NODE, ...SIGN]),
-    /^survived\n.*is off \(failover\)/,
-  )
+  t.regex(await outputOf([...underRun('--allow-rule', 'failover'), NODE, ...SIGN]), /^survived\n.*is off \(failover\)/)
   t.regex(await outputOf(SIGN, { OPTIONS: '{"strict":false}', HSMLAB_STRICT: 'true' }), /^survived$/m)
 })
 

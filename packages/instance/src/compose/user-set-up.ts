@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { readIamFile } from '@hsmlab/aws-front'
 import { type Fixtures, readFixtures } from '../fixtures/fixtures-file.ts'
-import { readMountedFile } from './mounted-file.ts'
+import { readMountedFile } from '../mounted-file.ts'
 
 /** The files of `HSMLAB_IAM` and `HSMLAB_FIXTURES`. `fixturesDigest` changes with the text of the fixtures. */
 export type UserSetUp = Readonly<{ hasIam: boolean; fixtures: Fixtures | undefined; fixturesDigest: string }>

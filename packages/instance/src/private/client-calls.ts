@@ -8,7 +8,7 @@ import { readStrictMode } from '../strict-mode.ts'
 import type { Call, CallResult } from './messages.ts'
 
 type Methods = Record<string, (...args: ReadonlyArray<unknown>) => Promise<unknown>>
-type ClientFailure = Readonly<{ _tag: string; message: string }>
+type ClientFailure = Readonly<{ _tag: string; message: string; cure?: string; rule?: string }>
 
 const ENDED = E.left({
   code: 'CKR_SESSION_HANDLE_INVALID',
@@ -54,7 +54,10 @@ export const clientCalls = (
       return E.left({ code: 'NoSuchMethod', message: `The client has no method ${method}.` })
     const answer = (await serve(...args)) as E.Either<ClientFailure, unknown> | undefined
     if (answer === undefined) return E.right(undefined)
-    return E.mapLeft(({ _tag: code, message }: ClientFailure) => ({ code, message }))(answer)
+    return E.mapLeft(({ _tag: code, message, cure, rule }: ClientFailure) => ({
+      code,
+      message: rule === undefined ? message : `${message} ${cure}`,
+    }))(answer)
   }
   return 'runClientCall' in instance ? (call) => instance.runClientCall(call.method, () => run(call)) : run
 }

@@ -6,8 +6,8 @@ import type { Iam, InternalAccessKey } from '@hsmlab/aws-front'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { Logger, Random } from '@hsmlab/ports'
 import { RegionKeys } from '@hsmlab/protocol/local'
-import type { Instance } from '../data-folder/instance-folder.ts'
 import { READY_MADE } from '../ready-made/facts.ts'
+import type { Service } from './service.ts'
 
 const KEY_BYTES = 16
 
@@ -20,7 +20,7 @@ export const drawOwnKey = (random: Random): InternalAccessKey => ({
 })
 
 /** The same key at each start, for a region that outlives the operator. Only those two know the region's root key. */
-export const derivedOwnKey = ({ keys }: Pick<Instance, 'keys'>): InternalAccessKey => {
+export const derivedOwnKey = ({ keys }: Readonly<{ keys: ReadonlyMap<Service, unknown> }>): InternalAccessKey => {
   const region = RegionKeys.decode([...keys].find(([service]) => service.hasEndpoint === true)?.[1])
   invariant(E.isRight(region), 'an instance has the keys of its region')
   const derive = (label: string): string =>
