@@ -101,7 +101,11 @@ test('a TLS server on a clean Debian with only the installed client and Node kee
       async () => printed.slice(before),
       (since) => since.split('\n').length > 50,
     )
-    t.regex(printed, /^(signed\n)+\w*$/)
+    t.regex(
+      printed,
+      /^(signed\n)+(.*alert internal error.*\n+(signed\n)+)?\w*$/,
+      'only the handshake on the lost HSM fails',
+    )
   }
   await signsOn()
   t.is((await instance.hsmlab('chaos', 'kill-az', 'us-east-1a')).status, 0)

@@ -42,8 +42,8 @@ test.serial(
     t.like(dataOf(await cli('key', 'list')), { total_key_count: 2 })
     await instance.hsmlab('chaos', 'heal')
 
-    await configure('pkcs11', '--disable-non-private-keys')
-    t.regex((await asUser(...PAIR)).text, /CKR_ATTRIBUTE_VALUE_INVALID/, "the program's own settings hold")
+    await configure('pkcs11', '--aes-key-wrap-mapping', 'no-pad')
+    t.regex((await asUser('--list-mechanisms')).text, /^ +AES-KEY-WRAP,/m, "the program's own settings hold")
     t.regex((await cli('key', 'list', '--cluster-id', 'cluster-aaaaaaaaaaa')).text, /cluster-aaaaaaaaaaa/)
 
     const other = await startInstance(t)

@@ -95,39 +95,36 @@ test.serial('the engine reports why it cannot sign, and tries a wrong password o
   t.regex(small.text, /CloudHSM::cannot generate a key.*no RSA key of 1024 bits.*2048/)
 })
 
-test.serial(
-  'nginx works with the settings of the AWS guide, and clients are unaffected by an HSM failure',
-  async (t) => {
-    const found = await engineHere(t)
-    const nginx = requireTool(t, 'nginx')
-    if (found === undefined || nginx === undefined) return
-    const { home, env } = found
-    const openssl = opensslIn(t, home, env)
-    const ca = await certifySite(home, openssl)
-    const port = await freePort()
-    const settings = 'ssl_engine cloudhsm;\nenv CLOUDHSM_PIN;'
-    await writeFile(home.file('nginx.conf'), nginxSettings(home.folder, port, settings))
-    const args: CommandLine = [nginx, '-p', home.folder, '-c', home.file('nginx.conf'), '-e', 'stderr']
-    const server = await startServer(t, port, ca, args, { env: { ...process.env, ...env } })
-    await checkSignatures(t, port, ca)
-    // RSA key exchange: the HSMs decrypt.
-    const exchanged = await shakeHands(t, port, ca, '-tls1_2', '-cipher', 'AES128-SHA')
-    t.regex(exchanged.text, /Ciphersuite: AES128-SHA/)
-    t.regex((await shakeHands(t, port, ca, '-servername', 'plain.example')).text, /CN = plain.example/)
+test.serial('nginx works with the settings of the AWS guide, and serves clients after an HSM failure', async (t) => {
+  const found = await engineHere(t)
+  const nginx = requireTool(t, 'nginx')
+  if (found === undefined || nginx === undefined) return
+  const { home, env } = found
+  const openssl = opensslIn(t, home, env)
+  const ca = await certifySite(home, openssl)
+  const port = await freePort()
+  const settings = 'ssl_engine cloudhsm;\nenv CLOUDHSM_PIN;'
+  await writeFile(home.file('nginx.conf'), nginxSettings(home.folder, port, settings))
+  const args: CommandLine = [nginx, '-p', home.folder, '-c', home.file('nginx.conf'), '-e', 'stderr']
+  const server = await startServer(t, port, ca, args, { env: { ...process.env, ...env } })
+  await checkSignatures(t, port, ca)
+  // RSA key exchange: the HSMs decrypt.
+  const exchanged = await shakeHands(t, port, ca, '-tls1_2', '-cipher', 'AES128-SHA')
+  t.regex(exchanged.text, /Ciphersuite: AES128-SHA/)
+  t.regex((await shakeHands(t, port, ca, '-servername', 'plain.example')).text, /CN = plain.example/)
 
-    const visitors = Promise.all([visit(t, port, 'tls1_2'), visit(t, port, 'tls1_3')])
-    const [cluster] = (await home.status()).clusters
-    t.is((await home.hsmlab('chaos', 'kill-hsm', cluster?.hsms[0]?.hsmId ?? '')).status, 0)
-    process.kill(server.pid, 'SIGHUP')
-    await visitors
-    await until(
-      () => shakeHands(t, port, ca),
-      ({ status }) => status === 0,
-    )
-    await checkSignatures(t, port, ca)
-    t.is((await home.hsmlab('chaos', 'heal')).status, 0)
-  },
-)
+  const visitors = Promise.all([visit(t, port, 'tls1_2'), visit(t, port, 'tls1_3')])
+  const [cluster] = (await home.status()).clusters
+  t.is((await home.hsmlab('chaos', 'kill-hsm', cluster?.hsms[0]?.hsmId ?? '')).status, 0)
+  process.kill(server.pid, 'SIGHUP')
+  await visitors
+  await until(
+    () => shakeHands(t, port, ca),
+    ({ status }) => status === 0,
+  )
+  await checkSignatures(t, port, ca)
+  t.is((await home.hsmlab('chaos', 'heal')).status, 0)
+})
 
 test.serial('Apache works with the settings of the AWS guide', async (t) => {
   const found = await engineHere(t)

@@ -59,7 +59,7 @@ export const useKeys = async (
     await openssl('x509', '-req', '-days', '9', ...args, '-in', csr, ...signer, '-out', crt)
     await openssl('verify', '-check_ss_sig', '-CAfile', crt, crt)
     await openssl('x509', '-in', crt, '-noout', '-pubkey', '-out', pub)
-    for (const digest of ['-sha1', '-sha512']) {
+    for (const digest of [key === 'rsa' ? '-sha1' : '-sha256', '-sha512']) {
       await openssl('dgst', ...args, digest, '-sign', `${key}.key`, '-out', 'signature', 'letter')
       await openssl('dgst', digest, '-verify', pub, '-signature', 'signature', 'letter')
     }

@@ -44,12 +44,12 @@ const prepare = async (t: ExecutionContext, args: ReadonlyArray<string>) => {
 
 for (const isStrict of [false, true]) {
   test.serial(
-    `OAEP in the engine, ECDSA with SHA-1, and the provider without OpenSSL 3.2 or HSMs ${isStrict ? 'fail with --strict' : 'work'}`,
+    `OAEP in the engine, ECDSA with SHA-1, and the provider without OpenSSL 3.2 or HSMs ${isStrict ? 'fail by default' : 'work with --no-strict'}`,
     async (t) => {
       if (!hasTools(t, ...TOOLS)) return
       const { home, older, openssl, configure } = await prepare(
         t,
-        isStrict ? ['--strict', '--allow-rule', 'client-address,cluster-ca'] : [],
+        isStrict ? ['--allow-rule', 'client-address,cluster-ca'] : ['--no-strict'],
       )
       const withKey = 'pkeyutl -engine cloudhsm -inkey rsa.key'
       t.is(await openssl('pkey -in rsa.key -pubout -out rsa.pub'), '')

@@ -12,7 +12,8 @@ test.serial(
   'with one HSM left, the provider signs with a kept key, but not in a child or after a new load',
   async (t) => {
     if (!hasTools(t, 'libcloudhsm_openssl_provider.so', 'openssl', 'python3')) return
-    const instance = await startInstance(t)
+    // Debian 12's OpenSSL is too old for AWS's provider.
+    const instance = await startInstance(t, { args: ['--allow-rule', 'provider-openssl'] })
     await makeReference(t, instance, 'ec', 'ec')
     await symlink(toolOf(t, 'libcloudhsm_openssl_provider.so'), instance.file('cloudhsm.so'))
     const outage = `${PROGRAMS_ON_PATH}; hsmlab chaos kill-az us-east-1a >&2 && hsmlab chaos kill-az us-east-1b >&2`

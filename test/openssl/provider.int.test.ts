@@ -11,7 +11,8 @@ import { certifySite, makeReference, type OpenSsl, opensslIn, useKeys } from './
 import { haproxySettings, nginxSettings, providerSettings } from './settings.ts'
 import { checkSignatures, shakeHands, startServer, VERSIONS, visit } from './web-server.ts'
 
-const instance = shareInstance(test)
+// Debian 12's OpenSSL is too old for AWS's provider.
+const instance = shareInstance(test, { args: ['--allow-rule', 'provider-openssl'] })
 
 type Ready = Readonly<{ home: Instance; env: NodeJS.ProcessEnv }>
 let ready: Promise<Ready> | undefined

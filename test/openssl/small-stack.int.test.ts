@@ -13,7 +13,8 @@ test.serial(
   async (t) => {
     if (!hasTools(t, 'libcloudhsm_openssl_engine.so', 'libcloudhsm_openssl_provider.so', 'openssl', 'python3')) return
     const address = ownAddress()
-    const home = await startInstance(t, { args: ['--listen', address] })
+    // Debian 12's OpenSSL is too old for AWS's provider.
+    const home = await startInstance(t, { args: ['--listen', address, '--allow-rule', 'provider-openssl'] })
     const client = home.file('client')
     t.like(await home.hsmlab('install-client', '--prefix', client), { status: 0 })
     for (const kind of ['rsa', 'ec'] as const) await makeReference(t, home, kind, kind)

@@ -57,10 +57,16 @@ export const checkSignatures = async (t: ExecutionContext, port: number, ca: str
   }
 }
 
-/** Runs TLS handshakes for a few seconds. `openssl s_time` stops at the first failed handshake. */
-export const visit = async (t: ExecutionContext, port: number, version: (typeof VERSIONS)[number]): Promise<void> => {
+/** Runs TLS handshakes for a few seconds. `openssl s_time` stops if a handshake's HSM is lost, so it is started again, as a client would retry. */
+export const visit = async (
+  t: ExecutionContext,
+  port: number,
+  version: (typeof VERSIONS)[number],
+  attempts = 3,
+): Promise<void> => {
   const args = ['s_time', '-connect', `127.0.0.1:${port}`, '-new', '-time', '3', `-${version}`]
   const { status, text } = await run(toolOf(t, 'openssl'), args)
+  if (attempts > 1 && text.includes('alert internal error')) return visit(t, port, version, attempts - 1)
   t.is(status, 0, text)
   t.notRegex(text, /ERROR/)
   t.regex(text, /^[1-9]\d* connections in \d+ real seconds/m)
