@@ -18,10 +18,11 @@
  * With a rate, calls are due at regular times. The next free worker makes the next call. Its latency counts from the time
  * when it was due, so the time that it waited for a worker is included.
  *
- * Prints one JSON object. It needs only libc. The declarations below are the part of PKCS#11 v2.40 that it uses.
+ * A call whose HSM was lost is repeated, and its latency includes all attempts. It counts as retried if it then succeeds.
+ *
+ * Prints one JSON object. It needs only libc.
  */
 #define _GNU_SOURCE
-#include <dlfcn.h>
 #include <errno.h>
 #include <pthread.h>
 #include <signal.h>
@@ -37,10 +38,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "p11-declarations.h"
+#include "p11-session.h"
 
 enum { WORKERS_MAX = 64, CHURNERS = 16, SAMPLES_MAX = 1 << 18 };
-enum { SLOTS_MAX = 16, SIGNATURE_MAX = 512, HMAC_BYTES = 1024, GCM_BYTES = 16000, GCM_IV_BYTES = 12, GCM_TAG_BYTES = 16, CONNECTIONS_TRIED_MAX = 50 };
+enum { SIGNATURE_MAX = 512, HMAC_BYTES = 1024, GCM_BYTES = 16000, GCM_IV_BYTES = 12, GCM_TAG_BYTES = 16 };
 
 typedef enum { INFO, ECDSA, RSA, HMAC, GCM, FIND, LIST, SESSION_KEY, TOKEN_PAIR, LOGIN } operation_t;
 static const char *const OPERATIONS[] = { "info", "ecdsa", "rsa", "hmac", "gcm", "find", "list",
@@ -50,7 +51,7 @@ static const ulong_t KEY_TYPES[] = { [ECDSA] = CKK_EC, [RSA] = CKK_RSA, [HMAC] =
                                      [FIND] = CKK_EC };
 
 typedef struct {
-  uint64_t done, failed, longest_ns;
+  uint64_t done, retried, failed, longest_ns;
   ulong_t first_failure;
   uint32_t samples;
   uint32_t nanoseconds[SAMPLES_MAX];
@@ -63,79 +64,42 @@ typedef struct {
   result_t results[WORKERS_MAX];
 } board_t;
 
-static functions_t *p11;
-static const char *pin, *module_path;
 static char *label = "p11-bench";
 static operation_t operation;
 /* Calls per second. 0 means unlimited. */
 static double rate;
 static board_t *board;
 
-static void fail(const char *what, ulong_t code) {
-  fprintf(stderr, "p11-bench: %s: 0x%lx\n", what, code);
-  _exit(1);
+/* Finds up to `*count` objects, and sets `*count`. */
+static ulong_t search(ulong_t session, attribute_t *wanted, ulong_t attributes, ulong_t *objects, ulong_t *count) {
+  ulong_t code = p11->find_objects_init(session, wanted, attributes);
+  if (code != CKR_OK) return code;
+  code = p11->find_objects(session, objects, *count, count);
+  ulong_t ended = p11->find_objects_final(session);
+  return code == CKR_OK ? ended : code;
 }
 
-static void must(const char *what, ulong_t code) {
-  if (code != CKR_OK) fail(what, code);
-}
-
-static uint64_t clock_ns(clockid_t which) {
-  struct timespec now;
-  clock_gettime(which, &now);
-  return (uint64_t)now.tv_sec * 1000000000u + (uint64_t)now.tv_nsec;
-}
-
-static void initialize(void) {
-  initialize_t arguments = { .flags = CKF_OS_LOCKING_OK };
-  must("C_Initialize", p11->initialize(&arguments));
-}
-
-static void load(void) {
-  void *library = dlopen(module_path, RTLD_NOW | RTLD_LOCAL);
-  ulong_t (*get_function_list)(functions_t **) = NULL;
-  if (library != NULL) *(void **)&get_function_list = dlsym(library, "C_GetFunctionList");
-  if (get_function_list == NULL) {
-    fprintf(stderr, "p11-bench: %s\n", dlerror());
-    _exit(1);
-  }
-  must("C_GetFunctionList", get_function_list(&p11));
-  initialize();
-  /* Under many concurrent connections, p11-kit's client may report success with no slots because the server timed out. */
-  ulong_t count = 0;
-  for (int i = 0; i < CONNECTIONS_TRIED_MAX && count == 0; i++) {
-    must("C_GetSlotList", p11->get_slot_list(1, NULL, &count));
-    if (count > 0) return;
-    p11->finalize(NULL);
-    usleep(20000);
-    initialize();
-  }
-}
-
-static ulong_t open_session(void) {
-  ulong_t slots[SLOTS_MAX], count = SLOTS_MAX, session;
-  must("C_GetSlotList", p11->get_slot_list(1, slots, &count));
-  if (count == 0) fail("no token is present", 0);
-  must("C_OpenSession", p11->open_session(slots[0], CKF_SERIAL_SESSION | CKF_RW_SESSION, NULL, NULL, &session));
-  ulong_t logged_in = p11->login(session, CKU_USER, (byte_t *)pin, strlen(pin));
-  if (logged_in != CKR_USER_ALREADY_LOGGED_IN) must("C_Login", logged_in);
-  return session;
-}
-
-/* Finds the private or secret key of this type. Returns 0 if there is none. */
-static ulong_t find_key(ulong_t session, ulong_t type) {
-  ulong_t class = type == CKK_EC || type == CKK_RSA ? CKO_PRIVATE_KEY : CKO_SECRET_KEY, key = 0, count = 0;
+/* Finds the private or secret key of this type. Sets `*key` to 0 if there is none. */
+static ulong_t find_key(ulong_t session, ulong_t type, ulong_t *key) {
+  ulong_t class = type == CKK_EC || type == CKK_RSA ? CKO_PRIVATE_KEY : CKO_SECRET_KEY, count = 1;
   attribute_t wanted[] = { { CKA_CLASS, &class, sizeof class }, { CKA_KEY_TYPE, &type, sizeof type },
                            { CKA_LABEL, label, strlen(label) } };
-  must("C_FindObjectsInit", p11->find_objects_init(session, wanted, 3));
-  must("C_FindObjects", p11->find_objects(session, &key, 1, &count));
-  must("C_FindObjectsFinal", p11->find_objects_final(session));
-  return count == 0 ? 0 : key;
+  ulong_t code = search(session, wanted, 3, key, &count);
+  if (count == 0) *key = 0;
+  return code;
+}
+
+static ulong_t destroy_labelled(ulong_t session, char *name) {
+  ulong_t keys[16], count = 16;
+  attribute_t wanted = { CKA_LABEL, name, strlen(name) };
+  ulong_t code = search(session, &wanted, 1, keys, &count);
+  for (ulong_t i = 0; code == CKR_OK && i < count; i++) code = p11->destroy_object(session, keys[i]);
+  return code;
 }
 
 static byte_t yes = 1;
 
-static ulong_t generate_pair(ulong_t session, ulong_t type, ulong_t *public_key, ulong_t *private_key) {
+static ulong_t generate_pair(ulong_t session, ulong_t type, char *name, ulong_t *public_key, ulong_t *private_key) {
   byte_t p256[] = { 0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07 }, f4[] = { 1, 0, 1 };
   ulong_t bits = 2048;
   /* A PKCS#11 URI cannot select by key type, so the id distinguishes the two keys. */
@@ -143,85 +107,99 @@ static ulong_t generate_pair(ulong_t session, ulong_t type, ulong_t *public_key,
   attribute_t curve = { CKA_EC_PARAMS, p256, sizeof p256 }, size = { CKA_MODULUS_BITS, &bits, sizeof bits };
   attribute_t for_public[] = { { CKA_TOKEN, &yes, 1 },
                                { CKA_VERIFY, &yes, 1 },
-                               { CKA_LABEL, label, strlen(label) },
+                               { CKA_LABEL, name, strlen(name) },
                                { CKA_ID, &id, 1 },
                                type == CKK_EC ? curve : size,
                                { CKA_PUBLIC_EXPONENT, f4, sizeof f4 } };
   attribute_t for_private[] = { { CKA_TOKEN, &yes, 1 }, { CKA_PRIVATE, &yes, 1 }, { CKA_SENSITIVE, &yes, 1 },
-                                { CKA_SIGN, &yes, 1 }, { CKA_ID, &id, 1 }, { CKA_LABEL, label, strlen(label) } };
+                                { CKA_SIGN, &yes, 1 }, { CKA_ID, &id, 1 }, { CKA_LABEL, name, strlen(name) } };
   mechanism_t how = { type == CKK_EC ? CKM_EC_KEY_PAIR_GEN : CKM_RSA_PKCS_KEY_PAIR_GEN, NULL, 0 };
   return p11->generate_key_pair(session, &how, for_public, type == CKK_EC ? 5 : 6, for_private, 6, public_key,
                                 private_key);
 }
 
-static void make_pair(ulong_t session, ulong_t type) {
-  ulong_t public_key, private_key;
-  must("C_GenerateKeyPair", generate_pair(session, type, &public_key, &private_key));
-}
-
-static void make_secret(ulong_t session, ulong_t type) {
+static ulong_t generate_secret(ulong_t session, ulong_t type) {
   ulong_t bytes = 32, key;
   attribute_t attributes[] = { { CKA_TOKEN, &yes, 1 },
                                { type == CKK_AES ? CKA_ENCRYPT : CKA_SIGN, &yes, 1 },
                                { CKA_VALUE_LEN, &bytes, sizeof bytes }, { CKA_LABEL, label, strlen(label) } };
   mechanism_t how = { type == CKK_AES ? CKM_AES_KEY_GEN : CKM_GENERIC_SECRET_KEY_GEN, NULL, 0 };
-  must("C_GenerateKey", p11->generate_key(session, &how, attributes, 4, &key));
+  return p11->generate_key(session, &how, attributes, 4, &key);
+}
+
+/* A failed call may have created the key, so each attempt searches first. */
+static ulong_t ensure_key(ulong_t session, ulong_t type) {
+  ulong_t key, public_key, code = find_key(session, type, &key);
+  if (code != CKR_OK || key != 0) return code;
+  if (type == CKK_EC || type == CKK_RSA) return generate_pair(session, type, label, &public_key, &key);
+  return generate_secret(session, type);
 }
 
 static void make_keys(int is_all) {
   load();
   ulong_t session = open_session();
-  if (find_key(session, CKK_EC) == 0) make_pair(session, CKK_EC);
-  if (is_all && find_key(session, CKK_RSA) == 0) make_pair(session, CKK_RSA);
-  if (is_all && find_key(session, CKK_GENERIC_SECRET) == 0) make_secret(session, CKK_GENERIC_SECRET);
-  if (is_all && find_key(session, CKK_AES) == 0) make_secret(session, CKK_AES);
+  for (int each = ECDSA; each <= (is_all ? GCM : ECDSA); each++) MUST_WITH_RETRIES("a key", ensure_key(session, KEY_TYPES[each]));
   p11->finalize(NULL);
   printf("{}\n");
 }
 
 static void remove_keys(void) {
   load();
-  ulong_t session = open_session(), keys[16], count = 0;
-  attribute_t wanted = { CKA_LABEL, label, strlen(label) };
-  must("C_FindObjectsInit", p11->find_objects_init(session, &wanted, 1));
-  must("C_FindObjects", p11->find_objects(session, keys, 16, &count));
-  must("C_FindObjectsFinal", p11->find_objects_final(session));
-  for (ulong_t i = 0; i < count; i++) must("C_DestroyObject", p11->destroy_object(session, keys[i]));
+  ulong_t session = open_session();
+  MUST_WITH_RETRIES("C_DestroyObject", destroy_labelled(session, label));
   p11->finalize(NULL);
+}
+
+/* `id` is unique, so that a repeated attempt finds the key that a failed call has created. */
+static ulong_t add_filling(ulong_t session, uint64_t id[2], int attempt) {
+  ulong_t bytes = 32, key, count = 1;
+  char name[] = "filling";
+  attribute_t attributes[] = { { CKA_ID, id, 2 * sizeof *id }, { CKA_TOKEN, &yes, 1 }, { CKA_ENCRYPT, &yes, 1 },
+                               { CKA_VALUE_LEN, &bytes, sizeof bytes }, { CKA_LABEL, name, sizeof name - 1 } };
+  mechanism_t how = { CKM_AES_KEY_GEN, NULL, 0 };
+  if (attempt > 1) {
+    ulong_t code = search(session, attributes, 1, &key, &count);
+    if (code != CKR_OK || count > 0) return code;
+  }
+  return p11->generate_key(session, &how, attributes, 5, &key);
 }
 
 static void fill(long count) {
   load();
-  ulong_t session = open_session(), bytes = 32, key;
-  char label[] = "filling";
-  attribute_t attributes[] = { { CKA_TOKEN, &yes, 1 }, { CKA_ENCRYPT, &yes, 1 },
-                               { CKA_VALUE_LEN, &bytes, sizeof bytes }, { CKA_LABEL, label, sizeof label - 1 } };
-  mechanism_t how = { CKM_AES_KEY_GEN, NULL, 0 };
+  ulong_t session = open_session();
   uint64_t from = clock_ns(CLOCK_MONOTONIC);
-  for (long i = 0; i < count; i++) must("C_GenerateKey", p11->generate_key(session, &how, attributes, 4, &key));
+  for (long i = 0; i < count; i++) {
+    uint64_t id[2] = { (uint64_t)getpid(), clock_ns(CLOCK_REALTIME) };
+    MUST_WITH_RETRIES("C_GenerateKey", add_filling(session, id, attempt));
+  }
   double seconds = (double)(clock_ns(CLOCK_MONOTONIC) - from) / 1e9;
   p11->finalize(NULL);
   printf("{\"seconds\":%.6f}\n", seconds);
 }
 
-static ulong_t cycle_token_pair(ulong_t session) {
-  ulong_t public_key, private_key;
-  ulong_t code = generate_pair(session, CKK_EC, &public_key, &private_key);
+/* A repeated attempt first destroys the keys that the failed one has left. Each session has its own label for them. */
+static ulong_t cycle_token_pair(ulong_t session, int attempt) {
+  char name[64];
+  snprintf(name, sizeof name, "p11-bench-%d-%lu", (int)getpid(), session);
+  ulong_t public_key, private_key, code = attempt > 1 ? destroy_labelled(session, name) : CKR_OK;
+  if (code == CKR_OK) code = generate_pair(session, CKK_EC, name, &public_key, &private_key);
   if (code == CKR_OK) code = p11->destroy_object(session, private_key);
   return code == CKR_OK ? p11->destroy_object(session, public_key) : code;
 }
 
+/* A session key is lost with its HSM, and the cycle is then repeated. A key of a failed call ends with the session. */
 static ulong_t cycle_session_key(ulong_t session) {
   ulong_t bytes = 32, key;
   attribute_t attributes[] = { { CKA_VALUE_LEN, &bytes, sizeof bytes } };
   mechanism_t how = { CKM_AES_KEY_GEN, NULL, 0 };
   ulong_t code = p11->generate_key(session, &how, attributes, 1, &key);
-  return code == CKR_OK ? p11->destroy_object(session, key) : code;
+  if (code == CKR_OK) code = p11->destroy_object(session, key);
+  return code == CKR_KEY_HANDLE_INVALID || code == CKR_OBJECT_HANDLE_INVALID ? CKR_DEVICE_ERROR : code;
 }
 
 static void *churn_main(void *left) {
   ulong_t session = open_session();
-  while (atomic_fetch_sub((_Atomic long *)left, 1) > 0) must("a session key", cycle_session_key(session));
+  while (atomic_fetch_sub((_Atomic long *)left, 1) > 0) MUST_WITH_RETRIES("a session key", cycle_session_key(session));
   return NULL;
 }
 
@@ -263,12 +241,17 @@ static ulong_t list(ulong_t session) {
   return code == CKR_OK ? ended : code;
 }
 
-static ulong_t log_in_again(ulong_t session) {
+static ulong_t log_in_again(ulong_t session, int attempt) {
   ulong_t code = p11->logout(session);
-  return code == CKR_OK ? p11->login(session, CKU_USER, (byte_t *)pin, strlen(pin)) : code;
+  return code == CKR_OK || (attempt > 1 && code == CKR_USER_NOT_LOGGED_IN) ? log_in(session) : code;
 }
 
-static ulong_t once(ulong_t session, ulong_t key, byte_t *message) {
+static ulong_t find_again(ulong_t session, ulong_t key) {
+  ulong_t found, code = find_key(session, CKK_EC, &found);
+  return code == CKR_OK && found != key ? CKR_GENERAL_ERROR : code;
+}
+
+static ulong_t once(ulong_t session, ulong_t key, byte_t *message, int attempt) {
   session_info_t info;
   switch (operation) {
     case INFO: return p11->get_session_info(session, &info);
@@ -276,11 +259,11 @@ static ulong_t once(ulong_t session, ulong_t key, byte_t *message) {
     case RSA: return sign(session, key, CKM_RSA_PKCS, message, 51);
     case HMAC: return sign(session, key, CKM_SHA256_HMAC, message, HMAC_BYTES);
     case GCM: return encrypt(session, key, message);
-    case FIND: return find_key(session, CKK_EC) == key ? CKR_OK : CKR_GENERAL_ERROR;
+    case FIND: return find_again(session, key);
     case LIST: return list(session);
     case SESSION_KEY: return cycle_session_key(session);
-    case TOKEN_PAIR: return cycle_token_pair(session);
-    case LOGIN: return log_in_again(session);
+    case TOKEN_PAIR: return cycle_token_pair(session, attempt);
+    case LOGIN: return log_in_again(session, attempt);
   }
   return 0;
 }
@@ -298,11 +281,12 @@ static uint64_t next_due_ns(void) {
 static void work(result_t *result) {
   ulong_t session = open_session();
   int needs_key = operation >= ECDSA && operation <= FIND;
-  ulong_t key = needs_key ? find_key(session, KEY_TYPES[operation]) : 0;
+  ulong_t key = 0;
+  if (needs_key) MUST_WITH_RETRIES("C_FindObjects", find_key(session, KEY_TYPES[operation], &key));
   if (needs_key && key == 0) fail("there is no key; call `keys` first", 0);
   byte_t message[GCM_BYTES];
   memset(message, 0x5a, sizeof message);
-  must("first operation", once(session, key, message));
+  MUST_WITH_RETRIES("first operation", once(session, key, message, attempt));
 
   atomic_fetch_add(&board->ready, 1);
   /* Poll slowly, so that the waiting workers leave processor time for the workers that are still starting. */
@@ -312,10 +296,13 @@ static void work(result_t *result) {
   uint64_t deadline = atomic_load(&board->deadline_ns), from = clock_ns(CLOCK_MONOTONIC);
   while (from < deadline) {
     if (rate > 0 && (from = next_due_ns()) >= deadline) break;
-    ulong_t code = once(session, key, message);
+    ulong_t code;
+    int attempt = 1;
+    while (backs_off(code = once(session, key, message, attempt), attempt)) attempt++;
     uint64_t to = clock_ns(CLOCK_MONOTONIC), took = to - from;
     if (code == CKR_OK) {
       result->done++;
+      if (attempt > 1) result->retried++;
     } else {
       if (result->failed++ == 0) result->first_failure = code;
       usleep(1000);
@@ -384,7 +371,7 @@ static uint64_t cpu_us(int who) {
 }
 
 static void report(int workers, long milliseconds) {
-  uint64_t done = 0, failed = 0, longest = 0;
+  uint64_t done = 0, retried = 0, failed = 0, longest = 0;
   ulong_t first_failure = 0;
   size_t count = 0;
   uint32_t *all = malloc((size_t)workers * SAMPLES_MAX * sizeof *all);
@@ -395,16 +382,17 @@ static void report(int workers, long milliseconds) {
     memcpy(all + count, each->nanoseconds, kept * sizeof *all);
     count += kept;
     done += each->done;
+    retried += each->retried;
     failed += each->failed;
     if (first_failure == 0) first_failure = each->first_failure;
     if (each->longest_ns > longest) longest = each->longest_ns;
   }
   qsort(all, count, sizeof *all, ascending);
   double p50 = count == 0 ? 0 : all[count / 2] / 1e3, p99 = count == 0 ? 0 : all[count * 99 / 100] / 1e3;
-  printf("{\"done\":%llu,\"failed\":%llu,\"firstFailure\":%lu,\"perSecond\":%.1f,\"p50Micros\":%.1f,\"p99Micros\":%.1f,"
-         "\"longestMicros\":%.1f,\"cpuMicros\":%llu}\n",
-         (unsigned long long)done, (unsigned long long)failed, first_failure, (double)done * 1e3 / (double)milliseconds,
-         p50, p99, (double)longest / 1e3,
+  printf("{\"done\":%llu,\"retried\":%llu,\"failed\":%llu,\"firstFailure\":%lu,\"perSecond\":%.1f,"
+         "\"p50Micros\":%.1f,\"p99Micros\":%.1f,\"longestMicros\":%.1f,\"cpuMicros\":%llu}\n",
+         (unsigned long long)done, (unsigned long long)retried, (unsigned long long)failed, first_failure,
+         (double)done * 1e3 / (double)milliseconds, p50, p99, (double)longest / 1e3,
          (unsigned long long)(cpu_us(RUSAGE_SELF) + cpu_us(RUSAGE_CHILDREN)));
 }
 

@@ -1,8 +1,16 @@
 import type { Mode, Operation } from './load.ts'
 import type { TlsKey } from './nginx.ts'
 
+/** `retried`: calls that succeeded when they were repeated after the loss of an HSM. `failed`: calls that were given up. */
+export type Setbacks = Readonly<{ retried: number; failed: number }>
+
+export const sumSetbacks = (results: ReadonlyArray<Setbacks>): Setbacks => ({
+  retried: results.reduce((sum, { retried }) => sum + retried, 0),
+  failed: results.reduce((sum, { failed }) => sum + failed, 0),
+})
+
 /** The results of one target, as medians of the rounds. */
-export type TargetRate = Readonly<{ perSecond: number; p50Micros: number; p99Micros: number }>
+export type TargetRate = Readonly<{ perSecond: number; p50Micros: number; p99Micros: number }> & Setbacks
 
 /**
  * One row of the table of rates. `ratio` compares with SoftHSM2. It is the median of each round's ratio, because the
@@ -38,29 +46,31 @@ export type HandshakeRate = Readonly<{
   engineRatio?: number
   provider?: number
   file?: number
+  /** The clients that were started again after a failed handshake. */
+  retried: number
 }>
 
 /**
  * P-256 signatures through our own module at the fixed rate `perSecond`, half of the highest rate of eight threads.
  * Each latency counts from the time when the signature was due.
  */
-export type HalfLoad = Readonly<{ perSecond: number; p50Micros: number; p99Micros: number; failed: number }>
+export type HalfLoad = Readonly<{ perSecond: number; p50Micros: number; p99Micros: number }> & Setbacks
 
 /**
  * Medians of one thread's P-256 signatures through our own module: over the socket, and over TCP with TLS on the same
  * host. `addedMicros` is the median of each round's difference.
  */
-export type NetworkCost = Readonly<{ socketMicros: number; networkMicros: number; addedMicros: number; failed: number }>
+export type NetworkCost = Readonly<{ socketMicros: number; networkMicros: number; addedMicros: number }> & Setbacks
 
 /**
  * The longest call of a signing loop, for each loss of a zone. `pausesMillis` covers the time while the zone was down. `returnsMillis`
- * covers the time from its return until all HSMs held the same keys, plus one more loop. `failed` is the total of failed calls.
+ * covers the time from its return until all HSMs held the same keys, plus one more loop. A call includes its retries.
  */
 export type ZoneLoss = Readonly<{
   pausesMillis: ReadonlyArray<number>
   returnsMillis: ReadonlyArray<number>
-  failed: number
-}>
+}> &
+  Setbacks
 
 /**
  * Replayed events per second. `sessions`: channels, logins and logouts. `keys`: events with whole keys. `mixed`: one
@@ -176,11 +186,11 @@ export type NatsFigures = Readonly<{
     ratio: number
     processorMicros: ProcessorTimes
   }>
-  failed: number
   /** One program is logged in, and signs once a second. */
   withProgram: Upkeep
   idle: Upkeep
-}>
+}> &
+  Setbacks
 
 /**
  * P-256 signatures of `hsmlab/client` with eight concurrent calls, and of our own module with eight threads. `ratio` is the median of each
@@ -190,6 +200,8 @@ export type ClientFigures = Readonly<{
   perSecond: number
   ownModulePerSecond: number
   ratio: number
+  /** The signatures of both that were repeated, including the warm-up. A failed one ends the benchmark. */
+  retried: number
   importMillis: ReadonlyArray<number>
   emptyNodeMillis: ReadonlyArray<number>
 }>
@@ -202,9 +214,9 @@ export type LargeCluster = Readonly<{
   hsms: number
   addMillis: number
   signaturesPerSecond: number
-  failed: number
   residentBytes: number
-}>
+}> &
+  Setbacks
 
 /** The resets of a test kit, with no keys in the checkpoint, with `keys` keys in the HSMs, and with as many KMS keys. */
 export type KitResets = Readonly<{

@@ -95,10 +95,16 @@ export const keyOfEngine = async (folder: string, holder: Holder): Promise<KeyPl
   return referred(holder, place, ['-engine', 'cloudhsm'], 'openssl.cnf')
 }
 
+/** Whether this machine's OpenSSL has at least version 3.2, which AWS's provider needs. */
+const supportsProvider = async (): Promise<boolean> => {
+  const [major = 0, minor = 0] = (await runTool('openssl', ['version'])).match(/\d+/g)?.map(Number) ?? []
+  return major > 3 || (major === 3 && minor >= 2)
+}
+
 /** Uses the `cloudhsm` provider. Returns `undefined` if the provider does not load on this machine. */
 export const keyOfProvider = async (folder: string, holder: Holder): Promise<KeyPlace | undefined> => {
   const library = opensslProvider()
-  if (library === undefined) return undefined
+  if (library === undefined || !(await supportsProvider())) return undefined
   const env = { ...environment(holder), OPENSSL_MODULES: await libraryIn(folder, library) }
   return referred(holder, { env, openssl: PROVIDERS }, [], 'openssl.cnf')
 }

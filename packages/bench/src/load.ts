@@ -10,6 +10,7 @@ const SOURCE = findAbove(import.meta.url, 'packages/bench/native/p11-bench.c')
 
 const Load = t.strict({
   done: t.number,
+  retried: t.number,
   failed: t.number,
   perSecond: t.number,
   p50Micros: t.number,

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url'
 import { findAbove } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import { type ClientFigures, median } from './figures.ts'
-import type { LoadGenerator, Target } from './load.ts'
+import type { Load, LoadGenerator, Target } from './load.ts'
 import { BenchFailure, runTool, stopServer } from './run-tool.ts'
 import { nodeMillis } from './time-commands.ts'
 import { NEW_INSTANCE_CALLS, warmUp } from './warm-up.ts'
@@ -17,21 +17,43 @@ const CLIENT = 'packages/node-client/dist/bundle/client.js'
 const CONCURRENT_CALLS = 8
 const IMPORTS = 9
 
-/** Each input line is a duration in milliseconds. The program signs for that time and prints its rate. A failed call ends it. */
+/**
+ * Each input line is a duration in milliseconds. The program signs for that time and prints its rate and the number of
+ * signatures that it has repeated. A call that fails for good ends it.
+ */
 const SIGNER = `
 import { createInterface } from 'node:readline'
+import { setTimeout as sleep } from 'node:timers/promises'
 const { connect } = await import(process.argv[2])
 const hsm = await connect(JSON.parse(process.argv[3]))
-const { privateKey } = await hsm.generateKeyPair('P-256')
+let retried = 0
+const retry = async (call) => {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      const result = await call()
+      if (attempt > 1) retried += 1
+      return result
+    } catch (error) {
+      if (error.code !== 'CKR_DEVICE_ERROR' || attempt === 6) throw error
+      await sleep(5 * 2 ** attempt * (0.5 + Math.random()))
+    }
+  }
+}
+const key = await retry(async () => {
+  const [found] = await hsm.findKeys('client-bench', { type: 'private' })
+  return found ?? (await hsm.generateKeyPair('P-256', { label: 'client-bench' })).privateKey
+})
+const sign = () => hsm.sign(key, 'ECDSA-SHA256', message)
 const message = Buffer.alloc(32)
 for await (const millis of createInterface(process.stdin)) {
   const begun = performance.now()
   let done = 0
+  retried = 0
   const loop = async () => {
-    for (; performance.now() - begun < Number(millis); done += 1) await hsm.sign(privateKey, 'ECDSA-SHA256', message)
+    for (; performance.now() - begun < Number(millis); done += 1) await retry(sign)
   }
   await Promise.all(Array.from({ length: ${CONCURRENT_CALLS} }, loop))
-  console.log(String((1000 * done) / (performance.now() - begun)))
+  console.log(JSON.stringify({ perSecond: (1000 * done) / (performance.now() - begun), retried, failed: 0 }))
 }
 await hsm.close()`
 
@@ -46,6 +68,8 @@ const writeProgram = async (file: string, source: string): Promise<ReadonlyArray
   return [file, pathToFileURL(findAbove(import.meta.url, CLIENT)).href]
 }
 
+type Signatures = Pick<Load, 'perSecond' | 'retried' | 'failed'>
+
 /** One process signs in all rounds, because a new one would lose its optimized code. */
 const startSigner = async (folder: string, socket: string) => {
   const { username, password } = READY_MADE.cryptoUser
@@ -53,15 +77,15 @@ const startSigner = async (folder: string, socket: string) => {
   const child = spawn(process.execPath, [...program, JSON.stringify({ socket, username, password })])
   const errors = text(child.stderr)
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]()
-  // A write fails if the program has exited. `rateOf` then reports its error output.
+  // A write fails if the program has exited. `run` then reports its error output.
   child.stdin.on('error', () => undefined)
-  const rateOf = async (millis: number): Promise<number> => {
+  const run = async (millis: number): Promise<Signatures> => {
     child.stdin.write(`${millis}\n`)
     const line = await lines.next()
     if (line.done === true) throw new BenchFailure(`the program with hsmlab/client has exited. ${await errors}`.trim())
-    return Number(line.value)
+    return JSON.parse(line.value) as Signatures
   }
-  return { rateOf, stop: () => stopServer(child) }
+  return { run, stop: () => stopServer(child) }
 }
 
 const measureImport = async (folder: string): Promise<Pick<ClientFigures, 'importMillis' | 'emptyNodeMillis'>> => {
@@ -82,17 +106,21 @@ export const measureClient = async (
   { rounds, millis }: Readonly<{ rounds: number; millis: number }>,
 ): Promise<ClientFigures> => {
   await load.makeKeys(target)
-  const moduleRateOf = async (length: number): Promise<number> => {
-    const { perSecond, failed } = await load.run(target, 'ecdsa', 'threads', CONCURRENT_CALLS, length)
-    if (failed > 0) throw new BenchFailure(`${failed} signatures of the PKCS#11 module failed`)
-    return perSecond
+  let retried = 0
+  const countRate = (signatures: Signatures): number => {
+    if (signatures.failed > 0) throw new BenchFailure(`${signatures.failed} signatures of the PKCS#11 module failed`)
+    retried += signatures.retried
+    return signatures.perSecond
   }
+  const moduleRateOf = (length: number) =>
+    load.run(target, 'ecdsa', 'threads', CONCURRENT_CALLS, length).then(countRate)
   const measured: Array<Readonly<{ client: number; module: number }>> = []
   const signer = await startSigner(folder, target.socket)
+  const clientRateOf = (length: number) => signer.run(length).then(countRate)
   try {
-    for (const rateOf of [signer.rateOf, moduleRateOf]) await warmUp(rateOf, NEW_INSTANCE_CALLS)
+    for (const rateOf of [clientRateOf, moduleRateOf]) await warmUp(rateOf, NEW_INSTANCE_CALLS)
     for (let round = 0; round < rounds; round += 1) {
-      measured.push({ client: await signer.rateOf(millis), module: await moduleRateOf(millis) })
+      measured.push({ client: await clientRateOf(millis), module: await moduleRateOf(millis) })
     }
   } finally {
     await signer.stop()
@@ -101,6 +129,7 @@ export const measureClient = async (
     perSecond: median(measured.map(({ client }) => client)),
     ownModulePerSecond: median(measured.map(({ module }) => module)),
     ratio: median(measured.map(({ client, module }) => client / module)),
+    retried,
     ...(await measureImport(folder)),
   }
 }

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as after } from 'node:timers/promises'
 import { type BareClient, bareClient } from '@hsmlab/adapter-nats/testing'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
-import { type NatsFigures, median, type ProcessorTimes, type Upkeep } from './figures.ts'
+import { type NatsFigures, median, type ProcessorTimes, sumSetbacks, type Upkeep } from './figures.ts'
 import type { Load, LoadGenerator, Target } from './load.ts'
 import type { BenchNats } from './bench-nats.ts'
 import { processorMicros, servicePids } from './processor-time.ts'
@@ -70,7 +70,7 @@ const perSignature = (rounds: ReadonlyArray<Round>): ProcessorTimes =>
 const figuresOf = (
   one: ReadonlyArray<Round>,
   many: ReadonlyArray<Round>,
-): Pick<NatsFigures, 'oneThread' | 'eightThreads' | 'failed'> => ({
+): Omit<NatsFigures, 'withProgram' | 'idle'> => ({
   oneThread: {
     bareMicros: median(one.map(({ bareMicros }) => bareMicros)),
     embeddedMicros: median(one.map(({ embedded }) => embedded.result.p50Micros)),
@@ -88,10 +88,7 @@ const figuresOf = (
     ratio: median(many.map(({ embedded, overNats }) => overNats.result.perSecond / embedded.result.perSecond)),
     processorMicros: perSignature(many),
   },
-  failed: [...one, ...many].reduce(
-    (sum, { embedded, overNats }) => sum + embedded.result.failed + overNats.result.failed,
-    0,
-  ),
+  ...sumSetbacks([...one, ...many].flatMap(({ embedded, overNats }) => [embedded.result, overNats.result])),
 })
 
 /** Compares signatures over NATS with embedded ones and with a bare request to another process, and measures the upkeep of a proxy. */

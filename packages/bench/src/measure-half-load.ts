@@ -1,4 +1,4 @@
-import { type HalfLoad, median, type Rate } from './figures.ts'
+import { type HalfLoad, median, type Rate, sumSetbacks } from './figures.ts'
 import type { Load, LoadGenerator, Target } from './load.ts'
 
 const WORKERS = 8
@@ -24,6 +24,6 @@ export const measureHalfLoad = async (
     perSecond,
     p50Micros: median(loads.map(({ p50Micros }) => p50Micros)),
     p99Micros: median(loads.map(({ p99Micros }) => p99Micros)),
-    failed: loads.reduce((sum, { failed }) => sum + failed, 0),
+    ...sumSetbacks(loads),
   }
 }

@@ -1,9 +1,12 @@
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { type HandshakeRate, median } from './figures.ts'
 import { type KeyPlace, startNginx, TLS_KEYS, type TlsKey, type TlsServer } from './nginx.ts'
 import { BenchFailure, runTool } from './run-tool.ts'
 
 const VISITORS = 3
+const ATTEMPTS = 4
+const BACKOFF_MILLIS = 50
 const WARM_UP_SECONDS = 1
 /** `openssl s_time` normally exits within a second of its time limit. Thirty warm-up processes on a busy machine take much longer. */
 const LATE_MILLIS = 60_000
@@ -23,21 +26,35 @@ const visit = async (port: number, seconds: number): Promise<number> => {
   return (connectionsIn(printed) * 1000) / (performance.now() - begun)
 }
 
-const handshakesPerSecond = async (server: TlsServer, key: TlsKey, seconds: number): Promise<number> => {
-  const visitors = Array.from({ length: VISITORS }, () => visit(server.ports[key], seconds))
+type Visits = Readonly<{ perSecond: number; retried: number }>
+
+/** nginx aborts a handshake whose HSM was lost, and `s_time` exits at its first failure. */
+const visitWithRetries = async (port: number, seconds: number, attempt = 1): Promise<Visits> => {
+  try {
+    return { perSecond: await visit(port, seconds), retried: attempt > 1 ? 1 : 0 }
+  } catch (error) {
+    if (attempt === ATTEMPTS || !String(error).includes('alert internal error')) throw error
+    await sleep(BACKOFF_MILLIS * 2 ** (attempt - 1))
+    return visitWithRetries(port, seconds, attempt + 1)
+  }
+}
+
+const visitTogether = async (server: TlsServer, key: TlsKey, seconds: number): Promise<Visits> => {
+  const visitors = Array.from({ length: VISITORS }, () => visitWithRetries(server.ports[key], seconds))
   // Waits for all clients, even if one fails.
   const ended = await Promise.allSettled(visitors)
-  return ended.reduce((sum, each) => {
-    if (each.status === 'rejected') throw each.reason
-    return sum + each.value
-  }, 0)
+  return ended.reduce<Visits>(
+    (sum, each) => {
+      if (each.status === 'rejected') throw each.reason
+      return { perSecond: sum.perSecond + each.value.perSecond, retried: sum.retried + each.value.retried }
+    },
+    { perSecond: 0, retried: 0 },
+  )
 }
 
 /** Warms up: nginx opens its sessions at the first handshake, and Node compiles the code of the calls. */
 const warmUp = async (servers: ReadonlyArray<TlsServer>): Promise<void> => {
-  await Promise.all(
-    TLS_KEYS.flatMap((key) => servers.map((server) => handshakesPerSecond(server, key, WARM_UP_SECONDS))),
-  )
+  await Promise.all(TLS_KEYS.flatMap((key) => servers.map((server) => visitTogether(server, key, WARM_UP_SECONDS))))
 }
 
 export type HandshakeRounds = Readonly<{ rounds: number; seconds: number }>
@@ -55,10 +72,14 @@ const measureKey = async (
   { rounds, seconds }: HandshakeRounds,
 ): Promise<HandshakeRate> => {
   const rates: Record<TlsPlace, number[]> = { own: [], softHsm: [], engine: [], provider: [], file: [] }
+  let retried = 0
   for (let round = 0; round < rounds; round += 1) {
     for (const place of TLS_PLACES) {
       const server = servers[place]
-      if (server !== undefined) rates[place].push(await handshakesPerSecond(server, key, seconds))
+      if (server === undefined) continue
+      const visits = await visitTogether(server, key, seconds)
+      rates[place].push(visits.perSecond)
+      retried += visits.retried
     }
   }
   const rateOf = (place: TlsPlace) => (servers[place] === undefined ? {} : { [place]: median(rates[place]) })
@@ -73,6 +94,7 @@ const measureKey = async (
     ...(servers.engine === undefined ? {} : { engineRatio: ratioOf('engine', 'own') }),
     ...rateOf('provider'),
     ...rateOf('file'),
+    retried,
   }
 }
 

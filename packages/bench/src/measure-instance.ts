@@ -6,7 +6,7 @@ import type { AvailabilityZone } from '@hsmlab/domain'
 import { homeZonesOf } from '@hsmlab/domain/cluster'
 import type { Fault } from '@hsmlab/protocol/local'
 import { got, untilHealed } from './heal.ts'
-import type { Measurements, ZoneLoss } from './figures.ts'
+import { type Measurements, sumSetbacks, type ZoneLoss } from './figures.ts'
 import type { Load, LoadGenerator, Target } from './load.ts'
 import { type BenchInstance, startInstance } from './targets.ts'
 
@@ -89,7 +89,7 @@ export const measureZoneLoss = (
     const pausesMillis: number[] = []
     const returnsMillis: number[] = []
     const sign = () => load.run(instance, 'ecdsa', 'threads', 1, loopMillis)
-    let failed = 0
+    const all: Load[] = []
     for (const zone of zonesInTurn(region, times)) {
       const signing = sign()
       // A failure is thrown where the loop is awaited. Without a handler now, it would end the process before the zone is back.
@@ -106,11 +106,11 @@ export const measureZoneLoss = (
           .then(() => untilHealed(control, signal))
         const loops = await signMeanwhile(sign, healed)
         returnsMillis.push(Math.max(...loops.map(({ longestMicros }) => longestMicros / 1000)))
-        failed += [loop, ...loops].reduce((sum, each) => sum + each.failed, 0)
+        all.push(loop, ...loops)
       } finally {
         // Ctrl-C also ends a docker command that is bringing the zone back.
         await giveBackOnce().catch(giveBack)
       }
     }
-    return E.right({ pausesMillis, returnsMillis, failed })
+    return E.right({ pausesMillis, returnsMillis, ...sumSetbacks(all) })
   }).then((measured) => got('chaos', measured))

@@ -4,7 +4,7 @@ import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
 import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import { postSigned } from '@hsmlab/adapter-node/aws'
-import { type LargeCluster, median } from './figures.ts'
+import { type LargeCluster, median, sumSetbacks } from './figures.ts'
 import { got } from './heal.ts'
 import type { Load, LoadGenerator } from './load.ts'
 import { BenchFailure } from './run-tool.ts'
@@ -71,7 +71,7 @@ export const measureLargeCluster = async (
       hsms: HSMS,
       addMillis,
       signaturesPerSecond: median(loads.map(({ perSecond }) => perSecond)),
-      failed: loads.reduce((sum, { failed }) => sum + failed, 0),
+      ...sumSetbacks(loads),
       residentBytes: await instance.residentBytes(),
     }
   } finally {

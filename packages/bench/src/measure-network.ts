@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { freePort } from '@hsmlab/adapter-nats/testing'
-import { median, type NetworkCost } from './figures.ts'
+import { median, type NetworkCost, sumSetbacks } from './figures.ts'
 import type { LoadGenerator, Target } from './load.ts'
 import { startInstance } from './targets.ts'
 import { warmUp } from './warm-up.ts'
@@ -24,21 +24,21 @@ export const compareWays = async (
   { socket, network }: Readonly<{ socket: Target; network: Target }>,
   { rounds, millis }: Readonly<{ rounds: number; millis: number }>,
 ): Promise<NetworkCost> => {
-  const measured: Array<Readonly<{ socketMicros: number; networkMicros: number; failed: number }>> = []
+  const measured: Array<Omit<NetworkCost, 'addedMicros'>> = []
   for (let round = 0; round < rounds; round += 1) {
     const near = await load.run(socket, 'ecdsa', 'threads', 1, millis)
     const far = await load.run(network, 'ecdsa', 'threads', 1, millis)
     measured.push({
       socketMicros: near.p50Micros,
       networkMicros: far.p50Micros,
-      failed: near.failed + far.failed,
+      ...sumSetbacks([near, far]),
     })
   }
   return {
     socketMicros: median(measured.map(({ socketMicros }) => socketMicros)),
     networkMicros: median(measured.map(({ networkMicros }) => networkMicros)),
     addedMicros: median(measured.map(({ socketMicros, networkMicros }) => networkMicros - socketMicros)),
-    failed: measured.reduce((sum, { failed }) => sum + failed, 0),
+    ...sumSetbacks(measured),
   }
 }
 

@@ -1,4 +1,4 @@
-import { type Rate, median, type TargetRate } from './figures.ts'
+import { type Rate, median, sumSetbacks, type TargetRate } from './figures.ts'
 import { type Load, type LoadGenerator, type Mode, NAMES, type Operation, type Target } from './load.ts'
 import { warmUp } from './warm-up.ts'
 
@@ -47,6 +47,7 @@ const middle = (loads: ReadonlyArray<Load>): TargetRate => ({
   perSecond: median(loads.map(({ perSecond }) => perSecond)),
   p50Micros: median(loads.map(({ p50Micros }) => p50Micros)),
   p99Micros: median(loads.map(({ p99Micros }) => p99Micros)),
+  ...sumSetbacks(loads),
 })
 
 const ratios = (own: ReadonlyArray<Load>, other: ReadonlyArray<Load>): ReadonlyArray<number> =>

@@ -196,6 +196,8 @@ const tls: Measure = async (context) => {
     provider: await keyOfProvider(join(folder, 'modules'), instance),
     file: keyInFile,
   }
+  if (places.provider === undefined)
+    context.say('The cloudhsm provider is not measured: as on AWS, it needs OpenSSL 3.2 or newer.\n')
   return { handshakes: await measureHandshakes(folder, places, { rounds: times(context, ROUNDS), seconds }) }
 }
 

@@ -22,7 +22,7 @@ test('each row warms up every instance with its own operation, and does not coun
   const load = generatorOf(async ({ pin }, operation) => {
     const perSecond = warm.has(`${pin} ${operation}`) ? 100 : 1
     warm.add(`${pin} ${operation}`)
-    return { done: 1, failed: 0, perSecond, p50Micros: 1, p99Micros: 1, longestMicros: 1 }
+    return { done: 1, retried: 0, failed: 0, perSecond, p50Micros: 1, p99Micros: 1, longestMicros: 1 }
   })
   const targets = {
     embedded: { pin: 'p11-kit' },
@@ -51,6 +51,7 @@ test('the cost of TCP is computed from the latency difference within each round'
   const far = [150, 310, 230]
   const run: LoadGenerator['run'] = async ({ socket }) => ({
     done: 1,
+    retried: 2,
     failed: 1,
     perSecond: 1,
     p50Micros: (socket === undefined ? far : near).shift() ?? 0,
@@ -60,11 +61,11 @@ test('the cost of TCP is computed from the latency difference within each round'
   const load = generatorOf(run)
   const ways = { socket: { socket: 'x', pin: '' }, network: { pin: '' } }
   const network = await compareWays(load, ways, { rounds: 3, millis: 1 })
-  t.deepEqual(network, { socketMicros: 200, networkMicros: 230, addedMicros: 30, failed: 6 })
+  t.deepEqual(network, { socketMicros: 200, networkMicros: 230, addedMicros: 30, retried: 12, failed: 6 })
 })
 
 test('half load is half the rate of eight threads through our own module', async (t) => {
-  const embedded = { perSecond: 1, p50Micros: 1, p99Micros: 1 }
+  const embedded = { perSecond: 1, p50Micros: 1, p99Micros: 1, retried: 0, failed: 0 }
   const rate = (workers: number, perSecond: number): Rate => ({
     operation: 'ecdsa',
     mode: 'threads',
@@ -81,6 +82,7 @@ test('half load is half the rate of eight threads through our own module', async
     requests.push(perSecond)
     const load: Load = {
       done: 1,
+      retried: 2,
       failed: 1,
       perSecond: 1,
       p50Micros: 200,
@@ -91,7 +93,7 @@ test('half load is half the rate of eight threads through our own module', async
   }
   const load = generatorOf(run)
   const measured = await measureHalfLoad(load, { socket: '', pin: '' }, 9001, { rounds: 3, millis: 10 })
-  t.deepEqual(measured, { perSecond: 4501, p50Micros: 200, p99Micros: 1000, failed: 3 })
+  t.deepEqual(measured, { perSecond: 4501, p50Micros: 200, p99Micros: 1000, retried: 6, failed: 3 })
   t.deepEqual(requests, [4501, 4501, 4501])
 })
 

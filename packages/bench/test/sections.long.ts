@@ -23,9 +23,18 @@ test.serial('the client section compares hsmlab/client with the module, and time
   const { client, ...others } = await benchOnly('client')
   t.deepEqual(Object.keys(others), RUN_MEMBERS)
   t.is(client!.ratio, client!.perSecond / client!.ownModulePerSecond)
+  const { retried, ...figures } = client!
+  t.true(Number.isInteger(retried))
   t.true(
-    Object.values(client!)
+    Object.values(figures)
       .flat()
       .every((figure) => figure > 0),
   )
+})
+
+test.serial('the signer repeats the call that fails with its zone, and no signature is given up', async (t) => {
+  if (p11KitModule() === undefined) return leaveOut(t, 'this machine lacks p11-kit')
+  const { zoneLoss, zoneCut } = await benchOnly('zones')
+  t.deepEqual([zoneLoss?.failed, zoneCut?.failed], [0, 0])
+  t.true(zoneLoss!.retried + zoneCut!.retried > 0)
 })

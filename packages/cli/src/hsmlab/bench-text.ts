@@ -25,6 +25,8 @@ import {
   type Rate,
   type RunningFigures,
   type S3Rate,
+  type Setbacks,
+  sumSetbacks,
   type TargetRate,
   type ZoneLoss,
   NAMES,
@@ -49,6 +51,9 @@ const ratioText = (figure: number | undefined, baseline: number | undefined): st
   figure === undefined || baseline === undefined || Math.round(baseline) === 0
     ? '-'
     : (Math.round(figure) / Math.round(baseline)).toFixed(2)
+
+const setbacksText = ({ retried, failed }: Setbacks): string => `${whole(retried)} retried, ${whole(failed)} failed`
+const retriedSuffix = (retried: number): string => (retried === 0 ? '' : `; ${whole(retried)} retried`)
 
 const differenceText = (micros: number, baselineMicros: number): string => {
   const difference = Math.round(micros) - Math.round(baselineMicros)
@@ -84,10 +89,22 @@ const row = (rate: Rate): ReadonlyArray<string> => {
   ]
 }
 
-const pauses = ({ pausesMillis, returnsMillis, failed }: ZoneLoss): string => {
+const setbacksRow = (rates: ReadonlyArray<Rate>): Row => {
+  const targets = rates.flatMap((rate) => [
+    rate.embedded,
+    rate.ownModule,
+    rate.temporary,
+    rate.softHsm,
+    rate.softHsmInProcess,
+    rate.overNats,
+  ])
+  return ['All calls of the table above', setbacksText(sumSetbacks(targets.filter((target) => target !== undefined)))]
+}
+
+const pauses = ({ pausesMillis, returnsMillis, ...setbacks }: ZoneLoss): string => {
   const longest = (values: ReadonlyArray<number>): string => `at most ${whole(Math.max(...values))} ms`
   const gone = `${millis(pausesMillis)} without service, ${longest(pausesMillis)} in ${pausesMillis.length}`
-  return `${gone}; when it is back ${millis(returnsMillis)}, ${longest(returnsMillis)}; ${failed} failed`
+  return `${gone}; when it is back ${millis(returnsMillis)}, ${longest(returnsMillis)}; ${setbacksText(setbacks)}`
 }
 
 const mebibytes = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`
@@ -149,25 +166,28 @@ const databaseRow = ({ mode, perSecond, ratio }: DatabaseRate): ReadonlyArray<st
   ratio.toFixed(2),
 ]
 
-const largeRow = ({ hsms, addMillis, signaturesPerSecond, failed, residentBytes }: LargeCluster) => [
+const largeRow = ({ hsms, addMillis, signaturesPerSecond, residentBytes, ...setbacks }: LargeCluster) => [
   `A cluster of ${hsms} HSMs`,
-  `${whole(addMillis)} ms to add the last, ${whole(signaturesPerSecond)} signatures/s from 8 threads (${failed} failed), ${mebibytes(residentBytes)} resident`,
+  `${whole(addMillis)} ms to add the last, ${whole(signaturesPerSecond)} signatures/s from 8 threads (${setbacksText(setbacks)}), ${mebibytes(residentBytes)} resident`,
 ]
 
 const halfLoadRow = (halfLoad: HalfLoad | undefined): ReadonlyArray<string> => {
   const name = 'P-256 at half load, own module'
   if (halfLoad === undefined) return [name, '-']
-  const { perSecond, p50Micros, p99Micros, failed } = halfLoad
-  return [name, `p50 ${whole(p50Micros)} µs, p99 ${whole(p99Micros)} µs at ${whole(perSecond)}/s; ${failed} failed`]
+  const { perSecond, p50Micros, p99Micros, ...setbacks } = halfLoad
+  return [
+    name,
+    `p50 ${whole(p50Micros)} µs, p99 ${whole(p99Micros)} µs at ${whole(perSecond)}/s; ${setbacksText(setbacks)}`,
+  ]
 }
 
 const networkRow = (network: NetworkCost | undefined): ReadonlyArray<string> => {
   const name = 'P-256 over TCP, own module'
   if (network === undefined) return [name, '-']
-  const { socketMicros, networkMicros, failed } = network
+  const { socketMicros, networkMicros, ...setbacks } = network
   return [
     name,
-    `p50 ${whole(networkMicros)} µs, over the socket ${whole(socketMicros)} µs: ${differenceText(networkMicros, socketMicros)}; ${failed} failed`,
+    `p50 ${whole(networkMicros)} µs, over the socket ${whole(socketMicros)} µs: ${differenceText(networkMicros, socketMicros)}; ${setbacksText(setbacks)}`,
   ]
 }
 
@@ -184,9 +204,12 @@ const handshakeRows = (handshakes: ReadonlyArray<HandshakeRate>): ReadonlyArray<
     const name = `TLS 1.3 handshakes of nginx, ${NAMES[key]}`
     const rate = handshakes.find((each) => each.key === key)
     if (rate === undefined) return [name, '-']
-    const { ownModule, softHsm } = rate
+    const { ownModule, softHsm, retried } = rate
     const compared = softHsm === undefined ? '-' : `${whole(softHsm)}/s`
-    return [name, `${whole(ownModule)}/s, SoftHSM2 in process ${compared}, ratio ${ratioText(ownModule, softHsm)}`]
+    return [
+      name,
+      `${whole(ownModule)}/s, SoftHSM2 in process ${compared}, ratio ${ratioText(ownModule, softHsm)}${retriedSuffix(retried)}`,
+    ]
   })
 
 const lossRows = ({
@@ -218,7 +241,13 @@ const signatureCost = (times: ProcessorTimes): string =>
 const upkeepText = ({ framesPerSecond, processorMicrosPerSecond: times }: Upkeep): string =>
   `${whole(framesPerSecond)} frames/s; of a core: ${processorText(times, (micros) => `${(micros / 10_000).toFixed(1)} %`)}`
 
-const distributedTable = ({ oneThread: one, eightThreads: eight, failed, withProgram, idle }: NatsFigures): string =>
+const distributedTable = ({
+  oneThread: one,
+  eightThreads: eight,
+  withProgram,
+  idle,
+  ...setbacks
+}: NatsFigures): string =>
   textTable([
     ['OVER NATS', 'FIGURE'],
     ['A bare NATS request and reply', `p50 ${microsText(one.bareMicros)}`],
@@ -229,7 +258,7 @@ const distributedTable = ({ oneThread: one, eightThreads: eight, failed, withPro
     ],
     [
       'P-256 from 8 threads',
-      `${whole(eight.overNatsPerSecond)}/s, embedded ${whole(eight.embeddedPerSecond)}/s; ${failed} failed`,
+      `${whole(eight.overNatsPerSecond)}/s, embedded ${whole(eight.embeddedPerSecond)}/s; ${setbacksText(setbacks)}`,
     ],
     ['Its ratio to embedded', ratioText(eight.overNatsPerSecond, eight.embeddedPerSecond)],
     ['Processor time of a signature, 1 thread', signatureCost(one.processorMicros)],
@@ -258,12 +287,13 @@ const idleRow = ({ seconds, whole: all, metrics }: IdleCost): ReadonlyArray<stri
 const clientRows = ({
   perSecond,
   ownModulePerSecond,
+  retried,
   importMillis,
   emptyNodeMillis,
 }: ClientFigures): ReadonlyArray<Row> => [
   [
     'P-256 from hsmlab/client, 8 calls',
-    `${whole(perSecond)}/s, own module with 8 threads ${whole(ownModulePerSecond)}/s, ratio ${ratioText(perSecond, ownModulePerSecond)}`,
+    `${whole(perSecond)}/s, own module with 8 threads ${whole(ownModulePerSecond)}/s, ratio ${ratioText(perSecond, ownModulePerSecond)}${retriedSuffix(retried)}`,
   ],
   ['Import of hsmlab/client', `${millis(importMillis)}; an empty Node process ${millis(emptyNodeMillis)}`],
 ]
@@ -319,7 +349,9 @@ const historyRow = (history: KeyHistorySpeed): Row => [
 ]
 
 const measureRows = (figures: Figures): ReadonlyArray<Row> => [
-  ...(figures.rates === undefined ? [] : [halfLoadRow(figures.halfLoad), networkRow(figures.network)]),
+  ...(figures.rates === undefined
+    ? []
+    : [setbacksRow(figures.rates), halfLoadRow(figures.halfLoad), networkRow(figures.network)]),
   ...ifMeasured(figures.client, clientRows).flat(),
   ...ifMeasured(figures.handshakes, tlsRows).flat(),
   ...ifMeasured(figures.readyMillis, ({ first, again }) => [

@@ -7,7 +7,7 @@ import { hsmlab } from '../support/run-hsmlab.ts'
 /** The median of each round's ratio. It can be far from the ratio of the two medians. */
 const OF_THE_ROUNDS = 7
 
-const loss = { pausesMillis: [160], returnsMillis: [40], failed: 0 }
+const loss = { pausesMillis: [160], returnsMillis: [40], retried: 3, failed: 0 }
 const figures: Figures = {
   machine: { cores: 2, processor: 'a processor', node: '20.0.0', loadBefore: 0 },
   rounds: 1,
@@ -39,7 +39,7 @@ const figures: Figures = {
   s3: [],
   databases: [],
   manyKeys: [],
-  largeCluster: { hsms: 28, addMillis: 200, signaturesPerSecond: 2000, failed: 0, residentBytes: 0 },
+  largeCluster: { hsms: 28, addMillis: 200, signaturesPerSecond: 2000, retried: 0, failed: 0, residentBytes: 0 },
   counting: { useMicros: 1, writeMicros: 1 },
   listing: {
     events: 1,
@@ -67,17 +67,17 @@ const rowOf = (name: string, more: Partial<Figures>): string | undefined =>
 
 test('the benchmark text compares handshakes with in-process SoftHSM2', (t) => {
   const handshakes: ReadonlyArray<HandshakeRate> = [
-    { key: 'ecdsa', ownModule: 1800.4, softHsm: 2000, ratio: OF_THE_ROUNDS },
-    { key: 'rsa', ownModule: 900 },
+    { key: 'ecdsa', ownModule: 1800.4, softHsm: 2000, ratio: OF_THE_ROUNDS, retried: 0 },
+    { key: 'rsa', ownModule: 900, retried: 1 },
   ]
   const row = (key: string) => rowOf(`TLS 1.3 handshakes of nginx, ${key}`, { handshakes })
   t.is(row('ECDSA P-256'), '1,800/s, SoftHSM2 in process 2,000/s, ratio 0.90')
-  t.is(row('RSA-2048'), '900/s, SoftHSM2 in process -, ratio -')
+  t.is(row('RSA-2048'), '900/s, SoftHSM2 in process -, ratio -; 1 retried')
 })
 
 test('the benchmark text compares the OpenSSL engine and provider with a key file', (t) => {
   const others = { engine: 1900, engineRatio: OF_THE_ROUNDS, provider: 1750.6, file: 2500 }
-  const rate: HandshakeRate = { key: 'ecdsa', ownModule: 1800, ...others }
+  const rate: HandshakeRate = { key: 'ecdsa', ownModule: 1800, retried: 0, ...others }
   t.is(
     rowOf('The same through the engine cloudhsm, ECDSA P-256', { handshakes: [rate] }),
     '1,900/s, ratio to PKCS#11 1.06; provider 1,751/s, key in a file 2,500/s',
@@ -90,19 +90,24 @@ test('a missing measurement is printed as a dash', (t) => {
 })
 
 test('the half-load result is printed with its rate', (t) => {
-  const halfLoad = { perSecond: 4000, p50Micros: 190.5, p99Micros: 1710, failed: 0 }
-  t.is(rowOf('P-256 at half load, own module', { halfLoad }), 'p50 191 µs, p99 1,710 µs at 4,000/s; 0 failed')
+  const halfLoad = { perSecond: 4000, p50Micros: 190.5, p99Micros: 1710, retried: 2, failed: 0 }
+  t.is(
+    rowOf('P-256 at half load, own module', { halfLoad }),
+    'p50 191 µs, p99 1,710 µs at 4,000/s; 2 retried, 0 failed',
+  )
 })
 
 test('the cost of TCP is the difference of the two printed latencies', (t) => {
   const row = (networkMicros: number) =>
-    rowOf('P-256 over TCP, own module', { network: { socketMicros: 427.4, networkMicros, addedMicros: 4, failed: 6 } })
-  t.is(row(510.6), 'p50 511 µs, over the socket 427 µs: 84 µs more; 6 failed')
-  t.is(row(400), 'p50 400 µs, over the socket 427 µs: 27 µs less; 6 failed')
+    rowOf('P-256 over TCP, own module', {
+      network: { socketMicros: 427.4, networkMicros, addedMicros: 4, retried: 1, failed: 6 },
+    })
+  t.is(row(510.6), 'p50 511 µs, over the socket 427 µs: 84 µs more; 1 retried, 6 failed')
+  t.is(row(400), 'p50 400 µs, over the socket 427 µs: 27 µs less; 1 retried, 6 failed')
 })
 
 test('each ratio of a PKCS#11 row divides two printed rates', (t) => {
-  const rate = (perSecond: number) => ({ perSecond, p50Micros: 1, p99Micros: 2 })
+  const rate = (perSecond: number) => ({ perSecond, p50Micros: 1, p99Micros: 2, retried: 2, failed: 1 })
   const login: Rate = {
     operation: 'login',
     mode: 'threads',
@@ -114,6 +119,7 @@ test('each ratio of a PKCS#11 row divides two printed rates', (t) => {
   }
   const cells = (row: Rate) => rowOf('logout and login', { rates: [row] })?.split(/ {2,}/)
   t.is(cells(login)?.join('|'), '1 thread|10|1|2|20|1|0.50|30|1|1.50|50|2.50|-|-')
+  t.is(rowOf('All calls of the table above', { rates: [login] }), '8 retried, 4 failed')
   const stalled = { ...login, softHsm: { ...rate(0.2), ratio: OF_THE_ROUNDS } }
   t.is(cells(stalled)?.join('|'), '1 thread|10|1|2|0|1|-|30|1|-|50|-|-|-')
 })
@@ -125,6 +131,7 @@ test('the ratios over NATS divide the printed figures', (t) => {
   const distributed = {
     oneThread: { ...common, bareMicros: 570, embeddedMicros: 410, overNatsMicros: 1073 },
     eightThreads: { ...common, embeddedPerSecond: 4884, overNatsPerSecond: 3352 },
+    retried: 0,
     failed: 0,
     withProgram: upkeep,
     idle: upkeep,
@@ -136,6 +143,10 @@ test('the ratios over NATS divide the printed figures', (t) => {
 test('the throughput of S3 is the printed rate times the size', (t) => {
   const put = { operation: 'PUT', bytes: 64 * 2 ** 20, encryption: 'SSE-S3', perSecond: 0.8549, ratio: 0.36 } as const
   t.deepEqual(rowOf('PUT', { s3: [put] })?.split(/ {2,}/), ['64 MiB', 'SSE-S3', '0.85', '54.4', '0.36'])
+})
+
+test('the loss of a zone is printed with its retried and its failed calls', (t) => {
+  t.regex(rowOf('A zone dies while one thread signs', {}) ?? '', /; 3 retried, 0 failed$/)
 })
 
 test('a reset is printed for both kinds of instance', (t) => {
@@ -153,6 +164,7 @@ test('a run of one section prints only its rows', (t) => {
     perSecond: 3000,
     ownModulePerSecond: 4000,
     ratio: OF_THE_ROUNDS,
+    retried: 0,
     importMillis: [90, 20, 30],
     emptyNodeMillis: [40],
   }

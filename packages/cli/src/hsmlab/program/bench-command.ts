@@ -60,7 +60,7 @@ const sectionsArgument = (text: string, earlier: ReadonlyArray<Section> = []): R
 ]
 
 export const addBenchCommand = (program: Command, { printOutcome, print, end, data, dataHere, io }: Context): void => {
-  const command = commandUnder(program, 'bench', 'Measure signing, start-up, replay, memory and failover')
+  const command = commandUnder(program, 'bench', 'Measure signing, start-up, replay, memory and the loss of a zone')
     .option(
       '--seconds <N>',
       `duration of each measurement [${SECONDS_DEFAULT}, with --quick ${SECONDS_QUICK}]`,
