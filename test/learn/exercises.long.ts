@@ -17,7 +17,7 @@ const MISTYPED = /command not found|syntax error|^error: |^usage: /im
 
 /** A command that runs until it is stopped gets its own terminal. */
 const asTyped = (command: string): string =>
-  command.includes('do :; done')
+  command.includes('while [ $failures')
     ? `( ${command} ) > signed.txt &\nuntil grep -q signature signed.txt; do sleep 1; done`
     : command
 

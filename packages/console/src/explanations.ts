@@ -9,7 +9,7 @@ const EXPLANATIONS = {
     INITIALIZE_IN_PROGRESS: 'The HSM installs the certificate.',
     INITIALIZED: 'The first admin still has the default password. cluster activate changes it.',
     ACTIVE: 'Users can log in. The cluster may still have no HSM.',
-    UPDATE_IN_PROGRESS: 'An HSM is being added or removed. Programs keep working.',
+    UPDATE_IN_PROGRESS: 'An HSM is being added or removed. A call on a removed HSM can fail, and must be repeated.',
     MODIFY_IN_PROGRESS: 'The HSMs change to another type, one after the other.',
     ROLLBACK_IN_PROGRESS: 'The HSMs go back to the type that they had.',
     DEGRADED: 'The controller cannot reach or use an HSM.',

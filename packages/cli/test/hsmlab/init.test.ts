@@ -76,7 +76,7 @@ const ADVICE = [
   [
     'a later HTTP handler',
     withScript('jest', handler('4.9.13')),
-    /npm test -- hsmlab\.test\.js\n +hsmlab run --strict -- npm test\n/,
+    /npm test -- hsmlab\.test\.js\n +hsmlab run -- npm test\n/,
   ],
   ['pnpm', withScript('vitest', { 'pnpm-lock.yaml': '' }), /pnpm test --run hsmlab\.test\.js/],
   ['a minimum coverage in jest', withScript('jest', { 'jest.config.js': 'coverageThreshold' }), /npm test --\n/],

@@ -12,22 +12,35 @@ const KEYS_MAX = 6
 
 const labelled = (label: string) => ({ CKA_TOKEN: true, CKA_LABEL: toBase64(utf8Bytes(label)) })
 
+/** A failed call may have generated the key, so a repeated attempt searches first. */
+const ensureKey = async (
+  application: Application,
+  label: string,
+  isRepeated: boolean,
+): Promise<KeyHandle | undefined> => {
+  const attributes = { ...labelled(label), CKA_SIGN: true }
+  if (isRepeated) {
+    const found = await application.findKeys({ attributes })
+    if (E.isLeft(found)) return undefined
+    if (found.right[0] !== undefined) return found.right[0].key.handle
+  }
+  const created = await application.generateKeyPair(
+    { ...labelled(label), CKA_VERIFY: true, CKA_EC_PARAMS: toBase64(ecParams('secp256r1')) },
+    attributes,
+    { mechanism: CKM.CKM_EC_KEY_PAIR_GEN, tag: 0 },
+  )
+  return E.isRight(created) ? created.right.privateKey.handle : undefined
+}
+
 /** Generates a key, and then signs about 25 times per second. */
 export const signForever = async (application: Application, clock: Clock, label: string): Promise<never> => {
-  const options = { mechanism: CKM.CKM_EC_KEY_PAIR_GEN, tag: 0 }
-  const ownLabel = labelled(label)
   let key: KeyHandle | undefined
   for (let count = 0; ; count += 1) {
     if (key === undefined) {
-      const created = await application.generateKeyPair(
-        { ...ownLabel, CKA_VERIFY: true, CKA_EC_PARAMS: toBase64(ecParams('secp256r1')) },
-        { ...ownLabel, CKA_SIGN: true },
-        options,
-      )
-      if (E.isRight(created)) key = created.right.privateKey.handle
+      key = await ensureKey(application, label, count > 0)
     } else {
       const mechanism = { type: CKM.CKM_ECDSA_SHA256, parameter: NO_PARAMETER }
-      // The client counts failed calls for the charts, and the program keeps signing.
+      // A call on a lost HSM fails. The client counts it for the charts, and the program's next call goes to another HSM.
       void (await application.sign(key, mechanism, utf8Bytes(`${label} ${count}`)))
     }
     await sleep(clock, SIGN_MILLIS)

@@ -19,7 +19,7 @@ import {
   sampleFigures,
   startChaos,
 } from '@hsmlab/operator'
-import type { Clock, MetricSource } from '@hsmlab/ports'
+import { type Clock, type MetricSource, strictnessOf } from '@hsmlab/ports'
 import {
   type ControlMethods,
   failingApi,
@@ -60,7 +60,13 @@ export type SimulatedClusterOptions = Readonly<{
   wallClock: Clock
 }>
 
-const OPTIONS = { syncPeriodMillis: 1000, waivedFor: [], hasSecondProxy: false, snapshots: false }
+const OPTIONS = {
+  syncPeriodMillis: 1000,
+  waivedFor: [],
+  hasSecondProxy: false,
+  snapshots: false,
+  strictness: strictnessOf({}),
+}
 const POLL_MILLIS = 10
 
 const NO_SERVER = `This page has no server, and cannot do that. Open a terminal: ${UP}`

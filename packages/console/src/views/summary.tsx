@@ -14,7 +14,7 @@ import { isMeasured } from '../rates.ts'
 const SECONDS_COUNTED = 5
 const CAUSES_MAX = 2
 
-/** The results as programs saw them. A request that the client proxy retried on another HSM does not count as failed. */
+/** The results as programs saw them. A call that failed with its HSM counts, even if the program has repeated it. */
 const Outcome = (): JSX.Element | undefined => {
   if (!isMeasured.value) return <b>Measuring the calls …</b>
   const seconds = programSeconds.value.slice(-SECONDS_COUNTED)

@@ -5,7 +5,8 @@ import { ACTIVATE, AWS, INITIALIZE, createCluster, createHsm } from './commands.
 export const fromHsm1ToHsm2m = ([firstZone, secondZone]: HomeZones): Exercise => ({
   name: 'from-hsm1-to-hsm2m',
   title: 'From hsm1 to hsm2m',
-  about: 'AWS replaces the HSMs of an old cluster one after the other, while programs keep working.',
+  about:
+    'AWS replaces the HSMs of an old cluster one after the other. Programs keep working if they repeat a failed call.',
   own: { folder: 'learn-hsm1', options: '--empty --allow-hsm1' },
   steps: [
     {

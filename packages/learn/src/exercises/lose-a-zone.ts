@@ -7,17 +7,21 @@ import { areKilled } from './faults.ts'
 export const loseAZone = ([zone]: HomeZones): Exercise => ({
   name: 'lose-a-zone',
   title: 'Lose a zone',
-  about: 'One of three HSMs fails. Programs keep working, and the HSM catches up when it returns.',
+  about: 'One of three HSMs fails. A call on it fails, and the program repeats it. The HSM catches up when it returns.',
   kills: [zone],
   steps: [
     {
       title: 'Let a program sign',
-      text: 'This loop signs until you stop it: run it in another terminal.',
+      text: 'This loop signs until you stop it: run it in another terminal. It repeats a failed call, and gives up after five in a row.',
       command: `name=steady-$RANDOM
 ${AS_USER} key generate-asymmetric-pair ec --curve secp256r1 --public-label $name --private-label $name \\
   --public-attributes verify=true --private-attributes sign=true
-while ${AS_USER} crypto sign ecdsa --key-filter attr.label=\${name:?} attr.class=private-key \\
-  --hash-function sha256 --data aGVsbG8=; do :; done`,
+failures=0
+while [ $failures -lt 5 ]; do
+  if ${AS_USER} crypto sign ecdsa \\
+    --key-filter attr.label=\${name:?} attr.class=private-key --hash-function sha256 --data aGVsbG8=
+  then failures=0; else failures=$((failures + 1)); sleep $failures; fi
+done`,
       done: (action) => {
         const signed = signedWith(action, 'steady')
         return signed && `signed with ${signed.label}`
@@ -34,7 +38,7 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=\${name:?} attr.class
     },
     {
       title: 'See that signing continues',
-      text: 'The client asks another HSM. The program waits a little, and gets its signature.',
+      text: 'A call that was on the lost HSM fails, as on AWS. The loop repeats it, and the client then uses another HSM.',
       command: 'hsmlab status',
       done: (action, { faults, ticked: [, lost] }) => {
         const signed = signedWith(action, 'steady')

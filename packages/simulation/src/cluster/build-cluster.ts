@@ -5,7 +5,7 @@ import type { X25519KeyPair } from '@hsmlab/crypto'
 import { type Cluster as DescribedCluster, hsmsOf } from '@hsmlab/domain/cluster'
 import type { Username } from '@hsmlab/domain'
 import { invariant, utf8Bytes } from '@hsmlab/event-sourcing'
-import { LENIENT, sleep, STRICT } from '@hsmlab/ports'
+import { LENIENT, sleep, type Strictness } from '@hsmlab/ports'
 import { type SimulatedCa, simulatedCa } from '../certificates/simulated-certificates.ts'
 import type { DiskFaults } from '../disk/seeded-disk.ts'
 import { newAuditMachine } from './audit-machine.ts'
@@ -31,8 +31,8 @@ export type ClusterOptions = Readonly<{
   syncPeriodMillis: number
   /** Programs that waive the availability check. */
   waivedFor: ReadonlyArray<ProgramName>
-  /** Strict mode: calls fail when the HSM that executes them is lost. */
-  strict?: boolean | undefined
+  /** The rules of the programs' client. Without them, a call on a lost HSM goes to another one instead of failing. */
+  strictness?: Strictness | undefined
   /** Adds a second proxy with its own program. */
   hasSecondProxy: boolean
   /** Adds a program of the user with whom keys are shared. */
@@ -167,7 +167,7 @@ const activate = async (
 const open = async (
   world: World,
   { trustAnchor, controllerKeys }: Trust,
-  { waivedFor, strict, hasSecondProxy, hasFriend = false, between }: ClusterOptions,
+  { waivedFor, strictness = LENIENT, hasSecondProxy, hasFriend = false, between }: ClusterOptions,
   components: Pick<Cluster, 'machines' | 'controller' | 'findings'>,
 ): Promise<Cluster> => {
   await until(world, 'HSMs serve', () => placementsOf(components).length === ZONES.length && isSettled(components))
@@ -187,7 +187,7 @@ const open = async (
         .filter(({ proxy }) => proxy === name)
         .map((program) => ({
           ...program,
-          strictness: strict === true ? STRICT : LENIENT,
+          strictness,
           keyAvailabilityCheck: !waivedFor.includes(program.name),
         })),
     })

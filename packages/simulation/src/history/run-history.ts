@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { hsmsOf } from '@hsmlab/domain/cluster'
 import type { Hsm } from '@hsmlab/hsm-node'
+import { STRICT } from '@hsmlab/ports'
 import type { ClusterOptions } from '../cluster/build-cluster.ts'
 import {
   auditedLengths,
@@ -227,7 +228,7 @@ export const beginHistory = async (
     ...chosen,
     syncPeriodMillis,
     waivedFor,
-    strict: plan.strict,
+    strictness: plan.strict === true ? STRICT : undefined,
     hasSecondProxy: hasSecondProxy(plan),
     hasFriend: hasFriend(plan),
     replaceAfterMillis: plan.replaceAfterMillis,

@@ -15,7 +15,7 @@ import { RUNNERS } from './runners.ts'
 import { workflowOf } from './workflow.ts'
 
 const SCENARIO = 'hsmlab-scenario.yaml'
-const STRICT_RUN = `Run your existing tests once under "hsmlab run --strict". Calls that AWS would refuse
+const FIRST_RUN = `Run your existing tests once under "hsmlab run". Calls that AWS would refuse
 then fail, without any fault. A client that ignores AWS_ENDPOINT_URL is not redirected.`
 
 /** A part of a file would be kept by the next `init`, so a failed write removes it. */
@@ -107,10 +107,10 @@ export const init = async (
   const commands = [
     ...(test === undefined ? [] : [test.command]),
     ...(hasScenario ? ['explore', 'run incidents'].map((name) => `hsmlab chaos ${name} --scenario ${SCENARIO}`) : []),
-    `hsmlab run --strict -- ${test?.usualCommand ?? (isGo ? 'go test -count=1 ./...' : 'YOUR-TESTS')}`,
+    `hsmlab run -- ${test?.usualCommand ?? (isGo ? 'go test -count=1 ./...' : 'YOUR-TESTS')}`,
   ]
   const notes = [
-    STRICT_RUN,
+    FIRST_RUN,
     ...(test?.notes ?? []),
     `The ready-made key alias/hsmlab is symmetric. For RSA or EC keys and your own aliases,\nsee ${guides}/fixtures.md`,
   ]

@@ -10,7 +10,7 @@ order, with its key, its HSM and the cause of a failure. It shows no PIN, key
 value or data. For a single command, use: hsmlab run --calls -- COMMAND
 
 Without --follow, the command shows where a few recent calls spent their time:
-usual calls, calls that failed over to another HSM, and refused calls.`
+usual calls, refused calls, and calls in which the client asked another HSM.`
 
 /** The filters of the list of calls. Each implies the option `flag`, which prints that list. */
 export const addCallFilters = (command: Command, flag: string): Command =>
