@@ -27,6 +27,7 @@ class SigningTest {
   @RegisterExtension static final HsmlabExtension HSMLAB = new HsmlabExtension();
 
   private static final byte[] MESSAGE = {1, 2, 3};
+  private static final int ATTEMPTS = 5;
 
   @BeforeAll
   static void addProvider() throws Exception {
@@ -55,6 +56,18 @@ class SigningTest {
     return signature.verify(signed);
   }
 
+  /** As on AWS, a call fails when its HSM is lost. The next attempt goes to another HSM. */
+  private static boolean signsAndVerifiesWithRetries(KeyPair pair) throws Exception {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return signsAndVerifies(pair);
+      } catch (ProviderException error) {
+        if (attempt == ATTEMPTS) throw error;
+        Thread.sleep(25L << attempt);
+      }
+    }
+  }
+
   @RepeatedTest(2)
   void theKeyOfAnotherTestIsGone() throws Exception {
     KeyStore keys = KeyStore.getInstance(CloudHsmProvider.PROVIDER_NAME);
@@ -76,6 +89,6 @@ class SigningTest {
   void signingGoesOnWhileAZoneIsAway() throws Exception {
     KeyPair pair = newKey();
     HSMLAB.inject("kill-az", Map.of("zone", HSMLAB.region() + "a"));
-    assertTrue(signsAndVerifies(pair));
+    assertTrue(signsAndVerifiesWithRetries(pair));
   }
 }
