@@ -15,6 +15,7 @@ const profileOf = async (
   lines: string,
   program?: string,
   files: Readonly<Record<string, string>> = {},
+  ...options: ReadonlyArray<string>
 ) => {
   const home = await privateHome(t, {
     PATH: [APPLICATIONS, process.env['PATH'], '/usr/sbin'].join(delimiter),
@@ -30,7 +31,7 @@ const profileOf = async (
     `${program === undefined ? '' : '$P setup && '}hsmlab save ready.hsmlab`,
   )
   t.is(setup.status, 0, setup.text)
-  const result = await home.hsmlab('run', '--profile', '--from', 'ready.hsmlab', '--', 'sh', '-c', lines)
+  const result = await home.hsmlab('run', '--profile', ...options, '--from', 'ready.hsmlab', '--', 'sh', '-c', lines)
   t.is(result.status, 0, result.text)
   t.log(result.stderr)
   const profile = JSON.parse(await readFile(home.file('hsmlab-reports/profile.json'), 'utf8')) as Profile
@@ -43,10 +44,11 @@ test.serial(
   async (t) => {
     if (!hasTools(t, 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return
     const tool = 'pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" --login --pin user1:password1 --id 01'
-    const generate = `${tool} --keypairgen --private --key-type EC:prime256v1 --usage-sign`
+    const generate = `${tool} --keypairgen --key-type EC:prime256v1 --usage-sign`
     const sign = `echo order | ${tool} --sign -m ECDSA-SHA256 -o /dev/null`
     t.deepEqual((await profileOf(t, `${generate} --private && ${sign}`)).found, [])
-    t.deepEqual((await profileOf(t, `${generate} && for each in $(seq 12); do ${sign}; done`)).found, [
+    const lines = `${generate} && for each in $(seq 12); do ${sign}; done`
+    t.deepEqual((await profileOf(t, lines, undefined, {}, '--allow-rule', 'non-private-key')).found, [
       'not-strict non-private-key',
       'repeated-search pkcs11-tool',
       'repeated-login pkcs11-tool',
@@ -107,6 +109,7 @@ test.serial(
       'hsmlab install-client --prefix client && java -cp "client/java/*" Habits.java',
       undefined,
       { 'Habits.java': JCE_PROGRAM },
+      '--no-strict',
     )
     t.deepEqual(found, ['not-strict second-provider', 'not-strict explicit-login', 'session-key-leak java'])
     t.like(programs, [{ program: 'java', operations: 30 }])

@@ -42,8 +42,8 @@ const repeats = test.macro(async (t, { program, tools, parts, options, finding, 
   // The setup prints its new keys, which `prints` must not match.
   const setup = parts.includes('setup') ? '$P setup >/dev/null' : ':'
   const lines = `export PORT=${(await freePorts(1))[0]}; P='sh ${script}'; ${setup}; ${byHand}`
-  const strict = options.includes('--no-strict') ? [] : ['--strict']
-  const { text } = await (await privateHome(t, variables)).hsmlab('run', ...strict, '--', 'sh', '-c', lines)
+  const strict = options.includes('--no-strict') ? '--no-strict' : '--strict'
+  const { text } = await (await privateHome(t, variables)).hsmlab('run', strict, '--', 'sh', '-c', lines)
   t.regex(text, prints)
 })
 

@@ -18,7 +18,7 @@ export type Recipe = Readonly<{
   tools?: ReadonlyArray<ToolName>
   /** A shell command that stops processes that have left the shell's process group. */
   cleanUp?: string
-  /** Turns strict mode off. The section must say why the program would fail on AWS. */
+  /** Runs without `--strict`. The section must name the rule that it turns off, and say why the program would fail on AWS. */
   failsOnAws?: boolean
   /** As in `PageOptions`. */
   checks?: string

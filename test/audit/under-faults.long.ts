@@ -6,21 +6,21 @@ import { makeHome, startInstance, up } from '../support/instance.ts'
 import { startOverNats } from '../support/nats.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { FAULT_PLANS } from './under-faults/fault-plans.ts'
-import { auditRounds, checkUnder, inject } from './under-faults/rounds.ts'
+import { auditRounds, checkUnder, inject, ROUND_ARGUMENTS } from './under-faults/rounds.ts'
 
 const startRound = auditRounds(sharedOwner(test))
 
 for (const name of faultNames) {
   test.serial(`${name} changes no verdict of the audit`, async (t) => {
     // A loss of evidence outlasts a reset, so it would affect the later rounds of a shared instance.
-    const round = await startRound(t, FAULT_PLANS[name].loses && (await startInstance(t)))
+    const round = await startRound(t, FAULT_PLANS[name].loses && (await startInstance(t, { args: ROUND_ARGUMENTS })))
     if (round !== undefined) await checkUnder(t, round, name)
   })
 }
 
 for (const name of faultNames.filter((each) => FAULT_PLANS[each].alsoOverNats)) {
   test.serial(`${name} changes no verdict of the audit over NATS`, async (t) => {
-    const own = await startOverNats(t)
+    const own = await startOverNats(t, ...ROUND_ARGUMENTS)
     const round = own && (await startRound(t, own))
     if (round !== undefined) await checkUnder(t, round, name)
   })
@@ -47,7 +47,7 @@ test.serial(
 )
 
 test.serial('kills of the other services change no verdict of the audit', async (t) => {
-  const instance = await startOverNats(t)
+  const instance = await startOverNats(t, ...ROUND_ARGUMENTS)
   const round = instance && (await startRound(t, instance))
   if (round === undefined) return
   await round.run()
@@ -60,7 +60,7 @@ test.serial('kills of the other services change no verdict of the audit', async 
 test.serial(
   'the audit of a killed instance, and of its saved state, is that of a calm run or states its gap',
   async (t) => {
-    const instance = await startInstance(t, { permanent: true })
+    const instance = await startInstance(t, { permanent: true, args: ROUND_ARGUMENTS })
     const round = await startRound(t, instance)
     if (round === undefined) return
     await round.run()

@@ -5,13 +5,13 @@ import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { done, login, onBench, registerKey } from './quorum-setup.ts'
 
-for (const isStrict of [false, true]) {
-  const mode = isStrict ? 'in strict mode' : 'by default'
-  const lenientCode = isStrict ? 1 : 0
+for (const hasRules of [false, true]) {
+  const mode = hasRules ? 'by default' : 'with --no-strict'
+  const lenientCode = hasRules ? 1 : 0
 
   test.serial(`${mode}, trust anchors and passwords follow AWS's guide`, async (t) => {
     const openssl = requireTool(t, 'openssl')
-    const instance = await startInstance(t, { args: isStrict ? ['--strict'] : [] })
+    const instance = await startInstance(t, { args: hasRules ? [] : ['--no-strict'] })
     const [admin, user] = [await openPrompt(t, instance), await openPrompt(t, instance)]
     if (openssl === undefined || admin === undefined || user === undefined) return
     const request = 'req -x509 -newkey rsa:2048 -nodes -keyout ca.key -subj /CN=clients -days 30 -out ca.pem'

@@ -22,7 +22,7 @@ const startSigners = async (t: ExecutionContext, instance: Instance): Promise<Re
   return signers
 }
 
-/** Injects the fault in `args`, signs and creates a key, heals, and waits until the HSMs converge. No client may see a failure. */
+/** Injects the fault in `args`, signs and creates a key, heals, and waits until the HSMs converge. A repeated call must succeed. */
 const survivesFault = async (
   t: ExecutionContext,
   instance: Instance,
@@ -44,7 +44,7 @@ const replayGivesTheLiveState = async (t: ExecutionContext, { asked }: Home): Pr
 }
 
 test.serial(
-  'no client fails during zone, HSM, disk and clock faults, and the HSMs converge after healing',
+  'no repeated call fails during zone, HSM, disk and clock faults, and the HSMs converge after healing',
   async (t) => {
     const instance = await startInstance(t, { permanent: true })
     const signers = await startSigners(t, instance)

@@ -1,14 +1,12 @@
-import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { makeHome, up } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
 import { javaProgram } from './strict-setup.ts'
 
-test.serial('in strict mode, only an implicit JCE login is restored after a restart of hsmlab', async (t) => {
+test.serial('only an implicit JCE login is restored after a restart of hsmlab', async (t) => {
   const jar = requireTool(t, 'cloudhsm-jce.jar')
   if (jar === undefined) return
   const home = await makeHome(t)
-  await writeFile(home.file('hsmlab.yaml'), 'strict: true\n')
   const first = await up(t, home)
   const explicit = javaProgram(t, jar, home.data)
   const implicit = javaProgram(t, jar, home.data, { HSM_USER: 'user1', HSM_PASSWORD: 'password1' })

@@ -1,6 +1,8 @@
 import type { HintCase } from './hint-case.ts'
 
 const SET = 'cloudhsm-cli key set-attribute'
+/** AWS's provider needs OpenSSL 3.2, and Debian 12 has 3.0. */
+const OLD_OPENSSL = ['--allow-rule', 'provider-openssl']
 const ECDH = 'echo derive | ./program'
 
 /** For each flag: the setup of a key that lacks it, and a call that needs it. */
@@ -175,6 +177,7 @@ export const KEY_CASES: ReadonlyArray<HintCase> = [
     title: "a new key in OpenSSL's provider",
     command: 'cloudhsm-cli key generate-asymmetric-pair',
     source: 'pkcs11-module/native/provider/unsupported.c',
+    up: OLD_OPENSSL,
     tools: ['libcloudhsm_openssl_provider.so'],
     setup: 'install_client',
     call: 'with_provider openssl genpkey -propquery provider=cloudhsm -algorithm RSA',
@@ -185,6 +188,7 @@ export const KEY_CASES: ReadonlyArray<HintCase> = [
     title: "encryption in OpenSSL's provider",
     command: 'openssl pkey',
     source: 'pkcs11-module/native/provider/unsupported.c',
+    up: OLD_OPENSSL,
     tools: ['libcloudhsm_openssl_provider.so'],
     setup: `install_client
       cloudhsm-cli key generate-asymmetric-pair rsa --modulus-size-bits 2048 --public-exponent 65537 --public-label public --private-label private

@@ -96,7 +96,7 @@ export const SETUP_CASES: ReadonlyArray<HintCase> = [
     title: 'a new key of a PKCS#11 program with one HSM',
     command: 'configure-pkcs11 --disable-key-availability-check',
     setup: LOSE_TWO_ZONES,
-    call: 'p11 --keygen --key-type AES:32',
+    call: 'p11 --keygen --key-type AES:32 --private --sensitive',
   },
   {
     title: 'a program without a client certificate',

@@ -20,8 +20,8 @@ export type RunSuite = (
 ) => Promise<CommandResult & Readonly<{ steps: ReadonlyArray<string> }>>
 
 /** Starts `hsmlab run` in a project, and follows the suites that use its instance, as a search does. */
-export const followedRun = async (t: ExecutionContext, project: Project): Promise<RunSuite> => {
-  const child = launch(NODE, [bin('hsmlab'), 'run', '--', NODE, '-e', PRINT_AND_WAIT], {
+export const followedRun = async (t: ExecutionContext, project: Project, ...options: Arguments): Promise<RunSuite> => {
+  const child = launch(NODE, [bin('hsmlab'), 'run', ...options, '--', NODE, '-e', PRINT_AND_WAIT], {
     cwd: project.folder,
     env: project.env,
   })

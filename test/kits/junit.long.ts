@@ -101,12 +101,23 @@ test.serial('a start that fails is reported with its cause', async (t) => {
   t.regex(text, /hsmlab did not start\. .*missing\.yaml.* 2 containers failed/s)
 })
 
+/** The released SigningTest.java does not repeat a signature that fails with its zone. */
+const WITH_FAILOVER = ['--allow-rule', 'failover']
+
 test.serial('the released Hsmlab.java works under hsmlab run', async (t) => {
   if (!hasTools(t, 'junit5', 'cloudhsm-jce.jar')) return
   const project = await makeProject(t)
   await project.copy('test/released/kits/Hsmlab.java', 'test/released/kits/SigningTest.java')
   await compile(t, project, 'Hsmlab.java', 'SigningTest.java')
-  const { text } = await project.run(NODE, bin('hsmlab'), 'run', '--', toolOf(t, 'java'), ...launcher('SigningTest'))
+  const { text } = await project.run(
+    NODE,
+    bin('hsmlab'),
+    'run',
+    ...WITH_FAILOVER,
+    '--',
+    toolOf(t, 'java'),
+    ...launcher('SigningTest'),
+  )
   t.regex(text, / 4 tests successful/)
 })
 
@@ -115,10 +126,15 @@ test.serial('the tests of the released JUnit example pass twice with the current
   const project = await makeProject(t)
   await project.copy('examples/junit/Hsmlab.java', 'test/released/kits/SigningTest.java')
   await compile(t, project, 'Hsmlab.java', 'SigningTest.java')
-  for (const text of await twice(t, { cwd: project.folder }, toolOf(t, 'java'), ...launcher('SigningTest'))) {
+  for (const text of await twice(
+    t,
+    { cwd: project.folder, up: WITH_FAILOVER },
+    toolOf(t, 'java'),
+    ...launcher('SigningTest'),
+  )) {
     t.regex(text, / 4 tests successful/)
   }
-  const suite = await followedRun(t, project)
+  const suite = await followedRun(t, project, ...WITH_FAILOVER)
   const junit = (HSMLAB_TEST: string) => suite({ HSMLAB_TEST }, toolOf(t, 'java'), ...launcher('SigningTest'))
   const { steps } = await junit('')
   t.is(new Set(steps).size, 4)

@@ -102,7 +102,9 @@ for (const [name, tool, setup, library] of CASES) {
     const program = requireTool(t, tool)
     if (program === undefined || !hasTools(t, 'openssl', `libcloudhsm_openssl_${library}.so`)) return
     const address = ownAddress()
-    const home = await startInstance(t, { permanent: true, args: ['--listen', address] })
+    // AWS's provider needs OpenSSL 3.2, and the servers of Debian 12 have 3.0.
+    const args = ['--listen', address, ...(library === 'provider' ? ['--allow-rule', 'provider-openssl'] : [])]
+    const home = await startInstance(t, { permanent: true, args })
     t.teardown(() => home.hsmlab('down'))
     const env = await prepare(t, home, address, library)
     const ca = await certifySite(home, opensslIn(t, home, {}))
@@ -124,7 +126,7 @@ for (const [name, tool, setup, library] of CASES) {
 
     await home.hsmlab('down')
     t.not((await shakeHands(t, server.rsaPort, ca)).status, 0, 'the key is in the HSMs')
-    t.is((await home.hsmlab('up', '--detach', '--port', '0', '--listen', address)).status, 0)
+    t.is((await home.hsmlab('up', '--detach', '--port', '0', ...args)).status, 0)
     await checkHandshakes(t, server, ca)
   })
 }

@@ -10,8 +10,13 @@ export const example = (name: string): string => join(root, 'examples', name)
 export const NODE_TEST = ['--test', '--test-reporter', 'tap']
 
 /** Runs a suite twice on one instance. In between, it leaves the faults of an interrupted test. Returns the output of both runs. */
-export const twice = async (t: ExecutionContext, { cwd, env }: RunOptions, program: Program, ...args: Arguments) => {
-  const instance = await upOnWarmHost(t, await makeHome(t), '--allow-reset')
+export const twice = async (
+  t: ExecutionContext,
+  { cwd, env, up = [] }: RunOptions & Readonly<{ up?: Arguments }>,
+  program: Program,
+  ...args: Arguments
+) => {
+  const instance = await upOnWarmHost(t, await makeHome(t), '--allow-reset', ...up)
   const options = { cwd: cwd ?? instance.folder, env: { ...instance.env, ...env } }
   const first = await run(program, args, options)
   for (const fault of [

@@ -11,7 +11,7 @@ test.serial('nginx serves TLS with keys in the HSM during a zone outage and afte
   await followPage(t, instance, 'nginx', { tools: ['nginx', ...tools], ports: [8443] })
 })
 
-test.serial('Apache serves TLS with keys in the HSM, and no handshake fails while an HSM dies', async (t) => {
+test.serial('Apache serves TLS with keys in the HSM, and repeated handshakes succeed after an HSM dies', async (t) => {
   const instance = await startInstance(t, { permanent: true })
   await chmod(instance.folder, 0o711) // Apache's workers are not root, and must traverse this folder to reach the socket.
   await followPage(t, instance, 'apache', { module: 'p11-kit-client.so', tools: ['apache2', ...tools], ports: [8444] })

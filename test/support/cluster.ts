@@ -40,10 +40,28 @@ export const succeeds = async (t: ExecutionContext, { hsmlab }: Home, ...args: A
   t.is(status, 0, text)
 }
 
-/** Generates an AES token key for user1 with `cloudhsm-cli`. */
+/** Kills a zone, and waits until the client proxy has noticed it, so that no later call goes to its HSM. A login waits for all HSMs. */
+export const loseZone = async (t: ExecutionContext, home: Home, zone: string): Promise<void> => {
+  await succeeds(t, home, 'chaos', 'kill-az', zone)
+  const { status, text } = await home.cloudhsmCli(USER1, 'key', 'list')
+  t.is(status, 0, text)
+}
+
+const ATTEMPTS = 3
+
+/** Generates an AES token key for user1 with `cloudhsm-cli`. If its HSM is lost, it searches for the key and then tries again. */
 export const makeKey = async (t: ExecutionContext, { cloudhsmCli }: Home, label: string): Promise<void> => {
   const args = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
-  const created = await cloudhsmCli(USER1, ...args)
+  let created = await cloudhsmCli(USER1, ...args)
+  for (
+    let attempt = 1;
+    attempt < ATTEMPTS && created.status !== 0 && created.text.includes('the device was lost');
+    attempt += 1
+  ) {
+    const { text } = await cloudhsmCli(USER1, 'key', 'list', '--filter', `attr.label=${label}`)
+    if (/"total_key_count": [1-9]/.test(text)) return
+    created = await cloudhsmCli(USER1, ...args)
+  }
   t.is(created.status, 0, created.text)
 }
 

@@ -138,6 +138,9 @@ resource "aws_cloudwatch_log_group" "client" {
   tags              = var.later ? { stage = "two" } : { first = "yes" }
 }
 
+resource "aws_iam_instance_profile" "first" { name = "first" }
+resource "aws_iam_instance_profile" "second" { name = "second" }
+
 resource "aws_instance" "client" {
   ami                         = data.aws_ami.linux.id
   instance_type               = var.later ? "t3.small" : "t3.micro"
@@ -146,7 +149,7 @@ resource "aws_instance" "client" {
   associate_public_ip_address = true
   vpc_security_group_ids      = var.later ? [aws_security_group.hsm.id] : [aws_security_group.inline.id, aws_security_group.hsm.id]
   key_name                    = aws_key_pair.admin.key_name
-  iam_instance_profile        = var.later ? "second" : "first"
+  iam_instance_profile        = var.later ? aws_iam_instance_profile.second.name : aws_iam_instance_profile.first.name
   monitoring                  = !var.later
   source_dest_check           = var.later
   ebs_optimized               = true
@@ -164,7 +167,7 @@ resource "aws_instance" "bastion" {
   ami                  = data.aws_ami.ubuntu.id
   instance_type        = "m5.large"
   subnet_id            = aws_subnet.clients.id
-  iam_instance_profile = var.later ? "first" : null
+  iam_instance_profile = var.later ? aws_iam_instance_profile.first.name : null
   user_data            = "#!/bin/sh\necho ${var.later}\n"
   volume_tags          = { Name = "bastion" }
   ebs_block_device {

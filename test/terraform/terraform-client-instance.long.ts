@@ -23,11 +23,11 @@ for (const version of [5, 6] as const)
     }
     const later = ['-var', 'later=true']
     await does(/successfully initialized/, 'init')
-    await does(/16 added, 0 changed, 0 destroyed/, 'apply', '-auto-approve')
+    await does(/18 added, 0 changed, 0 destroyed/, 'apply', '-auto-approve')
     await does(/No changes\./, 'plan', '-detailed-exitcode')
     await does(/0 added, 8 changed, 0 destroyed/, 'apply', '-auto-approve', ...later)
     await does(/No changes\./, 'plan', '-detailed-exitcode', ...later)
-    await does(/16 destroyed/, 'destroy', '-auto-approve', ...later)
+    await does(/18 destroyed/, 'destroy', '-auto-approve', ...later)
 
     const ec2 = client('EC2')
     for (const list of ['Volumes', 'KeyPairs', 'NetworkInterfaces', 'Addresses']) {

@@ -21,8 +21,10 @@ public class SignAlong {
   private static final int THREADS = 8;
   /** More than the buffer of a pipe. */
   private static final int MESSAGE_SIZE = 200_000;
+  private static final int ATTEMPTS = 3;
 
-  private static String sign(Provider provider, KeyPair pair) {
+  /** Repeats a failed signature, because a call fails when its HSM is lost. */
+  private static String sign(Provider provider, KeyPair pair, int attempt) {
     try {
       byte[] message = new byte[MESSAGE_SIZE];
       Signature signer = Signature.getInstance("SHA256withECDSA", provider);
@@ -33,7 +35,7 @@ public class SignAlong {
       verifier.update(message);
       return verifier.verify(signer.sign()) ? "signed" : "wrong signature";
     } catch (Exception failure) {
-      return "failed: " + failure.getMessage();
+      return attempt < ATTEMPTS ? sign(provider, pair, attempt + 1) : "failed: " + failure.getMessage();
     }
   }
 
@@ -58,7 +60,7 @@ public class SignAlong {
       char[] password = (isSun ? "user1:password1" : "changeit").toCharArray();
       store.load(isSun ? null : Files.newInputStream(Path.of("keys.store")), password);
       KeyPair pair = new KeyPair(store.getCertificate(args[0]).getPublicKey(), (PrivateKey) store.getKey(args[0], password));
-      Callable<String> signing = () -> sign(provider, pair);
+      Callable<String> signing = () -> sign(provider, pair, 1);
       while (!Files.exists(Path.of("stop"))) {
         for (Future<String> each : threads.invokeAll(Collections.nCopies(THREADS, signing))) System.out.println(each.get());
       }

@@ -158,7 +158,9 @@ test('keytool and jarsigner sign through the JCE provider while a zone is lost, 
   const windows = await onWindowsWithJava(t)
   if (windows === undefined) return
   const { wine, json, folder, env, signsJar, signAlong } = windows
-  await json('up', '--detach', ...ANY_PORTS)
+  // Each thread of SignAlong creates a provider, to open many pipes at once.
+  const up = () => json('up', '--detach', ...ANY_PORTS, '--allow-rule', 'second-provider')
+  await up()
   // The home folder of Windows is not HOME. Wine sets USERPROFILE itself.
   env['HSMLAB_DATA'] = `~\\..\\..${wine.path(folder).slice('C:'.length)}\\.hsmlab`
   env['HOME'] = '/nowhere'
@@ -173,7 +175,7 @@ test('keytool and jarsigner sign through the JCE provider while a zone is lost, 
   t.regex(signer.printed(), /^(signed\n)+\w*$/)
   await json('down')
   await signer.prints(/^failed: .*no hsmlab answers at \\\\\.\\pipe\\hsmlab-/m)
-  await json('up', '--detach', ...ANY_PORTS)
+  await up()
   await signer.prints(SIGNS_ON)
   t.notRegex(await signer.stop(), /wrong/)
 })
@@ -216,7 +218,9 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   t.is((await cmd(`"${programs}\\bin\\configure-cli" --nonsense`)).status, 2)
   t.true((await type('configure-pkcs11', ...SUN_OPTIONS)).includes(`Wrote ${shared}\\data\\cloudhsm-pkcs11.cfg`))
 
-  await json('up', '--detach', ...ANY_PORTS, '--listen', ownAddress())
+  // The client is configured without an address at first, and `--cluster-id` is to copy the CA.
+  const rulesOff = ['--allow-rule', 'client-address', '--allow-rule', 'cluster-ca']
+  await json('up', '--detach', ...ANY_PORTS, '--listen', ownAddress(), ...rulesOff)
   env['HSMLAB_DATA'] = wine.path(join(folder, '.hsmlab'))
   await signsJar(providers[0], 'sun-pipe')
   await signsJar(providers[1], 'jce-pipe')

@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { closeWine } from '@hsmlab/ports/wine'
-import { agreement, succeeds } from '../support/cluster.ts'
+import { agreement, loseZone, succeeds } from '../support/cluster.ts'
 import { ownAddress } from '../support/network.ts'
 import { type Arguments, dataOf, type Home, USER1 } from '../support/instance.ts'
 import { homeOnWindows } from './home.ts'
@@ -39,7 +39,7 @@ test.serial('.NET creates, lists, uses and deletes keys of every algorithm while
   const dotnet = machine.startDotnet(env)
   t.is(await dotnet('create', 'Zoë 山', 'RSA'), 'Zoë 山: RSA 2048; Decryption, Signing; None')
   await signs(t, machine, dotnet, ['Zoë 山'])
-  await succeeds(t, instance, 'chaos', 'kill-az', 'us-east-1a')
+  await loseZone(t, instance, 'us-east-1a')
   t.is(await dotnet('create', 'rsa', 'RSA', '4096', 'signing', 'exportable'), 'rsa: RSA 4096; Signing; AllowExport')
   for (const bits of [256, 384, 521]) {
     t.is(await dotnet('create', `p${bits}`, `ECDSA_P${bits}`), `p${bits}: ECDSA_P${bits} ${bits}; Signing; None`)
@@ -71,7 +71,7 @@ test.serial(
     const { instance, env, openssl } = machine
     const dotnet = machine.startDotnet(env)
     await dotnet('create', 'signer', 'RSA', '3072')
-    await succeeds(t, instance, 'chaos', 'kill-az', 'us-east-1b')
+    await loseZone(t, instance, 'us-east-1b')
     for (const algorithm of ['RSA', 'ECDSA_P384']) {
       await dotnet('create', algorithm, algorithm)
       t.is(await dotnet('issue', algorithm, algorithm), 'done')
@@ -209,10 +209,11 @@ test.serial(
     await type(`"${programs}\\bin\\configure-ksp" --log-level debug --enable-sdk3-compatibility-mode`)
 
     const address = ownAddress()
-    await home.up('--listen', address)
+    // The client has been configured without an address, and uses the pipe at first.
+    await home.up('--listen', address, '--allow-rule', 'client-address')
     const overPipe = machine.startDotnet({ HSMLAB_DATA: wine.path(home.data) })
     t.is(await overPipe('create', 'installed', 'ECDSA_P256'), 'installed: ECDSA_P256 256; Signing; None')
-    await succeeds(t, home, 'chaos', 'kill-az', 'us-east-1c')
+    await loseZone(t, home, 'us-east-1c')
     await signs(t, machine, overPipe, ['installed'])
 
     await writeFile(join(cwd, 'ca.crt'), await readFile(join(home.data, 'customerCA.crt')))

@@ -25,6 +25,15 @@ export type Round = Readonly<{
   check: (options?: Readonly<{ mayLose?: boolean; data?: string; caused?: RegExp }>) => Promise<void>
 }>
 
+/**
+ * The rounds compare the audit of identical requests, so the client completes a call whose HSM is lost. One case reads a key that is not
+ * sensitive.
+ */
+export const ROUND_ARGUMENTS = ['failover', 'repeated-request', 'non-sensitive-key'].flatMap((rule) => [
+  '--allow-rule',
+  rule,
+])
+
 const HSM_COUNT = 3
 const casesOf = (client: 'cli' | 'pkcs11') => Object.values(REQUEST_CASES).flatMap((each) => each[client] ?? [])
 const isOnKeys = ([, call]: RequestCase): boolean => /^key (?!replicate)/.test(call)
@@ -76,7 +85,7 @@ const prepared = async (t: ExecutionContext, instance: Instance): Promise<Prepar
 }
 
 const startCalm = async (t: ExecutionContext, owner: Owner) => {
-  const instance = await prepared(t, await startInstance(owner))
+  const instance = await prepared(t, await startInstance(owner, { args: ROUND_ARGUMENTS }))
   const { data, clusterId, fromMicros } = instance
   await must(withControl(data, ({ call }) => call('checkpoint', {})))
   for (const group of GROUPS) await RUNS[group](t, instance)
