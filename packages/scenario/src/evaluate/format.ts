@@ -49,7 +49,9 @@ export const errorsText = (counts: Readonly<Record<string, number>>): string =>
 
 /** Describes the earlier attempts of a step. The text is appended to its result. */
 export const retriesText = (retried: ReadonlyArray<string> = []): string =>
-  retried.length === 0 ? '' : ` (retried ${timesText(retried.length)}, after ${listText([...new Set(retried)])})`
+  retried.length === 0
+    ? ''
+    : ` (retried ${timesText(retried.length)}, after ${listText([...new Set(retried.map((code) => code.replace(/: .*/s, '')))])})`
 
 /** The first sentence of a text, on one line. */
 export const firstSentence = (text: string): string => text.split(/(?<=\.)\s/)[0]?.replaceAll(/\s+/g, ' ') ?? ''

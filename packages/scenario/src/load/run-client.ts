@@ -26,24 +26,23 @@ export type RunningClient = Readonly<{
 /** A thread that can make calls. `isLost`: its program has lost the connection. */
 type ReadyThread = Readonly<{ work: Work; isLost: () => boolean }>
 
-/** One thread. Its `session` belongs to `program`, and `lastCode` is the result of its last attempt. */
+/** One thread. `opened`: its latest session. */
 type Loop = {
   readonly connection: Connection
   readonly labels: ThreadLabels
   ready?: ReadyThread
   opened?: Readonly<{ program: Program; session: number }>
-  lastCode?: string
 }
 
-/** Opens a session for a thread, and logs in again if the thread has lost its login. */
+/** Opens a session for a thread. If that replaces a session, it logs in again, because a search without a login would just find nothing. */
 const openSession = async (loop: Loop, target: LoadTarget): Promise<NonNullable<Loop['opened']>> => {
-  const { opened: before, lastCode = OK } = loop
+  const before = loop.opened
   const program = await loop.connection.program()
   const opened = (loop.opened = { program, session: await program.openSession() })
   if (before?.program !== program) return opened
   // The old session may be gone already.
   void (await program.call('C_CloseSession', before.session))
-  if (isSessionLost(lastCode)) await logInAgain(program, opened.session, target)
+  await logInAgain(program, opened.session, target)
   return opened
 }
 
@@ -86,11 +85,11 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
   /** First reconnects, logs in or looks the key up, if the last attempt has shown the need. */
   const attempt = async (loop: Loop, isRepeat: boolean): Promise<string> => {
     const ready = loop.ready ?? (await prepareThread(client, loop, target).catch(codeOfError))
-    if (typeof ready === 'string') return (loop.lastCode = ready)
+    if (typeof ready === 'string') return ready
     const code = await answered(ready.work(isRepeat))
     if (ready.isLost() || isSessionLost(code) || isHandleLost(code)) delete loop.ready
     else loop.ready = ready
-    return (loop.lastCode = code)
+    return code
   }
 
   const call = async (loop: Loop): Promise<Result> => {
@@ -110,7 +109,7 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
         return OK
       } catch (error) {
         failure = error
-        return (loop.lastCode = codeOfError(error))
+        return codeOfError(error)
       }
     }, retry)
     if (code !== OK) throw failure

@@ -8,7 +8,7 @@ import { AGREEMENT_MILLIS_MAX } from '../file/scenario.ts'
 import type { Action, KeyType, LoadStep } from '../file/steps.ts'
 import { startsCommand } from '../file/uses.ts'
 import { codeOfError, connection, logInAgain } from '../load/connection.ts'
-import { isSessionLost, isThrottled, isTransient, withRetries } from '../load/retry.ts'
+import { isThrottled, isTransient, withRetries } from '../load/retry.ts'
 import { INTERRUPTED, OK, type Result } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
 import { type Thread, threadLabels, type Work, workIn } from '../load/work.ts'
@@ -113,30 +113,29 @@ export const actions = (actor: Actor): Actions => {
   const kms = kmsActions(target, users, actor.usesAlias === true)
   const nameOf = (key: string): string => kms.key(key)?.arn ?? labelOf(key)
   let [runs, repeats] = [0, 0]
-  let lastCode = OK
 
-  /** Opens a session, and logs in again if the last attempt had lost its login. */
-  const openSession = async (): Promise<Thread> => {
+  /** A repeat logs in again, because a search without a login would just find nothing. */
+  const openSession = async (isRepeat: boolean): Promise<Thread> => {
     const program = await own.program()
     const session = await program.openSession()
-    if (isSessionLost(lastCode)) await logInAgain(program, session, target)
+    if (isRepeat) await logInAgain(program, session, target)
     return { program, session, labels: threadLabels('step'), key: undefined }
   }
 
-  /** Opens a session for one action. A session with a new login stays open, because the login would end with it. */
-  const withSession = async (use: (thread: Thread) => Promise<string>): Promise<string> => {
-    const thread = await openSession()
+  /** Opens a session for one action. That of a repeat stays open, because a new login would end with it. */
+  const withSession = async (isRepeat: boolean, use: (thread: Thread) => Promise<string>): Promise<string> => {
+    const thread = await openSession(isRepeat)
     try {
       return await use(thread)
     } finally {
       // A fault may have closed the session already.
-      if (!isSessionLost(lastCode)) void (await thread.program.call('C_CloseSession', thread.session))
+      if (!isRepeat) void (await thread.program.call('C_CloseSession', thread.session))
     }
   }
 
   const createKey = (key: string, type: KeyType, isRepeat: boolean): Promise<string> => {
     if (type === 'kms') return kms.createKey(key, isRepeat)
-    return withSession(async ({ program, session }) => {
+    return withSession(isRepeat, async ({ program, session }) => {
       if (isRepeat && target.ledger.facts().keys.get(labelOf(key)) === 'unsure') {
         const found = await program.find(session, labelled(labelOf(key), {}))
         if (found.length >= (type === 'aes' ? 1 : 2)) return OK
@@ -151,8 +150,8 @@ export const actions = (actor: Actor): Actions => {
   }
 
   /** The key's session stays open until the run ends. A key of an earlier attempt ends with its session. */
-  const createSessionKey = async (key: string): Promise<string> => {
-    const { program, session } = await openSession()
+  const createSessionKey = async (key: string, isRepeat: boolean): Promise<string> => {
+    const { program, session } = await openSession(isRepeat)
     try {
       await program.generateAes(session, labelled(labelOf(key), { CKA_TOKEN: false, CKA_ENCRYPT: true }))
       return OK
@@ -170,7 +169,7 @@ export const actions = (actor: Actor): Actions => {
     if (kmsKey !== undefined) return kms.deleteBackingKey(kmsKey, isRepeat)
     const label = labelOf(key)
     if (!isRepeat) deleting.delete(label)
-    return withSession(async ({ program, session }) => {
+    return withSession(isRepeat, async ({ program, session }) => {
       const found = await program.find(session, labelled(label, {}))
       if (found.length === 0) return deleting.has(label) ? OK : 'CKR_KEY_HANDLE_INVALID'
       deleting.add(label)
@@ -183,8 +182,8 @@ export const actions = (actor: Actor): Actions => {
     })
   }
 
-  const sign = (key: string): Promise<string> =>
-    withSession(async (thread) => {
+  const sign = (key: string, isRepeat: boolean): Promise<string> =>
+    withSession(isRepeat, async (thread) => {
       const work = await useOf({ ...thread, key: labelOf(key) }, target)
       return work === undefined ? 'CKR_KEY_HANDLE_INVALID' : work(false)
     })
@@ -220,7 +219,9 @@ export const actions = (actor: Actor): Actions => {
     switch (action.do) {
       case 'create-key': {
         const created =
-          action.session === true ? createSessionKey(action.key) : createKey(action.key, action.type ?? 'aes', isRepeat)
+          action.session === true
+            ? createSessionKey(action.key, isRepeat)
+            : createKey(action.key, action.type ?? 'aes', isRepeat)
         const code = await created.catch(codeOfError)
         commands.set(keyVariable(action.key), nameOf(action.key))
         return code
@@ -245,7 +246,7 @@ export const actions = (actor: Actor): Actions => {
       case 'delete-key':
         return deleteKey(action.key, isRepeat).catch(codeOfError)
       case 'sign':
-        return sign(action.key).catch(codeOfError)
+        return sign(action.key, isRepeat).catch(codeOfError)
       case 'decrypt':
         return decrypt(action.key)
       case 'create-user':
@@ -288,7 +289,7 @@ export const actions = (actor: Actor): Actions => {
   }
 
   const perform = (action: Action): Promise<Result> =>
-    withRetries(async (isRepeat) => (lastCode = await attempt(action, isRepeat)), {
+    withRetries((isRepeat) => attempt(action, isRepeat), {
       signal,
       mayRepeat: (code) => mayRepeat(action, code),
     })
