@@ -33,6 +33,8 @@ export type ExploreOptions = Readonly<{
   /** The options of the instance, which `recipe.setup.options` has as arguments. */
   instance: PrivateOptions
   selection: Selection
+  /** The names of the calls that `selection.skip` may have, besides those that the program makes. */
+  knownCalls: ReadonlyArray<string>
   allCalls: boolean
   shard?: ListOptions['shard']
   /** The time limit for trying faults. A search that reaches it cannot pass. */
@@ -154,7 +156,7 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
     outages: outagesFor(clients, state.right.outages),
     restriction: restrictionOf(clients),
   }
-  const unmatched = unmatchedCalls(options.selection, calls)
+  const unmatched = unmatchedCalls(options.selection, calls, options.knownCalls)
   if (unmatched.length > 0) {
     const message = `No call of the clean run matches ${unmatched.join(' or ')}. Correct or remove that. ${callsText(baseline)}`
     return E.left({ code: 'InvalidArgument', message })

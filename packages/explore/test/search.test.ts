@@ -194,10 +194,10 @@ test('a shard without a fault is inconclusive', async (t) => {
   t.deepEqual(verdicts.toSorted(), ['inconclusive', 'passed'])
 })
 
-test('each name in --only and --skip must match a call of the clean run', (t) => {
+test('a name in --only must match a call of the clean run, and one in --skip any known call', (t) => {
   const calls = [{ api: 'pkcs11', name: 'C_Login', nth: 1 }] as const
-  const selection = { only: ['C_Sing', 'C_Login', 'error'], skip: ['C_*', 'C_Login#2'] }
-  t.deepEqual(unmatchedCalls(selection, calls), ['--only C_Sing', '--skip C_Login#2'])
+  const selection = { only: ['C_Sing', 'C_Login', 'error'], skip: ['C_Close*', 'C_Login#2', 'C_Lgoin'] }
+  t.deepEqual(unmatchedCalls(selection, calls, PKCS11_FUNCTIONS), ['--only C_Sing', '--skip C_Lgoin'])
 })
 
 test('a success without the result of a call gets a note, and a success after a retry gets none', async (t) => {

@@ -30,9 +30,9 @@ const refusalOf = (command: Command, args: ReadonlyArray<string>): string | unde
 
 /**
  * The options that collect values, and what becomes of a misspelled one. `parser`: the option refuses it. `command`: the command refuses
- * it, once it knows the names. `free`: any text is a valid name.
+ * it, once it knows the names.
  */
-const LISTS: Readonly<Record<string, 'parser' | 'command' | 'free'>> = {
+const LISTS: Readonly<Record<string, 'parser' | 'command'>> = {
   '--region': 'parser',
   '--allow-rule': 'parser',
   '--allow-origin': 'parser',
@@ -48,7 +48,7 @@ const LISTS: Readonly<Record<string, 'parser' | 'command' | 'free'>> = {
   'events --log': 'command',
   'events --type': 'command',
   'replay --diff': 'command',
-  'audit findings --key-manager': 'free',
+  'audit findings --key-manager': 'command',
 }
 
 test('a second value of any option is kept in a list, or refused by name', (t) => {

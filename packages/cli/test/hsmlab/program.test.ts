@@ -151,7 +151,8 @@ test('chaos sends faults, their durations and heals to the instance', async (t) 
   await hsmlab(data, 'chaos feed-down')
   t.is((await hsmlab(data, 'chaos heal us-east-1b')).output, 'Healed: latency us-east-1b --millis 20\n')
   t.is((await hsmlab(data, 'chaos heal')).output, 'No HSM had to be started.\n')
-  await hsmlab(data, 'chaos heal us-east-1b --all')
+  t.is((await hsmlab(data, 'chaos heal us-east-1b --all')).code, 2)
+  await hsmlab(data, 'chaos heal --all')
   await hsmlab(data, 'chaos heal all')
   t.deepEqual(shown.asked, [
     { fault: { fault: 'kill-az', zone: 'us-east-1a' }, written: 'kill-az us-east-1a' },

@@ -205,12 +205,13 @@ test('each client of the file gets its own run of a scenario', async (t) => {
   )
 })
 
-test('a client that starts after the end, and an option that the setup repeats, are refused', async (t) => {
+test('a client that starts after the end, and an option of the setup that would be dropped, are refused', async (t) => {
   const write = await writer(t)
   const refusal = async (change: Source): Promise<string> =>
     JSON.stringify((await describe(await write(change), true)).recipe)
   t.regex(await refusal(inClient({ start: '5s', stop: '9s' })), /the client web starts after the end/)
   t.regex(await refusal(inSetup({ options: ['--hsms=2', '--hsms=3'] })), /setup\.options: --hsms is given twice/)
+  t.regex(await refusal(inSetup({ options: ['--port', '4590'] })), /setup\.options: .* does not take --port/)
 })
 
 test('the strictness of a program comes from the option, the files and the variable, in this order', async (t) => {
@@ -228,7 +229,6 @@ test('the strictness of a program comes from the option, the files and the varia
   ] as const
   for (const [strict, ofFile, setting, HSMLAB_STRICT, expected] of cases) {
     const instance = right(await parseUpArguments(['--no-config', ...(setting ? [setting] : [])], { HSMLAB_STRICT }))
-    const recipe = { setup: {}, strict: ofFile, steps: [], subject: { command: 'mine' } }
-    t.is(isStrictFor(recipe, { strict }, instance), expected, [strict, ofFile, setting, HSMLAB_STRICT].join())
+    t.is(isStrictFor(ofFile, strict, instance), expected, [strict, ofFile, setting, HSMLAB_STRICT].join())
   }
 })

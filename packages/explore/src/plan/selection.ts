@@ -19,13 +19,23 @@ const namesCall = (selector: string, call: Call): boolean => {
   return namesAction(name, call.name) && (nth === undefined || Number(nth) === call.nth)
 }
 
-/** The values that name a call which the program does not make, each with its option. A misspelled name is one of them. */
-export const unmatchedCalls = (selection: Selection, calls: ReadonlyArray<Call>): ReadonlyArray<string> =>
-  (['only', 'skip'] as const).flatMap((option) =>
-    selection[option]
-      .filter((selector) => CALL.test(selector) && !calls.some((call) => namesCall(selector, call)))
-      .map((selector) => `--${option} ${selector}`),
-  )
+/**
+ * The values that name a call which the program does not make, each with its option. `--skip` may also name one of the `known` calls, so
+ * that one command line serves several programs.
+ */
+export const unmatchedCalls = (
+  { only, skip }: Selection,
+  calls: ReadonlyArray<Call>,
+  known: ReadonlyArray<string>,
+): ReadonlyArray<string> => {
+  const isUnmatched = (selector: string): boolean =>
+    CALL.test(selector) && !calls.some((call) => namesCall(selector, call))
+  const isUnknown = (selector: string): boolean => !known.some((name) => namesAction(selector.replace(/#.*/, ''), name))
+  return [
+    ...only.filter(isUnmatched).map((selector) => `--only ${selector}`),
+    ...skip.filter((selector) => isUnmatched(selector) && isUnknown(selector)).map((selector) => `--skip ${selector}`),
+  ]
+}
 
 const matches = (selector: string, fault: PlannedFault): boolean => {
   if (selector === phaseOf(fault)) return true

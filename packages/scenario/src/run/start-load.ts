@@ -24,7 +24,7 @@ export type Load = Readonly<{
   cleanMillis: number
   /** Runs the clients until `paced.ended`, and waits for their last calls. */
   run: (paced: Omit<PaceContext, 'gate'>) => Promise<void>
-  /** Makes one more call of the first client of the kind `command` or `http`, if there is one. */
+  /** Makes one more call of each client of the kind `command` or `http`, and resolves to the first failure. */
   call: () => Promise<Result>
   /** One function for each client that runs until the end. It makes one more call in each thread. */
   probes: ReadonlyArray<Readonly<{ name: string; probe: () => Promise<Result> }>>
@@ -132,8 +132,9 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
       return end < scenario.duration ? [] : { name, probe }
     }),
     call: async () => {
-      const client = load.find(isOwnClient)
-      return client === undefined ? { code: OK } : ownCall(client, ownTarget)
+      const results: Result[] = []
+      for (const client of load.filter(isOwnClient)) results.push(await ownCall(client, ownTarget))
+      return results.find(({ code }) => code !== OK) ?? { code: OK }
     },
     run: async (paced) => {
       paced.ended.addEventListener('abort', gate.open)

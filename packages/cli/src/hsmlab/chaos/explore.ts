@@ -4,7 +4,7 @@ import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, tryFile } from '@hsmlab/adapter-node/local'
 import type { PrivateOptions } from '@hsmlab/instance'
-import type { AsyncResult } from '@hsmlab/protocol/local'
+import { type AsyncResult, CLI_CALLS, PKCS11_FUNCTIONS } from '@hsmlab/protocol/local'
 import { exploreStepOf, openScenario, quotaArguments, type Recipe } from '@hsmlab/scenario'
 import {
   explore,
@@ -97,7 +97,7 @@ const open = async (typed: ExploreArguments, { environment, errors }: HsmlabIo):
   const hasCluster = !empty && own.setup.product !== 'empty'
   const recipe = {
     ...own,
-    strict: isStrictFor(own, typed.flags, parsed.right),
+    strict: isStrictFor(own.strict, typed.flags.strict, parsed.right),
     setup: { ...(ofFile !== undefined && hasCluster && { hsms: ofFile }), ...own.setup },
   }
   const mistake = mistakeIn(typed, recipe)
@@ -144,6 +144,7 @@ const search = async (
   )
   if (E.isLeft(folder)) return invalid(folder.left)
   const { only = [], skip = [], seconds, jobs, seed = 1, failOn = 5 } = flags
+  const awsCalls = skip.length === 0 ? [] : await (await import('../profile/aws-actions.ts')).awsActions()
   const stop = new AbortController()
   void watchStopSignals(io.onStopSignal).first.then(() => stop.abort())
   const progress = searchProgress(io.errors)
@@ -151,6 +152,7 @@ const search = async (
     recipe,
     instance,
     selection: { only, skip },
+    knownCalls: [...PKCS11_FUNCTIONS, ...CLI_CALLS, ...awsCalls],
     allCalls: flags.allCalls === true,
     shard: flags.shard,
     seconds,

@@ -89,9 +89,14 @@ const withOptions = (base: Recipe, { flags, upArguments, acceptsService = false 
   }
 }
 
-/** Explains why `hsmlab up` would refuse the options in the setup of a scenario. */
-export const setupOptionsError = (file: string, { setup }: Scenario): string | undefined => {
-  const error = setup?.options && upArgumentsError(setup.options)
+/** A run chooses these for its instances. */
+const OF_THE_RUN = /^(?:-d|--(?:port|data|detach|json|all))(?==|$)/
+
+/** Explains why a run cannot use the options in the setup of a scenario. */
+export const setupOptionsError = (file: string, { setup: { options = [] } = {} }: Scenario): string | undefined => {
+  const [flag] = options.flatMap((each) => OF_THE_RUN.exec(each) ?? [])
+  const error =
+    flag === undefined ? upArgumentsError(options) : `a temporary instance does not take ${flag}. Remove it.`
   return error && `${file}: setup.options: ${error}`
 }
 
@@ -153,12 +158,12 @@ export const readRecipe = async (typed: TypedProgram, warn: Warn): AsyncResult<R
  * HSMLAB_STRICT. `instance`: the options of the instance, with its settings.
  */
 export const isStrictFor = (
-  recipe: Recipe,
-  { strict }: Readonly<{ strict?: boolean | undefined }>,
+  ofScenario: boolean | undefined,
+  typed: boolean | undefined,
   instance: PrivateOptions,
 ): boolean => {
-  if (strict !== undefined || instance.strict === false) return strict ?? false
+  if (typed !== undefined || instance.strict === false) return typed ?? false
   const mode = readStrictMode(instance.environment, instance)
   // The start refuses an invalid variable.
-  return recipe.strict ?? (E.isLeft(mode) || mode.right.strict !== false)
+  return ofScenario ?? (E.isLeft(mode) || mode.right.strict !== false)
 }

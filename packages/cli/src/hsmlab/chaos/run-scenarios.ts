@@ -6,6 +6,7 @@ import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { type Report, searchPort, SYMPTOM_KINDS } from '@hsmlab/explore'
 import {
   hasRandomStep,
+  isShipped,
   openScenario,
   removeReports,
   removeScenarioReports,
@@ -183,12 +184,16 @@ const withFileSettings = async (
     isFresh ? warn : undefined,
   )
   if (E.isLeft(read)) return read
-  const { hsms, empty, strict } = read.right
-  const isStrict = recipe === undefined ? strict : isStrictFor(recipe, options, read.right)
+  const { hsms, empty } = read.right
+  // The user's program takes the place of the clients for which a shipped scenario is strict.
+  const saysStrict = opened.some(
+    E.exists(({ file, scenario }) => scenario.strict === true && (recipe === undefined || !isShipped(file))),
+  )
+  const isStrict = isStrictFor(recipe?.strict ?? (saysStrict || undefined), options.strict, read.right)
   return E.right({
     ...options,
     recipe: recipe && { ...recipe, strict: isStrict },
-    strict: options.strict ?? (isStrict === false ? false : undefined),
+    strict: options.strict ?? (isStrict ? undefined : false),
     defaultHsms: isFresh && !empty ? hsms : undefined,
   })
 }

@@ -150,9 +150,12 @@ export const addChaosCommands = (program: Command, context: Context): void => {
     .argument('[WHAT]', 'an id from "hsmlab chaos list", a place, a kind of fault, or all [all]')
     .option('--all', 'heal all faults; the same as leaving out WHAT')
     .addHelpText('after', HEAL_HELP)
-    .action(async (what: string | undefined, options: Common & Readonly<{ all?: true }>) =>
-      printOutcome(await heal(instance(options), options.all === true || what === 'all' ? undefined : what), options),
-    )
+    .action(async (named: string | undefined, options: Common & Readonly<{ all?: true }>, command: Command) => {
+      const what = named === 'all' ? undefined : named
+      if (options.all === true && what !== undefined)
+        command.error(`error: --all heals every fault. Remove it, or ${what}.`)
+      printOutcome(await heal(instance(options), what), options)
+    })
   addScenarioCommands(chaos, context)
   addExploreCommand(chaos, context)
   for (const name of faultNames) addFault(chaos, name, context)

@@ -30,8 +30,10 @@ export const addDataCommands = (program: Command, context: Context): void => {
     .option('-n, --lines <N>', 'number of lines to print', wholeNumber(0, LINES_MAX), LINES_DEFAULT)
     .option('--tail [N]', 'the same as --lines; without N, the same as --follow', wholeNumber(0, LINES_MAX))
     .addHelpText('after', '\nhsmlab does not have to be running. --json prints the lines unchanged.')
-    .action(async (service: string | undefined, options: Logs) => {
+    .action(async (service: string | undefined, options: Logs, command: Command) => {
       const { tail, follow = tail === true, json = false } = options
+      if (typeof tail === 'number' && command.getOptionValueSource('lines') === 'cli')
+        command.error('error: --tail N is the same as --lines. Remove one of them.')
       const lines = typeof tail === 'number' ? tail : options.lines
       // Imported lazily, so that other commands start quickly.
       const { logs } = await import('../logs/logs.ts')
