@@ -81,7 +81,7 @@ test('--no-strict and --hsms override the project file', async (t) => {
       '-c',
       `node_modules/.bin/hsmlab ${command} --no-strict --hsms ${hsms} -- sh probe >&2; cat seen`,
     )
-    t.like(JSON.parse(stdout.toString()), { strict: undefined, clusters: [{ hsms: { length: hsms } }] }, text)
+    t.like(JSON.parse(stdout.toString()), { strict: false, clusters: [{ hsms: { length: hsms } }] }, text)
   }
 })
 

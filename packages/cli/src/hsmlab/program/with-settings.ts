@@ -70,7 +70,7 @@ const applySettings = async (
  */
 export const withSettings: typeof applySettings = async (command, reader) => {
   const applied = await applySettings(command, reader)
-  const message = E.isRight(applied) ? unusedOption(command) : undefined
+  const message = E.isRight(applied) ? unusedOption(command, reader.warn) : undefined
   if (message !== undefined) return E.left({ code: 'InvalidArgument', message })
   const { region: regions = [] } = command.opts<{ region?: ReadonlyArray<string> }>()
   const warning = regionWarning(regions[0] ?? reader.environment['HSMLAB_REGION'] ?? '')
