@@ -58,13 +58,21 @@ test.serial('with --strict, only running programs survive the replacement of the
   t.regex(await startOnce(t, instance), CLUSTER_ID)
 })
 
-test.serial('without --strict, a program starts with a stale address, and its profile says so', async (t) => {
+test.serial('without its rule, a program starts with a stale address, and its profile says so', async (t) => {
   if (!hasTools(t, 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return
   const home = await makeHome(t)
   const script = `set -e; configure-pkcs11 -a 10.0.1.10
     hsmlab chaos replace-hsm "$(hsmlab status --json | grep -o 'hsm-[a-z2-7]\\{11\\}' | head -n 1)"
     pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" --login --pin ${PIN} --list-objects`
-  const result = await home.hsmlab('run', '--profile', '--', 'sh', '-c', `${PROGRAMS_ON_PATH}\n${script}`)
+  const result = await home.hsmlab(
+    'run',
+    '--profile',
+    '--allow-rule=stale-address',
+    '--',
+    'sh',
+    '-c',
+    `${PROGRAMS_ON_PATH}\n${script}`,
+  )
   t.is(result.status, 0, result.text)
   t.regex(result.text.replaceAll(/\s+/g, ' '), /no reachable HSM had one of its configured addresses/)
 })

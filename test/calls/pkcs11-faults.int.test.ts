@@ -18,7 +18,8 @@ import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { addresses, operatorOf } from './operator.ts'
 
 const address = ownAddress()
-const started = shareInstance(test, { args: ['--listen', address] })
+// Debian 12's OpenSSL is too old for AWS's provider.
+const started = shareInstance(test, { args: ['--listen', address, '--allow-rule', 'provider-openssl'] })
 
 let prepared: Promise<Instance> | undefined
 /** An instance with the key pair `ec` and a digest to sign. */

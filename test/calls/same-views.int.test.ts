@@ -210,7 +210,7 @@ test('every view has the failures of the ledger, under the same names', async (t
 
 test("a key's history has its first share, and one line for one read by pkcs11-tool", async (t) => {
   if (!hasTools(t, 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return
-  const { cloudhsmCli, asked, env } = await startInstance(t)
+  const { cloudhsmCli, asked, env } = await startInstance(t, { args: ['--allow-rule', 'non-sensitive-key'] })
   const linesOf = async (key: string) =>
     (await asked<KeyHistory>('audit', 'key', key)).lines.map(({ what, detail }) => `${what} ${detail}`)
   await cloudhsmCli(ADMIN, ...'user create --username bob --role crypto-user --password password2'.split(' '))
@@ -226,7 +226,7 @@ test("a key's history has its first share, and one line for one read by pkcs11-t
       { env },
     )
   // The tool also reads the value of a key that it has generated, to display it.
-  await tool('--keygen --sensitive --key-type AES:32 --extractable --private')
+  await tool('--keygen --key-type AES:32 --extractable --private')
   const { length } = await linesOf('plain')
   await tool('--read-object --type secrkey')
   t.deepEqual((await linesOf('plain')).slice(length), ['read in the clear '])

@@ -18,7 +18,8 @@ const refusals = async ({ asked }: Home): Promise<ReadonlyArray<Refusal>> =>
   (await asked<Readonly<{ refusals: ReadonlyArray<Refusal> }>>('why', '--last', '400')).refusals
 
 test.serial("pkcs11-tool's refusals appear with cause and fix in its log and in hsmlab why", async (t) => {
-  const instance = await startInstance(t)
+  // These rules would refuse two of the calls earlier.
+  const instance = await startInstance(t, { args: ['--allow-rule', 'pkcs1-decryption,non-sensitive-key'] })
   const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs === undefined) return
   t.is((await instance.hsmlab('why')).text, 'Nothing was refused since each service last started.\n')

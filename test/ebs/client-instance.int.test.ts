@@ -250,6 +250,7 @@ test('a trail accepts a log group, and reports that it delivers no events there'
   await s3('putBucketPolicy', { Bucket, Policy: JSON.stringify({ Version: '2012-10-17', Statement }) })
   const group = { CloudWatchLogsLogGroupArn: `arn:aws:logs:us-east-1:${account}:log-group:trail:*` }
   const named = { ...group, CloudWatchLogsRoleArn: `arn:aws:iam::${account}:role/trail` }
+  await client('CloudWatchLogs')('createLogGroup', { logGroupName: 'trail' })
   const Name = 'one'
   t.is(
     await refusal(trail('createTrail', { Name, S3BucketName: Bucket, ...group })),
@@ -280,9 +281,9 @@ test('an instance shows its IAM instance profile until the profile is removed', 
   t.deepEqual(await list(ec2, 'IamInstanceProfileAssociations'), [])
 })
 
-for (const options of [[], ['--strict']]) {
-  const isStrict = options.length > 0
-  test(`${isStrict ? 'strict mode refuses' : 'hsmlab accepts'} unknown key pairs and profiles, and the creation of a cluster's log group`, async (t) => {
+for (const options of [['--no-strict'], ['--strict']]) {
+  const isStrict = options.includes('--strict')
+  test(`${isStrict ? 'strict mode refuses' : '--no-strict accepts'} unknown key pairs and profiles, and the creation of a cluster's log group`, async (t) => {
     const instance = await startInstance(t, { args: options })
     const client = sdkFor(t, instance.ready.endpoint)
     if (client === undefined) return

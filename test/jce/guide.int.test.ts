@@ -5,8 +5,8 @@ import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
-for (const args of [[], ['--strict']]) {
-  const isStrict = args.length > 0
+for (const args of [['--no-strict'], []]) {
+  const isStrict = args.length === 0
   const title = `the jar has the guide's names, and ${isStrict ? 'has' : 'tolerates'} its known issues`
   test.serial(title, async (t) => {
     if (!hasTools(t, 'cloudhsm-jce.jar', 'openssl')) return

@@ -10,7 +10,8 @@ import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
 const address = ownAddress()
-const instance = shareInstance(test, { args: ['--listen', address] })
+// One program creates a second provider, to try a wrong password.
+const instance = shareInstance(test, { args: ['--listen', address, '--allow-rule', 'second-provider'] })
 
 const sourceOf = (name: string): string => join(root, 'test/jce', `${name}.java`)
 

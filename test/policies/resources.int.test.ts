@@ -32,7 +32,10 @@ const ROLE = roleArn('team/passed')
 await owner.iam('CreateRole', {
   RoleName: 'passed',
   Path: '/team/',
-  AssumeRolePolicyDocument: policy({ Effect: 'Allow', Action: 'sts:AssumeRole', ...to(ACCOUNT) }),
+  AssumeRolePolicyDocument: policy(
+    { Effect: 'Allow', Action: 'sts:AssumeRole', ...to(ACCOUNT) },
+    { Effect: 'Allow', Action: 'sts:AssumeRole', Principal: { Service: 'cloudtrail.amazonaws.com' } },
+  ),
 })
 const PROFILE = element(await owner.iam('CreateInstanceProfile', { InstanceProfileName: 'passed' }), 'Arn')
 await owner.iam('AddRoleToInstanceProfile', { InstanceProfileName: 'passed', RoleName: 'passed' })

@@ -14,7 +14,8 @@ import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools, MODULES, requireTool, toolOf } from '../support/tools.ts'
 
 const address = ownAddress()
-const shared = shareInstance(test, { args: ['--listen', address] })
+// Debian 12's OpenSSL is too old for AWS's provider.
+const shared = shareInstance(test, { args: ['--listen', address, '--allow-rule', 'provider-openssl'] })
 
 const withCheckpoint = async (t: ExecutionContext): Promise<Instance> => {
   const instance = await shared()

@@ -35,7 +35,7 @@ export const causedBy = (component: FailedComponent, error: AwsError): AwsError 
 
 /** Adds the name of a rule and its fix to an error. They follow AWS's message, because that is all that SDKs and tools print. */
 export const withRule = (rule: Leniency, error: AwsError, fix: string): AwsError => ({
-  ...explained(error, `${error.reason?.cause ?? error.message} ${ruleNote(rule)}`, fix),
+  ...explained(error, `${error.reason?.cause ?? error.message} ${ruleNote(rule)}`, error.reason?.cure ?? fix),
   message: `${error.message} ${ruleNote(rule)} ${fix}`,
 })
 
