@@ -166,7 +166,7 @@ test('chaos run FILE -- COMMAND keeps each key of the file, or names the client 
   for (const [key, [change]] of Object.entries(KEYS)) {
     const opened = right(await openScenario(await write(change)))
     const input = { files: [opened], hasIncident: false, flags: {}, options: { recipe } }
-    const [top = '', inner] = key.split('.') as [keyof typeof opened.scenario, string?]
+    const [top, inner] = key.split('.') as [keyof typeof opened.scenario, string?]
     const scenario = withCommand(opened.scenario, recipe.subject)
     if (top === 'load' || top === 'program')
       t.regex(
@@ -179,7 +179,7 @@ test('chaos run FILE -- COMMAND keeps each key of the file, or names the client 
         scenario.assertions?.some(({ _tag }) => _tag === inner),
         key,
       )
-    else if (top !== 'description' && top !== '') t.deepEqual(scenario[top], opened.scenario[top], key)
+    else if (top !== 'description') t.deepEqual(scenario[top], opened.scenario[top], key)
   }
 })
 
