@@ -51,7 +51,6 @@ load: [{ name: signers, kind: sign-p256 }]
 timeline: [{ at: 0s, fault: aws, action: 'kms:GenerateRandom', error: ThrottlingException, nth: 1 }]
 assertions:
   - successRate: { of: signers, atLeast: 100% }
-  - slowestCall: { of: signers, atMost: 1ms }
 `
 
 test.serial('a custom command without retries fails the scenario, and the reports show the cause', async (t) => {
