@@ -107,12 +107,12 @@ const terminalIn = (folder, shell) => {
     // A command may succeed, but leave a process behind that holds its output open.
     return { status: error?.code ?? status, text: `${stdout ?? ''}${stderr ?? ''}${error?.message ?? ''}` }
   }
-  /** Throws unless the command succeeds and its output matches `expected`. */
-  const type = (line, expected = /^/) => {
+  /** Throws unless the command exits with `exitCode` and its output matches `expected`. */
+  const type = (line, expected = /^/, exitCode = 0) => {
     console.log(`$ ${line}`)
     const { status, text } = attempt(line)
     process.stdout.write(text)
-    if (status !== 0) throw new Error(`this ended with ${status}: ${line}`)
+    if (status !== exitCode) throw new Error(`this ended with ${status}: ${line}`)
     if (!expected.test(text)) throw new Error(`this did not print ${expected}: ${line}`)
   }
   return { folder, shell, env, attempt, type, write: (name, text) => writeFileSync(join(folder, name), text) }
@@ -157,8 +157,10 @@ const loseZone = async (terminal, sign) => {
 
 const breakProgram = ({ type, shell, env }) => {
   Object.assign(env, { CLOUDHSM_ROLE: 'crypto-user', CLOUDHSM_PIN: 'user1:password1' })
-  type(`hsmlab run --strict ${shell.dashes} cloudhsm-cli key list`, /"total_key_count": 0/)
-  type(`hsmlab chaos run az-outage ${shell.dashes} cloudhsm-cli key list`)
+  type(`hsmlab run ${shell.dashes} cloudhsm-cli key list`, /"total_key_count": 0/)
+  // Nothing repeats this command when its HSM is lost, so the scenario must fail.
+  const generate = 'cloudhsm-cli key generate-symmetric aes --label tour --key-length-bytes 32'
+  type(`hsmlab chaos run az-outage ${shell.dashes} ${generate}`, /az-outage: FAILED[^]*Fix in the program: Retry/, 1)
 }
 
 const tour = async (terminal, tarball, sign) => {
