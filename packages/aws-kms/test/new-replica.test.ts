@@ -8,7 +8,7 @@ test('in strict mode, a new replica can be managed before it can be used', async
   const { CiphertextBlob } = await ask('Encrypt', { KeyId, Plaintext: Uint8Array.of(1) })
   const askReplica = (operation: string, input: Input = {}): Promise<Input> =>
     ask(operation, { KeyId, ...input }, OWNER, undefined, 'eu-west-1')
-  const creating = { message: /^KMSInvalidStateException: .* is creating\.$/ }
+  const creating = { message: /^KMSInvalidStateException: .* is creating\. \[AWS rule new-replica; .*\] Wait until/ }
   await ask('ReplicateKey', { KeyId, ReplicaRegion: 'eu-west-1' })
   t.like(await askReplica('DescribeKey'), { KeyMetadata: { KeyState: 'Creating', Enabled: false } })
   await t.throwsAsync(askReplica('Decrypt', { CiphertextBlob }), creating)

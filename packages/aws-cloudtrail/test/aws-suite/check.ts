@@ -75,7 +75,9 @@ export const openLab = async (t: ExecutionContext, strict: boolean) => {
     /** Makes S3 fail with this code, or work again. */
     failS3: (code?: string) => refuse(code === undefined ? undefined : awsError(code, '')),
     describe: async () => (await api.getTrail({ Name })).Trail,
-    refuses: async (call: Promise<unknown>, expected: string) => t.is(await outcomeOf(call), expected),
+    /** Compares AWS's code and message, without the note of a rule that follows them. */
+    refuses: async (call: Promise<unknown>, expected: string) =>
+      t.is((await outcomeOf(call)).split(' [AWS rule ')[0], expected),
     dateIn: (seconds: number) => new Date(clock.wallMicros() / 1000 + seconds * 1000),
     /** The matching events, each with its parsed `record`. */
     lookUp: async (AttributeKey: LookupAttributeKey, AttributeValue: string, more: LookupEventsCommandInput = {}) => {

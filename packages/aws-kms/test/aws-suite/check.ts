@@ -79,7 +79,9 @@ export const openLab = async (t: ExecutionContext, strict = false) => {
     }),
     opens: async (input: DecryptCommandInput, KeyId: string, client = kms) =>
       t.like(await client.decrypt(input), { Plaintext, KeyId }),
-    refuses: async (call: Promise<unknown>, expected: string) => t.is(await outcomeOf(call), expected),
+    /** Compares AWS's code and message, without the note of a rule that follows them. */
+    refuses: async (call: Promise<unknown>, expected: string) =>
+      t.is((await outcomeOf(call)).split(' [AWS rule ')[0], expected),
     dateIn: (seconds: number) => new Date(env.now() / 1000 + seconds * 1000),
     wait: async (seconds: number) => {
       pass(seconds * 1_000_000)
