@@ -10,17 +10,13 @@ const NEEDS: Readonly<Record<string, string>> = {
 }
 
 /** Explains which option of an instance the others leave without effect. It may come from the command line or the settings file. */
-export const unusedOption = (command: Command, warn: (text: string) => void): string | undefined => {
+export const unusedOption = (command: Command): string | undefined => {
   const valueOf = (name: string): unknown =>
     command.getOptionValue(command.options.find((option) => option.name() === name)?.attributeName() ?? '')
   const has = (name: string): boolean => [valueOf(name) ?? []].flat().length > 0
   const isTyped = (option: string): boolean => command.getOptionValueSource(option) === 'cli'
-  for (const [name, needed] of Object.entries(NEEDS).filter(([own, other]) => has(own) && !has(other))) {
-    const cause = `--${name} has no effect without --${needed}.`
-    // One file may serve starts with and without --nats.
-    if (name !== 'metrics-port' || isTyped('metricsPort')) return `${cause} Add that option, or remove --${name}.`
-    warn(cause)
-  }
+  const [name, needed] = Object.entries(NEEDS).find(([own, other]) => has(own) && !has(other)) ?? []
+  if (name !== undefined) return `--${name} has no effect without --${needed}. Add that option, or remove --${name}.`
   // An option overrides a setting.
   return valueOf('no-console') === false && has('console-port') && (isTyped('consolePort') || !isTyped('console'))
     ? '--console-port has no effect with --no-console. Remove one of them.'

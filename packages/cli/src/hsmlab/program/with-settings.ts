@@ -52,9 +52,13 @@ const applySettings = async (
     command.getOptionValueSource(name) === 'cli' || (name === 'data' && namesData(environment))
   const flags = ignored(isProject)
   const untyped = settings.right.filter(({ option }) => !isTyped(option.attributeName()))
-  const used = untyped.filter(({ option }) => !flags.includes(option.long ?? ''))
+  const taken = untyped.filter(({ option }) => !flags.includes(option.long ?? ''))
+  // One file may serve starts with and without --nats.
+  const hasNats = isTyped('nats') || taken.some(({ option }) => option.long === '--nats')
+  const used = taken.filter(({ option }) => hasNats || option.long !== '--metrics-port')
+  if (used.length < taken.length) warn(`${file}: metrics-port is not used without --nats.`)
   for (const { option, value } of used) command.setOptionValueWithSource(option.attributeName(), value, 'config')
-  const unused = untyped.filter((each) => !used.includes(each)).map(({ option }) => option.name())
+  const unused = untyped.filter((each) => !taken.includes(each)).map(({ option }) => option.name())
   const limits = isProject && command.name() !== 'run' ? readLimits(file, text.right) : E.right([])
   const sentences = [
     ...(unused.length > 0 ? [`Only hsmlab up uses ${unused.join(', ')}.`] : []),
@@ -70,7 +74,7 @@ const applySettings = async (
  */
 export const withSettings: typeof applySettings = async (command, reader) => {
   const applied = await applySettings(command, reader)
-  const message = E.isRight(applied) ? unusedOption(command, reader.warn) : undefined
+  const message = E.isRight(applied) ? unusedOption(command) : undefined
   if (message !== undefined) return E.left({ code: 'InvalidArgument', message })
   const { region: regions = [] } = command.opts<{ region?: ReadonlyArray<string> }>()
   const warning = regionWarning(regions[0] ?? reader.environment['HSMLAB_REGION'] ?? '')
