@@ -70,12 +70,14 @@ x-fixtures-file: &fixtures-file
   source: ${HSMLAB_FIXTURES:-/dev/null}
   target: /setup/HSMLAB_FIXTURES
   read_only: true
+  bind: { propagation: rprivate } # Without any option, Compose creates a missing file as a folder.
 
 x-iam-file: &iam-file
   type: bind
   source: ${HSMLAB_IAM:-/dev/null}
   target: /setup/HSMLAB_IAM
   read_only: true
+  bind: { propagation: rprivate }
 
 # A service does not wait until the servers are healthy: that needs JetStream and two servers, and keys need neither.
 x-after-nats: &after-nats

@@ -80,7 +80,9 @@ test.serial("the first use of alias/hsmlab leaves a kmsuser of the user's own al
 })
 
 test.serial('clients that log in again and again do not lock a user whose password changes meanwhile', async (t) => {
-  const instance = { ...(await startInstance(t, { permanent: true })), logins: [], hsmIds: [] }
+  // By default, the change succeeds only between two logins.
+  const args = ['--allow-rule', 'logged-in-password']
+  const instance = { ...(await startInstance(t, { permanent: true, args })), logins: [], hsmIds: [] }
   const { stderr } = await runFile(
     instance,
     'load: [{ name: a, kind: login, rate: 50/s }]\ntimeline: [{ at: 100ms, do: set-password, user: user1 }]',
