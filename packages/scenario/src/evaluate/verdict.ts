@@ -6,7 +6,7 @@
  */
 
 import { countText } from '@hsmlab/event-sourcing'
-import { faultKind, type FaultName } from '@hsmlab/protocol/local'
+import { faultKind, type FaultName, namesAction } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
 import { isAboutCalls } from '../file/assertions.ts'
 import type { Scenario } from '../file/scenario.ts'
@@ -72,8 +72,17 @@ const unsentText = (selection: CallSelection, evidence: Evidence): ReadonlyArray
 const MARKS_CALLS: ReadonlySet<FaultName> = new Set(['call', 'aws', 'aws-error'] as const)
 
 const isNamedBy = ({ fault }: InjectedFault, { api, name }: SeenCall): boolean => {
-  if (fault.fault !== 'call') return api === 'aws'
-  return api !== 'aws' && (!/^C_\w+$/.test(fault.function) || fault.function === name)
+  if (fault.fault === 'call') return api !== 'aws' && namesAction(fault.function, name)
+  return api === 'aws' && 'action' in fault && namesAction(fault.action, name)
+}
+
+/** A fault may use another name than the recording, such as an IAM action. It then gets the struck calls that no other fault names. */
+const isStruckBy = (span: InjectedFault, call: SeenCall, { spans }: Evidence): boolean => {
+  const { fault } = span
+  if (call.struck !== true) return false
+  if (isNamedBy(span, call)) return true
+  const mayDiffer = fault.fault === 'call' ? call.api !== 'aws' && !fault.function.startsWith('C_') : call.api === 'aws'
+  return mayDiffer && !spans.some((other) => isNamedBy(other, call))
 }
 
 /** An instantaneous fault also affects later calls. Any other fault needs a call or an action while it is active. */
@@ -87,7 +96,7 @@ const hasHitNothing = (span: InjectedFault, evidence: Evidence): boolean => {
   const isDuring = (call: Pick<Sample, 'at' | 'millis'>): boolean =>
     call.at <= to + SLACK_MILLIS && endOf(call) >= from - SLACK_MILLIS
   if (MARKS_CALLS.has(fault.fault) && isRecorded) {
-    if (calls.some((call) => call.struck === true && isDuring(call) && isNamedBy(span, call))) return false
+    if (calls.some((call) => isDuring(call) && isStruckBy(span, call, evidence))) return false
     // A full recording still takes struck calls, up to a second limit.
     if (unrecorded === 0 || !calls.some((call) => call.struck === true || call.result !== 'OK')) return true
   }

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { defaultRulesOff } from '@hsmlab/ports'
-import type { Evidence } from '../../src/evaluate/evidence.ts'
+import type { Evidence, SeenCall } from '../../src/evaluate/evidence.ts'
 import type { Assertion } from '../../src/file/assertions.ts'
 import type { Scenario } from '../../src/file/scenario.ts'
 import { briefParagraphs, clientRows } from '../../src/report/brief-text.ts'
@@ -94,6 +94,38 @@ test('a run passes if its assertions observe the fault, or if recovers has seen 
     t.like(reported(change), { verdict: 'passed', unchecked: undefined })
     t.notRegex(junitOf(reported(change)), /<(?:error|failure)/)
   }
+})
+
+const struck = (name: string, at = 2000): SeenCall =>
+  ({ api: name.startsWith('C_') ? 'pkcs11' : 'aws', name, nth: 1, atMicros: 0, at, millis: 1, struck: true }) as const
+const faultOf = (name: string) => {
+  const fault = name.startsWith('C_') ? { fault: 'call', function: name } : { fault: 'aws', action: name }
+  return injected(fault as never, [], 1000, 3000)
+}
+
+test('a fault of calls is reached only by a call that it has struck itself', (t) => {
+  const verdictOf = (names: ReadonlyArray<string>, ...all: ReadonlyArray<SeenCall>): string =>
+    reported({ spans: names.map(faultOf), calls: all }).verdict
+  t.is(verdictOf(['C_Sign*', 'kms:*'], struck('C_SignInit'), struck('kms:Encrypt')), 'passed')
+  t.is(verdictOf(['s3:PutObject'], struck('s3:UploadPart')), 'passed', 'an IAM action')
+  t.is(verdictOf(['kms:Encrypt', 'kms:Sign'], struck('kms:Encrypt')), 'inconclusive')
+  t.is(verdictOf(['C_Sign', 'C_Decrypt*'], struck('C_Sign')), 'inconclusive')
+  t.is(verdictOf(['kms:Sign'], struck('C_Sign')), 'inconclusive')
+  t.is(verdictOf(['C_Sign'], struck('C_Sign', 5000)), 'inconclusive', 'after the fault')
+  t.is(verdictOf(['C_Sign'], { ...struck('C_Sign'), struck: false, result: 'OK' }), 'inconclusive', 'not struck')
+})
+
+test('a full recording shows an idle fault only if it has room for struck calls', (t) => {
+  const verdictOf = (call: SeenCall): string => reported({ spans: [OF_CALL], calls: [call], unrecorded: 1 }).verdict
+  t.is(verdictOf({ ...struck('C_Sign'), struck: false, result: 'OK' }), 'inconclusive')
+  t.is(verdictOf({ ...struck('C_Sign'), struck: false, result: LOST }), 'passed')
+})
+
+test('an instantaneous fault reaches later calls, and a healed one does not', (t) => {
+  const samples = calls(10).filter(({ at }) => at > 5000)
+  const restart = injected({ fault: 'restart-az', zone: 'us-east-1a' as never }, ['us-east-1a'], 1000, 3000)
+  t.is(reported({ samples, spans: [restart] }).verdict, 'passed')
+  t.is(reported({ samples, spans: [ZONE] }).verdict, 'inconclusive')
 })
 
 test('a warning about a slow client does not change the verdict', (t) => {
