@@ -38,7 +38,7 @@ test("a composition takes the user's fixtures, IAM file and switches, and enforc
   await write('compose.yaml', JSON.stringify({ services: { app } }))
   await write('compose.override.yaml', firstBlock(PAGE, 'yaml').replaceAll('../hsmlab', clone))
   await write('signer.py', SIGNER)
-  await write('iam.json', firstBlock('docs/guides/iam.md', 'json'))
+  await write('iam.json', firstBlock('docs/guides/iam.md', 'json').replace('111122223333', '000000000000'))
   const start = commandsUnder(PAGE, 'Use your own users, keys and policies').replace(
     '--wait',
     '--build --wait operator',
