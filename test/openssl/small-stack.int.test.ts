@@ -13,8 +13,10 @@ test.serial(
   async (t) => {
     if (!hasTools(t, 'libcloudhsm_openssl_engine.so', 'libcloudhsm_openssl_provider.so', 'openssl', 'python3')) return
     const address = ownAddress()
-    // Debian 12's OpenSSL is too old for AWS's provider.
-    const home = await startInstance(t, { args: ['--listen', address, '--allow-rule', 'provider-openssl'] })
+    // Debian 12's OpenSSL is too old for AWS's provider. The clients are configured one after another.
+    const home = await startInstance(t, {
+      args: ['--listen', address, '--allow-rule', 'provider-openssl,client-address'],
+    })
     const client = home.file('client')
     t.like(await home.hsmlab('install-client', '--prefix', client), { status: 0 })
     for (const kind of ['rsa', 'ec'] as const) await makeReference(t, home, kind, kind)

@@ -31,6 +31,16 @@ test('a program under test gets no endpoint of the shell, and one line names the
   t.is(routingNotice({ AWS_ENDPOINT_URL: ENDPOINT, AWS_ENDPOINT_URL_S3_CONTROL: ENDPOINT }), undefined)
 })
 
+test("a program under test keeps the shell's Java options, except their endpoints", (t) => {
+  const shell = {
+    JAVA_TOOL_OPTIONS: '-Daws.endpointUrlS3=http://s3.test -Xmx1g',
+    JDK_JAVA_OPTIONS: '"-Daws.endpointUrl=http://all.test"',
+    _JAVA_OPTIONS: '-Daws.region=eu-west-1',
+  }
+  t.like(programEnvironment(OWN, shell), { ...shell, JAVA_TOOL_OPTIONS: '-Xmx1g', JDK_JAVA_OPTIONS: undefined })
+  t.false('JAVA_TOOL_OPTIONS' in byName(programVariables(OWN, shell, { isForShell: true })))
+})
+
 test('hsmlab env keeps only the endpoints of services that hsmlab lacks, and names them without their secrets', (t) => {
   const changes = byName(programVariables(OWN, SHELL, { isForShell: true }))
   t.deepEqual(endpointsOf(changes), { AWS_ENDPOINT_URL: ENDPOINT, AWS_ENDPOINT_URL_KMS: '', AWS_ENDPOINT_URL_S3: '' })

@@ -7,6 +7,7 @@ import type { Environment } from '@hsmlab/adapter-node/local'
 import { endpointVariantsInUse, endpointVariantVariables } from './aws-profiles.ts'
 import type { Variable } from './remote-variables.ts'
 import {
+  GLOBAL_ENDPOINT,
   ignoredEndpoints,
   onlyServices,
   type Routing,
@@ -54,6 +55,16 @@ const proxyExceptions = (own: ReadonlyArray<Variable>, inherited: Environment): 
   })
 }
 
+/** In AWS's SDK for Java, these system properties take precedence over the variables of an instance. */
+const JAVA_ENDPOINT = /(?<!\S)["']?-Daws\.endpointUrl\w*=\S*/g
+
+/** The user's Java options without their endpoints. */
+const javaOptions = (inherited: Environment): ReadonlyArray<Variable> =>
+  ['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', '_JAVA_OPTIONS'].flatMap((name) => {
+    const value = inherited[name]?.replaceAll(JAVA_ENDPOINT, '')
+    return value === undefined || value === inherited[name] ? [] : { name, value: value.trim() }
+  })
+
 /**
  * The changes to the user's environment with which programs reach an instance. `ofInstance`: the result of `variablesOf`.
  * An empty value means that the variable must be unset.
@@ -75,6 +86,7 @@ export const programVariables = (
     ...own,
     ...switchedOff(inherited).map((name) => ({ name, value: 'false' })),
     ...proxyExceptions(own, inherited),
+    ...(has(GLOBAL_ENDPOINT) && routing.isForShell !== true ? javaOptions(inherited) : []),
     ...overriding.filter((name) => inherited[name] !== undefined && !has(name)).map((name) => ({ name, value: '' })),
   ]
 }

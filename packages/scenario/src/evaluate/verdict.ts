@@ -87,7 +87,7 @@ const isStruckBy = (span: InjectedFault, call: SeenCall, { spans }: Evidence): b
 
 /** An instantaneous fault also affects later calls. Any other fault needs a call or an action while it is active. */
 const hasHitNothing = (span: InjectedFault, evidence: Evidence): boolean => {
-  const { scenario, samples, calls, events, unrecorded, recordingFailure } = evidence
+  const { scenario, samples, calls, events, recordingFailure } = evidence
   const isRecorded = recordingFailure === undefined && recordingLoss(evidence) === undefined
   // Only the recording has the calls that a server makes between its requests.
   if (!isRecorded && scenario.program !== undefined) return false
@@ -95,11 +95,9 @@ const hasHitNothing = (span: InjectedFault, evidence: Evidence): boolean => {
   const to = faultKind(fault.fault).atOnce ? Infinity : (span.to ?? Infinity)
   const isDuring = (call: Pick<Sample, 'at' | 'millis'>): boolean =>
     call.at <= to + SLACK_MILLIS && endOf(call) >= from - SLACK_MILLIS
-  if (MARKS_CALLS.has(fault.fault) && isRecorded) {
-    if (calls.some((call) => isDuring(call) && isStruckBy(span, call, evidence))) return false
-    // A full recording still takes struck calls, up to a second limit.
-    if (unrecorded === 0 || !calls.some((call) => call.struck === true || call.result !== 'OK')) return true
-  }
+  // A full recording still takes struck calls, up to a second limit. Beyond it, a hit has no evidence.
+  if (MARKS_CALLS.has(fault.fault) && isRecorded)
+    return !calls.some((call) => isDuring(call) && isStruckBy(span, call, evidence))
   const isStepDuring = events.some(({ at, step }) => step !== undefined && step.from <= to && at >= from)
   return !isStepDuring && !samples.some(isDuring) && !calls.some(isDuring)
 }

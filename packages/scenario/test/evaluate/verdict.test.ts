@@ -115,10 +115,11 @@ test('a fault of calls is reached only by a call that it has struck itself', (t)
   t.is(verdictOf(['C_Sign'], { ...struck('C_Sign'), struck: false, result: 'OK' }), 'inconclusive', 'not struck')
 })
 
-test('a full recording shows an idle fault only if it has room for struck calls', (t) => {
+test('a fault of calls needs a struck call, also if the recording is full', (t) => {
   const verdictOf = (call: SeenCall): string => reported({ spans: [OF_CALL], calls: [call], unrecorded: 1 }).verdict
   t.is(verdictOf({ ...struck('C_Sign'), struck: false, result: 'OK' }), 'inconclusive')
-  t.is(verdictOf({ ...struck('C_Sign'), struck: false, result: LOST }), 'passed')
+  t.is(verdictOf({ ...struck('C_Sign'), struck: false, result: LOST }), 'inconclusive')
+  t.is(verdictOf(struck('C_Sign')), 'passed')
 })
 
 test('an instantaneous fault reaches later calls, and a healed one does not', (t) => {

@@ -3,7 +3,7 @@ import { codeOfError } from '../../src/load/connection.ts'
 import { ledger } from '../../src/load/ledger.ts'
 import type { LoadTarget } from '../../src/load/target.ts'
 import { type Thread, threadLabels, workIn } from '../../src/load/work.ts'
-import { CallFailed, type Program } from '../../src/program/program.ts'
+import { CallFailed } from '../../src/program/program.ts'
 
 const LOST = 'CKR_DEVICE_ERROR'
 
@@ -28,7 +28,7 @@ const threadOn = (kind: Parameters<typeof workIn>[0], losses: Loss[], keep = 0) 
       name === 'C_GenerateKey' ? generate() : change(() => keys.delete(key)),
     find: async (_session: number, { CKA_LABEL }: Readonly<{ CKA_LABEL: Uint8Array }>) =>
       [...keys].flatMap(([key, label]) => (label === Buffer.from(CKA_LABEL).toString() ? key : [])),
-  } as unknown as Program
+  } as unknown as Thread['program']
   const thread: Thread = { program, session: 1, labels, key: undefined, keep }
   const attempt = (): Promise<string | undefined> =>
     workIn(kind, thread, target)
