@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, readNamedFile } from '@hsmlab/adapter-node/local'
 
 /** The folder in which docker-compose.yml mounts the user's files, each under the name of its variable. */
-export const MOUNTED_FILES = '/setup'
+const MOUNTED_FILES = '/setup'
 
 /** A file of the user. `name` is its path on the host. */
 export type MountedFile = Readonly<{ name: string; text: string }>

@@ -27,7 +27,10 @@ test('a mistake in a mounted file is refused with its name on the host', async (
   const refusalOf = async (files: Files) => E.toUnion(await read(t, files)) as string
   t.regex(await refusalOf({ HSMLAB_FIXTURES: '\nbukets: []' }), /^\/project\/keys\.yaml:2: /)
   t.regex(await refusalOf({ HSMLAB_IAM: '{' }), /^\/project\/iam\.json/)
-  t.regex(await refusalOf({ 'HSMLAB_FIXTURES/folder': '' }), /^HSMLAB_FIXTURES=\/project\/keys\.yaml must be the absolute path/)
+  t.regex(
+    await refusalOf({ 'HSMLAB_FIXTURES/folder': '' }),
+    /^HSMLAB_FIXTURES=\/project\/keys\.yaml must be the absolute path/,
+  )
 })
 
 const composition = (t: ExecutionContext) => {
@@ -42,7 +45,10 @@ const composition = (t: ExecutionContext) => {
 
 test('fixtures are created once for each start of the composition, and again after a change', async (t) => {
   const { root, prepare } = composition(t)
-  const [first, changed] = [await read(t, { HSMLAB_FIXTURES: 'users: []' }), await read(t, { HSMLAB_FIXTURES: 'kms: []' })]
+  const [first, changed] = [
+    await read(t, { HSMLAB_FIXTURES: 'users: []' }),
+    await read(t, { HSMLAB_FIXTURES: 'kms: []' }),
+  ]
   right(await prepare())
   await recordFixtures(root, right(first))
   t.true(await wereFixturesCreated(root, right(first)))

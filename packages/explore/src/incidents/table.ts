@@ -25,7 +25,7 @@ export const resultText = (row: IncidentRow): IncidentRow['outcome'] | 'allowed'
   isWaived(row) ? 'allowed' : row.outcome
 
 /** Explains why incidents without a failure allow no pass. `undefined`: they allow it. */
-export const whyInconclusive = (rows: ReadonlyArray<IncidentRow>): string | undefined => {
+const whyInconclusive = (rows: ReadonlyArray<IncidentRow>): string | undefined => {
   if (rows.every(({ outcome }) => outcome === 'not hit')) return 'No incident hit a call of the program.'
   const missed = new Set(rows.filter(({ isMissed }) => isMissed === true).map(({ name }) => name))
   return missed.size === 0
