@@ -84,7 +84,8 @@ const showsOneGap = async (t: ExecutionContext, home: Home): Promise<void> => {
 
 /** `args`: options of `hsmlab up`. */
 export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<void> => {
-  const instance = await startInstance(t, { permanent: true, args: [...args, '--allow-rule', 'non-sensitive-key'] })
+  const options = [...args, '--allow-rule', 'non-sensitive-key']
+  const instance = await startInstance(t, { permanent: true, args: options })
   const programs = ownModule(t, instance)
   if (programs === undefined) return
   const sign = await signer(instance, programs)
@@ -117,7 +118,7 @@ export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray
   await (await up(t, restored, '--from', instance.file('killed.tgz'))).stop()
   t.is((await historyOf(restored, 'idle')).gaps.length, 1)
 
-  const again = await up(t, instance, ...args)
+  const again = await up(t, instance, ...options)
   await instance.hsmlab('chaos', 'disk-full', 'proxy')
   await sign()
   t.is((await until(instance.status, ({ logProblems }) => logProblems !== undefined)).logProblems?.[0]?.log, 'key-uses')

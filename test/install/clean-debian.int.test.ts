@@ -36,7 +36,18 @@ const IN_OPT =
   'mount -t tmpfs none /opt && mkdir /opt/cloudhsm && mount --bind /mnt/cloudhsm /opt/cloudhsm && exec "$@"'
 
 const KEY = `pkcs11:token=hsm1;object=server;type=private?pin-value=${PIN}`
-const PROVIDERS = ['-provider', 'default', '-provider', 'pkcs11']
+const PROVIDERS = `openssl_conf = openssl_init
+[openssl_init]
+providers = providers
+[providers]
+default = default_provider
+pkcs11 = pkcs11_provider
+[default_provider]
+activate = 1
+[pkcs11_provider]
+pkcs11-module-quirks = no-session-callbacks
+activate = 1
+`
 
 /** Connects repeatedly to a server on port 4433, and prints a line for each handshake. Each handshake needs a signature by the server. */
 const SHAKE_HANDS = `
@@ -62,6 +73,7 @@ test('a TLS server on a clean Debian with only the installed client and Node kee
     await writeFile(join(prefix, `etc/cloudhsm-${tool}.cfg`), settingsFor(tool, host.address))
   }
   await copyFile(join(instance.data, 'customerCA.crt'), join(prefix, 'etc/customerCA.crt'))
+  await writeFile(join(folder, 'providers.cnf'), PROVIDERS)
   await copyFile(process.execPath, join(folder, 'node'), constants.COPYFILE_FICLONE)
 
   const module = '/opt/cloudhsm/lib/libcloudhsm_pkcs11.so'
@@ -70,6 +82,7 @@ test('a TLS server on a clean Debian with only the installed client and Node kee
     CLOUDHSM_ROLE: USER1.role,
     CLOUDHSM_PIN: USER1.pin,
     PKCS11_PROVIDER_MODULE: module,
+    OPENSSL_CONF: '/mnt/providers.cnf',
   }
   const typed = (args: Arguments) => client.enter(...inTrixie(debian, folder, ['sh', '-c', IN_OPT, 'sh', ...args]))
   const type = async (...args: Arguments): Promise<string> => {
@@ -86,8 +99,8 @@ test('a TLS server on a clean Debian with only the installed client and Node kee
   const pair = ['--keypairgen', '--private', '--key-type', 'EC:prime256v1', '--label', 'server', '--id', '01']
   await type('pkcs11-tool', '--module', module, '--login', '--pin', PIN, ...pair)
   const certificate = ['-x509', '-subj', '/CN=server', '-key', KEY, '-out', '/mnt/server.crt']
-  await type('openssl', 'req', ...PROVIDERS, ...certificate)
-  const server = start('openssl', 's_server', ...PROVIDERS, '-accept', '4433', '-cert', '/mnt/server.crt', '-key', KEY)
+  await type('openssl', 'req', ...certificate)
+  const server = start('openssl', 's_server', '-accept', '4433', '-cert', '/mnt/server.crt', '-key', KEY)
   server.stderr.resume()
   await once(server.stdout, 'data')
   server.stdout.resume()

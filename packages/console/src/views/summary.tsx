@@ -44,7 +44,6 @@ const Warnings = (): JSX.Element => (
     {status.value?.warnings?.map(({ subject, summary, text, fix }) => (
       <b key={subject} class="bad" title={`${text} ${fix}`}>{`${summary}. `}</b>
     ))}
-    {status.value?.rulesOff && <b>{`${rulesOffText(status.value.rulesOff)} `}</b>}
   </>
 )
 
@@ -102,6 +101,7 @@ export const Summary = (): JSX.Element => {
       <Warnings />
       {clusters && isCountUseful(clusters) && hsmsText(clusters)}
       {diagnosis && <Effects diagnosis={diagnosis} />}
+      {status.value?.rulesOff && <b>{` ${rulesOffText(status.value.rulesOff)}`}</b>}
     </>
   )
 }
