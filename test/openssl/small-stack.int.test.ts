@@ -15,7 +15,7 @@ test.serial(
     const address = ownAddress()
     // Debian 12's OpenSSL is too old for AWS's provider. The clients are configured one after another.
     const home = await startInstance(t, {
-      args: ['--listen', address, '--allow-rule', 'provider-openssl,client-address'],
+      args: ['--listen', address, '--allow-rule', 'provider-openssl,client-address,cluster-ca'],
     })
     const client = home.file('client')
     t.like(await home.hsmlab('install-client', '--prefix', client), { status: 0 })

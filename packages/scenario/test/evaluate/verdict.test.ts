@@ -116,7 +116,8 @@ test('a fault of calls is reached only by a call that it has struck itself', (t)
 })
 
 test('a fault of calls needs a struck call, also if the recording is full', (t) => {
-  const verdictOf = (call: SeenCall): string => reported({ spans: [OF_CALL], calls: [call], unrecorded: 1 }).verdict
+  const verdictOf = (call: SeenCall): string =>
+    reported({ spans: [faultOf('C_Sign')], calls: [call], unrecorded: 1 }).verdict
   t.is(verdictOf({ ...struck('C_Sign'), struck: false, result: 'OK' }), 'inconclusive')
   t.is(verdictOf({ ...struck('C_Sign'), struck: false, result: LOST }), 'inconclusive')
   t.is(verdictOf(struck('C_Sign')), 'passed')
