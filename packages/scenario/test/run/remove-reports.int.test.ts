@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { html, htmlPage } from '@hsmlab/html-report'
+import { junitXml } from '../../src/report/junit.ts'
 import { removeReports, removeScenarioReports } from '../../src/run/remove-reports.ts'
 
 /** A folder with `app.yaml`, and with earlier reports of it and of another file. */
@@ -14,7 +16,7 @@ const earlierRun = async (t: ExecutionContext, source: string) => {
   await writeFile(file, source)
   for (const [name, of] of Object.entries({ shop: file, 'shop-2': file, app: 'other.yaml' })) {
     await writeFile(join(reportFolder, `${name}.json`), JSON.stringify({ scenario: { name, file: of } }))
-    await writeFile(join(reportFolder, `${name}.html`), 'passed')
+    await writeFile(join(reportFolder, `${name}.html`), htmlPage(name, html`passed`))
   }
   return { file, reportFolder, left: async () => (await readdir(reportFolder)).toSorted() }
 }
@@ -30,8 +32,8 @@ for (const source of ['name: shop\nduration: 1s', 'name: [']) {
 test('named reports are removed in the place of the default ones, even if the scenario is missing', async (t) => {
   const { file, reportFolder, left } = await earlierRun(t, '')
   await rm(file)
-  const [html, junit] = [join(reportFolder, 'app.html'), join(reportFolder, 'app.json')]
-  t.true(E.isRight(await removeScenarioReports([file], { reportFolder, html, junit })))
+  const named = { html: join(reportFolder, 'app.html'), junit: join(reportFolder, 'app.json') }
+  t.true(E.isRight(await removeScenarioReports([file], { reportFolder, ...named })))
   t.deepEqual(await left(), ['shop-2.html', 'shop.html'])
 })
 
@@ -42,4 +44,15 @@ test('a linked report is emptied, and a folder stays', async (t) => {
   t.true(E.isRight(await removeReports([link, reportFolder, undefined])))
   t.is(await readFile(link, 'utf8'), '')
   t.is((await left()).length, 7)
+})
+
+test('a file that is not a report is refused and kept, and the reports beside it are removed', async (t) => {
+  const { reportFolder, left } = await earlierRun(t, '')
+  const [own, junit] = [join(reportFolder, 'own'), join(reportFolder, 'junit.xml')]
+  for (const text of ['name: shop', '{"name":"package"}', '<!doctype html>hsmlab', '<?xml?><testsuites name="jest">']) {
+    await Promise.all([writeFile(own, text), writeFile(junit, junitXml([]))])
+    t.regex(JSON.stringify(await removeReports([own, junit])), /own exists, and is not a report of hsmlab/)
+    t.is(await readFile(own, 'utf8'), text)
+    t.false((await left()).includes('junit.xml'))
+  }
 })

@@ -1,11 +1,10 @@
-import { existsSync } from 'node:fs'
-import { mkdir, rm, writeFile } from 'node:fs/promises'
+import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, tryFile } from '@hsmlab/adapter-node/local'
 import type { PrivateOptions } from '@hsmlab/instance'
 import { type AsyncResult, CLI_CALLS, PKCS11_FUNCTIONS } from '@hsmlab/protocol/local'
-import { exploreStepOf, openScenario, quotaArguments, type Recipe } from '@hsmlab/scenario'
+import { exploreStepOf, openScenario, quotaArguments, type Recipe, removeReports } from '@hsmlab/scenario'
 import {
   explore,
   exploreJunit,
@@ -189,12 +188,11 @@ export const runExplore = async (typed: ExploreArguments, io: HsmlabIo): Promise
   if (E.isRight(opened) && opened.right.step !== undefined)
     return inForeground(opened.right, opened.right.step, typed, io)
   // A wrong path must fail before the search, and a killed search must not leave an earlier verdict.
+  const removed = await removeReports([junit, pagePath(report, shard)])
+  if (E.isLeft(removed)) return invalid(removed.left.message)
   const emptied = await writeJunit(junit, '')
   if (E.isLeft(emptied)) return emptied
-  const page = pagePath(report, shard)
-  const removed = await tryFile(`--report: cannot replace ${page}`, async () => existsSync(page) && rm(page))
-  const ready = E.isLeft(removed) ? invalid(removed.left) : opened
-  const found = E.isLeft(ready) ? ready : await search(ready.right, typed, io)
+  const found = E.isLeft(opened) ? opened : await search(opened.right, typed, io)
   const written = await writeJunit(junit, exploreJunit(found))
   if (E.isLeft(written)) return written
   return E.isLeft(found) ? found : E.right(commandResult(found.right, reportText(found.right), exitOf(found.right)))

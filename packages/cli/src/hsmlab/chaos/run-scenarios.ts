@@ -1,5 +1,3 @@
-import { statSync } from 'node:fs'
-import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, isRemote, NOT_RUNNING, system, withControl } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
@@ -8,8 +6,6 @@ import {
   hasRandomStep,
   isShipped,
   openScenario,
-  removeReports,
-  removeScenarioReports,
   type ScenarioResult,
   type RunIo,
   runsCommands,
@@ -21,6 +17,7 @@ import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { findSettings } from '../program/find-settings.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
+import { isIncidents, removeEarlierReports } from './earlier-reports.ts'
 import { incidentsResult } from './incidents.ts'
 import { progressOn } from './progress.ts'
 import { isStrictFor, readRecipe, type TypedProgram } from './read-recipe.ts'
@@ -63,10 +60,6 @@ const summary = (all: ReadonlyArray<ScenarioResult>): ReadonlyArray<string> => {
   const rare = (['inconclusive', 'interrupted'] as const).filter((outcome) => all.map(outcomeOf).includes(outcome))
   return [`${all.length} scenarios: ${(['passed', 'failed', 'not run', ...rare] as const).map(count).join(', ')}.`]
 }
-
-/** The word that stands for all shipped incidents, unless a file has this name. */
-const isIncidents = (word: string): boolean =>
-  word === 'incidents' && statSync(word, { throwIfNoEntry: false })?.isFile() !== true
 
 const notRun = (error: Problem): Outcome =>
   E.right(
@@ -196,14 +189,6 @@ const withFileSettings = async (
     strict: options.strict ?? (isStrict ? undefined : false),
     defaultHsms: isFresh && !empty ? hsms : undefined,
   })
-}
-
-/** This comes before anything that can fail, so that CI never publishes an earlier pass as the result of this run. */
-const removeEarlierReports = (files: ReadonlyArray<string>, options: ScenarioOptions): AsyncResult<unknown> => {
-  if (!files.some(isIncidents)) return removeScenarioReports(files, options)
-  const inFolder = (ending: string): string => join(options.reportFolder, `incidents.${ending}`)
-  const { html = inFolder('html'), jsonReport = inFolder('json'), junit = inFolder('xml') } = options
-  return removeReports([html, jsonReport, junit])
 }
 
 /** Runs scenarios one after the other. Ctrl-C heals the faults and stops. */

@@ -29,7 +29,7 @@ const open = async (file: string): Promise<SettingsFile> => {
 
 const noticeOf = ({ file, text, isProject }: SettingsFile, used: SettingsFile | undefined): string => {
   if (E.isLeft(text)) return `${file} is not used. ${text.left}`
-  return isProject
+  return isProject || dirname(file) === dirname(used?.file ?? '')
     ? `${file} is not used, because ${used?.file} takes its place.`
     : `${file} is not used here. To use it in subfolders and in startCluster(), add "project: true" to it.`
 }
@@ -54,9 +54,12 @@ export const findSettings = async (
     if (files.some(({ isProject }) => isProject)) break
   }
   const settings = files.find(({ file, isProject }) => isProject || (!onlyProject && dirname(file) === from))
-  // Behind the file that is used, only a project file could be expected to apply.
+  // Behind the file that is used, only a project file or its twin in the same folder could be expected to apply.
   const end = settings === undefined ? files.length : files.indexOf(settings)
-  const passedOver = files.filter(({ isProject }, index) => index < end || (index > end && isProject))
+  const passedOver = files.filter(
+    ({ file, isProject }, index) =>
+      index < end || (index > end && (isProject || dirname(file) === dirname(settings?.file ?? ''))),
+  )
   return { settings, notices: passedOver.map((each) => noticeOf(each, settings)) }
 }
 

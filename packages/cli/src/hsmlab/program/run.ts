@@ -32,6 +32,7 @@ import { manualText } from './manual.ts'
 import { addMetricsCommand } from './metrics-command.ts'
 import { refuseRepeats } from './refuse-repeats.ts'
 import { addRunCommands } from './run-commands.ts'
+import { REPORTS } from './scenario-commands.ts'
 import { addShortHelp, type ShortHelp } from './short-help.ts'
 import { addSimulateCommand } from './simulate-command.ts'
 import { withJoinedTimes } from './split-times.ts'
@@ -153,7 +154,13 @@ export const runHsmlab = async (args: ReadonlyArray<string>, io: HsmlabIo): Prom
     await program.parseAsync([...withJoinedTimes(args)], { from: 'user' })
     return context.exit()
   } catch (error) {
-    if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.usage
+    if (error instanceof CommanderError && error.exitCode === 0) return EXIT.done
+    if (args[0] === 'chaos' && (args[1] === 'run' || args[1] === 'explore')) {
+      const { removeReportsOfRefused } = await import('../chaos/earlier-reports.ts')
+      // The mistake in the command line is the error to report.
+      void (await removeReportsOfRefused(args.slice(1), REPORTS))
+    }
+    if (error instanceof CommanderError) return EXIT.usage
     const options: Common = { ...(args.includes('--json') && { json: true }), ...(data !== undefined && { data }) }
     if (error instanceof FolderNeeded) context.fail(error, options)
     else if (error instanceof CommandRefused) context.fail(error.problem, options)

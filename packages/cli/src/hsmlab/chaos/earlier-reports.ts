@@ -1,0 +1,43 @@
+/** CI must never publish an earlier pass as the result of a run, so a run removes its reports before anything can fail. */
+
+import { statSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { pagePath } from '@hsmlab/explore'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import { removeReports, removeScenarioReports } from '@hsmlab/scenario'
+
+type ReportPaths = Parameters<typeof removeScenarioReports>[1]
+
+/** The word that stands for all shipped incidents, unless a file has this name. */
+export const isIncidents = (word: string): boolean =>
+  word === 'incidents' && statSync(word, { throwIfNoEntry: false })?.isFile() !== true
+
+/** Removes the reports that `hsmlab chaos run` writes for these files. */
+export const removeEarlierReports = (files: ReadonlyArray<string>, paths: ReportPaths): AsyncResult<unknown> => {
+  if (!files.some(isIncidents)) return removeScenarioReports(files, paths)
+  const inFolder = (ending: string): string => join(paths.reportFolder, `incidents.${ending}`)
+  const { html = inFolder('html'), jsonReport = inFolder('json'), junit = inFolder('xml') } = paths
+  return removeReports([html, jsonReport, junit])
+}
+
+const PATH = { type: 'string' } as const
+const PATH_OPTIONS = { report: PATH, html: PATH, 'json-report': PATH, junit: PATH, scenario: PATH }
+
+/** The same for a command line that was refused. `args` follow `hsmlab chaos`, and `folder` is the default of `--report`. */
+export const removeReportsOfRefused = (
+  [command, ...args]: ReadonlyArray<string>,
+  folder: string,
+): AsyncResult<unknown> => {
+  const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args
+  const { values, positionals } = parseArgs({ args: own, options: PATH_OPTIONS, strict: false })
+  const [reportFolder = folder, html, jsonReport, junit] = [
+    values.report,
+    values.html,
+    values['json-report'],
+    values.junit,
+  ].map((value) => (typeof value === 'string' ? value : undefined))
+  return command === 'explore'
+    ? removeReports([junit, pagePath(reportFolder, undefined)])
+    : removeEarlierReports(positionals, { reportFolder, html, jsonReport, junit })
+}
