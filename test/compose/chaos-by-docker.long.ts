@@ -135,6 +135,6 @@ test('Docker injects the faults of scenarios, and they are removed on Ctrl-C or 
   const refused = await chaos('kms-key-deleted', '--', 'true')
   t.is(refused.status, 2)
   t.regex(refused.text, /--fresh instead of --docker/)
-  t.regex((await chaos('az-outage', '--', 'true')).text, /HSMLAB_STRICT=true docker compose -p \S+ up/)
+  t.regex((await chaos('az-outage', '--strict', '--', 'true')).text, /HSMLAB_STRICT=true docker compose -p \S+ up/)
   t.deepEqual(await harmsOf(containers), HEALED)
 })

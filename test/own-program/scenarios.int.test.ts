@@ -153,12 +153,17 @@ test.serial("a run's instance and child processes stop with the run, even after 
 
 const sharedInstance = shareInstance(test)
 
-test.serial('a non-strict instance rejects a strict scenario', async (t) => {
-  const instance = await sharedInstance()
-  const refused = await chaosRun(instance, THROTTLED, '--data', instance.data, '--', 'true')
-  t.is(refused.status, 2)
-  t.regex(refused.text, /hsmlab up --strict --data \S+, or add --fresh or --no-strict/)
-})
+test.serial(
+  "an instance with the default rules runs a user's program, unless the run asks for all rules",
+  async (t) => {
+    const instance = await sharedInstance()
+    const ran = await chaosRun(instance, THROTTLED, '--data', instance.data, '--', 'true')
+    t.is(ran.status, 5, ran.text)
+    const refused = await chaosRun(instance, THROTTLED, '--data', instance.data, '--strict', '--', 'true')
+    t.is(refused.status, 2)
+    t.regex(refused.text, /hsmlab up --strict --data \S+, or add --fresh or --no-strict/)
+  },
+)
 
 test.serial('the console rejects scenarios that run commands or request URLs', async (t) => {
   const instance = await sharedInstance()

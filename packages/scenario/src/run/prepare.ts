@@ -82,7 +82,8 @@ export const checkInstance = async (
     actionsOf(scenario).some((action) => action.do === 'restore-cluster') && status.right.clusters.length > 0
   if (replaces && !isFresh)
     return notRun(`${name} needs an instance of its own, because it replaces the cluster. Add --fresh`)
-  if (wantsStrict(scenario) && status.right.strict !== true) {
+  // The default rules suffice for a user's program, unless the user has asked for all rules.
+  if (wantsStrict(scenario) && !(status.right.strict ?? scenario.strict === undefined)) {
     const hint = hasDocker
       ? `HSMLAB_STRICT=true ${composeCommand(instance.containers?.project, 'up --wait')}, or add --no-strict`
       : 'hsmlab up --strict, or add --fresh or --no-strict'

@@ -183,10 +183,11 @@ const withFileSettings = async (
     E.exists(({ file, scenario }) => scenario.strict === true && (recipe === undefined || !isShipped(file))),
   )
   const isStrict = isStrictFor(recipe?.strict ?? (saysStrict || undefined), options.strict, read.right)
+  const needsAllRules = !isFresh && recipe !== undefined && (recipe.strict ?? environment['HSMLAB_STRICT'] === 'true')
   return E.right({
     ...options,
     recipe: recipe && { ...recipe, strict: isStrict },
-    strict: options.strict ?? (isStrict ? undefined : false),
+    strict: options.strict ?? (isStrict ? needsAllRules || undefined : false),
     defaultHsms: isFresh && !empty ? hsms : undefined,
   })
 }
