@@ -183,6 +183,19 @@ test('chaos run FILE -- COMMAND keeps each key of the file, or names the client 
   }
 })
 
+test('a notice names the commands of the file that options replace', async (t) => {
+  const file = await (await writer(t))({ check: 'verify', ...inSetup({ configure: 'configure' }) })
+  const flags = { check: 'true', configure: 'true' }
+  const input = { files: [right(await openScenario(file))], hasIncident: false, flags }
+  t.deepEqual(replacementNotices({ ...input, options: flags }), [
+    `${file}: the command line replaces check, setup.configure.`,
+  ])
+  t.deepEqual(replacementNotices({ ...input, options: {} }), [])
+  const notices: string[] = []
+  right(await readRecipe({ command: undefined, file, upArguments: [], flags }, (text) => void notices.push(text)))
+  t.regex(notices.join(), /--check replaces the check .*--configure replaces the setup\.configure/)
+})
+
 test('each client of the file gets its own run of a scenario', async (t) => {
   const file = await (await writer(t))({ load: [WEB, { name: 'other', kind: 'command', command: 'ask' }] })
   const recipe = right((await describe(file, true)).recipe)

@@ -2,7 +2,7 @@ import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
 import type { Assertion, ParamsOf } from '../file/assertions.ts'
 import { type Inventory, RESOURCE_KINDS, RESOURCES } from '../file/resources.ts'
-import { isOwnClient } from '../file/uses.ts'
+import { isOwnClient, stopsEarly } from '../file/uses.ts'
 import type { CheckResult } from '../ports/instance.ts'
 import { evaluateFires, evaluateQuiet } from './alarms.ts'
 import {
@@ -80,8 +80,12 @@ const evaluateConvergence = ({ within }: ParamsOf<'converges'>, evidence: Eviden
   }
 }
 
-const evaluateRecovery = ({ within }: ParamsOf<'recovers'>, { recovery }: Evidence): AssertionResult => {
-  const text = `every client and service works within ${seconds(within)} after all faults are healed`
+const evaluateRecovery = ({ within }: ParamsOf<'recovers'>, { recovery, scenario }: Evidence): AssertionResult => {
+  const { load = [] } = scenario
+  const stopped = load.filter((client) => stopsEarly(client, scenario)).map(({ name }) => clientName(name))
+  const ofStopped = stopped.length === load.length ? 'service' : 'service and running client'
+  const untried = stopped.length === 0 ? '' : ` (not tried, because of an earlier stop: ${stopped.join(', ')})`
+  const text = `every ${stopped.length === 0 ? 'client and service' : ofStopped} works within ${seconds(within)} after all faults are healed${untried}`
   if (recovery === undefined) return unchecked(text, 'the run was interrupted')
   const { millis, clients, causes } = recovery
   const down = [...clients.map(({ name, code }) => `${clientName(name)} still fails with ${codeText(code)}`), ...causes]

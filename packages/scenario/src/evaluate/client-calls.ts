@@ -17,7 +17,10 @@ export type ClientCalls = Readonly<{
   pauseMillis: () => number
 }>
 
-type CallEvidence = Pick<Evidence, 'scenario' | 'samples' | 'missed' | 'schedule' | 'loadPauses' | 'endedAt'>
+type CallEvidence = Pick<
+  Evidence,
+  'scenario' | 'samples' | 'missed' | 'schedule' | 'loadPauses' | 'clientPauses' | 'endedAt'
+>
 
 /** Selects the calls that were in progress at some time of the window. */
 export const clientCalls = (selection: CallSelection, evidence: CallEvidence): ReadonlyArray<ClientCalls> => {
@@ -34,7 +37,7 @@ export const clientCalls = (selection: CallSelection, evidence: CallEvidence): R
       missed: missedIn(missed, window),
       backlog: missed.filter(({ whileFailing }) => !whileFailing),
       window,
-      pauseMillis: () => longestPause(all, active, loadPauses, window),
+      pauseMillis: () => longestPause(all, active, [...loadPauses, ...(evidence.clientPauses?.[index] ?? [])], window),
     }
   })
 }

@@ -42,6 +42,8 @@ export type Evidence = Readonly<{
   schedule: ReadonlyArray<ScheduleMark>
   /** The times in which a step held the clients back. */
   loadPauses: ReadonlyArray<Window>
+  /** For each client, the times in which it was paused while a fault waited for a call of another client. */
+  clientPauses?: ReadonlyArray<ReadonlyArray<Window>>
   /** The HSM user of the built-in clients. */
   loadUser: string
   observations: ReadonlyArray<Observation>

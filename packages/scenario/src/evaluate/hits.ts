@@ -1,8 +1,9 @@
 import { countText } from '@hsmlab/event-sourcing'
-import { componentsNeededBy, type ProgramCall } from '@hsmlab/protocol/local'
+import { componentsNeededBy, OWN_USER_AGENT, type ProgramCall } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
-import { isAboutProgram, isCommandStep, isOwnClient } from '../file/uses.ts'
-import { inFlight, INTERRUPTED, isNotStarted, OK } from '../load/samples.ts'
+import { hasBackgroundLoad, isAboutProgram, isCommandStep, isOwnClient } from '../file/uses.ts'
+import { inFlight, INTERRUPTED, isNotStarted, OK, type Sample } from '../load/samples.ts'
+import { BUILT_IN_PROGRAM } from '../program/program.ts'
 import type { Evidence, SeenCall } from './evidence.ts'
 import { recordingLoss } from './recording-loss.ts'
 
@@ -23,13 +24,24 @@ const OUTAGE_ERROR =
 /** The run and hsmlab read their clocks at slightly different times. */
 export const SLACK_MILLIS = 20
 
-/** Hits are counted only if the program runs while the scenario disturbs hsmlab, and no built-in client makes PKCS#11 or KMS calls. */
+/** Hits are counted only if the program runs while the scenario disturbs hsmlab. */
 export const countsHits = (scenario: Evidence['scenario']): boolean => {
   const { program, load = [], timeline = [] } = scenario
   const first = timeline.findIndex((step) => !isCommandStep(step))
-  if (!isAboutProgram(scenario) || first === -1 || assertsAlarms(scenario)) return false
-  if (!load.every((client) => isOwnClient(client) || client.kind === 'write-rows')) return false
-  return program !== undefined || load.length > 0 || timeline.slice(first).some(isCommandStep)
+  if (first === -1 || assertsAlarms(scenario)) return false
+  if (program !== undefined || load.some(isOwnClient)) return true
+  return isAboutProgram(scenario) && timeline.slice(first).some(isCommandStep)
+}
+
+/** The recorded calls without those of the background load. */
+export const programCalls = ({ scenario, calls }: HitEvidence): ReadonlyArray<SeenCall> => {
+  if (!hasBackgroundLoad(scenario)) return calls
+  // The calls of this client look like those of the user's own `cloudhsm-cli`.
+  const hasCliClient = scenario.load?.some(({ kind }) => kind === 'create-users') === true
+  return calls.filter(
+    ({ api, program }) =>
+      program !== BUILT_IN_PROGRAM && program !== OWN_USER_AGENT && !(hasCliClient && api === 'cli'),
+  )
 }
 
 /** Whether a call goes to the HSMs: from a client, or through a key store of KMS. */
@@ -46,9 +58,12 @@ export const hasMissedItsCall = ({ scenario: { incident }, spans, calls }: HitEv
 const UNTESTED = 'No call of the program was seen to be hit by a fault, so its error handling was not tested. '
 
 const whyNone = (evidence: HitEvidence): string => {
-  const { calls } = evidence
+  const calls = programCalls(evidence)
   const { incident } = evidence.scenario
-  if (calls.length === 0) return 'hsmlab recorded no PKCS#11 or AWS call.'
+  if (evidence.calls.length === 0) return 'hsmlab recorded no PKCS#11 or AWS call.'
+  if (calls.length === 0) return 'The program made no PKCS#11 or AWS call.'
+  if (hasBackgroundLoad(evidence.scenario) && harmedCalls(evidence).length > 0)
+    return 'The faults hit only built-in clients. Remove those clients, or let the faults hit more calls.'
   if (incident !== undefined && !calls.some(reachesHsm))
     return 'The program does not use the HSMs. KMS uses them only for the keys of a custom key store.'
   if (incident !== undefined && evidence.spans.length === 0 && evidence.scenario.setup?.hsms === 1)
@@ -91,8 +106,9 @@ export const harmedCalls = (evidence: HitEvidence): ReadonlyArray<SeenCall> => {
   )
 }
 
-/** The calls that were harmed, were held at a faulty HSM, or were exposed to an incident. */
-export const hitCalls = (evidence: HitEvidence): ReadonlyArray<SeenCall> => {
+/** The program's calls that were harmed, were held at a faulty HSM, or were exposed to an incident. */
+export const hitCalls = (all: HitEvidence): ReadonlyArray<SeenCall> => {
+  const evidence = { ...all, calls: programCalls(all) }
   const { spans, calls } = evidence
   // An earlier HSM may have had a call, but the incident is about the last one.
   if (spans.length > 1 && hasMissedItsCall(evidence)) return []
@@ -106,7 +122,11 @@ export const hitCalls = (evidence: HitEvidence): ReadonlyArray<SeenCall> => {
 }
 
 /** The runs and requests of the user's program that failed while a fault was active. Each shows a hit without any recording. */
-const failuresUnderFaults = ({ scenario: { load = [] }, spans, samples = [] }: HitEvidence): number =>
+export const failuresUnderFaults = ({
+  scenario: { load = [] },
+  spans,
+  samples = [],
+}: HitEvidence): ReadonlyArray<Sample> =>
   samples.filter((sample) => {
     const [client, { from, to }] = [load[sample.client], inFlight(sample)]
     const hasFailed = sample.code !== OK && sample.code !== INTERRUPTED && !isNotStarted(sample.code)
@@ -116,15 +136,17 @@ const failuresUnderFaults = ({ scenario: { load = [] }, spans, samples = [] }: H
       isOwnClient(client) &&
       spans.some((span) => span.from <= to && from <= (span.to ?? Infinity))
     )
-  }).length
+  })
 
-/** Counts those calls. `undefined`: the scenario does not test the user's program alone. */
+/** Counts those calls. `undefined`: the scenario does not test the user's program under faults. */
 export const hitsOf = (evidence: HitEvidence): Hits | undefined => {
   if (!countsHits(evidence.scenario)) return undefined
   const count = hitCalls(evidence).length
-  const failed = harmedCalls(evidence).filter(({ result = 'OK' }) => result !== 'OK').length
+  const failed = harmedCalls({ ...evidence, calls: programCalls(evidence) }).filter(
+    ({ result = 'OK' }) => result !== 'OK',
+  ).length
   if (evidence.recordingFailure !== undefined || recordingLoss(evidence) !== undefined) {
-    const failures = count === 0 ? failuresUnderFaults(evidence) : 0
+    const failures = count === 0 ? failuresUnderFaults(evidence).length : 0
     if (failures > 0) {
       const text = `The recording of calls is incomplete, but the program failed ${countText(failures, 'time')} during a fault.`
       return { calls: 1, text, isIncomplete: true }

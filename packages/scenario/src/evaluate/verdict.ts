@@ -10,11 +10,13 @@ import { faultKind, type FaultName, namesAction } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
 import { isAboutCalls } from '../file/assertions.ts'
 import type { Scenario } from '../file/scenario.ts'
+import { hasBackgroundLoad, stopsEarly } from '../file/uses.ts'
 import { OK, type Sample } from '../load/samples.ts'
 import type { InjectedFault } from '../ports/events.ts'
 import { clientsText } from './call-assertions.ts'
 import { unexplainedFailures } from './call-promises.ts'
 import { type CallSelection, type ClientCalls, clientCalls } from './client-calls.ts'
+import { unhitClientsText } from './client-hits.ts'
 import type { Evidence, SeenCall } from './evidence.ts'
 import { clientName, listText, unitOf } from './format.ts'
 import { type Hits, SLACK_MILLIS } from './hits.ts'
@@ -54,9 +56,13 @@ const deadClientText = ({ client, samples }: ClientCalls, { recovery, scenario }
   if (samples.length === 0) return [`${name} never worked: it made no ${unit}`]
   if (!samples.some(({ code }) => code === OK)) return [`${name} never worked: every ${unit} failed`]
   // The assertion `recovers` has tried the client again after the load, unless the client had stopped earlier.
-  const isProbed = recovery !== undefined && (client.stop ?? Infinity) >= scenario.duration
-  const isDown = !isProbed && lastCalls(samples).some(({ code }) => code !== OK)
-  return isDown ? [`${name} never recovered: its last ${unit} failed. End the faults earlier, or assert recovers`] : []
+  const hasStopped = stopsEarly(client, scenario)
+  if ((recovery !== undefined && !hasStopped) || lastCalls(samples).every(({ code }) => code === OK)) return []
+  const ofStop =
+    recovery === undefined ? 'remove its stop and assert recovers' : 'remove its stop, so that recovers tries it'
+  return [
+    `${name} never recovered: its last ${unit} failed. End the faults earlier, or ${hasStopped ? ofStop : 'assert recovers'}`,
+  ]
 }
 
 const unsentText = (selection: CallSelection, evidence: Evidence): ReadonlyArray<readonly [string, string]> =>
@@ -105,8 +111,8 @@ const hasHitNothing = (span: InjectedFault, evidence: Evidence): boolean => {
 const hasClients = ({ load = [], program }: Scenario): boolean => load.length > 0 || program !== undefined
 
 /** An incident of the user's program has its own test of the recovery, and its own result. */
-const isEvaluatedIncident = ({ incident }: Scenario, hits: Hits | undefined): boolean =>
-  incident !== undefined && hits !== undefined
+const isEvaluatedIncident = (scenario: Scenario, hits: Hits | undefined): boolean =>
+  scenario.incident !== undefined && hits !== undefined && !hasBackgroundLoad(scenario)
 
 const idleFaultsText = (evidence: Evidence, hits: Hits | undefined): ReadonlyArray<string> => {
   if (hits?.calls === 0)
@@ -136,6 +142,7 @@ const uncheckedOf = (evidence: Evidence, { promises, hits, notHit }: RunResults)
   return [
     ...(isEmpty(scenario) ? ['the scenario has no client, step or assertion'] : []),
     ...(notHit === undefined ? idleFaultsText(evidence, hits) : [notHit]),
+    ...(hits === undefined || hits.calls === 0 ? [] : unhitClientsText(evidence, hits)),
     ...events.flatMap(({ isUnchecked, text }) => (isUnchecked === true ? text : [])),
     ...clients.flatMap((calls) => deadClientText(calls, evidence)),
     ...blocked.map(({ id, found }) => `promise ${id} could not be checked: ${found}`),

@@ -14,6 +14,14 @@ export const keyNamesOf = (scenario: Scenario): ReadonlyArray<string> => [
 /** Whether a client calls the user's program instead of a built-in load generator. */
 export const isOwnClient = ({ kind }: Pick<LoadClient, 'kind'>): boolean => kind === 'command' || kind === 'http'
 
+/** Whether a built-in client makes PKCS#11, `cloudhsm-cli` or KMS calls, which could take a fault in place of the user's program. */
+export const isBackgroundClient = (client: LoadClient): boolean => !isOwnClient(client) && client.kind !== 'write-rows'
+
+export const hasBackgroundLoad = ({ load = [] }: Scenario): boolean => load.some(isBackgroundClient)
+
+/** Whether a client stops before the load ends. The assertion `recovers` does not try such a client. */
+export const stopsEarly = ({ stop = Infinity }: LoadClient, { duration }: Scenario): boolean => stop < duration
+
 /** Whether a scenario starts commands. */
 export const runsCommands = (scenario: Scenario): boolean =>
   (scenario.program ?? scenario.check ?? scenario.setup?.command ?? scenario.setup?.configure) !== undefined ||
@@ -32,8 +40,7 @@ export const startsCommand = (action: Action): boolean => 'command' in action ||
 /** Whether the user's program is the subject of a scenario. Its report then shows hsmlab's own checks only if they fail. */
 export const isAboutProgram = ({ program, load = [], timeline = [] }: Scenario): boolean => {
   if (program !== undefined) return true
-  if (load.length > 0)
-    return load.some(isOwnClient) && load.every((each) => isOwnClient(each) || each.kind === 'write-rows')
+  if (load.length > 0) return load.some(isOwnClient) && !load.some(isBackgroundClient)
   const actions = timeline.filter(({ _tag }) => _tag === 'action')
   return actions.length > 0 && actions.every(isCommandStep)
 }

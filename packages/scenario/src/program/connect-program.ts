@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createConnection } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
 import { createP11KitClient, type Generation } from '@hsmlab/pkcs11-server/p11-kit'
-import { CallFailed, type Program, programOver } from './program.ts'
+import { BUILT_IN_PROGRAM, CallFailed, type Program, programOver } from './program.ts'
 
 /**
  * Connects to a PKCS#11 socket like the given generation of p11-kit's client library, and sends C_Initialize. Rejects
@@ -19,7 +19,7 @@ export const connectProgram = async (path: string, generation: Generation = 1): 
     closed = true
     client.closed()
   })
-  const initialized = await client.initialize('hsmlab chaos run')
+  const initialized = await client.initialize(BUILT_IN_PROGRAM)
   // If the connection is lost during the handshake, the program's first call reports that.
   if (E.isLeft(initialized) && !closed) {
     socket.destroy()

@@ -34,6 +34,9 @@ export type Program = Readonly<{
   isClosed: () => boolean
 }>
 
+/** The program name under which hsmlab records the PKCS#11 calls of built-in clients and steps. */
+export const BUILT_IN_PROGRAM = 'hsmlab chaos run'
+
 /** A call returned a value other than CKR_OK. */
 export class CallFailed extends Error {
   readonly code: CkrName

@@ -12,7 +12,7 @@ import { untriedBy } from '../evaluate/untried.ts'
 import { expandedSource } from '../file/expanded-source.ts'
 import type { Subject } from '../file/explore-step.ts'
 import type { Scenario } from '../file/scenario.ts'
-import { actionsOf, isAboutProgram, isOwnClient, runsCommands, usesAlias } from '../file/uses.ts'
+import { actionsOf, hasBackgroundLoad, isOwnClient, runsCommands, usesAlias } from '../file/uses.ts'
 import { OK, recorder } from '../load/samples.ts'
 import { type RunClock, runClock } from '../ports/clock.ts'
 import type { RunEvent } from '../ports/events.ts'
@@ -206,7 +206,8 @@ const runPhases = async (
     onPhase: phase,
     signal,
   })
-  const observer = scenario.incident !== undefined && countsHits(scenario) ? options.observeIncident(stage) : undefined
+  const isObserved = scenario.incident !== undefined && countsHits(scenario) && !hasBackgroundLoad(scenario)
+  const observer = isObserved ? options.observeIncident(stage) : undefined
   await observer?.beforeStart()
   const started = await startLoad(scenario, {
     instance,
@@ -225,7 +226,7 @@ const runPhases = async (
   })
   if (E.isLeft(started)) return started
   load = started.right
-  const { cleanMillis, gate } = load
+  const { cleanMillis, gate, turns } = load
   const observed = (await observer?.beforeLoad()) ?? E.right(undefined)
   if (E.isLeft(observed)) return observed
   const settings = await requireOwnSettings(scenario, instance)
@@ -245,10 +246,12 @@ const runPhases = async (
   const hsms = () => watching.observations().at(-1)?.hsms ?? first.right.clusters.flatMap((cluster) => cluster.hsms)
   const runMillis = (): number =>
     record.samples().reduce((longest, { millis }) => Math.max(longest, millis), cleanMillis)
-  const isAimed = isAboutProgram(scenario) && (scenario.load ?? []).some(isOwnClient)
+  const isAimed = (scenario.load ?? []).some(isOwnClient)
   const callCount = observer && subject && (() => record.samples().length)
   const isPaused = (): boolean => gate.isClosed() || loadEnd.signal.aborted
-  const hold = isAimed ? holdCall({ instance, hsms, runMillis, callCount, isPaused, signal }) : undefined
+  const hold = isAimed
+    ? holdCall({ instance, beginTurn: turns.begin, hsms, runMillis, callCount, isPaused, signal })
+    : undefined
   const beforeFault = async (): Promise<void> => {
     // A shipped incident has one fault. The next run of a command would cover up what the run that it hits has left.
     if (isShippedIncident && scenario.program === undefined) loadEnd.abort()
@@ -315,6 +318,7 @@ const runPhases = async (
     endedAt,
     schedule: line.schedule(),
     loadPauses: gate.pauses(),
+    clientPauses: turns.pauses(),
     loadUser: options.pin.slice(0, options.pin.indexOf(':')),
     recovery,
     observations: watching.observations(),

@@ -7,7 +7,8 @@ import { runConfigure } from '../command/user-commands.ts'
 import type { Subject } from '../file/explore-step.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { LoadStep } from '../file/steps.ts'
-import { isOwnClient, usesPort } from '../file/uses.ts'
+import { isOwnClient, stopsEarly, usesPort } from '../file/uses.ts'
+import { type ClientTurns, clientTurns } from '../load/client-turns.ts'
 import { type LoadGate, loadGate } from '../load/gate.ts'
 import type { PaceContext } from '../load/pace.ts'
 import { runningClient } from '../load/run-client.ts'
@@ -20,6 +21,7 @@ import { notRun } from './prepare.ts'
 /** The program and the clients of a scenario, ready to run. */
 export type Load = Readonly<{
   gate: LoadGate
+  turns: ClientTurns
   /** The duration of the longest run without faults, in milliseconds. */
   cleanMillis: number
   /** Runs the clients until `paced.ended`, and waits for their last calls. */
@@ -60,6 +62,7 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
   const { instance, target, commands, subject, around, signal } = deps
   const { load = [] } = scenario
   const gate = loadGate(deps.now)
+  const turns = clientTurns(load, gate, deps.now)
   const beforeStart = (): Promise<Result> => reconfigure(commands, scenario)
 
   let program: RunningProgram | undefined
@@ -122,14 +125,15 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
 
   return E.right({
     gate,
+    turns,
     cleanMillis,
     stop: async () => {
       for (const client of clients) client.disconnect()
       await stop()
     },
     probes: clients.flatMap(({ probe }, i) => {
-      const { name = '', stop: end = Infinity } = load[i] ?? {}
-      return end < scenario.duration ? [] : { name, probe }
+      const client = load[i]
+      return client === undefined || stopsEarly(client, scenario) ? [] : { name: client.name, probe }
     }),
     call: async () => {
       const results: Result[] = []
@@ -138,7 +142,7 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
     },
     run: async (paced) => {
       paced.ended.addEventListener('abort', gate.open)
-      await Promise.all(clients.map((client) => client.run({ ...paced, gate })))
+      await Promise.all(clients.map((client, i) => client.run({ ...paced, gate: turns.gateOf(i) })))
     },
     take: async (step) => {
       if (step === 'restart') return restart()

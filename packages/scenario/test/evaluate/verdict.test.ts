@@ -61,7 +61,7 @@ const INCONCLUSIVE: Readonly<Record<string, readonly [Partial<Evidence>, RegExp]
       samples: dying,
       recovery: RECOVERY,
     },
-    /signers never recovered/,
+    /signers never recovered: .* remove its stop, so that recovers tries it/,
   ],
   'a promise that cannot be checked': [{ replay: { holds: false, isUnchecked: true, found: 'away' } }, /P4 .*: away/],
 }

@@ -1,6 +1,7 @@
 /** Derives the promises and warnings of a run from what its world has planted, without looking at any measurement. */
 
 import { LOG_OUTCOMES, type Outcome } from './expected-assertions.ts'
+import { stepsOf } from './play.ts'
 import type { Cause, Episode, World } from './world.ts'
 
 /** `blocked`: not checked, because a service could not be asked. */
@@ -61,6 +62,7 @@ export const expectedPromises = (world: World): Readonly<Record<string, PromiseO
 export const hasWrongResult = ({ episodes }: World): boolean => episodes.some((each) => codeOf(each) === 'wrong result')
 
 export const WARNINGS = {
+  notHit: /^(?:no fault hit a call of the program|the recording of calls is incomplete)$/,
   idle: /hit no call$/,
   neverWorked: /^client third never worked: /,
   neverRecovered: /^client third never recovered: /,
@@ -70,15 +72,18 @@ export const WARNINGS = {
 }
 
 /** These make a run inconclusive. The other warnings do not change its verdict. */
-export const UNCHECKED: ReadonlySet<string> = new Set(['idle', 'neverWorked', 'neverRecovered', 'blocked'])
+export const UNCHECKED: ReadonlySet<string> = new Set(['notHit', 'idle', 'neverWorked', 'neverRecovered', 'blocked'])
 
 /** The reasons and warnings of a run in which nothing fails. */
 export const expectedWarnings = (world: World): ReadonlyArray<string> => {
   const { episodes, clients, ending } = world
   const fate = clients[2]?.fate
   const calls = episodes.filter(({ cause }) => cause === 'zone and call')
+  // Only this client is a command of the user, and it makes no call.
+  const notHit = fate === 'not started' && stepsOf(world).length > 0
   const isDue: Readonly<Record<keyof typeof WARNINGS, boolean>> = {
-    idle: world.hasIdleFault || calls.some(({ effect }) => effect._tag === 'none'),
+    notHit,
+    idle: !notHit && (world.hasIdleFault || calls.some(({ effect }) => effect._tag === 'none')),
     neverWorked: fate === 'dead' || fate === 'not started',
     neverRecovered: fate === 'dies' && ending.recovery === 'not tested',
     blocked: Object.values(expectedPromises(world)).includes('blocked'),

@@ -8,6 +8,7 @@ import type { Action, Step } from '../../src/file/steps.ts'
 import { type LoadGate, loadGate } from '../../src/load/gate.ts'
 import { keepPace, pacesOf } from '../../src/load/pace.ts'
 import { OK, recorder, type Result } from '../../src/load/samples.ts'
+import { BUILT_IN_PROGRAM } from '../../src/program/program.ts'
 import type { Outage, RunEvent } from '../../src/ports/events.ts'
 import { timeline, type TimelineDeps } from '../../src/run/timeline.ts'
 import { evidence } from '../support/evidence.ts'
@@ -82,7 +83,7 @@ const episodeSteps = ({ at, cause }: Episode, i: number): ReadonlyArray<Step> =>
   ]
 }
 
-const stepsOf = ({ episodes, hasIdleFault, unrelated }: World): ReadonlyArray<Step> => [
+export const stepsOf = ({ episodes, hasIdleFault, unrelated }: World): ReadonlyArray<Step> => [
   ...(hasIdleFault ? [{ _tag: 'fault', at: 0, for: 500, fault: { fault: 'feed-down' } } as const] : []),
   ...(unrelated === undefined ? [] : [{ _tag: 'fault', at: 2000, fault: UNRELATED[unrelated] } as const]),
   ...episodes.flatMap(episodeSteps),
@@ -118,7 +119,7 @@ const serve = async (client: Client, model: Model, { now, sleep }: VirtualClock)
   if (now() < times.hit) {
     times.hit = now()
     const call = { api: 'pkcs11', name: 'C_Sign', nth: 1, atMicros: 0, at: now(), millis: 1, struck: true } as const
-    if (episode.cause === 'zone and call') model.struck.push(call)
+    if (episode.cause === 'zone and call') model.struck.push({ ...call, program: BUILT_IN_PROGRAM })
   }
   if (effect._tag === 'errors') return after(client.latency, failures.push(effect) <= effect.count ? effect.code : OK)
   const left = times.hit + effect.millis - now()

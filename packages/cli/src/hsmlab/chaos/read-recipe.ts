@@ -116,16 +116,23 @@ const readDescription = async (word: string): AsyncResult<Scenario> => {
 /** These keys of a step `do: explore` mean something only to the search. */
 const OF_THE_SEARCH = ['input', 'stall', 'test'] as const
 
+/** These options replace a command or a condition of the file. `--setup` runs in addition to the file's setup. */
+const REPLACING = ['check', 'configure', 'request', 'ready'] as const
+
 const recipeIn = (
   scenario: Scenario,
   command: Command | undefined,
-  { file, acceptsService = false }: TypedProgram,
+  { file, flags, acceptsService = false }: TypedProgram,
   warn: Warn,
 ): E.Either<Problem, Recipe> => {
   const recipe = recipeOf(scenario, command)
   if (E.isLeft(recipe)) return invalid(`${file} cannot describe your program, because ${recipe.left}.`)
   const key = OF_THE_SEARCH.find((each) => acceptsService && each in recipe.right.subject)
   if (key !== undefined) return invalid(`${file}: only "hsmlab chaos explore" uses ${key}. Remove it.`)
+  for (const option of REPLACING) {
+    if (flags[option] !== undefined && recipe.right.subject[option] !== undefined)
+      warn(`${file}: --${option} replaces the ${option === 'configure' ? 'setup.configure' : option} of this file.`)
+  }
   for (const client of scenario.load ?? []) {
     if (!isOwnClient(client)) warn(`${file}: your command replaces the client ${client.name}.`)
     else if (client.rate !== undefined)

@@ -6,7 +6,7 @@ export type RunInput = Readonly<{
   files: ReadonlyArray<ScenarioFile>
   hasIncident: boolean
   flags: ProgramFlags
-  options: Pick<ScenarioOptions, 'recipe' | 'html' | 'jsonReport'>
+  options: Pick<ScenarioOptions, 'recipe' | 'check' | 'configure' | 'html' | 'jsonReport'>
 }>
 
 const unusedOfFile = ({ word, scenario }: ScenarioFile, recipe: Recipe | undefined): string | undefined => {
@@ -29,16 +29,19 @@ export const unusedInput = ({ files, hasIncident, flags, options }: RunInput): s
   return files.map((file) => unusedOfFile(file, recipe)).find(Boolean)
 }
 
-/** Names what the user's program replaces in the user's own scenario files. */
-export const replacementNotices = ({ files, options: { recipe } }: RunInput): ReadonlyArray<string> =>
+/** Names what the command line replaces in the user's own scenario files. */
+export const replacementNotices = ({ files, options }: RunInput): ReadonlyArray<string> =>
   files.flatMap(({ word, file, scenario: { load = [], program, check, setup } }) => {
-    if (recipe === undefined || isShipped(file)) return []
-    const { subject } = recipe
+    if (isShipped(file)) return []
+    const { recipe } = options
+    const given = recipe?.subject ?? options
     const replaced = [
-      ...load.filter(({ kind }) => kind !== 'write-rows').map(({ name }) => `the client ${name}`),
-      ...(program && subject.request ? ['program'] : []),
-      ...(check && subject.check ? ['check'] : []),
-      ...(setup?.configure && subject.configure ? ['setup.configure'] : []),
+      ...load
+        .filter(({ kind }) => recipe !== undefined && kind !== 'write-rows')
+        .map(({ name }) => `the client ${name}`),
+      ...(program && recipe?.subject.request ? ['program'] : []),
+      ...(check && given.check ? ['check'] : []),
+      ...(setup?.configure && given.configure ? ['setup.configure'] : []),
     ]
     return replaced.length === 0 ? [] : [`${word}: the command line replaces ${replaced.join(', ')}.`]
   })
