@@ -86,7 +86,7 @@ test.serial(
     const left = await tool('--list-slots')
     t.regex(left.text, new RegExp(`${idOf(instance)} at ${address} port 2223: Connection refused`))
     t.regex(left.text, /hsm2/)
-    await asUser('--slot-index', '1', '--list-objects')
+    await asUser('--slot', '0x2000000000000002', '--list-objects')
   },
 )
 

@@ -147,14 +147,21 @@ const sessionSigner = async (program: Program, name: string): Promise<Signer> =>
   })
 }
 
+/** After a failed C_Sign, pkcs11-tool tries C_SignUpdate, and reports only that error. */
+const LOST_BY_TOOL = /CKR_DEVICE_ERROR|C_SignUpdate failed/
+
 /** Starts a new `pkcs11-tool` process for each signature. */
 export const pkcs11ToolSigner = async (instance: Home, programs: Programs): Promise<Signer> => {
   const { asUser, tool, seen } = programs
   await asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'tool', '--id', 'f1', '--private')
   await writeFile(instance.file('tool-digest'), randomBytes(32))
   const files = ['--input-file', seen('tool-digest'), '--output-file', seen('tool-signature')]
-  return loop('pkcs11-tool', async () => {
-    const result = await tool('--login', '--pin', PIN, '--sign', '--mechanism', 'ECDSA', '--id', 'f1', ...files)
-    return result.status === 0 ? undefined : result.text
-  })
+  return loop(
+    'pkcs11-tool',
+    async () => {
+      const result = await tool('--login', '--pin', PIN, '--sign', '--mechanism', 'ECDSA', '--id', 'f1', ...files)
+      return result.status === 0 ? undefined : result.text
+    },
+    LOST_BY_TOOL,
+  )
 }

@@ -80,7 +80,7 @@ test('a scenario runs commands in cmd and stops the program that it started', as
   }
   writeFileSync(home.file('own.yaml'), JSON.stringify(scenario, undefined, 2).replaceAll('\n', '\r\n'))
   const { status, text } = await home.hsmlab('chaos', 'run', 'own.yaml', '--fresh')
-  t.is(status, 0, text)
+  t.is(status, 5, `the server makes no HSM call, so the run is inconclusive\n${text}`)
   t.regex(readFileSync(home.file('cluster.txt'), 'utf8'), /^cluster-\w+/)
   t.notRegex((await wine.run('tasklist', [])).text, /node\.exe/)
 })
