@@ -101,7 +101,7 @@ test('a Java image for AWS survives the incidents behind a proxy, and each conta
   t.regex(await type(`${STALE} || echo "exit $?"`), /NOT RUN[^]*cloudhsm-jce.cfg names 10\.0\.1\.99[^]*exit 2/)
   t.notRegex(await type('docker ps --all'), /hsmlab-settings/)
   await compose('up --detach', SERVE, { image: 'java-app' })
-  t.regex(await type(STALE), /did not depend on HSM addresses/)
+  t.regex(await type(`${STALE} || echo "exit $?"`), /did not depend on HSM addresses[^]*exit 5/)
   await compose(
     'up --detach',
     `${link}; /opt/cloudhsm/bin/configure-jce --cluster-id $$(cat /opt/cloudhsm/cluster-id); ${SERVE}`,
