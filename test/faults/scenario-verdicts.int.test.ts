@@ -62,7 +62,7 @@ test.serial('no earlier report survives a run that cannot start', async (t) => {
   const home = await makeHome(t)
   const [junit = '', ...others] = ['junit.xml', 'az-outage.html', 'az-outage.json'].map((name) => home.file(name))
   const run = async (...args: ReadonlyArray<string>): Promise<void> => {
-    for (const path of [junit, ...others]) await writeFile(path, 'passed')
+    for (const path of [junit, ...others]) await writeFile(path, '<?xml version="1.0"?>\n<testsuites name="hsmlab">')
     const { status } = await home.hsmlab(
       'chaos',
       'run',

@@ -44,7 +44,10 @@ export const livedIn = async (t: ExecutionContext, hsms: number, args: Arguments
     return [...created].filter((each) => !found.includes(each)).sort()
   }
   const replaced = (hsmId: string) =>
-    until(hsmsNow, (now) => now.every((hsm) => hsm.hsmId !== hsmId && hsm.state === 'ACTIVE' && hsm.lag === 0))
+    until(
+      hsmsNow,
+      (now) => now.length > 0 && now.every((hsm) => hsm.hsmId !== hsmId && hsm.state === 'ACTIVE' && hsm.lag === 0),
+    )
   const id = (n: number): string => first[n]?.hsmId ?? ''
   const zone = (n: number): string => first[n]?.availabilityZone ?? ''
   return { ...commands, instance, created, chaos, create, missing, replaced, hsmsNow, id, zone }
