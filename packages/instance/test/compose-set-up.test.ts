@@ -6,7 +6,7 @@ import { prepareVolumes } from '../src/compose/prepare-volumes.ts'
 import { readUserSetUp, recordFixtures, wereFixturesCreated } from '../src/compose/user-set-up.ts'
 import { CLIENT_SWITCHES, switchFlag } from '../src/switches/client-switches.ts'
 import { readSwitches } from '../src/switches/read-switches.ts'
-import { type Files, filesIn, folderWith } from './support/folders.ts'
+import { type Files, filesIn, folderWith, writeFiles } from './support/folders.ts'
 import { right } from './support/results.ts'
 
 const NAMES = { HSMLAB_FIXTURES: '/project/keys.yaml', HSMLAB_IAM: '/project/iam.json' }
@@ -73,6 +73,16 @@ test('a switch reaches the client proxy and the readable settings of its own cli
   t.is(statSync(join(others, 'programs/lib/cloudhsm-pkcs11.cfg')).mode & 0o777, 0o644)
   right(await prepare({ HSMLAB_SWITCHES: 'no-certificate-storage' }))
   t.deepEqual(withSwitch(), [])
+})
+
+test('damaged client settings stop a composition, and no settings are created for a client that the image lacks', async (t) => {
+  for (const name of ['services/client-proxy/etc/cloudhsm-cli.cfg', 'programs/lib/cloudhsm-pkcs11.cfg']) {
+    const { others, prepare } = composition(t)
+    right(await prepare({ HSMLAB_SWITCHES: 'no-key-availability-check' }))
+    t.false(existsSync(join(others, 'programs/lib/cloudhsm-ksp.cfg')))
+    writeFiles(others, { [name]: '{' })
+    t.like(E.toUnion(await prepare()), { _tag: 'SwitchesFailed' }, name)
+  }
 })
 
 test('an invalid variable stops a composition before its services start', async (t) => {
