@@ -59,13 +59,14 @@ const CHECKS: Readonly<Record<string, Readonly<{ script: string; refusal?: RegEx
   },
 }
 
+const LOAD = 'load: [{ name: signers, kind: sign-p256 }]'
 const FILES = {
   encrypt: `#!/bin/sh
 exec curl -fsS --aws-sigv4 aws:amz:us-east-1:kms --user 000000000000:any -H 'X-Amz-Target: TrentService.Encrypt' \\
   -H 'Content-Type: application/x-amz-json-1.1' -d '{"KeyId":"alias/hsmlab","Plaintext":"eA=="}' "\${AWS_ENDPOINT_URL:?}/"`,
   request: '#!/bin/sh\nAWS_ENDPOINT_URL=http://127.0.0.1:$PORT exec ./encrypt',
-  'zone.yaml': '{ name: zone, duration: 2s, timeline: [{ at: 0s, fault: pause-az, zone: zone-1, for: 1s }] }',
-  'service.yaml': '{ name: service, duration: 1s, timeline: [{ at: 0s, fault: restart-service, service: audit }] }',
+  'zone.yaml': `{ name: zone, duration: 2s, ${LOAD}, timeline: [{ at: 0s, fault: pause-az, zone: zone-1, for: 1s }] }`,
+  'service.yaml': `{ name: service, duration: 1s, ${LOAD}, timeline: [{ at: 0s, fault: restart-service, service: audit }] }`,
 }
 
 /** A server that passes its requests on to KMS. */
