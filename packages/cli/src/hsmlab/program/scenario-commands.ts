@@ -160,7 +160,8 @@ export const addScenarioCommands = (chaos: Command, context: Context): void => {
   const ofInstance = addPrivateOptions(run, EXCLUSIVE)
     .options.slice(ownCount)
     .filter((option) => option.attributeName() !== 'config')
-  dockerOption.conflicts(['fresh', ...ofInstance.map((option) => option.attributeName())])
+  const instanceNames = ofInstance.map((option) => option.attributeName())
+  dockerOption.conflicts(['fresh', ...instanceNames.filter((name) => name !== 'requireHit')])
   const upArguments = typedArguments(run, ofInstance)
   referToUp(run, run.options.slice(ownCount))
   run.addHelpText('after', RUN_HELP).action(async (all: ReadonlyArray<string>, options: RunCommandOptions) => {
