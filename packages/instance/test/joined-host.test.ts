@@ -1,5 +1,6 @@
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { ownAddresses } from '@hsmlab/adapter-node'
 import { fingerprintOf } from '@hsmlab/adapter-node/link'
 import { instancePaths } from '@hsmlab/adapter-node/local'
 import { homeZonesOf } from '@hsmlab/domain/cluster'
@@ -8,7 +9,7 @@ import { membersOf } from '../src/hosts/members.ts'
 import type { OpenLinks } from '../src/hosts/open-links.ts'
 import { tokenText } from '../src/hosts/token.ts'
 import { renew } from '../src/join/ask-operator.ts'
-import { readJoined, writeJoined } from '../src/join/joined-folder.ts'
+import { lastOwnAddress, readJoined, writeJoined } from '../src/join/joined-folder.ts'
 import { startJoined } from '../src/join/start-joined.ts'
 import { readCredentials, writeCredentials } from '../src/link/credentials.ts'
 import { type Admission, openHub } from '../src/link/hub.ts'
@@ -69,6 +70,18 @@ test('a joined service starts without its operator, except for a restore or afte
   admission.admit = async () => E.right(undefined)
   right(await ask(true))
   t.is(await storedRefusal(root), undefined)
+})
+
+test('without its operator, a moved region listens where it did before, or else on the loopback', async (t) => {
+  const { root, admission, ask } = await setUp(t)
+  admission.admit = async () => E.right(undefined)
+  right(await ask())
+  const folder = right(await readJoined(root))
+  if (folder === undefined) return t.fail('the folder has joined')
+  t.is(folder.ownAddress, '127.0.0.1')
+  for (const ownAddress of ownAddresses()) t.is(lastOwnAddress({ ...folder, ownAddress }), ownAddress)
+  t.is(lastOwnAddress({ ...folder, ownAddress: '203.0.113.9' }), '127.0.0.1')
+  t.is(lastOwnAddress({ title: 'region', invitation: '', isConfirmed: true, service: region }), '127.0.0.1')
 })
 
 test("new credentials confirm a join, allow only new logs to be created, and keep the host's own NATS user", async (t) => {

@@ -145,14 +145,17 @@ export const renew = async (
     }
     credentials = withOwnNats(kept.right, host.nats)
   } else greeted.right.close()
+  const ownAddress = E.isRight(greeted) ? greeted.right.ownAddress : undefined
   const written = await writing(host, async () => {
     if (E.isRight(greeted)) await clearRefusal(root)
     // A later version of hsmlab may have given the service another log.
     const added = logsOf(credentials).filter((log) => !logsOf(kept.right).includes(log))
     if (added.length > 0) await writeLogsToMake(root, service, [...(await readLogsToMake(root, service)), ...added])
     if (JSON.stringify(credentials) !== JSON.stringify(kept.right)) await writeCredentials(root, service, credentials)
-    if (!folder.isConfirmed) await writeJoined(root, { ...folder, isConfirmed: true })
+    const isMoved = ownAddress !== undefined && ownAddress !== folder.ownAddress
+    if (!folder.isConfirmed || isMoved)
+      await writeJoined(root, { ...folder, isConfirmed: true, ...(isMoved && { ownAddress }) })
   })
   if (E.isLeft(written)) return written
-  return E.right({ credentials, ownAddress: E.isRight(greeted) ? greeted.right.ownAddress : undefined })
+  return E.right({ credentials, ownAddress })
 }

@@ -1,7 +1,9 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { ownAddresses } from '@hsmlab/adapter-node'
 import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
+import { struct } from '@hsmlab/event-sourcing'
 import type { LocalError } from '@hsmlab/protocol/local'
 import { hasOwnFiles, removeOwnFiles } from '../data-folder/own-files.ts'
 import { serviceTitled } from '../hosts/members.ts'
@@ -11,9 +13,9 @@ import type { Service } from '../services/service.ts'
 
 /**
  * `services/joined.json`: the service that this data folder is for, and the hash of the secret of its token. Until the operator
- * has confirmed that the service has moved here, the files are a draft.
+ * has confirmed that the service has moved here, the files are a draft. `ownAddress`: the address by which this host last reached the operator.
  */
-const Note = t.strict({ title: t.string, invitation: t.string, isConfirmed: t.boolean })
+const Note = struct({ title: t.string, invitation: t.string, isConfirmed: t.boolean }, { ownAddress: t.string })
 type Note = t.TypeOf<typeof Note>
 
 export type JoinedFolder = Note & Readonly<{ service: Service }>
@@ -32,6 +34,10 @@ export const readJoined = async (root: string): Promise<E.Either<LocalError, Joi
 
 export const writeJoined = (root: string, note: Note): Promise<void> =>
   writeSecretFile(notePath(root), `${JSON.stringify(Note.encode(note))}\n`)
+
+/** The default address of the AWS endpoint while the operator is unreachable: the last one if this host still has it, else the loopback. */
+export const lastOwnAddress = ({ ownAddress }: JoinedFolder): string =>
+  ownAddresses().find((address) => address === ownAddress) ?? '127.0.0.1'
 
 /** Removes the files of an unfinished join. */
 export const dropDraft = async (root: string, { service }: JoinedFolder): Promise<void> => {

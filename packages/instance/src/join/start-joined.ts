@@ -38,7 +38,7 @@ import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import type { ClientSwitches } from '../switches/client-switches.ts'
 import { writeSwitches } from '../switches/write-switches.ts'
 import { type JoiningHost, redeem, renew, type RenewedCredentials } from './ask-operator.ts'
-import { dropDraft, type JoinedFolder, readJoined } from './joined-folder.ts'
+import { dropDraft, type JoinedFolder, lastOwnAddress, readJoined } from './joined-folder.ts'
 
 export type JoinOptions = Omit<JoiningHost, 'root'> &
   HostOptions &
@@ -140,7 +140,7 @@ export const startJoined = async (options: JoinOptions): CallResult<JoinedServic
 
   const { service, title } = folder.right
   const socket = instanceSockets(root, options)
-  const own = { ...options, host: options.host ?? first.right.ownAddress ?? '0.0.0.0' }
+  const own = { ...options, host: options.host ?? first.right.ownAddress ?? lastOwnAddress(folder.right) }
   let requestStop = (): void => undefined
   const stopRequested = new Promise<void>((done) => {
     requestStop = done
