@@ -1,9 +1,11 @@
 import { chmodSync, cpSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { gzipSync } from 'node:zlib'
+import { gunzipSync, gzipSync } from 'node:zlib'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { create } from 'tar/create'
+import { instancePaths } from '@hsmlab/adapter-node/local'
+import { readRoster } from '../src/link/roster.ts'
 import { FORMAT, MANIFEST_NAME } from '../src/saved-state/manifest.ts'
 import { restore, settleKilledRestore } from '../src/saved-state/restore.ts'
 import { saveState } from '../src/saved-state/save.ts'
@@ -65,10 +67,47 @@ test('a saved state restores all state and nothing else, and only its owner can 
   t.deepEqual(filesIn(target), STATE)
 })
 
+const ROSTER = { port: 4582, joined: [], forgotten: ['client-proxy-2'], proxies: 2 }
+const ACCESS = {
+  'keys/console-token': 'SECRET',
+  'keys/console-token.123': 'SECRET',
+  'keys/console-ca.json': 'SECRET',
+  'keys/operator.json': JSON.stringify({
+    ...ROSTER,
+    certificate: 'SECRET',
+    privateKey: 'SECRET',
+    invitations: [{ title: 'region', secretHash: 'SECRET', untilMicros: 1, isUsed: false }],
+  }),
+}
+
+test('a saved state has no secret that controls the original', async (t) => {
+  const others = { 'services/region/endpoint-ca.json': 'SECRET', 'jetstream/local/access.json': 'SECRET' }
+  const files = { ...KEYS, ...ACCESS, ...others }
+  const dataDirectory = folderWith(t, files)
+  const { file } = right(await saveState({ dataDirectory, file: join(folderWith(t), 'saved') }))
+  const archive = gunzipSync(readFileSync(file)).toString()
+  t.false(archive.includes('SECRET'))
+  t.true(archive.includes('client-proxy-2'))
+  t.deepEqual(filesIn(dataDirectory), files)
+})
+
+test('each copy of a saved state of version 1.0.0 gets its own secrets, and keeps the history of its proxies', async (t) => {
+  const [file, keys] = [archiveOf(t, { ...KEYS, ...ACCESS }), new Set<string>()]
+  for (const copy of [folderWith(t), folderWith(t)]) {
+    t.is(await restoreTo(copy, file), undefined)
+    t.false(JSON.stringify(filesIn(copy)).includes('SECRET'))
+    const roster = right(await readRoster(instancePaths(copy)))
+    t.like(roster, ROSTER)
+    keys.add(roster.privateKey)
+  }
+  t.is(keys.size, 2)
+})
+
 for (const [cause, files, name, code] of [
   ['the folder has no keys', {}, 'saved', 'NoDataFolder'],
   ['a service is on another host', { ...KEYS, 'keys/elsewhere': 'region\n' }, 'saved', 'KeptElsewhere'],
   ['the logs were lost with a process', { ...KEYS, 'logs-in-memory': '' }, 'saved', 'LogsLost'],
+  ['the key of the operator cannot be replaced', { ...KEYS, 'keys/operator.json': '{' }, 'saved', 'NotSaved'],
   ['the file would replace state', KEYS, 'keys/controller.json', 'NotSaved'],
 ] as const) {
   test(`nothing is saved if ${cause}`, async (t) => {

@@ -44,17 +44,28 @@ export type Roster = t.TypeOf<typeof Roster>
 
 const pathOf = (paths: InstancePaths): string => paths.keyFile('operator')
 
+const newIdentity = (): Pick<Roster, 'certificate' | 'privateKey'> =>
+  createCa('hsmlab operator', systemClock.wallMicros())
+
 /** Reads the roster of an instance, or returns a new, unsaved roster if there is none. */
 export const readRoster = async (paths: InstancePaths): Promise<E.Either<ServiceKeysFailure, Roster>> => {
   const read = await readServiceKeys(pathOf(paths), Roster)
   if (E.isRight(read) || read.left._tag !== 'InstanceKeysMissing') return read
-  const identity = createCa('hsmlab operator', systemClock.wallMicros())
-  return E.right({ ...identity, port: 0, joined: [], invitations: [], forgotten: [], proxies: 1 })
+  return E.right({ ...newIdentity(), port: 0, joined: [], invitations: [], forgotten: [], proxies: 1 })
 }
 
 const writeIfChanged = async (path: string, text: string): Promise<void> => {
   if (text === '') await rm(path, { force: true })
   else if ((await readFileIfAny(path)) !== text) await writeSecretFile(path, text)
+}
+
+const textOf = (roster: Roster): string => `${JSON.stringify(Roster.encode(roster), undefined, 2)}\n`
+
+/** Gives the roster of a copied instance a new identity, from which the secrets of its services derive, and drops the invitations. */
+export const renewRoster = async (paths: InstancePaths): Promise<E.Either<ServiceKeysFailure, void>> => {
+  const read = await readRoster(paths)
+  if (E.isLeft(read)) return read
+  return E.right(await writeSecretFile(pathOf(paths), textOf({ ...read.right, ...newIdentity(), invitations: [] })))
 }
 
 /**
@@ -66,7 +77,7 @@ export const writeRoster = async (
   roster: Roster,
   inContainers: ReadonlyArray<string>,
 ): Promise<void> => {
-  await writeIfChanged(pathOf(paths), `${JSON.stringify(Roster.encode(roster), undefined, 2)}\n`)
+  await writeIfChanged(pathOf(paths), textOf(roster))
   const titles = [...inContainers, ...roster.joined.map(({ title }) => title)]
   await writeIfChanged(join(paths.keys, 'elsewhere'), titles.map((title) => `${title}\n`).join(''))
 }

@@ -8,6 +8,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { clearDataFolder, isState, PID_FILE, topOf } from '../data-folder/data-contents.ts'
 import { contentsOf } from '../data-folder/own-files.ts'
 import { describeStartFailure } from '../start-failure.ts'
+import { renewAccess } from './renew-access.ts'
 import {
   discardDraft,
   draftOf,
@@ -73,6 +74,9 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
     return isUnwritable === true ? unwritable(options, why) : unusable(why)
   }
   if (!existsSync(instancePaths(draft).controllerKeys)) return unusable('it has no keys of an instance')
+  // Files of earlier versions have the original's secrets, and two copies must not control each other either.
+  const renewed = await renewAccess(draft)
+  if (E.isLeft(renewed)) return unusable(renewed.left)
   const refused = await options.check?.(draft)
   if (refused !== undefined) return refused
   await movePaths(draft, manifest.right.dataDirectory, dataDirectory)

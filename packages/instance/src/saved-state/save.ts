@@ -27,6 +27,7 @@ import { flushRecords } from './flush-records.ts'
 import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'
 import { type Mirror, mirrorOf, passesWhile } from './mirror.ts'
 import { isReplaceable } from './is-replaceable.ts'
+import { renewAccess } from './renew-access.ts'
 import { isHalfMoved } from './restore-draft.ts'
 
 export type SaveOptions = Readonly<{
@@ -80,11 +81,13 @@ const settle = async (mirror: Mirror, dataDirectory: string): Promise<boolean> =
   }
 }
 
-/** Packs the mirror in `draft`, and resolves to the path of the archive. */
+/** Packs the mirror in `draft` without the keys that were removed from it, and resolves to the path of the archive. */
 const pack = async (draft: string, mirror: Mirror, { dataDirectory, onProgress }: SaveOptions): Promise<string> => {
   const manifest: Manifest = { format: FORMAT, version: packageVersion(), dataDirectory }
   await writeFile(join(draft, MANIFEST_NAME), `${JSON.stringify(manifest)}\n`)
-  const sizes = mirror.entries()
+  const sizes = new Map(
+    [...mirror.entries()].filter(([path]) => dirname(path) !== 'keys' || existsSync(join(draft, path))),
+  )
   const total = [...sizes.values()].reduce((sum, size) => sum + size, 0)
   let done = 0
   const onWriteEntry = ({ path }: Readonly<{ path: string }>): void =>
@@ -150,6 +153,9 @@ const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Pro
     ? mirrorPresent(draft, dataDirectory)
     : mirrorCheckpoint(draft, dataDirectory, checkpoint))
   if (E.isLeft(mirror)) return mirror
+  const renewed = await renewAccess(draft)
+  if (E.isLeft(renewed))
+    return refuse('NotSaved', `${dataDirectory} cannot be saved: ${renewed.left}. Restore that file from a backup.`)
   await system.files.rename(await pack(draft, mirror.right, options), file)
   const { size } = await stat(file)
   return E.right({ file, dataDirectory, bytes: size })
