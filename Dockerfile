@@ -1,7 +1,7 @@
 # hsmlab as an image: docs/guides/container.md uses it, docs/guides/ci.md in CI, and docker-compose.yml runs each service of it.
 #
 #   docker build -t hsmlab .
-#   docker run -p 4580:4580 hsmlab
+#   docker run --publish 127.0.0.1:4580:4580 hsmlab
 #
 # Behind a proxy that signs for others, put its CA into the build context: --build-arg NPM_CA_FILE=ca.pem
 # A context that has been built already (node_modules and services/*/dist) is taken as it is.

@@ -5,7 +5,14 @@ import { GenericContainer, Wait } from 'testcontainers'
 
 const [AWS_PORT, API_PORT] = [4580, 4581]
 
-const container = await new GenericContainer(process.env.HSMLAB_IMAGE ?? 'hsmlab')
+// Testcontainers publishes ports on all addresses of the host, and the AWS endpoint accepts any credentials.
+class LoopbackContainer extends GenericContainer {
+  async beforeContainerCreated() {
+    for (const binding of Object.values(this.hostConfig.PortBindings).flat()) binding.HostIp = '127.0.0.1'
+  }
+}
+
+const container = await new LoopbackContainer(process.env.HSMLAB_IMAGE ?? 'hsmlab')
   .withExposedPorts(AWS_PORT, API_PORT)
   .withWaitStrategy(Wait.forHttp('/health', AWS_PORT))
   .start()
