@@ -225,6 +225,24 @@ test.serial('a page from another origin can neither read nor change anything', a
   t.is((await instance.hsmlab('status')).status, 0, 'the instance still runs')
 })
 
+test.serial(
+  'the link of the start screen opens the console, also at a second click, but not in another browser',
+  async (t) => {
+    const browser = await browserFor(t)
+    if (browser === undefined) return
+    const own = await startInstance(t, { permanent: true })
+    const link = (JSON.parse(own.said().output) as Readonly<{ console: string }>).console
+    const { page } = await openPage(browser, link)
+    await page.getByText('3 of 3 HSMs answer').waitFor()
+    t.notRegex(page.url(), /code|token/)
+    await page.goto('about:blank')
+    await page.goto(link)
+    await page.getByText('3 of 3 HSMs answer').waitFor()
+    const other = await openPage(browser, link)
+    await other.page.getByText('works only once').waitFor()
+  },
+)
+
 test.serial('hsmlab open --print prints the URL, and the page shows nothing without its token', async (t) => {
   const { text } = await instance.hsmlab('open', '--print')
   t.is(text.trim(), instance.ready.console)

@@ -26,7 +26,7 @@ export type Ready = Readonly<{
   controlSocket: string
   clientSocket: string
   pkcs11Socket: string
-  /** The URL of the console. */
+  /** The URL of the console. Unlike the link of `up`, it has the token, so that a test can open it many times. */
   console: string
   clusters: ReadonlyArray<Readonly<{ clusterId: string; state: string }>>
 }>
@@ -178,6 +178,9 @@ const untilReady = (child: ChildProcess, said: Running['said']): Promise<Ready> 
 
 const here: Enter = (command, args) => [command, args]
 
+const withToken = (url: string | undefined, env: NodeJS.ProcessEnv): string =>
+  url === undefined ? '' : new URL(`#token=${env['HSMLAB_API_TOKEN']}`, url).href
+
 const upIn = async (enter: Enter, t: Owner, home: Home, args: Arguments): Promise<Running> => {
   const unlessGiven = (flag: string, value: string): Arguments =>
     args.some((each) => each.split('=')[0] === flag) ? [] : [flag, value]
@@ -207,9 +210,10 @@ const upIn = async (enter: Enter, t: Owner, home: Home, args: Arguments): Promis
     await kill()
   })
   const ready = await untilReady(child, () => output)
+  const env = await environmentOf(home)
   return {
-    ready,
-    env: await environmentOf(home),
+    ready: 'console' in ready ? { ...ready, console: withToken(ready.console, env) } : ready,
+    env,
     process: child,
     said: () => output,
     exited,
@@ -239,7 +243,8 @@ const hostedIn = async (home: Home): Promise<Instance> => {
   const addresses = JSON.parse(await readFile(join(home.data, 'instance.json'), 'utf8')) as Ready
   const status = await home.status()
   const clusters = status.clusters.map(({ clusterId, state }) => ({ clusterId, state }))
-  return { ...home, ready: { ...addresses, console: status.console ?? '', clusters }, env: await environmentOf(home) }
+  const env = await environmentOf(home)
+  return { ...home, ready: { ...addresses, console: withToken(status.console, env), clusters }, env }
 }
 
 const startThrowAway = async (t: Owner, options: InstanceOptions): Promise<Instance> => {

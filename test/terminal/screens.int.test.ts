@@ -38,7 +38,7 @@ test('the first screens fit 80 by 24, and end with their answer', async (t) => {
   t.teardown(() => shell('hsmlab down').then(() => undefined))
   t.regex(
     await screen('up --detach --port 0 --console-port 0'),
-    /^hsmlab \S+ is ready[^]*#token=[^]*hsmlab down +# stop hsmlab$/,
+    /^hsmlab \S+ is ready[^]*#code=[^]*hsmlab down +# stop hsmlab$/,
   )
   t.regex(await screen('--help'), /hsmlab help --all/)
   t.regex(await screen('status'), /\nNo outage was found\.$/)

@@ -53,7 +53,7 @@ test('the SDK and cloudhsm-cli work during a zone outage, and audit and replay a
   await succeeds(t, home, 'audit', 'key', 'alias/hsmlab', '--bundle', 'story')
   await succeeds(t, home, 'audit', 'check', 'story')
   t.regex((await home.hsmlab('audit', 'findings')).text, /\d+ findings: /)
-  t.is((await home.hsmlab('open', '--print')).text.trim(), address)
+  t.is((await home.hsmlab('open', '--print')).text.trim(), new URL(`#token=${env['HSMLAB_API_TOKEN']}`, address).href)
   const [, script = 'none'] = /<script[^>]* src="([^"]+)"/.exec(await (await fetch(address ?? '')).text()) ?? []
   t.regex((await fetch(new URL(script, address))).headers.get('content-type') ?? '', /javascript/)
   const headers = { authorization: `Bearer ${env['HSMLAB_API_TOKEN']}` }

@@ -3,6 +3,7 @@ import { awaitToken, takeToken } from './operator/token.ts'
 import { openHistory } from './history/ask.ts'
 import { startPage } from './start-page.tsx'
 
-const token = takeToken()
-awaitToken()
-startPage(httpCalls(token), openHistory({ token }))
+void takeToken().then((token) => {
+  awaitToken()
+  startPage(httpCalls(token), openHistory({ token }))
+})

@@ -1,4 +1,5 @@
 import { joinBytes } from '@hsmlab/event-sourcing'
+import type { LocalUser } from './local-user.ts'
 
 /** The request line and headers. Header names are in lower case. */
 export type HttpHead = Readonly<{
@@ -33,6 +34,8 @@ export type HttpIncoming = HttpHead &
     body: AsyncIterable<Uint8Array>
     /** Reads the whole body at once, which is faster. Returns `undefined` if it is longer than `sizeMax`. */
     whole?: (sizeMax: number) => Promise<Uint8Array | undefined>
+    /** Looks up who has opened the connection, if it comes from this machine. */
+    localUser?: () => Promise<LocalUser>
   }>
 
 export type HttpResponse = Readonly<{

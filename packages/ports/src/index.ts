@@ -96,6 +96,7 @@ export {
   readWhole,
   withBody,
 } from './http.ts'
+export { type LocalUser, refusalOfUser, type UserRefusal } from './local-user.ts'
 export type {
   Disk,
   DiskReplacement,

@@ -101,6 +101,11 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
       const [listener, warning] = [facts.listener?.(), facts.warning?.()]
       return E.right({ variables: facts.variables(), ...(listener && { listener }), ...(warning && { warning }) })
     },
+    consoleLink: async ({ isRemote = false }) => {
+      const url = facts.consoleLink?.(isRemote)
+      const message = 'The instance runs without a console. Start it without --no-console.'
+      return url === undefined ? E.left({ code: 'NoConsole', message }) : E.right({ url })
+    },
     readyMadeLogins: () => clusterLogins(deps, deps.readyMadeLogins),
     quorumTokens: async () => E.right(await quorumTokens(hsmNodes)),
     down: async () => {

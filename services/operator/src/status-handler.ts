@@ -34,6 +34,8 @@ type InstanceFacts = Readonly<{
   warning?: (() => string | undefined) | undefined
   /** The URL of the console, if there is one. */
   console: () => string | undefined
+  /** Creates a link that opens the console once, if there is a console. */
+  consoleLink?: (isRemote: boolean) => string | undefined
   /** The address that the console listens on, and its CA in PEM. */
   listener?: () => Readonly<{ host: string; ca: string }> | undefined
 }>

@@ -9,3 +9,4 @@ export {
 } from './controller-side.ts'
 export { openRegion, type Region } from './open-region.ts'
 export type { StateLogFailed } from './open-services.ts'
+export { isForEveryUser } from './health/pages.ts'

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
-import type { Socket } from 'node:net'
+import type { AddressInfo, Socket } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import type { TLSSocket } from 'node:tls'
@@ -16,13 +16,19 @@ import {
   inTime,
   logBug,
   type Logger,
+  refusalOfUser,
+  type UserRefusal,
 } from '@hsmlab/ports'
 import { systemClock } from '../clock.ts'
 import type { TlsIdentity } from '../local/tls-server.ts'
 import { acceptTls } from './accept-tls.ts'
+import { type LocalUserOf, systemUsers } from './local-user.ts'
+import { isLoopback } from './peers.ts'
 import { serveTunnel, type Tunnels } from './tunnel.ts'
 
 export type HttpUnavailable = Tagged<'HttpUnavailable', { host: string; port: number; cause: unknown }>
+
+type RefuseUser = (incoming: HttpIncoming, refusal: UserRefusal) => Promise<HttpResponse>
 
 export type HttpOptions = Readonly<{
   /** An address of this machine, or `0.0.0.0` or `::` for all of them. */
@@ -40,6 +46,8 @@ export type HttpOptions = Readonly<{
   tls?: (() => TlsIdentity) | undefined
   /** If unset, `CONNECT` is refused. Tunnels require `tls`, which closes their connections when the server closes. */
   tunnels?: Tunnels | undefined
+  /** If set, a loopback port serves only this process's user and root. This function responds to the requests of other users. */
+  refuseUser?: RefuseUser | undefined
 }>
 
 export type HttpServer = Readonly<{
@@ -194,7 +202,7 @@ const negotiated = (socket: TLSSocket): HttpIncoming['tls'] => {
 }
 
 const receive =
-  (handler: HttpHandler<HttpIncoming>, millisMax: number) =>
+  (handler: HttpHandler<HttpIncoming>, millisMax: number, userOf: LocalUserOf) =>
   async (incoming: IncomingMessage, outgoing: ServerResponse, expectsContinue: boolean): Promise<void> => {
     const [path = '/', query] = (incoming.url ?? '/').split(/\?(.*)/s, 2)
     let isContinued = !expectsContinue
@@ -209,7 +217,9 @@ const receive =
     const isTls = 'encrypted' in incoming.socket
     const tls = isTls ? negotiated(incoming.socket as TLSSocket) : undefined
     const { method = 'GET' } = incoming
-    const asked = { method, path, headers: headersOf(incoming), body, whole, sourceIp, isTls, tls }
+    const { socket } = incoming
+    const localUser = () => userOf(socket)
+    const asked = { method, path, headers: headersOf(incoming), body, whole, sourceIp, isTls, tls, localUser }
     const response = await handler(query === undefined ? asked : { ...asked, query })
     // A streamed response may depend on data that the client is still sending.
     const isWhole = typeof response.body === 'string' || response.body instanceof Uint8Array
@@ -223,6 +233,13 @@ const receive =
     }
   }
 
+const ownerOnly =
+  (handler: HttpHandler<HttpIncoming>, refuse: RefuseUser): HttpHandler<HttpIncoming> =>
+  async (incoming) => {
+    const refusal = refusalOfUser((await incoming.localUser?.()) ?? { kind: 'unknown' })
+    return refusal === undefined ? handler(incoming) : refuse(incoming, refusal)
+  }
+
 /** Clients cannot connect to a wildcard address (RFC 1122 §3.2.1.3, RFC 4291 §2.5.2). */
 const urlOf = (host: string, port: number): string => {
   if (host === '0.0.0.0') return `http://127.0.0.1:${port}`
@@ -230,11 +247,10 @@ const urlOf = (host: string, port: number): string => {
   return `http://${host}:${port}`
 }
 
-const listening = async (server: Server, { host, port }: HttpOptions): Promise<number> => {
+const listening = async (server: Server, { host, port }: HttpOptions): Promise<AddressInfo> => {
   server.listen({ host, port })
   await once(server, 'listening')
-  const address = server.address()
-  return typeof address === 'object' && address !== null ? address.port : port
+  return server.address() as AddressInfo
 }
 
 const closed = async (
@@ -270,7 +286,8 @@ export const serveHttp = (
         keepAliveTimeout: KEEP_ALIVE_MILLIS,
       }
       const underWay: Answers = new Map()
-      const respond = receive(handler, millisMax)
+      let guarded = options.refuseUser && ownerOnly(handler, options.refuseUser)
+      const respond = receive((incoming) => (guarded ?? handler)(incoming), millisMax, systemUsers())
       const serve =
         (expectsContinue: boolean) =>
         (incoming: IncomingMessage, outgoing: ServerResponse): void => {
@@ -284,7 +301,9 @@ export const serveHttp = (
       server.on('checkContinue', serve(true))
       server.on('connect', serveTunnel(options.tunnels))
       const endOthers = options.tls && acceptTls(server, options.tls, millisMax)
-      const port = await listening(server, options)
+      const { address, port } = await listening(server, options)
+      // The host may be a name. A port on a network is open to everybody there, and so to the users of this machine.
+      if (!isLoopback(address.replace(/^::ffff:/, ''))) guarded = undefined
       return {
         url: urlOf(options.host, port),
         port,

@@ -6,7 +6,9 @@ import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { refusalOfUser } from '@hsmlab/ports'
 import type { LocalError, TunnelName } from '@hsmlab/protocol/local'
+import { systemUsers } from '../http/local-user.ts'
 import { joinSockets } from '../http/tunnel.ts'
 import { homeRegionAt } from '../local/home-region-at.ts'
 import { writeInstanceFile } from '../local/instance.ts'
@@ -33,6 +35,9 @@ const passOn = ({ url, token }: RemoteAccess, trust: Trust, name: TunnelName, so
   request.end()
 }
 
+const FORBIDDEN =
+  'HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\nThis port is a tunnel for the programs of another user.\n'
+
 /**
  * Calls `use` with a temporary data folder whose sockets and AWS endpoint are tunneled to a remote instance through its console port. Local
  * programs then need only the instance's URL and token. The folder has no logs.
@@ -51,11 +56,17 @@ export const withStandInFolder = async <A>(
   const hook = system.processes.cleanupHook({ remove: folder })
   const closing = new AbortController()
   const open = new Set<Socket>()
+  const userOf = systemUsers()
+  const admitOwner = async (socket: Socket, accept: () => void): Promise<void> => {
+    socket.on('error', () => socket.destroy())
+    if (refusalOfUser(await userOf(socket)) === undefined) accept()
+    else socket.resume().end(FORBIDDEN)
+  }
   const listen = async (name: TunnelName, at: object): Promise<string | AddressInfo | null> => {
     const server = createServer({ noDelay: true }, (socket) => {
       open.add(socket.once('close', () => open.delete(socket)))
       const accept = (): void => passOn(access.right, trust.right, name, socket)
-      if (name === 'aws') accept()
+      if (name === 'aws') void admitOwner(socket, accept)
       else system.sockets.admit(socket, accept)
     })
     await once(server.listen({ ...at, signal: closing.signal }), 'listening')

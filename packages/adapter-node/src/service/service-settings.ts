@@ -9,6 +9,8 @@ export type ServiceSettings = Readonly<{
   zones: ReadonlyArray<string>
   /** `HSMLAB_HOST`: the address of its HTTP ports; 127.0.0.1 by default. */
   host: string
+  /** `HSMLAB_HTTP_USERS=everybody`: on the loopback, those ports serve all users instead of only the owner and root. */
+  isShared: boolean
   /** `HSMLAB_METRICS_PORT`: the port for `/metrics`. Metrics are off by default. */
   metricsPort: number | undefined
   /** `HSMLAB_LOG_LEVEL`. */
@@ -37,6 +39,7 @@ export const readServiceSettings = (environment: Environment): ServiceSettings =
   return {
     zones: zones.split(',').filter((zone) => zone !== ''),
     host: host || '127.0.0.1',
+    isShared: environment['HSMLAB_HTTP_USERS'] === 'everybody',
     metricsPort: port ? Number(port) : undefined,
     logLevel: LogLevelCodec.is(level) ? level : 'info',
   }

@@ -20,6 +20,8 @@ const TITLE_WIDTH = 'AWS endpoint'.length
 export type StartSummary = Readonly<{
   instance: InstanceFile
   status: InstanceStatus
+  /** A link that opens the console once. */
+  consoleLink: string | undefined
   clock: MovedClock
   /** Whether the ready-made users can still log in with their initial passwords. */
   logins: ReadonlyArray<ClusterLogins>
@@ -101,7 +103,7 @@ export const startText = (started: StartSummary, invocation: Invocation): string
   const socket = `${system.sockets.areFiles ? 'P11_KIT_SERVER_ADDRESS=unix:path' : 'HSMLAB_PKCS11_SOCKET'}=${instance.pkcs11Socket}`
   const facts = [
     ['AWS endpoint', instance.endpoint],
-    ...(status.console === undefined ? [] : [['Console', status.console]]),
+    ...(started.consoleLink === undefined ? [] : [['Console', started.consoleLink]]),
     [
       'Region',
       region === instance.region
@@ -146,10 +148,10 @@ export const startText = (started: StartSummary, invocation: Invocation): string
 }
 
 /** The output of `up --json`. */
-export const startedJson = ({ instance, status, clock, readyMillis, dataDirectory }: StartSummary) => ({
+export const startedJson = ({ instance, status, consoleLink, clock, readyMillis, dataDirectory }: StartSummary) => ({
   ...instance,
   ...clock.json,
-  ...(status.console !== undefined && { console: status.console }),
+  ...(consoleLink !== undefined && { console: consoleLink }),
   version: status.version,
   dataDirectory,
   readyMillis: Math.round(readyMillis),

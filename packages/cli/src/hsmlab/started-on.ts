@@ -42,6 +42,8 @@ export const startedOn = async (
     if (E.isLeft(status)) return status
     if (instance === undefined) return E.left({ code: 'NotRunning', message: 'The instance has ended.' })
     const logins = await control.call('readyMadeLogins', {})
+    const link = status.right.console === undefined ? undefined : await control.call('consoleLink', {})
+    if (link !== undefined && E.isLeft(link)) return link
     const [pkcs11, cli] = await Promise.all([
       configuredFor(dataDirectory, 'pkcs11'),
       configuredFor(dataDirectory, 'cli'),
@@ -49,6 +51,7 @@ export const startedOn = async (
     return E.right({
       instance,
       ...(await statusOnClock(dataDirectory, status.right)),
+      consoleLink: link?.right.url,
       logins: E.isRight(logins) ? logins.right.clusters : [],
       configured: { pkcs11, cli },
       switches: await switchesIn(dataDirectory),

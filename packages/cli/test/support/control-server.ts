@@ -70,6 +70,7 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
       ],
     }),
   readyMadeLogins: async () => E.right({ clusters: served.logins }),
+  consoleLink: async () => E.right({ url: `${served.status.console}#code=once` }),
   quorumTokens: notHere,
   invite: notHere,
   forget: notHere,

@@ -1,29 +1,42 @@
+import { LOGIN_PATH } from '@hsmlab/protocol/local'
+
 const KEPT = 'hsmlab-token'
 
-const tokenInAddress = (): string | undefined => /(?:^#|&)token=([\w.~+/=-]+)/.exec(location.hash)?.[1]
+const inAddress = (name: 'token' | 'code'): string | undefined =>
+  new RegExp(`(?:^#|&)${name}=([\\w.~+/=-]+)`).exec(location.hash)?.[1]
 
-/**
- * Returns the token that the server requires for every request. It arrives in the URL that `hsmlab open` prints. It is stored in the
- * browser and removed from the URL, because people share URLs.
- */
-export const takeToken = (): string => {
-  const given = tokenInAddress()
-  if (given === undefined) return localStorage.getItem(KEPT) ?? ''
-  localStorage.setItem(KEPT, given)
-  history.replaceState(null, '', location.pathname)
-  return given
+const hasLogin = (): boolean => (inAddress('token') ?? inAddress('code')) !== undefined
+
+/** Returns `undefined` if the code is refused or the server is unreachable. The page reports both at its first call. */
+const redeem = async (code: string): Promise<string | undefined> => {
+  const response = await fetch(LOGIN_PATH, { method: 'POST', body: code }).catch(() => undefined)
+  return response?.ok === true ? response.text() : undefined
 }
 
-/** Reloads the page when a token arrives later: either pasted into this tab's URL, which causes no reload, or opened in another tab. */
+/** Stores the token that the URL has, or that its code stands for. After a second click on a link, the token of the first one stays. */
+const logIn = async (): Promise<void> => {
+  const code = inAddress('code')
+  const token = code === undefined ? inAddress('token') : await redeem(code)
+  if (token !== undefined) localStorage.setItem(KEPT, token)
+}
+
+/** Returns the token that the server requires for every request. The login is removed from the URL, because people share URLs. */
+export const takeToken = async (): Promise<string> => {
+  if (hasLogin()) {
+    await logIn()
+    history.replaceState(null, '', location.pathname)
+  }
+  return localStorage.getItem(KEPT) ?? ''
+}
+
+/** Reloads the page when a login arrives later: either pasted into this tab's URL, which causes no reload, or opened in another tab. */
 export const awaitToken = (): void => {
   window.addEventListener('hashchange', (event) => {
-    const given = tokenInAddress()
-    if (given === undefined) return
+    if (!hasLogin()) return
     event.stopImmediatePropagation()
-    localStorage.setItem(KEPT, given)
+    void logIn().then(() => location.reload())
     // Restore the view and time that the user originally opened.
     history.replaceState(null, '', event.oldURL)
-    location.reload()
   })
   window.addEventListener('storage', ({ key }) => {
     if (key === KEPT) location.reload()

@@ -34,7 +34,7 @@ import { ViewMenu } from './view-menu.tsx'
 const PROBLEMS = {
   connecting: 'Connecting …',
   lost: `hsmlab does not answer. This page reconnects when it runs again: ${UP}`,
-  refused: `This browser has no token of this hsmlab. Open the address that this command prints: ${PRINT_ADDRESS}`,
+  refused: `This browser has no token of this hsmlab, and a link with a code works only once. Open the address that this command prints: ${PRINT_ADDRESS}`,
 } as const
 
 /** The current health, shown in all views. Screen readers announce changes. */

@@ -103,8 +103,6 @@ export type OperatorServerOptions = Readonly<{
 export type ControlledServices = Pick<OperatorServerOptions, 'apis' | 'services' | 'metrics' | 'observers'>
 
 export interface OperatorServer {
-  /** The URL of the console, if there is one. */
-  readonly console: string | undefined
   readonly saveFaults: Chaos['save']
   /** Releases the services. Clients stay connected, and their calls wait for `attach`. */
   readonly detach: () => Promise<void>
@@ -167,6 +165,7 @@ const openOperator = async (
       variables: () => [...instanceVariables(file(), dataDirectory, options.hasIam), ...(served()?.variables ?? [])],
       warning: options.envWarning,
       console: () => served()?.url,
+      consoleLink: (isRemote) => served()?.link(isRemote),
       listener: () => served()?.listener,
     },
     ...apis,
@@ -250,7 +249,6 @@ export const openOperatorServer = async (
     served = opened.right
   }
   return E.right({
-    console: served?.url,
     saveFaults: (by, idMax) => operator.chaos.save(by, idMax),
     detach: () => {
       switched.detach()

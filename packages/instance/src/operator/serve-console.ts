@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { NetConnectOpts } from 'node:net'
 import { extname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { isInContainer, peerAt, serveHttp, systemClock } from '@hsmlab/adapter-node'
+import { isInContainer, peerAt, serveHttp, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { findAboveIfAny } from '@hsmlab/adapter-node/local'
 import { type ConsoleFile, openConsole } from '@hsmlab/operator'
 import type { HttpHead, Logger } from '@hsmlab/ports'
@@ -26,8 +26,10 @@ export type ConsolePort = Readonly<{
 }>
 
 export type ServedConsole = Readonly<{
-  /** The console's URL, including the token. */
+  /** The console's URL, without the token. */
   url: string
+  /** Creates a link that opens the console once. `isRemote`: for a browser on another machine. */
+  link: (isRemote: boolean) => string
   /** The address that it listens on, and the CA of its certificate in PEM. */
   listener: Readonly<{ host: string; ca: string }>
   /** Address and token of the HTTP API, for `hsmlab env`. */
@@ -75,6 +77,7 @@ export const serveConsole = async (
     version,
     ca,
     clock: systemClock,
+    random: systemRandom,
     peerAt: (sourceIp) => peerAt(sourceIp, isContained),
     file: fileIn(findAboveIfAny(import.meta.url, 'packages/cli/dist/bundle/console')),
   })
@@ -90,7 +93,8 @@ export const serveConsole = async (
   }
   const { url, close } = server.right
   return E.right({
-    url: `${publishedAt ?? url}/#token=${token}`,
+    url: `${publishedAt ?? url}/`,
+    link: (isRemote) => `${publishedAt ?? url}/#code=${page.issueCode(isRemote)}`,
     listener: { host, ca },
     variables: [
       { name: 'HSMLAB_API_URL', value: publishedAt ?? url },

@@ -90,6 +90,7 @@ export const hostVariables = (
   HSMLAB_DATA: root,
   HSMLAB_ZONE: service.zone ?? '',
   HSMLAB_PKCS11_USERS: sharedFolder === undefined ? 'owner' : 'everybody',
+  HSMLAB_HTTP_USERS: sharedFolder === undefined ? 'owner' : 'everybody',
   HSMLAB_LISTEN: listen === undefined ? '' : listenAddressText(listen),
   HSMLAB_PORT: String(port),
   ...(service.hasEndpoint === true && host !== undefined && { HSMLAB_HOST: host }),

@@ -151,7 +151,7 @@ const runService = async (
     keys: { path: servicePaths(root, service).credentials, content: credentials.keys },
     hardware: credentials.hardware,
     isLogToMake: (folder) => logsToMake.includes(folder),
-    options: { host: settings.host, ...options.right, ...mode.right },
+    options: { host: settings.host, isShared: settings.isShared, ...options.right, ...mode.right },
     faults: initialFaults(environment),
     socketAt,
     loseFeed: bus.loseFeed,

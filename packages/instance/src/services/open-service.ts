@@ -55,7 +55,7 @@ export type ServiceOptions = Readonly<{
   ownKey?: InternalAccessKey | undefined
   /** The network location of programs that use keys. By default they reach all HSMs. */
   clientPlace?: ClientPlace | undefined
-  /** Whether other users may connect to the PKCS#11 socket. */
+  /** Whether other users may connect to the PKCS#11 socket and the AWS endpoint. */
   isShared?: boolean | undefined
   isTemporary?: boolean | undefined
   /** The address for PKCS#11 programs on the network. By default there is no listener. */

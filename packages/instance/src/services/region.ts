@@ -11,16 +11,16 @@ import {
 } from '@hsmlab/adapter-node'
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { postgresEngine } from '@hsmlab/adapter-postgres'
-import { openSessions, shortSessions } from '@hsmlab/aws-front'
+import { openSessions, refuseUser, shortSessions } from '@hsmlab/aws-front'
 import { callHold, throttleFault } from '@hsmlab/client'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultDelays, faultyService, gatedHttp, watchCalls } from '@hsmlab/faults'
 import { dueWorkHandlers, logHandlers, refusalHandlers, type RegionHandle } from '@hsmlab/operator'
-import { inTime } from '@hsmlab/ports'
+import { type HttpIncoming, type HttpResponse, inTime, type UserRefusal } from '@hsmlab/ports'
 import { callProfiler } from '@hsmlab/profile'
 import { subjects } from '@hsmlab/protocol'
 import { faultMillisOf, type FaultState, REGION_METHODS, RegionKeys } from '@hsmlab/protocol/local'
-import { openRegion, type Region } from '@hsmlab/region'
+import { isForEveryUser, openRegion, type Region } from '@hsmlab/region'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { ORIGIN_EXPECTED, readOrigins } from '../addresses/allowed-origins.ts'
 import type { StartFailure } from '../start-failure.ts'
@@ -156,7 +156,16 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       host.activity?.noteAwsRequest(request)
       return api(request)
     }
-    const endpoint = await serveHttp(reported, { host: address, port, logger: env.logger, tls })()
+    const refuse = (request: HttpIncoming, refusal: UserRefusal): Promise<HttpResponse> => {
+      if (isForEveryUser(request)) return api(request)
+      env.logger.log('warn', 'AWS API request of a local user refused', { reason: refusal.message })
+      return refuseUser(env.random, request, refusal)
+    }
+    const listener = { host: address, port, logger: env.logger, tls }
+    const endpoint = await serveHttp(
+      reported,
+      options.isShared === true ? listener : { ...listener, refuseUser: refuse },
+    )()
     if (E.isLeft(endpoint)) return E.left({ _tag: 'EndpointUnavailable', host: address, port, cause: endpoint.left })
     server = endpoint.right
     const graceMillis = () => (isDiscarding?.() === true ? RESET_GRACE_MILLIS : undefined)

@@ -106,6 +106,8 @@ export const CONTROL_METHODS = {
       { listener: t.strict({ host: t.string, ca: t.string }), warning: t.string },
     ),
   },
+  /** A link that opens the console once, and does not have the token. `isRemote`: for a browser on another machine. */
+  consoleLink: { params: optional({ isRemote: t.boolean }), result: t.strict({ url: t.string }) },
   /**
    * Checks that the users of the ready-made cluster still have their first passwords, on each cluster whose HSMs
    * answer. It makes no login, so it does not count towards a lockout and leaves no audit record.

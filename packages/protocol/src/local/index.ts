@@ -227,6 +227,7 @@ export { type KeyTask, keyTaskArguments } from './key-task.ts'
 export {
   CA_PATH,
   CALL_PATH,
+  LOGIN_PATH,
   HEARTBEAT_MILLIS,
   isToken,
   TOKEN_EXPECTED,

@@ -118,7 +118,7 @@ export const ApiStatus = t.intersection([
     namedPrograms: t.readonlyArray(NamedProgram),
     /** The programs that have called the AWS endpoint in the last five minutes. */
     awsPrograms: t.readonlyArray(AwsProgram),
-    /** The URL of the console, with its token. */
+    /** The URL of the console, without a token. */
     console: t.string,
     /** Lost audit records, if there are any. */
     auditLost: t.readonlyArray(AuditGap),

@@ -1,6 +1,9 @@
 /** The route on the console's port that accepts one control socket request, and responds with the reply lines. */
 export const CALL_PATH = '/door'
 
+/** The console's page posts the code of its link here, and receives the token. */
+export const LOGIN_PATH = '/login'
+
 /** The route that serves the CA certificate of the console's port. It needs no token. */
 export const CA_PATH = '/ca.crt'
 

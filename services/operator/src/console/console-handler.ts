@@ -6,6 +6,8 @@ import {
   type HttpHead,
   type HttpIncoming,
   type HttpResponse,
+  type LocalUser,
+  type Random,
   readWhole,
 } from '@hsmlab/ports'
 import {
@@ -17,10 +19,12 @@ import {
   LOCAL_LINE_SIZE_MAX,
   type LocalMethods,
   type LocalHandlers,
+  LOGIN_PATH,
   serveLocal,
   VERSION_HEADER,
 } from '@hsmlab/protocol/local'
 import { apiHandler } from '../api/api-handler.ts'
+import { type LoginCodes, loginCodes } from './login-codes.ts'
 import { replyStream } from './reply-stream.ts'
 import { type PeerAt, refuseStranger, refuseWithoutToken } from './guard.ts'
 
@@ -32,6 +36,7 @@ export type ConsoleOptions = Readonly<{
   token: string
   version: string
   clock: Clock
+  random: Random
   peerAt: PeerAt
   /** PEM: the CA of the port's certificate. */
   ca: string
@@ -43,10 +48,12 @@ export type Console = Readonly<{
   /** The HTTP status for an unauthorized request, or `undefined` if the request is authorized. */
   refusal: (head: HttpHead) => number | undefined
   handler: HttpHandler<HttpIncoming>
+  issueCode: LoginCodes['issue']
   /** Closes all streaming responses. */
   close: () => void
 }>
 
+const CODE_SIZE_MAX = 64
 const FILE = /^[\w.-]+$/
 
 /** The page may load only its own scripts and styles, may connect only to its own server, and cannot be embedded in a frame. */
@@ -92,9 +99,18 @@ const lasts = (request: unknown): boolean =>
  * Serves the console page, the HTTP API under `/v1/`, and the methods of the control socket at `CALL_PATH`. A request to that route is one
  * line of the socket protocol. The response has the reply lines, with the result last.
  */
-export const openConsole = ({ handlers, token, version, clock, peerAt, ca, file }: ConsoleOptions): Console => {
+export const openConsole = ({ handlers, token, version, clock, random, peerAt, ca, file }: ConsoleOptions): Console => {
   const api = apiHandler(handlers, token, peerAt)
   const open = new Set<() => void>()
+  const codes = loginCodes(clock, random)
+
+  const logIn = async (incoming: HttpIncoming): Promise<HttpResponse> => {
+    const { sourceIp = '', localUser = async (): Promise<LocalUser> => ({ kind: 'unknown' }) } = incoming
+    const code = utf8Text((await readWhole(incoming, CODE_SIZE_MAX)).body) ?? ''
+    return (await codes.redeem(code, peerAt(sourceIp), localUser))
+      ? plain(200, token, { 'cache-control': 'no-store' })
+      : plain(401, 'This link is used up, has expired, or is for another user. To get a new one, run: hsmlab open\n')
+  }
 
   const answerCall = async (incoming: HttpIncoming): Promise<HttpResponse> => {
     const { body } = await readWhole(incoming, LOCAL_LINE_SIZE_MAX)
@@ -140,6 +156,7 @@ export const openConsole = ({ handlers, token, version, clock, peerAt, ca, file 
     if (path === CA_PATH && method === 'GET') return plain(200, ca)
     const refused = refuseStranger(incoming, peerAt)
     if (refused !== undefined) return refused
+    if (path === LOGIN_PATH && method === 'POST') return logIn(incoming)
     if (path === CALL_PATH) {
       if (method !== 'POST') return plain(405, 'Use POST.\n', { allow: 'POST' })
       return refuseWithoutToken(incoming, token) ?? answerCall(incoming)
@@ -150,6 +167,7 @@ export const openConsole = ({ handlers, token, version, clock, peerAt, ca, file 
 
   return {
     refusal: (head) => (refuseStranger(head, peerAt) ?? refuseWithoutToken(head, token))?.status,
+    issueCode: codes.issue,
     handler: async (incoming) => {
       if (incoming.path.startsWith('/v1/')) return api(incoming)
       const response = await route(incoming)

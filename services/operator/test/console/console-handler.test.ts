@@ -2,6 +2,7 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import type { HttpIncoming, HttpResponse, Peer } from '@hsmlab/ports'
+import { seededRandom } from '@hsmlab/ports/memory'
 import type { ControlMethods, EventSink, LocalHandlers } from '@hsmlab/protocol/local'
 import { openConsole } from '../../src/console/console-handler.ts'
 
@@ -15,6 +16,7 @@ const open = (handlers: Partial<LocalHandlers<ControlMethods>> = {}) =>
     token: TOKEN,
     version: '0.3.0',
     clock: { wallMicros: () => 0, monotonicMillis: () => 0, after: () => () => undefined },
+    random: seededRandom(1),
     peerAt: (sourceIp) => PEERS[sourceIp] ?? 'this-machine',
     ca: 'a certificate',
     file: async (name) => (name === 'index.html' ? { type: 'text/html', bytes: utf8Bytes('<p>page') } : undefined),
@@ -174,3 +176,14 @@ for (const [method, params] of [
     t.true(isGone)
   })
 }
+
+test('a code is exchanged for the token once, and is not a token itself', async (t) => {
+  const { handler, issueCode } = open()
+  const code = issueCode(false)
+  const logIn = (headers = {}): Promise<HttpResponse> =>
+    handler({ ...request('POST', '/login', headers, code), localUser: async () => ({ kind: 'owner' }) })
+  t.like(await handler(request('POST', '/door', { authorization: `Bearer ${code}` })), { status: 401 })
+  t.like(await logIn({ origin: 'http://other.test' }), { status: 403 })
+  t.like(await logIn(), { status: 200, body: TOKEN })
+  t.like(await logIn(), { status: 401 })
+})

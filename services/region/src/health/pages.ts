@@ -44,6 +44,10 @@ const NOTHING: ControlPlaneView = { clusters: [], vpcs: [], problems: [] }
 /** Clients read this list of CIDR blocks before they dial an address. No bucket can have this name. */
 export const SUBNETS_PATH = '/_hsmlab/hsm-subnets'
 
+/** Without that list, the client of another user could dial a simulated address on the real network. */
+export const isForEveryUser = (head: HttpHead): boolean =>
+  head.method === 'GET' && head.path === SUBNETS_PATH && !isForAws(head)
+
 const subnetsPage = (subnets: ReadonlyArray<string> | undefined): HttpResponse => ({
   status: subnets === undefined ? 503 : 200,
   headers: { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' },

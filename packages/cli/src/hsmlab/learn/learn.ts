@@ -140,7 +140,13 @@ export const followExercise = (
       first ??= seen.right
       const progress = progressIn(seen.right, exercise)
       const before = printed?.done.length ?? 0
-      if (printed === undefined) print(introText(exercise, seen.right.status, colour))
+      if (printed === undefined) {
+        // The exercise also works without a console.
+        const link = await control.call('consoleLink', {})
+        print(
+          introText(exercise, { ...seen.right.status, ...(E.isRight(link) && { console: link.right.url }) }, colour),
+        )
+      }
       if (printed === undefined || progress.done.length > before) {
         const done = doneText(dated(progress, await readClock()), before, colour)
         print(`${done}${nextText(progress, seen.right.status.dataDirectory, colour)}`)

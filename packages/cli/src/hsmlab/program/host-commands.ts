@@ -71,7 +71,7 @@ const addJoinCommand = (program: Command, context: Context): void => {
     .option('--listen <ADDRESS>', 'for a proxy: accept programs on port 2223 of this address', listenAddressArgument)
     .option(
       '--share <DIR>',
-      'for a proxy: put the PKCS#11 socket and module in this folder, for other users [HSMLAB_SHARE]',
+      'admit other users; a proxy puts the PKCS#11 socket and module in this folder [HSMLAB_SHARE]',
     )
     .option(
       '--host <ADDRESS>',

@@ -236,7 +236,7 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
   })
 
   commandUnder(program, 'open', 'Open the web console in your browser')
-    .option('--print', "print the console's address instead")
+    .option('--print', "print the console's address instead, with its lasting token")
     .action(async (options: Common & Readonly<{ print?: true }>) =>
       context.printOutcome(await openConsole(context.instance(options), options.print === true), options),
     )

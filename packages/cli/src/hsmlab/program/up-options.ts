@@ -143,7 +143,7 @@ const addPortOptions = (up: Command): Command =>
     )
     .option(
       '--share <DIR>',
-      'put the PKCS#11 socket and module in this folder, for other users and containers [HSMLAB_SHARE]',
+      'admit other users and containers, and put the PKCS#11 socket and module in this folder [HSMLAB_SHARE]',
     )
     .option(
       '--allow-origin <ORIGIN>',
