@@ -18,6 +18,6 @@ def test_boto3_repeats_a_throttled_call(hsmlab, kms):
 def test_a_key_is_gone_after_its_waiting_period(hsmlab, kms):
     key = kms.create_key()["KeyMetadata"]["KeyId"]
     kms.schedule_key_deletion(KeyId=key, PendingWindowInDays=7)
-    hsmlab("POST", "clock/forward", {"millis": 9 * 24 * 3600 * 1000})
+    hsmlab("POST", "clock/forward", {"millis": 9 * 24 * 3600 * 1000, "confirm": True})
     with pytest.raises(kms.exceptions.NotFoundException):
         kms.describe_key(KeyId=key)

@@ -247,7 +247,7 @@ export const recovery = async (run: Run, cast: Cast) => {
   const old = (await hsmsOf(instance)).map(({ hsmId }) => hsmId)
   // The controller would otherwise take a new backup from the last HSM.
   await chaos(run, 'pause-service controller')
-  for (const hsmId of old) await chaos(run, `tamper ${hsmId}`)
+  for (const hsmId of old) await chaos(run, `tamper ${hsmId} --yes`)
   await chaos(run, 'heal')
   await until(
     () => hsmsOf(instance),

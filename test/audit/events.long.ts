@@ -10,7 +10,7 @@ const FAULTS = [
   'kill-az ZONE',
   'pause-az ZONE',
   'kill-hsm HSM',
-  'tamper HSM',
+  'tamper HSM --yes',
   'clock-skew ZONE --millis 3600000',
   'kill-service controller',
   'pause-service region',

@@ -219,7 +219,7 @@ test.serial('a deleted KMS key is found by its alias after a clock jump, also wh
   await client.send(new kms.CreateGrantCommand({ KeyId, GranteePrincipal, Operations: ['Encrypt'] }))
   await guest.send(new kms.EncryptCommand({ KeyId: Arn, Plaintext }))
   await client.send(new kms.ScheduleKeyDeletionCommand({ KeyId, PendingWindowInDays: 7 }))
-  await instance.hsmlab('clock', 'forward', '8d')
+  await instance.hsmlab('clock', 'forward', '8d', '--yes')
   await t.throwsAsync(client.send(new kms.EncryptCommand({ KeyId, Plaintext })))
   const whole = await until(
     () => historyOf(instance, 'alias/old'),

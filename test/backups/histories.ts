@@ -188,7 +188,7 @@ export const kmsStateOf = (world: World, KeyId: string): Promise<string> =>
 const deleteKmsKey: Action = async (world) => {
   const scheduled = await onKmsKey('ScheduleKeyDeletion', { PendingWindowInDays: PENDING_DAYS })(world)
   if (scheduled === undefined) return undefined
-  succeeded(await world.instance.hsmlab('clock', 'forward', `${PENDING_DAYS + 1}d`))
+  succeeded(await world.instance.hsmlab('clock', 'forward', `${PENDING_DAYS + 1}d`, '--yes'))
   for (const KeyId of world.kmsKeys.keys())
     await until(
       () => kmsStateOf(world, KeyId),

@@ -141,13 +141,13 @@ test.serial(
     await generate('kept')
     const { backupId, hsmId } = JSON.parse(await succeeds('create --json')) as Record<'backupId' | 'hsmId', string>
     await cli('key delete --filter attr.label=kept')
-    await instance.hsmlab('chaos', 'lose-storage', hsmId)
+    await instance.hsmlab('chaos', 'lose-storage', hsmId, '--yes')
     await untilTrue(
       async () => (await hsmsOf(instance)).filter((hsm) => hsm.hsmId !== hsmId && hsm.state === 'ACTIVE').length === 3,
     )
     const shown = await backup(`show ${backupId}`)
     t.like([shown.status, /Could not be checked/.test(shown.text)], [1, true], shown.text)
-    await succeeds(`restore ${backupId} --key kept`, { CLOUDHSM_ROLE: ADMIN.role, CLOUDHSM_PIN: ADMIN.pin })
+    await succeeds(`restore ${backupId} --key kept --yes`, { CLOUDHSM_ROLE: ADMIN.role, CLOUDHSM_PIN: ADMIN.pin })
     t.regex(await cli('key list --filter attr.label=kept'), /"total_key_count": 1/)
 
     await instance.stop()

@@ -227,7 +227,7 @@ test.serial('object-level calls appear in trails that select them, but not in th
 test.serial('the scheduled deletion of a key is recorded as a service event of KMS', async (t) => {
   const KeyId = await createKey('to be deleted')
   await json('kms', 'ScheduleKeyDeletion', { KeyId, PendingWindowInDays: 7 })
-  await home.hsmlab('clock', 'forward', '8d')
+  await home.hsmlab('clock', 'forward', '8d', '--yes')
   const LookupAttributes = [{ AttributeKey: 'EventName', AttributeValue: 'DeleteKey' }]
   const { Events } = (await until(
     () => json('cloudtrail', 'LookupEvents', { LookupAttributes }),

@@ -118,7 +118,7 @@ test.serial('tagging networks and reading other objects still work while EBS and
   await t.throwsAsync(ec2('DescribeVolumes', {}), { message: /EBS is stopped/ })
   t.is(await read('c'), 'third')
   await t.throwsAsync(read('a'), { message: /KMS is stopped/ })
-  t.regex((await home.hsmlab('clock', 'forward', '1d')).text, /KMS is stopped/)
+  t.regex((await home.hsmlab('clock', 'forward', '1d', '--yes')).text, /KMS is stopped/)
 })
 
 test.serial('hsmlab starts when every log has lost its head file, and one repair restores all services', async (t) => {

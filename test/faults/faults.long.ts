@@ -110,7 +110,7 @@ test.serial('a tampered or corrupted HSM is replaced, and never returns a wrong 
   const damaged: string[] = []
   for (const [zone, fault] of ['tamper', 'flip-bit', 'torn-write', 'roll-back', 'lose-storage'].entries()) {
     const lost = (await hsmsOf(instance))[zone % 3]
-    await succeeds(t, instance, 'chaos', fault, lost?.hsmId ?? '')
+    await succeeds(t, instance, 'chaos', fault, lost?.hsmId ?? '', '--yes')
     await replaced(t, instance, lost)
     noneFailed(t, signers, fault)
     if (fault !== 'tamper') damaged.push(lost?.hsmId ?? '')

@@ -4,7 +4,7 @@ import { faultNames } from '@hsmlab/protocol/local'
 /**
  * How a command treats a lived-in instance.
  * - `spares`: the ledger is the same afterwards. `exits`: its exit codes, by default 0. `isEndless`: it runs until Ctrl-C.
- * - `destroys`: the ledger loses only what the command has named on standard error.
+ * - `destroys`: the ledger loses only what the command has named on standard error, and only with `--yes`.
  * - `resets`: the user has asked to lose all data, and only the foreign files must stay.
  * - `catalogue`: each of its entries is a case of its own.
  */

@@ -17,7 +17,7 @@ test("a controller on another host is repaired with the region's folder, and the
     await succeeds(t, host, 'join', token, '--port', '0', '--detach')
   }
   // Adds a record to the newest file of the controller's log.
-  await succeeds(t, instance, 'clock', 'forward', '1m')
+  await succeeds(t, instance, 'clock', 'forward', '1m', '--yes')
   for (const host of [controller, region]) await succeeds(t, host, 'down')
   await harmLevelLog(join(controller.data, 'controller'), { type: 'flip-bit' })
 

@@ -66,6 +66,8 @@ export type FaultCase = Readonly<{
   args?: Arguments
   prepare: (lab: LivedIn) => Promise<string>
   lost: ReadonlyArray<string>
+  /** Matches a lost deletion or protection in the list. */
+  undone?: RegExp
   isUnchecked?: boolean
 }>
 
@@ -206,13 +208,14 @@ export const FAULT_CASES: ReadonlyArray<FaultCase> = [
       return lab.id(0)
     },
     lost: BOTH,
+    undone: /deletion of the key "everywhere"/,
   },
 ]
 
 /** Compares the list that the fault prints with what is missing after the replacement. */
 export const runFaultCase = async (
   t: ExecutionContext,
-  { hsms, fault, args, prepare, lost, isUnchecked = false }: FaultCase,
+  { hsms, fault, args, prepare, lost, undone, isUnchecked = false }: FaultCase,
 ): Promise<void> => {
   if (args === NATS) {
     const binary = requireTool(t, 'nats-server')
@@ -221,7 +224,14 @@ export const runFaultCase = async (
   }
   const lab = await livedIn(t, hsms, args)
   const target = await prepare(lab)
-  const printed = await lab.chaos(`${fault} ${target}`)
+  const needsYes = lost.length > 0 || isUnchecked
+  if (needsYes) {
+    const refused = await lab.instance.hsmlab('chaos', fault, target)
+    t.is(refused.status, 1, refused.text)
+    t.regex(refused.stderr, /Nothing was changed\. Add --yes/)
+  }
+  const printed = await lab.chaos(`${fault} ${target}${needsYes ? ' --yes' : ''}`)
+  if (undone !== undefined) t.regex(printed, undone)
   await lab.chaos('heal')
   await lab.replaced(target)
   // The keys of an HSM that has left are saved some time after its heal.

@@ -42,6 +42,7 @@ test.serial('at a terminal a destruction asks, and a refusal changes nothing', a
     t.like(declined, { status: 1, hasAsked: true }, declined.screen)
     t.regex(declined.screen, /destroys:[^]*(key "only"|backup "backup-)[^]*Nothing was changed/)
   }
+  t.like(await atTerminal(t, instance, `chaos tamper ${id(0)} --json`, 'y'), { status: 1, hasAsked: false })
   t.deepEqual(await missing(), [])
   t.true((await instance.asked<{ aheadMillis: number }>('clock')).aheadMillis < 60_000)
   t.like(await atTerminal(t, instance, 'clock forward 1m', 'n'), { status: 0, hasAsked: false })
@@ -50,7 +51,7 @@ test.serial('at a terminal a destruction asks, and a refusal changes nothing', a
   t.deepEqual(await missing(), ['key only', 'user only'])
   for (const [fault, option] of [
     ['tamper', '--yes'],
-    ['lose-storage', '--json'],
+    ['lose-storage', '--json --yes'],
     ['flip-bit', '--yes'],
   ]) {
     await create('again')
@@ -76,7 +77,18 @@ test.serial(
     t.is(await chaos(`tamper ${id(1)}`), '')
     const { HSMLAB_API_URL: HSMLAB_URL, HSMLAB_API_TOKEN } = instance.env
     const env = { ...process.env, HSMLAB_URL, HSMLAB_API_TOKEN }
-    const { status, stdout, stderr } = await run(NODE, [bin('hsmlab'), 'chaos', 'tamper', id(0), '--json'], { env })
+    const tamper = [bin('hsmlab'), 'chaos', 'tamper', id(0), '--json']
+    const unconfirmed = await run(NODE, tamper, { env })
+    t.is(unconfirmed.status, 1)
+    t.regex(unconfirmed.stdout.toString(), /"NotConfirmed".*current password of .*saved.*Add --yes/)
+    const answer = await fetch(`${HSMLAB_URL}/v1/faults`, {
+      method: 'POST',
+      headers: { authorization: `Bearer ${HSMLAB_API_TOKEN}` },
+      body: JSON.stringify({ fault: 'tamper', hsm: id(0) }),
+    })
+    t.is(answer.status, 409)
+    t.like(await answer.json(), { code: 'NotConfirmed', losses: [{ kind: 'kms-key', id: KeyMetadata?.Arn }] })
+    const { status, stdout, stderr } = await run(NODE, [...tamper, '--yes'], { env })
     t.deepEqual([status, JSON.parse(stdout.toString())], [0, { hsmIds: [id(0)] }])
     t.true(stderr.includes(`KMS key "${KeyMetadata?.Arn}"`), stderr)
     t.regex(stderr, /current password of "saved" \(crypto-user\)/)
@@ -95,7 +107,7 @@ test.serial(
     t.not(newer, backupId)
     const refused = await instance.hsmlab('chaos', 'tamper', second)
     t.regex(refused.stderr, /^hsmlab: \S+ is switched off/)
-    const [, hint = ''] = /key "only".*: hsmlab backup (restore .*)/.exec(await chaos(`tamper ${first}`)) ?? []
+    const [, hint = ''] = /key "only".*: hsmlab backup (restore .*)/.exec(await chaos(`tamper ${first} --yes`)) ?? []
     t.true(hint.includes(newer), hint)
     await chaos('heal')
     await replaced(first)
@@ -110,6 +122,18 @@ test.serial('a temporary instance names nothing', async (t) => {
   await makeKey(t, instance, 'only')
   const { status, stderr } = await instance.hsmlab('clock', 'forward', '100d')
   t.deepEqual([status, stderr], [0, ''])
+})
+
+test.serial('a key that would return less protected needs --yes in a script', async (t) => {
+  const { create, cli, succeeds, isRefused, missing } = await livedIn(t, 1)
+  await create('guarded')
+  const backupId = await succeeds('create')
+  await cli('key set-attribute --filter attr.label=guarded --name encrypt --value false')
+  await cli('key delete --filter attr.label=guarded')
+  await isRefused(`restore ${backupId} --key guarded`, /less protection[^]*encrypt[^]*Nothing was changed\. Add --yes/)
+  t.deepEqual(await missing(), ['key guarded'])
+  await succeeds(`restore ${backupId} --key guarded --yes`)
+  t.deepEqual(await missing(), [])
 })
 
 test.serial('clock forward names exactly the backups, KMS keys and objects that are gone afterwards', async (t) => {
@@ -173,7 +197,7 @@ test.serial('clock forward names exactly the backups, KMS keys and objects that 
     if (retention !== undefined)
       await hsm.modifyCluster({ ClusterId, BackupRetentionPolicy: { Type: 'DAYS', Value: retention } })
     const before = await existing()
-    const { status, stderr, text } = await instance.hsmlab('clock', 'forward', `${distance}`)
+    const { status, stderr, text } = await instance.hsmlab('clock', 'forward', `${distance}`, '--yes')
     t.is(status, 0, text)
     const after = await existing()
     const named = [...stderr.matchAll(/^ +(.+) "(.+)"/gm)]

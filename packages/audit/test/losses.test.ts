@@ -1,10 +1,11 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { HSM_RETURN } from '@hsmlab/domain/hsm'
 import type { Fault, Loss } from '@hsmlab/protocol/local'
 import type { Logs } from '../src/logs/log-source.ts'
 import { faultLossesIn } from '../src/losses/fault-losses.ts'
 import { FIRST, SECOND } from './support/memory-logs.ts'
-import { control, destroy, generate, hsm, logsOf, onBoth, replicate, type Script, user } from './support/script.ts'
+import { change, control, destroy, generate, hsm, logsOf, NEW, onBoth, replicate, type Script, share, user } from './support/script.ts'
 
 const PROVISIONED: Script = [FIRST, SECOND].map((hsmId) =>
   control('HsmProvisioned', { hsmId, serialNumber: '1', identityKey: 'AAAA' }),
@@ -27,10 +28,12 @@ const backup = (backupId: string): Script => {
 }
 const [OLDER, NEWER] = ['backup-aaaaaaaaaaa', 'backup-bbbbbbbbbbb']
 
-const nameOf = (loss: Loss): string =>
-  'clusterId' in loss
-    ? `${loss.kind} ${'label' in loss ? loss.label : loss.username}${loss.backupId ? ` in ${loss.backupId}` : ''}`
-    : loss.kind
+const nameOf = (loss: Loss): string => {
+  if (loss.kind === 'policy') return `policy: ${loss.change}`
+  if (!('clusterId' in loss)) return loss.kind
+  const details = `${loss.backupId ? ` in ${loss.backupId}` : ''}${loss.change ? `: ${loss.change}` : ''}`
+  return `${loss.kind} ${'label' in loss ? loss.label : loss.username}${details}`
+}
 
 type Situation = Readonly<{ off?: string; unread?: string; damaged?: string; damagedBackup?: string }>
 
@@ -58,8 +61,67 @@ test('a destroyed HSM takes along what no other HSM has, even one that is off', 
   t.deepEqual(await lost(ONLY_ON_FIRST, [{ ...TAMPER, hsm: SECOND }]), [])
 })
 
-test('a deleted key is no loss, whichever HSM has its tombstone', async (t) => {
-  t.deepEqual(await lost([generate(1, 'a'), destroy(1, SECOND), replicate(2, 'b'), destroy(2)], [TAMPER]), [])
+test('a deleted key is no loss if the other HSM has its tombstone, or never had the key', async (t) => {
+  t.deepEqual(await lost([generate(1, 'a'), destroy(1, SECOND), generate(2, 'b'), destroy(2)], [TAMPER]), [])
+})
+
+const BOB = onBoth('UserCreated', { ...user('bob'), changedAt: 1 })
+const KEY = [generate(1, 'k', { CKA_EXTRACTABLE: true }), replicate(1, 'k', { CKA_EXTRACTABLE: true })]
+const byAdmin = (type: string, data: object): Script => onBoth(type, { ...user('admin', 'admin'), ...data })
+const TIGHTEN = change(1, 'k', { CKA_EXTRACTABLE: false }, 2)
+
+/** A history, a change on both HSMs, and its loss. */
+const CHANGES: ReadonlyArray<readonly [Script, Script, ReadonlyArray<string>]> = [
+  [KEY, [destroy(1), destroy(1, SECOND)], ['key-deletion k']],
+  [KEY, [TIGHTEN, { ...TIGHTEN, log: SECOND }], ['key-protection k: extractable changes from false to true']],
+  [
+    [...BOB, generate(1, 'k'), replicate(1, 'k'), ...share(1, 'k', true, 2)],
+    share(1, 'k', false, 3),
+    ['key-protection k: shared with bob again'],
+  ],
+  [[generate(1, 'k'), replicate(1, 'k'), ...share(1, 'k', true, 2)], share(1, 'k', false, 3), []],
+  [BOB, onBoth('UserDeleted', { ...user('bob'), changedAt: 2 }), ['user-deletion bob']],
+  [
+    BOB,
+    onBoth('PasswordChanged', { ...user('bob'), changedAt: 2, signer: { publicKey: 'AAAA', mfa: true } }),
+    ['password bob', 'user-protection bob: no second factor is needed'],
+  ],
+  [
+    BOB,
+    Array.from({ length: 6 }, () => onBoth('LoginRefused', { ...user('bob'), hsmReturn: HSM_RETURN.loginFailure })).flat(),
+    ['user-protection bob: the lockout ends'],
+  ],
+  [[], byAdmin('QuorumValueSet', { service: 'user', value: 2 }), ['policy: user-quorum changes from 2 to 1']],
+  [[], byAdmin('MtlsLevelSet', { level: 'cluster' }), ['policy: mtls-enforcement changes from cluster to none']],
+]
+const on = (hsmId: string, script: Script): Script => script.filter(({ log }) => log === hsmId)
+
+test('a deletion or a tightened protection is lost only if no other HSM knows it', async (t) => {
+  for (const [history, changes, named] of CHANGES) {
+    t.deepEqual(await lost([...history, ...on(FIRST, changes)], [TAMPER]), [...named])
+    t.deepEqual(await lost([...history, ...on(FIRST, changes)], [REPLACE], { off: FIRST }), [...named])
+    t.deepEqual(await lost([...history, ...on(FIRST, changes)], [REPLACE]), [], `${named} is handed over`)
+    t.deepEqual(await lost([...history, ...on(SECOND, changes)], [TAMPER]), [], `${named} is on the other HSM`)
+    t.deepEqual(await lost([...history, ...changes], [TAMPER]), [], `${named} is on both HSMs`)
+  }
+})
+
+test('a deletion or a tightened protection is lost if the restored backup is older', async (t) => {
+  for (const [history, changes, named] of CHANGES) {
+    t.deepEqual(await lost([...history, ...backup(OLDER), ...changes], BOTH), [...named])
+    t.deepEqual(await lost([...history, ...changes, ...backup(OLDER)], BOTH), [], String(named))
+  }
+})
+
+test('the users of an HSM that is already being replaced are not lost a second time', async (t) => {
+  const place = { availabilityZone: 'us-east-1b', subnetId: 'subnet-00000000000000000', eniId: 'eni-00000000000000003' }
+  const successor = { hsmId: NEW, lane: 3, origin: 'backup', eniIp: '10.0.0.11', ...place }
+  const faults = [{ ...TAMPER, hsm: SECOND }]
+  const script = [hsm('UserCreated', user('bob'), SECOND)]
+  t.deepEqual(await lost(script, faults), ['user bob'])
+  // The replacement has named that user already.
+  const replacement = [control('HsmCreationStarted', successor), control('HsmRetirementScheduled', { hsmId: SECOND, replacementId: NEW })]
+  t.deepEqual(await lost([...script, ...replacement], faults), [])
 })
 
 test('a password that only the destroyed HSM has is lost', async (t) => {

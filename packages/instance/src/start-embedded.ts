@@ -126,6 +126,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     hasIam: options.iam !== undefined,
     stop: requestStop,
     resetHandlers: resets.handlers,
+    isTemporary: options.isTemporary,
     writeLogs,
   })
   if (E.isLeft(operator)) return abandon(closers, operator.left)

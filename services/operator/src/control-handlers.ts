@@ -157,8 +157,7 @@ const unlimitedHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethods> =>
       return E.isLeft(held) ? held : E.right({ isHeld: held.right.some(({ isHeld }) => isHeld) })
     },
     ...clockHandlers({ clock, dueWork, proxies, controller }),
-    // Only a temporary instance has its logs in memory.
-    ...lossHandlers(deps, deps.writeLogs !== undefined),
+    ...lossHandlers(deps, deps.isTemporary === true),
     ...everyLogHandlers(deps),
     clientSettings: async () => {
       const { results, failures } = await callEach(proxies, (proxy) => proxy.clientSettings())

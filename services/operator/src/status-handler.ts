@@ -49,8 +49,8 @@ export type StatusDeps = ServiceApis &
     monitor?: Monitor | undefined
     /** The operator's log. Missing in the playground. */
     ownLog?: Readonly<{ problems: () => ReadonlyArray<LogProblem>; loaded: () => Promise<unknown> }> | undefined
-    /** Only a temporary instance has its logs in memory, and this call to write them. */
-    writeLogs?: unknown
+    /** The instance's data ends with it. */
+    isTemporary?: boolean | undefined
     /** Missing for a temporary instance, and in the playground. */
     measureDisk?: (() => Promise<DiskUsage>) | undefined
     /** Missing if all services are in this process. */
@@ -167,7 +167,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       dataDirectory,
       startedAtMicros,
       ...(facts.region !== undefined && { region: facts.region }),
-      ...(deps.writeLogs !== undefined && { isTemporary: true }),
+      ...(deps.isTemporary === true && { isTemporary: true }),
       ...clusters,
       ...(aws !== undefined && E.isRight(aws) && { awsPrograms: aws.right.programs }),
       ...(facts.strict !== undefined && { strict: facts.strict }),

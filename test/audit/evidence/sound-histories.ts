@@ -47,7 +47,7 @@ const replaceBy =
   (fault: string): History =>
   async (t, home) => {
     const exporter = await exportKey(t, home)
-    await succeeds(t, home, 'chaos', fault, exporter)
+    await succeeds(t, home, 'chaos', fault, exporter, '--yes')
     await until(
       () => hsmsOf(home),
       (hsms) => hsms.every(({ hsmId }) => hsmId !== exporter),
@@ -62,7 +62,7 @@ const expireBackups: History = async (t, home) => {
     ClusterId: (await describe())?.ClusterId,
     BackupRetentionPolicy: { Type: 'DAYS', Value: '7' },
   })
-  for (let week = 0; week < 2; week++) await succeeds(t, home, 'clock', 'forward', '8d')
+  for (let week = 0; week < 2; week++) await succeeds(t, home, 'clock', 'forward', '8d', '--yes')
   await until(
     () => backupIds(['READY', 'PENDING_DELETION']),
     (now) => before.some((id) => !now.includes(id)),

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { foldOf } from '@hsmlab/aws-kit'
-import { allClusters, type Cluster, hsmsOf } from '@hsmlab/domain/cluster'
+import { allClusters, type Cluster, hsmsOf, isClone } from '@hsmlab/domain/cluster'
 import type { AsyncResult, Loss } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
 import { foldController } from '../backups/list-backups.ts'
@@ -24,7 +24,8 @@ export const clockLosses = (dataDirectory: string, millis: number): AsyncResult<
     const untilMicros = nowMicros + millis * 1000
     const backups = allClusters(controller.right.plane).flatMap((cluster) =>
       cluster.backups
-        .filter(({ state }) => state !== 'DELETED')
+        // A restore has deleted the backups of its temporary clone, which were never the user's.
+        .filter(({ state }) => state !== 'DELETED' && !(state === 'PENDING_DELETION' && isClone(cluster)))
         .filter(
           (each) => (endOf(withActiveHsms(cluster), each, nowMicros, dayMicros).untilMicros ?? Infinity) <= untilMicros,
         )

@@ -13,7 +13,8 @@ import type { Logs } from '../logs/log-source.ts'
 import { problemOfLog, serviceAway } from '../logs/out-of-reach.ts'
 import { isDamage } from '../problem.ts'
 import { foldLog, hsmFold } from '../replay/fold.ts'
-import { type ContentLoss, holdersAfter, itemsOf, missingFrom } from './hsm-losses.ts'
+import { type ContentLoss, heldItems, type Holders, holdersAfter, itemsOf, missingFrom } from './hsm-losses.ts'
+import { lostDeletions, lostProtections } from './lost-protections.ts'
 import { forecast, type Losses, unchecked } from './loss-logs.ts'
 
 type Evidence = Pick<Catalogue, 'digestOf'> & Readonly<{ logs: Logs; active: ReadonlyArray<Fault> }>
@@ -89,28 +90,39 @@ const clusterLosses = async (
     if (E.isLeft(read) && (running.has(hsmId) || !isDamage(read.left))) unread.set(hsmId, read.left)
   }
   const isIntact = (hsmId: string): boolean => states.has(hsmId) || unread.has(hsmId)
-  const { now, keys, users } = holdersAfter(cluster, faults, { isIntact, running, active })
-  const itemsOn = (hsmIds: ReadonlyArray<string>) => itemsOf(hsmIds.map((hsmId) => states.get(hsmId)))
-  const before = itemsOn(now)
-  const after = [
-    ...itemsOn(keys).filter(({ kind }) => kind === 'key'),
-    ...itemsOn(users).filter(({ kind }) => kind === 'user'),
-  ]
-  let lost = missingFrom(clusterId, before, after)
+  const holders = (injected: ReadonlyArray<Fault>): Holders => holdersAfter(cluster, injected, { isIntact, running, active })
+  const statesOf = ({ keys, users }: Holders): Holders<HsmState> => ({
+    keys: keys.flatMap((hsmId) => states.get(hsmId) ?? []),
+    users: users.flatMap((hsmId) => states.get(hsmId) ?? []),
+  })
+  const [now, after] = [holders([]), holders(faults)]
+  const before = heldItems(statesOf(now))
+  const compareWith = (left: Holders<HsmState>) => {
+    const items = heldItems(left)
+    return {
+      missing: missingFrom(clusterId, before, items),
+      undone: [...lostDeletions(clusterId, before, items), ...lostProtections(clusterId, statesOf(now), left)],
+    }
+  }
+  let lost = compareWith(statesOf(after))
+  const isHarmless = lost.missing.length + lost.undone.length === 0
   // An unread HSM matters if it is harmed, or if it may have a copy of something that seems lost.
-  const problems = now.flatMap((hsmId) => (lost.length > 0 || !users.includes(hsmId) ? (unread.get(hsmId) ?? []) : []))
-  if (problems.length > 0 || lost.length === 0) return problems.map(unchecked)
+  const isHarmed = (hsmId: string): boolean =>
+    !after.keys.includes(hsmId) || (now.users.includes(hsmId) && !after.users.includes(hsmId))
+  const problems = now.keys.flatMap((hsmId) => (!isHarmless || isHarmed(hsmId) ? (unread.get(hsmId) ?? []) : []))
+  if (problems.length > 0 || isHarmless) return problems.map(unchecked)
 
   const backups = await backupContents(evidence, cluster)
   const contents = E.isRight(backups) ? backups.right : new Map<string, never>()
-  const restored = keys.length === 0 ? restorableFrom(cluster)?.backupId : undefined
+  const restored = after.keys.length === 0 ? restorableFrom(cluster)?.backupId : undefined
   if (restored !== undefined && E.isLeft(backups)) return [unchecked(backups.left)]
   if (restored !== undefined && contents.has(restored)) {
     const content = contents.get(restored)
     if (content === undefined) return [unchecked({ message: `No readable log has the content of ${restored}.` })]
-    lost = missingFrom(clusterId, before, itemsOf([content]))
+    lost = compareWith({ keys: [content], users: [content] })
   }
-  return [...(await kmsLosses(logs, clusterId, lost)), ...withBackupIds(lost, before, contents)]
+  const { missing, undone } = lost
+  return [...(await kmsLosses(logs, clusterId, missing)), ...withBackupIds(missing, before, contents), ...undone]
 }
 
 /** What the clusters would lose if all `faults` happened now, during the `active` faults. */

@@ -6,21 +6,23 @@
  * - A key survives on any HSM that is not destroyed, even one that is off now. A retired HSM hands its keys over, unless
  *   `kill-hsm` keeps it off: the controller then gives up on it, and no heal starts it again.
  * - A user survives on an HSM that stays, or on the HSM from whose backup the successor of a retired HSM is restored.
+ * - A deletion or a tightened protection survives in the same way as its key or user.
+ * - An HSM that is already being replaced or deleted counts as retired.
  * - If no HSM with content is left, the controller restores the newest backup.
  */
 
 import { backupSource } from '@hsmlab/controller'
-import { type Cluster, hasContent, hsmsOf } from '@hsmlab/domain/cluster'
+import { type Cluster, hasContent, hsmsOf, successorOf } from '@hsmlab/domain/cluster'
 import type { HsmState } from '@hsmlab/domain/hsm'
 import { type Fault, harmedHsms, type Loss } from '@hsmlab/protocol/local'
 import { contentItems } from '../backups/backup-contents.ts'
 import { hasContents } from '../diff/cluster-items.ts'
 import type { Item } from '../diff/item.ts'
 
-export type ContentLoss = Extract<Loss, Readonly<{ clusterId: string }>>
+export type ContentLoss = Extract<Loss, Readonly<{ handle: string } | { username: string }>>
 
-/** The HSMs that have the cluster's content now, and those whose keys and users it has afterwards. */
-export type Holders = Readonly<Record<'now' | 'keys' | 'users', ReadonlyArray<string>>>
+/** The HSMs whose keys a cluster keeps, and those whose users and policies it keeps. */
+export type Holders<Hsm = string> = Readonly<Record<'keys' | 'users', ReadonlyArray<Hsm>>>
 
 /** `isIntact` is false for an HSM that has lost its content. */
 type Conditions = Readonly<{
@@ -34,22 +36,30 @@ export const holdersAfter = (
   faults: ReadonlyArray<Fault>,
   { isIntact, running, active }: Conditions,
 ): Holders => {
-  const [destroyed, retired] = [harmedHsms(faults, 'destroys'), harmedHsms(faults, 'retires')]
-  const now: ReadonlyArray<string> = hsmsOf(cluster).flatMap((hsm) =>
-    hasContent(hsm) && isIntact(hsm.hsmId) ? hsm.hsmId : [],
+  const leaving = hsmsOf(cluster).flatMap(({ hsmId, state }) =>
+    state === 'DELETE_IN_PROGRESS' || successorOf(cluster, hsmId) !== undefined ? hsmId : [],
   )
-  const left = now.filter((hsmId) => !destroyed.includes(hsmId))
+  const [destroyed, retired] = [harmedHsms(faults, 'destroys'), [...leaving, ...harmedHsms(faults, 'retires')]]
+  const left: ReadonlyArray<string> = hsmsOf(cluster).flatMap((hsm) =>
+    hasContent(hsm) && isIntact(hsm.hsmId) && !destroyed.includes(hsm.hsmId) ? hsm.hsmId : [],
+  )
   const sight = (hsmId: string) => ({ troubles: left.includes(hsmId) && running.has(hsmId) ? 0 : 1 })
   const source = backupSource(cluster, { sight })?.hsmId
   const users = left.filter((hsmId) => !retired.includes(hsmId) || (hsmId === source && running.has(hsmId)))
   // Without another source, the successor waits for the retired HSM.
-  if (users.length === 0) return { now, keys: left, users: left }
+  if (users.length === 0) return { keys: left, users: left }
   const isOff = (hsmId: string): boolean => active.some((each) => each.fault === 'kill-hsm' && each.hsm === hsmId)
-  return { now, keys: left.filter((hsmId) => users.includes(hsmId) || !isOff(hsmId)), users }
+  return { keys: left.filter((hsmId) => users.includes(hsmId) || !isOff(hsmId)), users }
 }
 
 export const itemsOf = (hsms: ReadonlyArray<HsmState | undefined>): ReadonlyArray<Item> =>
   contentItems(hsms.filter((hsm): hsm is HsmState => hsm !== undefined && hasContents(hsm)))
+
+/** The keys, certificates and users that a cluster has from these HSMs. */
+export const heldItems = ({ keys, users }: Holders<HsmState>): ReadonlyArray<Item> => [
+  ...itemsOf(users).filter(({ kind }) => kind === 'user'),
+  ...itemsOf(keys).filter(({ kind }) => kind === 'key'),
+]
 
 /** The users, passwords, keys and certificates of `before` that `after` lacks. */
 export const missingFrom = (

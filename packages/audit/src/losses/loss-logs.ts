@@ -16,7 +16,7 @@ export const unchecked = ({ message }: Pick<Problem, 'message'>): Loss => ({ kin
 
 /** Keys and objects can be many, so they come last, and only they are cut off. */
 const bounded = (all: ReadonlyArray<Loss>): Losses => {
-  const rank = ({ kind }: Loss): number => Number(kind === 'key' || kind === 'object')
+  const rank = ({ kind }: Loss): number => Number(kind.startsWith('key') || kind === 'object')
   let bytes = 0
   const losses = all
     .toSorted((a, b) => rank(a) - rank(b))

@@ -86,6 +86,7 @@ export type OperatorServerOptions = Readonly<{
     LocalHandlers<ControlMethods>,
     'checkpoint' | 'reset' | 'copyCheckpoint' | 'releaseWaits' | 'recordInstance' | keyof SuiteMethods
   >
+  isTemporary?: boolean | undefined
   /** Set if the instance keeps logs in memory. */
   writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
   /** Gets each call that needs the services. */
@@ -192,6 +193,7 @@ const openOperator = async (
     stop: options.stop,
     checkpointHint: runMode === 'compose' ? COMPOSE_CHECKPOINT_HINT : undefined,
     holdWrites: runMode === 'compose' ? undefined : (pid) => holdWrites(options.root, pid),
+    isTemporary: options.isTemporary,
     writeLogs: options.writeLogs,
     measureDisk: options.writeLogs === undefined ? diskMeter(options.root) : undefined,
     ...historyReader(options.root),

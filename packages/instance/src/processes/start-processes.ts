@@ -35,6 +35,7 @@ export type ProcessesOptions = Omit<EmbeddedOptions, 'controllerSettings' | 'iam
     nats: NatsAccess
     /** The data folder has just been unpacked from a saved state. */
     isRestored?: boolean
+    isTemporary?: boolean | undefined
     timeScale: 'fast' | 'real'
     /** HSMs that one account may have in a Region; default: CloudHSM's. */
     hsmQuota?: number | undefined
@@ -224,6 +225,7 @@ export const startProcesses = async (options: ProcessesRequest): Promise<E.Eithe
     root,
     console: options.console,
     runMode: 'processes',
+    isTemporary: options.isTemporary,
     onChaos: (created) => {
       chaos = created
     },

@@ -17,7 +17,7 @@ export type ApiOperation = Readonly<{
   /** Parameters in the query. Those that `required` does not name are optional. */
   query?: FaultParams
   required?: ReadonlyArray<string>
-  /** The members of its JSON body, all required except flags; or a fault, with `forMillis` among its values. */
+  /** The members of its JSON body, all required except flags; or a fault, with `forMillis` and `confirm` among its values. */
   body?: FaultParams | 'fault'
   result: t.Mixed
 }>
@@ -28,6 +28,8 @@ export const FOR_MILLIS_PARAM = numberParam(
   1,
   FAULT_MILLIS_MAX,
 )
+
+export const CONFIRM_PARAM = flagParam('confirm the losses that the error NotConfirmed lists')
 
 const { chaosInject, chaosList, chaosHeal, clock, startRecording, stopRecording, recordedCalls } = CONTROL_METHODS
 
@@ -73,6 +75,7 @@ export const API_OPERATIONS = {
     body: {
       millis: numberParam('MILLIS', 'how far, in milliseconds', 1, FORWARD_MILLIS_MAX),
       keepSessions: flagParam('do not count the skipped time against STS sessions'),
+      confirm: CONFIRM_PARAM,
     },
     result: t.intersection([RegionTime, t.strict({ isComplete: t.boolean, done: t.readonlyArray(WorkDone) })]),
   },

@@ -276,4 +276,4 @@ export {
 } from './diagnosis.ts'
 export type { ExpectedHsm, FeedProblem, NatsConnection, Observation, ObserveMethods, Probe } from './observation.ts'
 export { BACKUP_METHODS, type ClusterSuccession } from './backup-methods.ts'
-export { endangersHsm, harmedHsms, type Loss, lossHeading, lossLines } from './losses.ts'
+export { endangersHsm, harmedHsms, type Loss, lossesOrUnchecked, lossHeading, lossLines, lossText } from './losses.ts'

@@ -1,7 +1,9 @@
+import { type Either, isRight } from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { groupedCountText, struct } from '@hsmlab/event-sourcing'
 import { visible } from '@hsmlab/user-files'
 import { Fault, type FaultName } from './faults.ts'
+import type { Problem } from './messages.ts'
 
 /**
  * `destroys`: the HSM loses its content, and the controller replaces it. `retires`: the HSM hands over its keys, but not its users.
@@ -37,19 +39,46 @@ const RESOURCE_NOUNS = {
   'database-snapshot': 'database snapshot',
 } as const
 
+const CONTENT_NOUNS = {
+  key: 'key',
+  certificate: 'certificate',
+  'key-deletion': 'deletion of the key',
+  'certificate-deletion': 'deletion of the certificate',
+  'key-protection': 'protection of the key',
+  user: 'user',
+  password: 'current password of',
+  'user-deletion': 'deletion of the user',
+  'user-protection': 'protection of the user',
+} as const
+
 const inCluster = { clusterId: t.string }
-const inBackup = { backupId: t.string }
+const details = { backupId: t.string, change: t.string }
 
 /**
  * Something that a command would end. `backupId`: the newest backup that still has it. `password`: the user stays, with an older password.
- * `name`: a key's aliases, or a backup's cluster. `more` counts the losses that did not fit into a response.
+ * A lost deletion brings its key or user back. `change`: how a protection is loosened. `name`: a key's aliases, or a backup's cluster.
+ * `more` counts the losses that did not fit into a response.
  */
 export const Loss = t.union([
   struct(
-    { kind: t.keyof({ key: null, certificate: null }), ...inCluster, handle: t.string, label: t.string },
-    inBackup,
+    {
+      kind: t.keyof({ key: null, certificate: null, 'key-deletion': null, 'certificate-deletion': null, 'key-protection': null }),
+      ...inCluster,
+      handle: t.string,
+      label: t.string,
+    },
+    details,
   ),
-  struct({ kind: t.keyof({ user: null, password: null }), ...inCluster, username: t.string, role: t.string }, inBackup),
+  struct(
+    {
+      kind: t.keyof({ user: null, password: null, 'user-deletion': null, 'user-protection': null }),
+      ...inCluster,
+      username: t.string,
+      role: t.string,
+    },
+    details,
+  ),
+  t.strict({ kind: t.literal('policy'), ...inCluster, change: t.string }),
   struct({ kind: t.keyof(RESOURCE_NOUNS), id: t.string }, { name: t.string }),
   t.strict({ kind: t.literal('unchecked'), reason: t.string }),
   t.strict({ kind: t.literal('more'), count: t.number }),
@@ -66,15 +95,20 @@ export const LOSS_METHODS = {
   clockLosses: { params: t.strict({ millis: t.number }), result: Losses },
 } as const
 
+/** A forecast that has failed is not an empty list. */
+export const lossesOrUnchecked = (forecast: Either<Problem, t.TypeOf<typeof Losses>>): ReadonlyArray<Loss> =>
+  isRight(forecast) ? forecast.right.losses : [{ kind: 'unchecked', reason: forecast.left.message }]
+
 const LINES_PER_KIND_MAX = 10
 
 const lossLine = (loss: Loss, quote: (text: string) => string): string => {
   if (loss.kind === 'unchecked') return `could not be checked: ${loss.reason}`
   if (loss.kind === 'more') return `and ${groupedCountText(loss.count, 'more item')}`
   if ('id' in loss) return `${RESOURCE_NOUNS[loss.kind]} ${quote(loss.id)}${loss.name ? ` (${loss.name})` : ''}`
-  const { kind, clusterId, backupId } = loss
+  if (loss.kind === 'policy') return `policy of ${loss.clusterId}: ${loss.change}`
+  const { kind, clusterId, backupId, change } = loss
   const what = 'handle' in loss ? `${quote(loss.label)} (${loss.handle})` : `${quote(loss.username)} (${loss.role})`
-  const line = `${kind === 'password' ? 'current password of' : kind} ${what} of ${clusterId}`
+  const line = `${CONTENT_NOUNS[kind]} ${what} of ${clusterId}${change === undefined ? '' : `: ${change}`}`
   if (backupId === undefined) return line
   const option = kind === 'key' ? ` --key ${loss.handle}` : ''
   return `${line}. A backup has it: hsmlab backup restore ${backupId}${option} --cluster ${clusterId}`
@@ -97,3 +131,7 @@ export const lossLines = (
 /** The sentence above `lossLines`. `action` is its subject, such as `tamper hsm-abcdefghijk`. */
 export const lossHeading = (action: string, losses: ReadonlyArray<Loss>): string =>
   `${action} ${losses.every(({ kind }) => kind === 'unchecked') ? 'may destroy data' : 'destroys'}:`
+
+/** The heading and the lines, as one text. */
+export const lossText = (action: string, losses: ReadonlyArray<Loss>, mark?: (text: string) => string): string =>
+  [lossHeading(action, losses), ...lossLines(losses, mark)].join('\n  ')

@@ -1,11 +1,12 @@
-import type * as t from 'io-ts'
+import * as t from 'io-ts'
 import { AuditGap } from './audit-repair.ts'
 import { RegionTime } from './control-methods.ts'
 import { ActiveFault, ApiStatus, ClusterStatus, EndedFault, HsmStatus } from './instance-status.ts'
 import type { FaultParams } from './fault-params.ts'
 import { Fault, faultKind, type FaultName, faultNames } from './faults.ts'
-import { API_OPERATIONS, type ApiOperation, FOR_MILLIS_PARAM } from './http-api.ts'
+import { API_OPERATIONS, type ApiOperation, CONFIRM_PARAM, FOR_MILLIS_PARAM } from './http-api.ts'
 import { codecSchema, type JsonSchema, paramSchema } from './json-schema.ts'
+import { endangersHsm, Loss } from './losses.ts'
 import { LocalError } from './messages.ts'
 import { ProgramCall } from './recording-methods.ts'
 
@@ -19,7 +20,8 @@ const NAMED: Readonly<Record<string, t.Any>> = {
   EndedFault,
   RegionTime,
   ProgramCall,
-  Error: LocalError,
+  Loss,
+  Error: t.intersection([LocalError, t.partial({ losses: t.readonlyArray(Loss) })]),
 }
 
 const pointer = (name: string): string => `#/components/schemas/${name}`
@@ -38,7 +40,7 @@ const typeName = (name: FaultName): string =>
 
 const faultSchema = (name: FaultName): JsonSchema => {
   const { summary, required, optional, anyOf, atOnce } = faultKind(name)
-  const params = { ...required, ...optional, ...(!atOnce && { forMillis: FOR_MILLIS_PARAM }) }
+  const params = { ...required, ...optional, ...(!atOnce && { forMillis: FOR_MILLIS_PARAM }), ...(endangersHsm(name) && { confirm: CONFIRM_PARAM }) }
   return {
     type: 'object',
     description: summary,
@@ -104,7 +106,7 @@ export const openApiDescription = (): JsonSchema => {
     paths,
     components: {
       securitySchemes: { token: { type: 'http', scheme: 'bearer' } },
-      responses: { Error: { description: 'Refused: `code` is for programs.', ...json(schemaOf(LocalError)) } },
+      responses: { Error: { description: 'Refused: `code` is for programs. `NotConfirmed` has `losses`.', ...json({ $ref: pointer('Error') }) } },
       schemas: {
         ...Object.fromEntries(Object.entries(NAMED).map(([name, codec]) => [name, codecSchema(codec, schemaOf)])),
         Fault: {

@@ -93,6 +93,8 @@ export interface RunningInstance {
   }>
   /** The alarms of CloudWatch, and the Region's time. */
   readonly alarms: () => AsyncResult<Readonly<{ nowMicros: number; alarms: ReadonlyArray<AlarmView> }>>
+  /** What a move of the Region's clock would delete. */
+  readonly clockLosses: (millis: number) => AsyncResult<Readonly<{ losses: ReadonlyArray<Loss> }>>
   /** Advances the Region's clock. This cannot be undone. */
   readonly forward: (millis: number) => AsyncResult<unknown>
   /** Starts to record the calls of programs. Resolves to the function that stops the recording and returns it. */

@@ -11,15 +11,17 @@ import {
   type FaultName,
   type InstanceStatus,
   type Loss,
-  lossHeading,
-  lossLines,
+  lossesOrUnchecked,
+  lossText,
 } from '@hsmlab/protocol/local'
+import { assertsAlarms } from '../file/alarms.ts'
 import { lastingEffectsOf, withFreeUserNames } from '../file/footprint.ts'
 import { placesIn } from '../file/places.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { actionsOf, usesKms } from '../file/uses.ts'
 import { keyStore, READY_MADE_ALIAS } from '../load/key-store.ts'
 import type { RunningInstance } from '../ports/instance.ts'
+import { moveMillisMax } from './alarm-watch.ts'
 import { chooseFaults } from './choose-faults.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import { loginProblemOf } from './load-target.ts'
@@ -31,7 +33,7 @@ export type Visit = Readonly<{
   isShipped: boolean
   seed: number
   log: (text: string) => void
-  /** Names the losses of `action`, and asks at a terminal. Left: the user has declined. */
+  /** Names the losses of `action`, and asks. Left: the user has not agreed. */
   confirm: (action: string, losses: ReadonlyArray<Loss>) => AsyncResult<void>
   signal: AbortSignal
 }>
@@ -64,18 +66,25 @@ const misfitOf = (
     : undefined
 }
 
-/** The sets of faults that a run may inject. An HSM that is chosen only during the run can be any of them. */
+/**
+ * The sets of faults that a run may inject. An HSM that is chosen only during the run can be any of them. The fault `removal` stands for
+ * the deletion of an HSM.
+ */
 const harmfulFaultsOf = async (
   scenario: Scenario,
   instance: RunningInstance,
   status: InstanceStatus,
+  removal: 'replace-hsm' | 'tamper',
 ): Promise<ReadonlyArray<ReadonlyArray<Fault>>> => {
   const places = clusterPlaces(instance, 1, (key) => key)
   places.number(status)
   const hsms = status.clusters[0]?.hsms ?? []
-  const steps = (scenario.timeline ?? []).flatMap((step) =>
-    step._tag === 'fault' && endangersHsm(step.fault['fault'] as FaultName) ? [step.fault] : [],
-  )
+  const steps = [
+    ...(scenario.timeline ?? []).flatMap((step) =>
+      step._tag === 'fault' && endangersHsm(step.fault['fault'] as FaultName) ? [step.fault] : [],
+    ),
+    ...actionsOf(scenario).flatMap((action) => (action.do === 'delete-hsm' ? { fault: removal, hsm: action.hsm } : [])),
+  ]
   // An incident aims at the HSM with the program's session keys.
   const isOpen = ({ hsm }: (typeof steps)[number]): boolean =>
     placesIn(hsm).some(
@@ -90,7 +99,7 @@ const harmfulFaultsOf = async (
   const certain = resolved.flatMap((fault) => (E.isRight(fault) ? [fault.right] : []))
   const open = [
     ...steps.filter(isOpen),
-    ...((scenario.setup?.hsms ?? Infinity) < hsms.length ? [{ fault: 'replace-hsm' }] : []),
+    ...((scenario.setup?.hsms ?? Infinity) < hsms.length ? [{ fault: removal }] : []),
   ]
   if (open.length === 0) return [certain]
   return hsms.map(({ hsmId: hsm }) => [...certain, ...open.map((step): unknown => ({ ...step, hsm })).filter(Fault.is)])
@@ -110,19 +119,32 @@ const userLossesOf = (scenario: Scenario, clusterId: string, existing: ReadonlyA
       : [],
   )
 
-const lossesOf = async (
+const faultLossesOf = async (
   scenario: Scenario,
   instance: RunningInstance,
   status: InstanceStatus,
 ): Promise<ReadonlyArray<Loss>> => {
-  const losses: Loss[] = []
-  for (const faults of await harmfulFaultsOf(scenario, instance, status)) {
-    const found = await instance.losses(faults)
-    losses.push(
-      ...(E.isRight(found) ? found.right.losses : [{ kind: 'unchecked', reason: found.left.message } as const]),
-    )
+  const lossesWith = async (removal: 'replace-hsm' | 'tamper'): Promise<ReadonlyArray<Loss>> => {
+    const losses: Loss[] = []
+    for (const faults of await harmfulFaultsOf(scenario, instance, status, removal))
+      losses.push(...lossesOrUnchecked(await instance.losses(faults)))
+    return losses
   }
-  return losses
+  const hsmCount = status.clusters[0]?.hsms.length ?? 0
+  const deletions = actionsOf(scenario).filter((action) => action.do === 'delete-hsm').length
+  const removes = deletions > 0 || (scenario.setup?.hsms ?? Infinity) < hsmCount
+  // A deleted HSM hands over its keys, but has no successor that could take its users and policies. A last HSM leaves them in a backup.
+  const withoutSuccessor = removes && hsmCount > 1 ? await lossesWith('tamper') : []
+  return [
+    ...(await lossesWith('replace-hsm')),
+    ...withoutSuccessor.filter((loss) => 'username' in loss || loss.kind === 'policy'),
+  ]
+}
+
+const clockLossesOf = async (scenario: Scenario, instance: RunningInstance): Promise<ReadonlyArray<Loss>> => {
+  if (!assertsAlarms(scenario)) return []
+  const seen = await instance.alarms()
+  return lossesOrUnchecked(E.isLeft(seen) ? seen : await instance.clockLosses(moveMillisMax(scenario, seen.right.alarms)))
 }
 
 /** Checks that a scenario may run on a permanent instance, and announces it. Left: nothing was changed. */
@@ -158,10 +180,10 @@ export const admitGuest = async (
   const scenario = isShipped ? withHsmCount(withFreeUserNames(fitted, users), hsmCount) : fitted
   const expanded = await chooseFaults(scenario, instance, status.right, visit.seed)
   if (E.isLeft(expanded)) return expanded
-  const found = [...(await lossesOf(scenario, instance, status.right)), ...userLossesOf(scenario, clusterId, users)]
+  const found = [...(await faultLossesOf(scenario, instance, status.right)), ...(await clockLossesOf(scenario, instance)), ...userLossesOf(scenario, clusterId, users)]
   const losses = [...new Map(found.map((loss) => [JSON.stringify(loss), loss])).values()]
   const action = `At worst, ${asked.name}`
-  if (isShipped && losses.length > 0) return refuse([lossHeading(action, losses), ...lossLines(losses)].join('\n  '))
+  if (isShipped && losses.length > 0) return refuse(lossText(action, losses))
 
   const count = (name: string): number => actionsOf(scenario).filter((each) => each.do === name).length
   const hsmsLeft = hsmCount + count('create-hsm') - count('delete-hsm')

@@ -45,6 +45,17 @@ const nextMinute = (micros: number): number => (Math.floor(micros / MINUTE_MICRO
 const windowOf = (alarms: ReadonlyArray<AlarmView>): number =>
   Math.max(0, ...alarms.map(({ periodSeconds, evaluationPeriods }) => periodSeconds * evaluationPeriods * 1e6))
 
+/** The furthest that a run moves the clock for these alarms: once to warm up, twice for each watched step, and once at its end. */
+export const moveMillisMax = (scenario: Scenario, alarms: ReadonlyArray<AlarmView>): number => {
+  const waits = [
+    windowOf(alarms) / 1000,
+    ...firesOf(scenario).flatMap(({ within, clearsWithin = 0 }) => [within, clearsWithin]),
+    ...quietOf(scenario).map((quiet) => quiet.for ?? 0),
+  ]
+  const steps = (scenario.timeline ?? []).filter((step) => isWatched(scenario, step)).length
+  return Math.ceil((2 * steps + 2) * (Math.max(...waits) + MINUTE_MICROS / 1000))
+}
+
 /** Caches the Region's time and alarms. An alarm stays in the cache after a step deletes it. */
 const regionOf = ({ instance, now, emit, signal }: AlarmWatchDeps) => {
   const alarms = new Map<string, AlarmView>()

@@ -55,6 +55,7 @@ export const runningInstance = async ({
     },
     ...faultCalls(control),
     alarms: () => control.call('alarms', {}),
+    clockLosses: (millis) => control.call('clockLosses', { millis }),
     forward: (millis) => control.call('clockForward', { millis }, () => undefined),
     record: () => recordCalls(control),
     holdCall: (hsmIds) => control.call('holdCall', { hsmIds }),

@@ -14,6 +14,8 @@ type World = Readonly<{
   holder?: number
   logins?: Readonly<Record<string, LoginState>>
   store?: string
+  /** What a fault on that HSM loses, in the place of that key. */
+  lost?: (fault: Fault) => ReadonlyArray<Loss>
   declines?: boolean
   isAway?: 'losses' | 'logins'
 }>
@@ -21,7 +23,7 @@ type World = Readonly<{
 const AWAY = E.left({ code: 'ServiceAway', message: 'no answer' })
 
 /** Admits a scenario to an instance of four HSMs, whose users are `bob` and `bob_2`. */
-const admit = async (body: string, { isShipped = true, holder, logins, store, declines, isAway }: World = {}) => {
+const admit = async (body: string, { isShipped = true, holder, lost, logins, store, declines, isAway }: World = {}) => {
   const hsms = HSMS.map((hsmId, i) => ({
     hsmId,
     availabilityZone: `us-east-1${'abcc'[i]}`,
@@ -51,11 +53,15 @@ const admit = async (body: string, { isShipped = true, holder, logins, store, de
           { isMember: false, users: ['carol'] },
         ],
       }),
+    alarms: async () => E.right({ nowMicros: 0, alarms: [{ periodSeconds: 60, evaluationPeriods: 5 }] }),
+    clockLosses: async (millis: number) => E.right({ losses: [{ kind: 'backup', id: `${millis / 60_000} minutes` }] }),
     losses: async (faults: ReadonlyArray<Fault>) =>
       isAway === 'losses' && faults.length > 0
         ? AWAY
         : E.right({
-            losses: faults.some((each) => 'hsm' in each && each.hsm === HSMS[holder ?? -1]) ? [PRECIOUS] : [],
+            losses: faults.flatMap((each) =>
+              'hsm' in each && each.hsm === HSMS[holder ?? -1] ? (lost?.(each) ?? [PRECIOUS]) : [],
+            ),
           }),
   } as unknown as RunningInstance
   const read = readScenario(`name: it\nduration: 9s\n${body}`)
@@ -123,6 +129,19 @@ test("the user's own file names each loss once, and runs unless the user decline
   t.is(asked.length, 3)
   t.like(scenario?.timeline?.[2], { action: { user: 'bob' } })
   t.is((await admit(body, { isShipped: false, holder: 0, declines: true })).refusal, 'declined')
+})
+
+test('a step that deletes an HSM names the users that only it has, but not the keys that it hands over', async (t) => {
+  const eve: Loss = { kind: 'user', clusterId: 'c', username: 'eve', role: 'admin' }
+  const lost = ({ fault }: Fault): ReadonlyArray<Loss> => (fault === 'tamper' ? [PRECIOUS, eve] : [])
+  const body = steps('do: delete-hsm, hsm: hsm-1')
+  t.deepEqual((await admit(body, { isShipped: false, holder: 0, lost })).asked, [eve])
+  t.deepEqual((await admit(body, { isShipped: false, holder: 1, lost })).asked, [])
+})
+
+test('a scenario with alarms names what its furthest move of the clock deletes', async (t) => {
+  const body = `${steps('fault: kill-hsm, hsm: hsm-1')}assertions: [{ alarmFires: { name: down, within: 9m } }]`
+  t.deepEqual((await admit(body, { isShipped: false })).asked, [{ kind: 'backup', id: '40 minutes' }])
 })
 
 test('a scenario is refused if it needs a published password that may not work, and only then', async (t) => {

@@ -13,7 +13,7 @@ import {
   valueFromArgument,
 } from '@hsmlab/protocol/local'
 import { hasToken, isFromOtherOrigin, isInTheClear, type PeerAt, TLS_REQUIRED } from '../console/guard.ts'
-import { apiOperations, type RequestValues, invalid } from './operations.ts'
+import { type ApiError, apiOperations, type RequestValues, invalid } from './operations.ts'
 
 const BODY_SIZE_MAX = 65_536
 const WHAT = '{what}'
@@ -49,8 +49,8 @@ const json = (status: number, value: unknown, headers: HttpResponse['headers'] =
   body: `${JSON.stringify(value)}\n`,
 })
 
-const refuse = ({ code, message }: LocalError, headers?: HttpResponse['headers']): HttpResponse =>
-  json(STATUSES[code] ?? 409, { code, message }, headers)
+const refuse = ({ code, message, losses }: ApiError, headers?: HttpResponse['headers']): HttpResponse =>
+  json(STATUSES[code] ?? 409, { code, message, losses }, headers)
 
 /** Ids, places and kinds of faults need no escapes in a path. */
 const isAt = ({ path: pattern }: ApiOperation, path: string): boolean =>

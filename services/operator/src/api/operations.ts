@@ -10,6 +10,9 @@ import {
   FOR_MILLIS_PARAM,
   type LocalError,
   type LocalHandlers,
+  type Loss,
+  lossesOrUnchecked,
+  lossText,
   readFault,
   refusalSummary,
   revisionOf,
@@ -20,6 +23,9 @@ import type { CallResult } from '../services.ts'
 
 /** The values of a request, from its path, its query or its body. */
 export type RequestValues = Readonly<Record<string, unknown>>
+
+/** `losses`: what the request would destroy, if it needs a confirmation. */
+export type ApiError = LocalError & Readonly<{ losses?: ReadonlyArray<Loss> }>
 
 export const invalid = (message: string): E.Either<LocalError, never> => E.left({ code: 'InvalidArgument', message })
 
@@ -39,6 +45,14 @@ const collecting = <Event>(events: Event[] = []): EventSink<Event> => ({
   onGone: () => undefined,
 })
 
+/** Refuses an action that would destroy something, or whose forecast has failed. */
+const refusalOfLosses = (action: string, forecast: Parameters<typeof lossesOrUnchecked>[0]): ApiError | undefined => {
+  const losses = lossesOrUnchecked(forecast)
+  if (losses.length === 0) return undefined
+  const message = `${lossText(action, losses)}\nNothing was changed. Add "confirm":true to the request to do it.`
+  return { code: 'NotConfirmed', message, losses }
+}
+
 const withSlot =
   (handler: LocalHandlers<ControlMethods>['checkpoint' | 'reset' | 'takeMissedFaults']) =>
   async (given: RequestValues): CallResult<unknown> => {
@@ -51,19 +65,26 @@ const withSlot =
 /** Implements the operations of the HTTP API with the methods of the control socket. */
 export const apiOperations = (
   handlers: LocalHandlers<ControlMethods>,
-): Readonly<Record<keyof ApiOperations, (given: RequestValues) => CallResult<unknown>>> => ({
+): Readonly<Record<keyof ApiOperations, (given: RequestValues) => Promise<E.Either<ApiError, unknown>>>> => ({
   getStatus: () => handlers.status({ diagnose: true }, collecting()),
   listFaults: () => handlers.chaosList({}, collecting()),
-  injectFault: async ({ forMillis, ...values }) => {
+  injectFault: async ({ forMillis, confirm = false, ...values }) => {
     const fault = readFault(values)
     if (E.isLeft(fault)) return invalid(fault.left)
     const request = { fault: fault.right, source: 'api', written: writtenArguments(values) } as const
-    if (forMillis === undefined) return handlers.chaosInject(request, collecting())
+    if (typeof confirm !== 'boolean') return invalid('confirm must be true or false.')
+    const inject = async (limit: Readonly<{ forMillis?: number }>) => {
+      const refusal = confirm
+        ? undefined
+        : refusalOfLosses(request.written, await handlers.faultLosses({ faults: [fault.right] }, collecting()))
+      return refusal === undefined ? handlers.chaosInject({ ...request, ...limit }, collecting()) : E.left(refusal)
+    }
+    if (forMillis === undefined) return inject({})
     const name = fault.right.fault
     if (faultKind(name).atOnce) return invalid(`${name} happens at once, so it takes no forMillis.`)
     const { codec } = FOR_MILLIS_PARAM
     if (!codec.is(forMillis)) return invalid(`forMillis must be ${codec.name}.`)
-    return handlers.chaosInject({ ...request, forMillis }, collecting())
+    return inject({ forMillis })
   },
   healAll: () => handlers.chaosHeal({ source: 'api' }, collecting()),
   heal: ({ what }) => handlers.chaosHeal({ what: String(what), source: 'api' }, collecting()),
@@ -79,9 +100,15 @@ export const apiOperations = (
   forwardClock: async (given) => {
     const wrong = validationError(API_OPERATIONS.forwardClock.body, { millis: undefined, ...given })
     if (wrong !== undefined) return invalid(wrong)
+    const millis = Number(given['millis'])
+    const refusal =
+      given['confirm'] === true
+        ? undefined
+        : refusalOfLosses('This move of the clock', await handlers.clockLosses({ millis }, collecting()))
+    if (refusal !== undefined) return E.left(refusal)
     const done: WorkDone[] = []
     const moved = await handlers.clockForward(
-      { millis: Number(given['millis']), keepSessions: given['keepSessions'] === true },
+      { millis, keepSessions: given['keepSessions'] === true },
       collecting(done),
     )
     return E.isLeft(moved) ? moved : E.right({ ...moved.right, done })

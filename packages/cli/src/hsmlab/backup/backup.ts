@@ -102,6 +102,12 @@ export const showBackup = async (
   return E.right(commandResult(json, `${comparisonText(compared.right, colour)}\n\n${next}`, exit))
 }
 
+/** An instance that does not answer counts as permanent. */
+const isTemporary = async (instance: InstanceAddress): Promise<boolean> => {
+  const status = await withControl(instance, ({ call }) => call('status', {}))
+  return E.isRight(status) && status.right.isTemporary === true
+}
+
 /** Implements `hsmlab backup restore` with `--key` or `--replace`. With `--json`, the progress goes to standard error. */
 export const restore = async (context: Context, name: string, options: BackupOptions): Promise<void> => {
   const { io, colour } = context
@@ -147,10 +153,12 @@ export const restore = async (context: Context, name: string, options: BackupOpt
     confirmKeys: async (access, unchecked) => {
       const heading = `The key ${access.length === 0 ? 'may' : 'will'} return with less protection than it last had:`
       warnings.push([heading, ...access.map(accessText), ...unchecked].join('\n  '))
-      context.warn(warnings.at(-1) ?? '')
+      const list = warnings.at(-1) ?? ''
+      context.warn(list)
       const declined = unchanged('The key was not restored.')
-      const yes = options.yes === true || io.ask === undefined
-      return confirmed({ yes, ask: io.ask }, { question: 'Restore it?', refusal: declined, declined })
+      const refusal = options.json === true ? `${list}\n${declined}` : declined
+      const yes = options.yes === true || (await isTemporary(context.instance(options)))
+      return confirmed({ yes, ask: io.ask }, { question: 'Restore it?', refusal, declined })
     },
     onStep: (step) => {
       steps.push(step)

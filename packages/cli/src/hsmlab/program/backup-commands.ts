@@ -18,8 +18,8 @@ removed. A backup comes from one HSM, so the command warns if the HSMs disagree.
 const RESTORE_HELP = `
 Without --key or --replace, the command only shows the difference.
 
---replace always asks. --key asks at a terminal if the key would come back less
-protected than it last was. A script gets the warning, and goes on.
+--replace always asks. On a permanent instance, --key asks if the key would come
+back less protected than it last was. A script needs --yes in both cases.
 
 --key logs in as "cloudhsm-cli key replicate" does: as the key's owner or an
 admin, with CLOUDHSM_ROLE and CLOUDHSM_PIN=USER:PASSWORD. That password is the

@@ -107,7 +107,7 @@ const addFault = (chaos: Command, name: FaultName, context: Context): void => {
     const option = new Option(flagOf(key, param), param.summary)
     command.addOption(key in required ? option.makeOptionMandatory() : option)
   }
-  if (endangersHsm(name)) command.option('--yes', 'do not ask before the last copy of a key or user is destroyed')
+  if (endangersHsm(name)) command.option('--yes', 'confirm the loss of last copies, such as keys, users and deletions')
   if (!atOnce)
     command.addOption(
       new Option('--for <TIME>', 'heal the fault after this time, such as 30s or 5m').argParser(

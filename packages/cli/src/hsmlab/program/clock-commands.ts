@@ -28,7 +28,7 @@ export const addClockCommands = (program: Command, context: Context): void => {
   commandUnder(clock, 'forward', "Move the Region's time forward, and run the scheduled work that becomes due")
     .argument('<TIME>', 'how far to move, such as 90m, 12h, 8d or 2w', forwardArgument)
     .option('--keep-sessions', 'do not count the skipped time against STS sessions, such as those of roles')
-    .option('--yes', 'do not ask before backups, KMS keys or other data are deleted permanently')
+    .option('--yes', 'confirm that backups, KMS keys or other data are deleted permanently')
     .action(
       async (millis: number, { keepSessions = false }: Readonly<{ keepSessions?: boolean }>, command: Command) => {
         // The parent command `clock` declares the same options, so commander stores their values there.

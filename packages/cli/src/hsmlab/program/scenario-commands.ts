@@ -143,7 +143,7 @@ export const addScenarioCommands = (chaos: Command, context: Context): void => {
     .option('--strict', 'enforce all rules of AWS, not only the default ones [on for your own program]')
     .option('--no-strict', 'enforce none of these rules')
     .addOption(dockerOption)
-    .option('--yes', 'do not ask before your own scenario destroys the last copy of a key or user')
+    .option('--yes', 'confirm that your own scenario may destroy last copies, such as keys and users')
     .option(
       '--move-time',
       "allow a scenario with alarms to move the Region's time of a running instance, which cannot be undone",
