@@ -81,21 +81,24 @@ for (const history of HISTORIES) {
     ),
   ]
   for (const { name, argsOf } of destructions) {
-    test.serial(`${name} names all that it destroys, and then needs --yes, on an instance with ${history}`, async (t) => {
-      const instance = await livedIn(t, history)
-      const before = await ledgerOf(instance)
-      const hsmId = instance.hsmIds[0] as HsmId
-      const unconfirmed = await runOn(instance, argsOf(hsmId))
-      const isRefused = /Nothing was changed\. Add --yes/.test(unconfirmed.stderr)
-      if (isRefused) t.deepEqual([unconfirmed.status, await changesSince(instance, before)], [1, NOTHING])
-      const { status, stderr } = isRefused ? await runOn(instance, [...argsOf(hsmId), '--yes']) : unconfirmed
-      t.is(status, 0, stderr)
-      if (name !== 'clock forward')
-        await until(instance.status, ({ clusters }) => clusters[0]?.hsms.every((hsm) => hsm.hsmId !== hsmId) === true)
-      const { lost } = await changesSince(instance, before)
-      t.deepEqual(unnamed(lost, stderr), [], stderr)
-      t.deepEqual([stderr !== '', isRefused], [lost.length > 0, lost.length > 0], stderr)
-    })
+    test.serial(
+      `${name} names all that it destroys, and then needs --yes, on an instance with ${history}`,
+      async (t) => {
+        const instance = await livedIn(t, history)
+        const before = await ledgerOf(instance)
+        const hsmId = instance.hsmIds[0] as HsmId
+        const unconfirmed = await runOn(instance, argsOf(hsmId))
+        const isRefused = /Nothing was changed\. Add --yes/.test(unconfirmed.stderr)
+        if (isRefused) t.deepEqual([unconfirmed.status, await changesSince(instance, before)], [1, NOTHING])
+        const { status, stderr } = isRefused ? await runOn(instance, [...argsOf(hsmId), '--yes']) : unconfirmed
+        t.is(status, 0, stderr)
+        if (name !== 'clock forward')
+          await until(instance.status, ({ clusters }) => clusters[0]?.hsms.every((hsm) => hsm.hsmId !== hsmId) === true)
+        const { lost } = await changesSince(instance, before)
+        t.deepEqual(unnamed(lost, stderr), [], stderr)
+        t.deepEqual([stderr !== '', isRefused], [lost.length > 0, lost.length > 0], stderr)
+      },
+    )
   }
 }
 

@@ -84,13 +84,22 @@ const GROUPS = ['', 'audit', 'backup', 'chaos', 'volume']
 
 type Command = ReturnType<typeof hsmlabProgram>
 
-const pathsBelow = (command: Command, path: string): ReadonlyArray<string> => [
-  path,
-  ...command.commands.flatMap((each) => pathsBelow(each, `${path} ${each.name()}`.trim())),
+const commandsBelow = (command: Command, path: string): ReadonlyArray<readonly [string, Command]> => [
+  [path, command],
+  ...command.commands.flatMap((each) => commandsBelow(each, `${path} ${each.name()}`.trim())),
 ]
 
 /** The commands of the parser, without the faults. */
 export const commandPaths = (): ReadonlyArray<string> =>
-  pathsBelow(hsmlabProgram(), '').filter(
-    (path) => ![...GROUPS, ...faultNames.map((name) => `chaos ${name}`)].includes(path),
+  commandsBelow(hsmlabProgram(), '')
+    .map(([path]) => path)
+    .filter((path) => ![...GROUPS, ...faultNames.map((name) => `chaos ${name}`)].includes(path))
+
+/** The options and arguments that take a file or a folder, such as `audit report --out` and `save FILE`. */
+export const pathParameters = (): ReadonlyArray<string> =>
+  commandsBelow(hsmlabProgram(), '').flatMap(([path, { options, registeredArguments }]) =>
+    [
+      ...options.flatMap(({ flags, long = '' }) => (/\b(?:FILE|DIR)\b/.test(flags) ? long : [])),
+      ...registeredArguments.map((each) => each.name()).filter((name) => name === 'FILE' || name === 'DIR'),
+    ].map((name) => `${path} ${name}`),
   )

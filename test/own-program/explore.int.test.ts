@@ -97,7 +97,7 @@ test('a search that cannot run exits with code 2 and prints the cause', async (t
   const cases = [
     [['--setup', 'echo no key; exit 4', '--', 'true'], /setup command failed \(exit 4\)\.\n {2}no key/],
     [['--check', 'false', '--', 'true'], /Without any fault the check fails \(exit 1\)/],
-    [['--junit', '.', '--', 'true'], /--junit: cannot write \./],
+    [['--junit', '.', '--', 'true'], /--junit: Cannot write \./],
     [['--', 'true'], /made no PKCS#11 call and no AWS call/],
   ] as const
   for (const [args, expectedError] of cases) {

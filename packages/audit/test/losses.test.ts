@@ -5,7 +5,20 @@ import type { Fault, Loss } from '@hsmlab/protocol/local'
 import type { Logs } from '../src/logs/log-source.ts'
 import { faultLossesIn } from '../src/losses/fault-losses.ts'
 import { FIRST, SECOND } from './support/memory-logs.ts'
-import { change, control, destroy, generate, hsm, logsOf, NEW, onBoth, replicate, type Script, share, user } from './support/script.ts'
+import {
+  change,
+  control,
+  destroy,
+  generate,
+  hsm,
+  logsOf,
+  NEW,
+  onBoth,
+  replicate,
+  type Script,
+  share,
+  user,
+} from './support/script.ts'
 
 const PROVISIONED: Script = [FIRST, SECOND].map((hsmId) =>
   control('HsmProvisioned', { hsmId, serialNumber: '1', identityKey: 'AAAA' }),
@@ -88,7 +101,9 @@ const CHANGES: ReadonlyArray<readonly [Script, Script, ReadonlyArray<string>]> =
   ],
   [
     BOB,
-    Array.from({ length: 6 }, () => onBoth('LoginRefused', { ...user('bob'), hsmReturn: HSM_RETURN.loginFailure })).flat(),
+    Array.from({ length: 6 }, () =>
+      onBoth('LoginRefused', { ...user('bob'), hsmReturn: HSM_RETURN.loginFailure }),
+    ).flat(),
     ['user-protection bob: the lockout ends'],
   ],
   [[], byAdmin('QuorumValueSet', { service: 'user', value: 2 }), ['policy: user-quorum changes from 2 to 1']],
@@ -120,7 +135,10 @@ test('the users of an HSM that is already being replaced are not lost a second t
   const script = [hsm('UserCreated', user('bob'), SECOND)]
   t.deepEqual(await lost(script, faults), ['user bob'])
   // The replacement has named that user already.
-  const replacement = [control('HsmCreationStarted', successor), control('HsmRetirementScheduled', { hsmId: SECOND, replacementId: NEW })]
+  const replacement = [
+    control('HsmCreationStarted', successor),
+    control('HsmRetirementScheduled', { hsmId: SECOND, replacementId: NEW }),
+  ]
   t.deepEqual(await lost([...script, ...replacement], faults), [])
 })
 

@@ -1,14 +1,14 @@
 import { setMaxListeners } from 'node:events'
-import { writeFile } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { checkOutputs } from '@hsmlab/adapter-node/local'
 import type { Acceptance } from '@hsmlab/audit'
 import { countText } from '@hsmlab/event-sourcing'
 import { type Host, withHosts, type PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { Recipe } from '@hsmlab/scenario'
-import { commandsOn, PORT, type Subject } from '@hsmlab/scenario/engine'
+import { commandsOn, PORT, type Subject, writeReport } from '@hsmlab/scenario/engine'
 import { recipeProblem } from './host/container-command.ts'
 import { hostLab } from './host/host-lab.ts'
 import { prepare } from './host/prepare.ts'
@@ -69,15 +69,20 @@ const restrictionOf = (clients: Clients): ListOptions['restriction'] => {
 
 const suffixOf = (shard: ExploreOptions['shard']): string => (shard === undefined ? '' : `-shard-${shard.index}`)
 
-/** Names the scenarios after the prefixes of the ids. Findings of one run share a scenario. */
-const scenarioNames = (findings: ReadonlyArray<Finding>): ((finding: Finding) => string) => {
+/** Names the scenarios after the prefixes of the ids. Findings of one run share a scenario. A name that another file has is skipped. */
+const scenarioNames = async (
+  findings: ReadonlyArray<Finding>,
+  pathOf: (name: string) => string,
+): Promise<(finding: Finding) => string> => {
   const keyFor = ({ prefix, example }: Finding): string => `${prefix} ${keyOf(example.plan)}`
   const [names, counts] = [new Map<string, string>(), new Map<string, number>()]
   for (const finding of findings) {
-    if (names.has(keyFor(finding))) continue
-    const count = (counts.get(finding.prefix) ?? 0) + 1
-    counts.set(finding.prefix, count)
-    names.set(keyFor(finding), `explore-${finding.prefix.replace('/', '-')}${count === 1 ? '' : `-${count}`}`)
+    while (!names.has(keyFor(finding))) {
+      const count = (counts.get(finding.prefix) ?? 0) + 1
+      counts.set(finding.prefix, count)
+      const name = `explore-${finding.prefix.replace('/', '-')}${count === 1 ? '' : `-${count}`}`
+      if (E.isRight(await checkOutputs([[pathOf(name), 'search-scenario']]))) names.set(keyFor(finding), name)
+    }
   }
   return (finding) => names.get(keyFor(finding)) ?? ''
 }
@@ -178,8 +183,9 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
 
   const { result, ...facts } = searched.right
   const { masked } = commandsOn(instance.environment, signal)
-  const nameOf = scenarioNames(result.findings)
-  const scenarioPath = (finding: Finding): string => join(reportFolder, `${nameOf(finding)}${suffixOf(shard)}.yaml`)
+  const pathOf = (name: string): string => join(reportFolder, `${name}${suffixOf(shard)}.yaml`)
+  const nameOf = await scenarioNames(result.findings, pathOf)
+  const scenarioPath = (finding: Finding): string => pathOf(nameOf(finding))
   const report = reportOf(
     {
       ...facts,
@@ -202,10 +208,11 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
   for (const finding of result.findings.toReversed()) {
     const { client, plan } = splitPlan(clients, finding.example.plan)
     const limited = { ...recipe, setup, subject: { ...client.subject, timeout: client.baseline.limits.timeout } }
-    await writeFile(scenarioPath(finding), scenarioOf(nameOf(finding), sentenceOf(finding.example), plan, limited))
+    const source = scenarioOf(nameOf(finding), sentenceOf(finding.example), plan, limited)
+    const written = await writeReport([scenarioPath(finding), 'search-scenario'], source)
+    if (E.isLeft(written)) return written
   }
-  await writeFile(report.page, reportPage(report))
-  return E.right(report)
+  return E.map(() => report)(await writeReport([report.page, 'search-page'], reportPage(report)))
 }
 
 /** `hsmlab chaos explore`: finds the faults that a program does not survive. Left: why the search could not run. */

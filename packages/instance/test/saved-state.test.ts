@@ -225,7 +225,7 @@ test('a save replaces only an empty file or a saved state', async (t) => {
   const file = join(folderWith(t, {}), 'release.pem')
   for (const contents of [Buffer.from('-----BEGIN PRIVATE KEY-----'), gzipSync('hsmlab-state.json.old')]) {
     writeFileSync(file, contents)
-    const message = `${file} exists, and is not a saved state of hsmlab. Choose another file, or remove it.`
+    const message = `${file} exists, and is not a saved state of hsmlab. Choose another path, or remove the file.`
     t.like(await saveState({ dataDirectory, file }), { left: { message } })
     t.deepEqual(readFileSync(file), contents)
   }

@@ -26,7 +26,8 @@ export {
   TOPICS,
 } from './run/open-scenario.ts'
 export { type ScenarioResult, runScenarioFiles } from './run/run-files.ts'
-export { removeReports, removeScenarioReports } from './run/remove-reports.ts'
+export { removeReports, removeScenarioReports, type ReportPaths } from './run/remove-reports.ts'
+export { junitOutputs } from './run/write-report.ts'
 export type { Progress, RunIo, ScenarioOptions } from './run/run-opened.ts'
 export { exploreStepOf, type Recipe } from './file/recipe.ts'
 export { hasRandomStep } from './file/expand-random.ts'

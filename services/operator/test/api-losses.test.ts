@@ -16,7 +16,10 @@ for (const [operation, body] of REQUESTS) {
     const act = async () => E.right({ isDone: (isDone = true) })
     const foresee = async () => forecast
     const handlers = { faultLosses: foresee, clockLosses: foresee, chaosInject: act, clockForward: act }
-    const result = await apiOperations(handlers as unknown as LocalHandlers<ControlMethods>)[operation]({ ...body, ...more })
+    const result = await apiOperations(handlers as unknown as LocalHandlers<ControlMethods>)[operation]({
+      ...body,
+      ...more,
+    })
     return { isDone, ...(E.isLeft(result) && result.left) }
   }
 

@@ -1,11 +1,9 @@
 import { createReadStream, existsSync } from 'node:fs'
-import { lstat, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
 import { tryFile } from './try-file.ts'
-import { writeWholeFile } from './whole-file.ts'
 
 /** The size limit for hand-written text and certificates. A larger file was probably named by mistake. */
 const TEXT_BYTES_MAX = 4 * 1024 * 1024
@@ -53,14 +51,3 @@ export const readNamedFile = async (
 /** Like `readNamedFile`, but returns `undefined` if the file does not exist. */
 export const readNamedFileIfAny = async (path: string): Promise<E.Either<string, string | undefined>> =>
   existsSync(withHome(path)) ? readNamedFile(path) : E.right(undefined)
-
-/**
- * Atomically writes to a user-supplied path. A link, a pipe or a device such as /dev/stdout is written to instead of replaced. The error
- * message includes the path.
- */
-export const writeNamedFile = (path: string, content: string | Iterable<string>): Promise<E.Either<string, void>> =>
-  tryFile(`Cannot write ${path}`, async () => {
-    const file = namedPath(path)
-    const present = await lstat(file).catch(() => undefined)
-    await (present === undefined || present.isFile() ? writeWholeFile(file, content, 0o644) : writeFile(file, content))
-  })

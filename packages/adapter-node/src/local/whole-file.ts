@@ -3,19 +3,19 @@ import { rm, writeFile } from 'node:fs/promises'
 import { needsSync, system, withFile } from '../system/index.ts'
 
 /**
- * Atomically writes and syncs a file. `mode` applies regardless of the umask. The folder must exist. On failure, rejects with the system's
+ * Atomically writes and syncs a file. A given `mode` applies regardless of the umask. The folder must exist. On failure, rejects with the system's
  * error and leaves no temporary file.
  */
 export const writeWholeFile = async (
   path: string,
   content: string | Uint8Array | Iterable<string>,
-  mode: number,
+  mode?: number,
 ): Promise<void> => {
   const draft = `${path}.${randomBytes(6).toString('hex')}`
   try {
     await withFile(draft, 'wx', async (file) => {
       await writeFile(file, content)
-      await file.chmod(mode)
+      if (mode !== undefined) await file.chmod(mode)
       if (needsSync()) await file.sync()
     })
     await system.files.rename(draft, path)

@@ -90,7 +90,8 @@ const clusterLosses = async (
     if (E.isLeft(read) && (running.has(hsmId) || !isDamage(read.left))) unread.set(hsmId, read.left)
   }
   const isIntact = (hsmId: string): boolean => states.has(hsmId) || unread.has(hsmId)
-  const holders = (injected: ReadonlyArray<Fault>): Holders => holdersAfter(cluster, injected, { isIntact, running, active })
+  const holders = (injected: ReadonlyArray<Fault>): Holders =>
+    holdersAfter(cluster, injected, { isIntact, running, active })
   const statesOf = ({ keys, users }: Holders): Holders<HsmState> => ({
     keys: keys.flatMap((hsmId) => states.get(hsmId) ?? []),
     users: users.flatMap((hsmId) => states.get(hsmId) ?? []),

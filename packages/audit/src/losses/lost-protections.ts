@@ -3,7 +3,14 @@
  * state is the cluster's again. The rules for "looser" are those of a restore.
  */
 import { handleText } from '@hsmlab/domain'
-import { hasAccount, type HsmState, mtlsPolicyOf, quorumPolicyOf, sharedWith, type UserRecord } from '@hsmlab/domain/hsm'
+import {
+  hasAccount,
+  type HsmState,
+  mtlsPolicyOf,
+  quorumPolicyOf,
+  sharedWith,
+  type UserRecord,
+} from '@hsmlab/domain/hsm'
 import type { Loss } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import { type LooserAccount, looserCluster, looserKey, type LooserSetting, looserUser } from '../backups/protections.ts'
@@ -74,7 +81,10 @@ const ofKeys = (clusterId: string, before: Hsms, after: Holders<HsmState>): Read
     if (from === undefined) return []
     // A share outlives its user, but then gives no access.
     const shares = sharedWith(to).filter((user) => !sharedWith(from).includes(user) && hasAccount(after.users, user))
-    const changes = [...looserKey(from, to).map(settingText), ...shares.map((user) => `shared with ${visible(user)} again`)]
+    const changes = [
+      ...looserKey(from, to).map(settingText),
+      ...shares.map((user) => `shared with ${visible(user)} again`),
+    ]
     const key = { clusterId, handle: handleText(from.handle), label: labelText(from.mutable.CKA_LABEL) }
     return changes.map((change): Loss => ({ kind: 'key-protection', ...key, change }))
   })

@@ -1,8 +1,8 @@
 import { accessSync, constants, existsSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { isRemote, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
+import { checkOutputs, isRemote, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { parseJson, struct } from '@hsmlab/event-sourcing'
 import { type AsyncResult, LocalError, type Problem } from '@hsmlab/protocol/local'
 import type { KeyHistory } from '../key-history/history.ts'
@@ -153,6 +153,8 @@ export const exportLogs = async (
   }
   if (out === undefined && (isCopy(instance) || isReadOnly(instance)))
     return refuse(`The logs cannot be exported into ${withOriginalPaths(instance)}. Name a folder for them with --out.`)
+  const replaceable = await checkOutputs(out === undefined ? [] : [[join(resolve(out), 'keys'), 'log-keys']])
+  if (E.isLeft(replaceable)) return E.left({ code: 'CheckpointUnwritten', message: replaceable.left })
   return namingOriginals(
     await checkpointsIn(instance, only, { progress, exportTo: resolve(out ?? provableFolder(instance)) }),
   )

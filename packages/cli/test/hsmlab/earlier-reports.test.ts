@@ -11,12 +11,13 @@ test('a refused command line removes the reports that it names, and not those of
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-reports-'))
   t.teardown(() => rm(folder, { recursive: true, force: true }))
   const [named, ofProgram] = [join(folder, 'named.xml'), join(folder, 'program.xml')]
-  for (const [command, page] of [
-    ['run az-outage', 'az-outage.html'],
-    ['run incidents', 'incidents.html'],
-    ['explore', 'explore.html'],
+  for (const [command, page, start] of [
+    ['run az-outage', 'az-outage.html', '<title>hsmlab: az-outage: passed'],
+    ['run incidents', 'incidents.html', '<h1>CloudHSM incidents</h1>'],
+    ['explore', 'explore.html', '<title>hsmlab chaos explore: passed'],
   ] as const) {
-    await Promise.all([named, ofProgram, join(folder, page)].map((path) => writeFile(path, JUNIT)))
+    await Promise.all([named, ofProgram].map((path) => writeFile(path, JUNIT)))
+    await writeFile(join(folder, page), `<!doctype html>${start}<p class="brand"><b>hsmlab</b>`)
     const args = [...command.split(' '), '--bogus', '--junit', named, '--', 'app', '--junit', ofProgram]
     t.like(await removeReportsOfRefused(args, folder), { _tag: 'Right' })
     t.deepEqual(readdirSync(folder), ['program.xml'], command)

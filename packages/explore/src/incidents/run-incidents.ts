@@ -1,4 +1,3 @@
-import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { countText } from '@hsmlab/event-sourcing'
 import { rulesOffText } from '@hsmlab/ports'
@@ -22,6 +21,7 @@ import { recipeProblem } from '../host/container-command.ts'
 import { timersText } from '../report/text.ts'
 import { commandsText } from '../search/recipe.ts'
 import { FULL_WAIT_MILLIS } from '../trial/recovery.ts'
+import { incidentReports } from './incident-reports.ts'
 import { incidentsJunit } from './junit.ts'
 import { incidentsPage } from './page.ts'
 import { FILES_NOT_CHECKED } from './result.ts'
@@ -127,8 +127,7 @@ export const runIncidents = async (
   if (unusable !== undefined) return E.left(unusable)
   const shipped = await incidentsWithout(options.skip)
   if (E.isLeft(shipped)) return shipped
-  const inFolder = (ending: string): string => join(options.reportFolder, `incidents.${ending}`)
-  const { html = inFolder('html'), jsonReport: json = inFolder('json'), junit = inFolder('xml') } = options
+  const [html, json, junit] = incidentReports(options)
   const writable = await prepareReports([html, json, junit])
   if (E.isLeft(writable)) return writable
   io.log(
@@ -155,9 +154,9 @@ export const runIncidents = async (
     [json, `${JSON.stringify(table, undefined, 2)}\n`],
     [junit, incidentsJunit(table)],
   ] as const
-  for (const [path, text] of texts) {
-    const written = await writeReport(path, text)
+  for (const [report, text] of texts) {
+    const written = await writeReport(report, text)
     if (E.isLeft(written)) return written
   }
-  return E.right({ ...table, html, json, junit })
+  return E.right({ ...table, html: html[0], json: json[0], junit: junit[0] })
 }

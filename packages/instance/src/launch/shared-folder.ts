@@ -1,7 +1,7 @@
 import { copyFile, mkdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { namedPath, system, systemReason } from '@hsmlab/adapter-node/local'
+import { checkOutputs, namedPath, system, systemReason } from '@hsmlab/adapter-node/local'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
 import type { Problem } from '@hsmlab/protocol/local'
 import { SHARED_MODULE } from '../data-folder/instance-variables.ts'
@@ -20,6 +20,8 @@ export const prepareSharedFolder = async (
   }
   const folder = namedPath(given)
   const module = pkcs11Module()
+  const replaceable = await checkOutputs(module === undefined ? [] : [[join(folder, SHARED_MODULE), 'pkcs11-module']])
+  if (E.isLeft(replaceable)) return E.left({ code: 'SharedFolderUnavailable', message: replaceable.left })
   try {
     await mkdir(folder, { recursive: true, mode: 0o755 })
     if (module === undefined) return E.right(folder)

@@ -1,7 +1,6 @@
 import * as t from 'io-ts'
 
-/** The first entry of a saved state, which is a tar archive with gzip. */
-export const MANIFEST_NAME = 'hsmlab-state.json'
+export { MANIFEST_NAME } from '@hsmlab/adapter-node/local'
 
 /** Increase this when earlier versions must not read the archive. */
 export const FORMAT = 1

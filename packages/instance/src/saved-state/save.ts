@@ -6,6 +6,7 @@ import { createGzip } from 'node:zlib'
 import * as E from 'fp-ts/lib/Either.js'
 import { create } from 'tar/create'
 import {
+  checkOutputs,
   connectControl,
   instancePaths,
   isSystemError,
@@ -26,7 +27,6 @@ import { isState } from '../data-folder/data-contents.ts'
 import { flushRecords } from './flush-records.ts'
 import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'
 import { type Mirror, mirrorOf, passesWhile } from './mirror.ts'
-import { isReplaceable } from './is-replaceable.ts'
 import { renewAccess } from './renew-access.ts'
 import { isHalfMoved } from './restore-draft.ts'
 
@@ -186,8 +186,12 @@ export const saveState = async (options: SaveOptions): Promise<E.Either<Problem,
   if (isState(relative(dataDirectory, file).split(sep)[0] ?? '')) {
     return refuse('NotSaved', `${file} would be among the data that is saved. Choose a file outside ${dataDirectory}.`)
   }
-  if (!(await isReplaceable(file)))
-    return refuse('NotSaved', `${file} exists, and is not a saved state of hsmlab. Choose another file, or remove it.`)
+  const found = await stat(file).catch(() => undefined)
+  // The archive is renamed to its place, which would remove a device or a pipe. The rename itself reports a folder.
+  if (found !== undefined && !found.isFile() && !found.isDirectory())
+    return refuse('NotSaved', `${file} is not a regular file. Choose another path.`)
+  const replaceable = await checkOutputs([[file, 'saved-state']])
+  if (E.isLeft(replaceable)) return refuse('NotSaved', replaceable.left)
   const draft = await mkdtemp(join(dirname(file), '.hsmlab-save-')).then(E.right, E.left)
   if (E.isLeft(draft))
     return refuse('NotSaved', `${file} cannot be written: ${systemReason(draft.left)}. Choose another file.`)

@@ -62,7 +62,13 @@ const details = { backupId: t.string, change: t.string }
 export const Loss = t.union([
   struct(
     {
-      kind: t.keyof({ key: null, certificate: null, 'key-deletion': null, 'certificate-deletion': null, 'key-protection': null }),
+      kind: t.keyof({
+        key: null,
+        certificate: null,
+        'key-deletion': null,
+        'certificate-deletion': null,
+        'key-protection': null,
+      }),
       ...inCluster,
       handle: t.string,
       label: t.string,

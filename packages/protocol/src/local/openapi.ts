@@ -40,7 +40,12 @@ const typeName = (name: FaultName): string =>
 
 const faultSchema = (name: FaultName): JsonSchema => {
   const { summary, required, optional, anyOf, atOnce } = faultKind(name)
-  const params = { ...required, ...optional, ...(!atOnce && { forMillis: FOR_MILLIS_PARAM }), ...(endangersHsm(name) && { confirm: CONFIRM_PARAM }) }
+  const params = {
+    ...required,
+    ...optional,
+    ...(!atOnce && { forMillis: FOR_MILLIS_PARAM }),
+    ...(endangersHsm(name) && { confirm: CONFIRM_PARAM }),
+  }
   return {
     type: 'object',
     description: summary,
@@ -106,7 +111,12 @@ export const openApiDescription = (): JsonSchema => {
     paths,
     components: {
       securitySchemes: { token: { type: 'http', scheme: 'bearer' } },
-      responses: { Error: { description: 'Refused: `code` is for programs. `NotConfirmed` has `losses`.', ...json({ $ref: pointer('Error') }) } },
+      responses: {
+        Error: {
+          description: 'Refused: `code` is for programs. `NotConfirmed` has `losses`.',
+          ...json({ $ref: pointer('Error') }),
+        },
+      },
       schemas: {
         ...Object.fromEntries(Object.entries(NAMED).map(([name, codec]) => [name, codecSchema(codec, schemaOf)])),
         Fault: {

@@ -144,7 +144,9 @@ const faultLossesOf = async (
 const clockLossesOf = async (scenario: Scenario, instance: RunningInstance): Promise<ReadonlyArray<Loss>> => {
   if (!assertsAlarms(scenario)) return []
   const seen = await instance.alarms()
-  return lossesOrUnchecked(E.isLeft(seen) ? seen : await instance.clockLosses(moveMillisMax(scenario, seen.right.alarms)))
+  return lossesOrUnchecked(
+    E.isLeft(seen) ? seen : await instance.clockLosses(moveMillisMax(scenario, seen.right.alarms)),
+  )
 }
 
 /** Checks that a scenario may run on a permanent instance, and announces it. Left: nothing was changed. */
@@ -180,7 +182,11 @@ export const admitGuest = async (
   const scenario = isShipped ? withHsmCount(withFreeUserNames(fitted, users), hsmCount) : fitted
   const expanded = await chooseFaults(scenario, instance, status.right, visit.seed)
   if (E.isLeft(expanded)) return expanded
-  const found = [...(await faultLossesOf(scenario, instance, status.right)), ...(await clockLossesOf(scenario, instance)), ...userLossesOf(scenario, clusterId, users)]
+  const found = [
+    ...(await faultLossesOf(scenario, instance, status.right)),
+    ...(await clockLossesOf(scenario, instance)),
+    ...userLossesOf(scenario, clusterId, users),
+  ]
   const losses = [...new Map(found.map((loss) => [JSON.stringify(loss), loss])).values()]
   const action = `At worst, ${asked.name}`
   if (isShipped && losses.length > 0) return refuse(lossText(action, losses))

@@ -1,18 +1,17 @@
-import { existsSync, lstatSync, statSync } from 'node:fs'
-import { readdir, readFile, rm, truncate } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { tryFile } from '@hsmlab/adapter-node/local'
+import { type Output, removeOutputs } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { openScenario } from './open-scenario.ts'
 import type { ScenarioOptions } from './run-opened.ts'
+import { asReportProblem, junitOutputs } from './write-report.ts'
 
 export type ReportPaths = Pick<ScenarioOptions, 'reportFolder' | 'html' | 'jsonReport' | 'junit'>
 
 const EarlierReport = t.type({ scenario: t.type({ name: t.string, file: t.string }) })
-const EarlierTable = t.type({ deployment: t.string, incidents: t.UnknownArray })
 
 /** Returns a name that no earlier scenario of the run has, and adds it to `taken`. Some file systems ignore case. */
 export const unusedName = (name: string, taken: Set<string>): string => {
@@ -38,31 +37,9 @@ const earlierNamesOf = async (files: ReadonlyArray<string>, folder: string): Pro
   return names
 }
 
-/** The beginnings of hsmlab's pages and JUnit files. */
-const REPORT_START = /^(?:<!doctype html>[^]*?<p class="brand"><b>hsmlab<|<\?xml[^>]*>\s*<testsuites name="hsmlab")/
-
-const isReport = (text: string): boolean =>
-  text === '' || REPORT_START.test(text) || [EarlierReport, EarlierTable].some(({ is }) => is(parseJson(text)))
-
-/** Returns false for a file that is not a report. A link stays, and so does a device such as /dev/stdout. */
-const removeReport = async (path: string): Promise<boolean> => {
-  if (!existsSync(path) || !statSync(path).isFile()) return true
-  if (!isReport(await readFile(path, 'utf8'))) return false
-  await (lstatSync(path).isSymbolicLink() ? truncate(path) : rm(path, { force: true }))
-  return true
-}
-
 /** Removes these reports of an earlier run. Left: one of the paths has another file, which a run must not replace. */
-export const removeReports = async (paths: ReadonlyArray<string | undefined>): AsyncResult<unknown> => {
-  const problems: string[] = []
-  for (const path of paths.filter((each) => each !== undefined)) {
-    const removed = await tryFile(`Cannot remove the earlier report ${path}`, () => removeReport(path))
-    if (E.isLeft(removed)) problems.push(removed.left)
-    else if (!removed.right)
-      problems.push(`${path} exists, and is not a report of hsmlab. Choose another path, or remove the file.`)
-  }
-  return problems.length === 0 ? E.right(undefined) : E.left({ code: 'ReportNotWritten', message: problems.join('\n') })
-}
+export const removeReports = async (reports: ReadonlyArray<Output>): AsyncResult<unknown> =>
+  asReportProblem(await removeOutputs(reports))
 
 /** Removes every report that a run of these files would replace. Whatever then stops the run, no earlier pass is left in its place. */
 export const removeScenarioReports = async (files: ReadonlyArray<string>, paths: ReportPaths): AsyncResult<unknown> => {
@@ -76,11 +53,11 @@ export const removeScenarioReports = async (files: ReadonlyArray<string>, paths:
       reportFolder,
     )),
   ]
-  const inFolder = (ending: string): ReadonlyArray<string> =>
-    names.map((name) => join(reportFolder, `${name}.${ending}`))
+  const pathsOf = (named: string | undefined, ending: string): ReadonlyArray<string> =>
+    named === undefined ? names.map((name) => join(reportFolder, `${name}.${ending}`)) : [named]
   return removeReports([
-    junit,
-    ...(html === undefined ? inFolder('html') : [html]),
-    ...(jsonReport === undefined ? inFolder('json') : [jsonReport]),
+    ...junitOutputs(junit),
+    ...pathsOf(html, 'html').map((path): Output => [path, 'scenario-page']),
+    ...pathsOf(jsonReport, 'json').map((path): Output => [path, 'scenario-json']),
   ])
 }

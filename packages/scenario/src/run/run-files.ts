@@ -1,7 +1,8 @@
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { canStart } from '@hsmlab/adapter-node/local'
+import { canStart, type Output } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import { hasRandomStep } from '../file/expand-random.ts'
 import { junitXml } from '../report/junit.ts'
 import { reportPage } from '../report/page.ts'
 import type { Report } from '../report/report.ts'
@@ -10,7 +11,7 @@ import { unusedName } from './remove-reports.ts'
 import { type RunIo, runOpened, type ScenarioOptions } from './run-opened.ts'
 import { runsOf } from './runs-of.ts'
 import { withSetup } from './with-setup.ts'
-import { prepareReports, writeReport } from './write-report.ts'
+import { junitOutputs, prepareReports, writeReport } from './write-report.ts'
 
 /** The result of one scenario file. */
 export type ScenarioResult = Readonly<{
@@ -23,18 +24,40 @@ export type ScenarioResult = Readonly<{
   problem?: Problem
 }>
 
+const pathsOf = (name: string, options: ScenarioOptions): Readonly<Record<'html' | 'json' | 'expanded', string>> => {
+  const inFolder = (ending: string): string => join(options.reportFolder, `${name}.${ending}`)
+  const { html = inFolder('html'), jsonReport: json = inFolder('json') } = options
+  return { html, json, expanded: join(dirname(html), `${name}.expanded.yaml`) }
+}
+
+/** Every file that the runs of these scenarios write. */
+const outputsOf = (files: ReadonlyArray<ScenarioFile>, options: ScenarioOptions): ReadonlyArray<Output> => {
+  const taken = new Set<string>()
+  const ofRuns = runsOf(files, options).flatMap(({ opened: { scenario } }): ReadonlyArray<Output> => {
+    const { html, json, expanded } = pathsOf(unusedName(scenario.name, taken), options)
+    return [
+      [html, 'scenario-page'],
+      [json, 'scenario-json'],
+      ...(hasRandomStep(scenario) ? [[expanded, 'expanded-scenario'] as const] : []),
+    ]
+  })
+  return [...ofRuns, ...junitOutputs(options.junit)]
+}
+
 const keep = async (
   report: Report,
   options: ScenarioOptions,
 ): AsyncResult<Pick<ScenarioResult, 'html' | 'json' | 'expanded'>> => {
-  const inFolder = (ending: string): string => join(options.reportFolder, `${report.scenario.name}.${ending}`)
-  const { html = inFolder('html'), jsonReport: json = inFolder('json') } = options
-  const page = await writeReport(html, reportPage(report))
-  const written = E.isLeft(page) ? page : await writeReport(json, `${JSON.stringify(report, undefined, 2)}\n`)
+  const { html, json, expanded } = pathsOf(report.scenario.name, options)
+  const page = await writeReport([html, 'scenario-page'], reportPage(report))
+  const written = E.isLeft(page)
+    ? page
+    : await writeReport([json, 'scenario-json'], `${JSON.stringify(report, undefined, 2)}\n`)
   if (E.isLeft(written)) return written
   if (report.scenario.expanded === undefined) return E.right({ html, json })
-  const expanded = join(dirname(html), `${report.scenario.name}.expanded.yaml`)
-  return E.map(() => ({ html, json, expanded }))(await writeReport(expanded, report.scenario.expanded))
+  return E.map(() => ({ html, json, expanded }))(
+    await writeReport([expanded, 'expanded-scenario'], report.scenario.expanded),
+  )
 }
 
 const runOne = async (
@@ -100,15 +123,14 @@ export const runScenarioFiles = async (
 ): AsyncResult<ReadonlyArray<ScenarioResult>> => {
   const opened = await Promise.all(files.map(openScenario))
   const valid = E.sequenceArray(opened)
-  const inFolder = join(options.reportFolder, 'report.html')
-  const { html = inFolder, jsonReport = inFolder, junit } = options
-  const writable = await prepareReports(E.isLeft(valid) ? [] : [html, jsonReport, junit ?? html])
+  const { junit } = options
+  const writable = await prepareReports(E.isLeft(valid) ? [] : outputsOf(valid.right, options))
   if (E.isLeft(writable)) return writable
   const all = E.isLeft(valid)
     ? E.right(opened.map((each, index) => refused(files[index] ?? '', each)))
     : await withSetup(options, io, signal, (prepared) => runAll(valid.right, prepared, io, signal))
   if (junit === undefined) return all
   const runs = E.isRight(all) ? all.right : files.map((file) => ({ file, problem: all.left }))
-  const written = await writeReport(junit, junitXml(runs))
+  const written = await writeReport([junit, 'junit'], junitXml(runs))
   return E.isRight(all) && E.isLeft(written) ? written : all
 }

@@ -15,8 +15,11 @@ const earlierRun = async (t: ExecutionContext, source: string) => {
   await mkdir(reportFolder)
   await writeFile(file, source)
   for (const [name, of] of Object.entries({ shop: file, 'shop-2': file, app: 'other.yaml' })) {
-    await writeFile(join(reportFolder, `${name}.json`), JSON.stringify({ scenario: { name, file: of } }))
-    await writeFile(join(reportFolder, `${name}.html`), htmlPage(name, html`passed`))
+    await writeFile(
+      join(reportFolder, `${name}.json`),
+      JSON.stringify({ version: 1, verdict: 'passed', subject: 'hsmlab', scenario: { name, file: of } }, undefined, 2),
+    )
+    await writeFile(join(reportFolder, `${name}.html`), htmlPage(`hsmlab: ${name}: passed`, html`passed`))
   }
   return { file, reportFolder, left: async () => (await readdir(reportFolder)).toSorted() }
 }
@@ -32,16 +35,23 @@ for (const source of ['name: shop\nduration: 1s', 'name: [']) {
 test('named reports are removed in the place of the default ones, even if the scenario is missing', async (t) => {
   const { file, reportFolder, left } = await earlierRun(t, '')
   await rm(file)
-  const named = { html: join(reportFolder, 'app.html'), junit: join(reportFolder, 'app.json') }
+  const named = { html: join(reportFolder, 'app.html'), jsonReport: join(reportFolder, 'app.json') }
   t.true(E.isRight(await removeScenarioReports([file], { reportFolder, ...named })))
-  t.deepEqual(await left(), ['shop-2.html', 'shop.html'])
+  t.deepEqual(await left(), ['shop-2.html', 'shop-2.json', 'shop.html', 'shop.json'])
 })
 
 test('a linked report is emptied, and a folder stays', async (t) => {
   const { reportFolder, left } = await earlierRun(t, '')
   const link = join(reportFolder, 'link')
   await symlink(join(reportFolder, 'app.html'), link)
-  t.true(E.isRight(await removeReports([link, reportFolder, undefined])))
+  t.true(
+    E.isRight(
+      await removeReports([
+        [link, 'scenario-page'],
+        [reportFolder, 'junit'],
+      ]),
+    ),
+  )
   t.is(await readFile(link, 'utf8'), '')
   t.is((await left()).length, 7)
 })
@@ -51,7 +61,15 @@ test('a file that is not a report is refused and kept, and the reports beside it
   const [own, junit] = [join(reportFolder, 'own'), join(reportFolder, 'junit.xml')]
   for (const text of ['name: shop', '{"name":"package"}', '<!doctype html>hsmlab', '<?xml?><testsuites name="jest">']) {
     await Promise.all([writeFile(own, text), writeFile(junit, junitXml([]))])
-    t.regex(JSON.stringify(await removeReports([own, junit])), /own exists, and is not a report of hsmlab/)
+    t.regex(
+      JSON.stringify(
+        await removeReports([
+          [own, 'junit'],
+          [junit, 'junit'],
+        ]),
+      ),
+      /own exists, and is not a JUnit report of hsmlab/,
+    )
     t.is(await readFile(own, 'utf8'), text)
     t.false((await left()).includes('junit.xml'))
   }

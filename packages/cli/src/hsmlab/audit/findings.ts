@@ -10,7 +10,7 @@ import { momentText } from '../replay/moment-text.ts'
 import { placeOf } from '../replay/place.ts'
 import { findingsText } from './findings-text.ts'
 import { whileReading } from './reading.ts'
-import { type DocumentFlag, withDocument } from './with-document.ts'
+import { checkDocument, type DocumentFlag, withDocument } from './with-document.ts'
 
 export type FindingsFlags = Readonly<{
   at?: string
@@ -38,6 +38,8 @@ export const auditFindings = async (
   flags: FindingsFlags,
   { colour, io }: Context,
 ): Promise<Outcome> => {
+  const replaceable = await checkDocument(flags.sarif, 'sarif')
+  if (E.isLeft(replaceable)) return replaceable
   const at = flags.at === undefined ? E.right(undefined) : await placeOf(instance, flags.at)
   if (E.isLeft(at)) return at
   const accepted = await acceptedIn(flags.accepted)
@@ -64,6 +66,7 @@ export const auditFindings = async (
   return withDocument(
     lazyResult(() => report, text, EXITS[gateOf(report, flags.failOn)]),
     flags.sarif,
+    'sarif',
     () => findingsSarif(report, { version: packageVersion(), uri }),
   )
 }

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
-import { type InstanceAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
+import { checkOutputs, type InstanceAddress, writeOutput } from '@hsmlab/adapter-node/local'
 import {
   actionsCsv,
   bundleKeyHistory,
@@ -94,10 +94,12 @@ export const auditKeyBundle = (
   { errors }: HsmlabIo,
 ): Promise<Outcome> =>
   whileReading(errors, async (progress) => {
+    const replaceable = await checkOutputs([[file, 'bundle']])
+    if (E.isLeft(replaceable)) return E.left({ code: 'BundleUnwritten', message: replaceable.left })
     const bundle = await bundleKeyHistory(instance, name, period, progress)
     if (E.isLeft(bundle)) return bundle
     const { text, key, proofs, unproved, resets } = bundle.right
-    const written = await writeNamedFile(file, text)
+    const written = await writeOutput([file, 'bundle'], text)
     if (E.isLeft(written)) return E.left({ code: 'BundleUnwritten', message: written.left })
     const lines = [
       `Wrote ${file}: the history, with proofs of ${countText(proofs, 'record')}.`,

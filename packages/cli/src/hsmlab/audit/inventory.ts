@@ -22,7 +22,7 @@ import { momentText } from '../replay/moment-text.ts'
 import { placeOf } from '../replay/place.ts'
 import { titledTable } from '../table.ts'
 import { whileReading } from './reading.ts'
-import { type DocumentFlag, withDocument } from './with-document.ts'
+import { checkDocument, type DocumentFlag, withDocument } from './with-document.ts'
 
 export type InventoryFlags = Readonly<{ at?: string; cyclonedx?: DocumentFlag }>
 
@@ -67,6 +67,8 @@ export const auditInventory = async (
   flags: InventoryFlags,
   { io, warn }: Context,
 ): Promise<Outcome> => {
+  const replaceable = await checkDocument(flags.cyclonedx, 'cyclonedx')
+  if (E.isLeft(replaceable)) return replaceable
   const at = flags.at === undefined ? E.right(undefined) : await placeOf(instance, flags.at)
   if (E.isLeft(at)) return at
   const found = await whileReading(io.errors, (progress) => inventory(instance, { at: at.right, progress }))
@@ -81,6 +83,7 @@ export const auditInventory = async (
       exit,
     ),
     flags.cyclonedx,
+    'cyclonedx',
     () => inventoryCycloneDx(listed, { version: packageVersion(), uuid: randomUUID() }),
   )
 }

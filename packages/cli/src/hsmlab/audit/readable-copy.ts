@@ -1,2 +1,2 @@
 /** A file of its own, so that only the commands that read logs load this code. */
-export { isReplaceable, outputProblem, readableCopy } from '@hsmlab/instance'
+export { outputProblem, readableCopy } from '@hsmlab/instance'

@@ -1,5 +1,7 @@
 import { existsSync, statSync } from 'node:fs'
 import type { Command } from 'commander'
+import * as E from 'fp-ts/lib/Either.js'
+import { checkOutputs } from '@hsmlab/adapter-node/local'
 import { composeBackupProblem, onlyReadProblem } from '@hsmlab/instance'
 import { mayStartOwnInstance, takesData } from '../hints/name-instance.ts'
 import { CommandRefused } from '../program/command-refused.ts'
@@ -16,7 +18,6 @@ export const refuseBackup = async (context: Context, command: Command): Promise<
   if (problem !== undefined) throw new CommandRefused(problem)
   if (!existsSync(source) || !statSync(source).isFile()) return
   // A saved state has a hint of its own.
-  const { isReplaceable } = await import('./readable-copy.ts')
-  if (!(await isReplaceable(source)))
+  if (E.isLeft(await checkOutputs([[source, 'saved-state']])))
     throw new CommandRefused(onlyReadProblem(`${source} is a file, and this command needs a data folder`))
 }

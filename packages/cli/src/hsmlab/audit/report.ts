@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { type InstanceAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
+import { checkOutputs, type InstanceAddress, type Output, writeOutput } from '@hsmlab/adapter-node/local'
 import {
   actionsCsv,
   auditCsv,
@@ -21,7 +21,7 @@ import {
   usesAmong,
   unobservedIn,
 } from '@hsmlab/audit'
-import { countText } from '@hsmlab/event-sourcing'
+import { countText, isoTime } from '@hsmlab/event-sourcing'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { inChunks } from './history-text.ts'
@@ -29,16 +29,41 @@ import { exitOfHistory } from './history.ts'
 
 export type ReportOptions = Period & Readonly<{ out?: string; key?: string }>
 
-const dayOf = (micros: number): string => timeText(micros).slice(0, 10)
+const DAY_MICROS = 86_400_000_000
+
+/** A bound that the user has given within a day keeps its time, so that the reports of two periods have two names. */
+const boundText = (micros: number, isEnd: boolean, isGiven: boolean): string =>
+  isGiven && micros % DAY_MICROS !== 0
+    ? isoTime(micros).replaceAll(/:|\.000/g, '')
+    : timeText(isEnd ? micros - 1 : micros).slice(0, 10)
 
 const csvBeside = (page: string, suffix = ''): string => `${page.replace(/\.html?$/i, '')}${suffix}.csv`
 
-const writeAll = async (files: ReadonlyArray<readonly [string, Iterable<string>]>): AsyncResult<void> => {
-  for (const [path, texts] of files) {
-    const written = await writeNamedFile(path, inChunks(texts))
-    if (E.isLeft(written)) return E.left({ code: 'ReportUnwritten', message: written.left })
-  }
-  return E.right(undefined)
+const keyOutputs = (page: string) =>
+  [
+    [csvBeside(page), 'actions-csv'],
+    [page, 'key-page'],
+  ] as const
+
+const periodOutputs = (page: string) =>
+  [
+    [csvBeside(page), 'records-csv'],
+    [csvBeside(page, '-uses'), 'actions-csv'],
+    [csvBeside(page, '-actions'), 'actions-csv'],
+    [page, 'audit-page'],
+  ] as const
+
+const unwritten = E.mapLeft((message: string) => ({ code: 'ReportUnwritten', message }))
+
+/** `contents` are in the order of `outputs`. If one of the paths is refused, no file is written. */
+const writeAll = async (
+  outputs: ReadonlyArray<Output>,
+  contents: ReadonlyArray<Iterable<string>>,
+): AsyncResult<void> => {
+  let result = await checkOutputs(outputs)
+  for (const [index, output] of outputs.entries())
+    if (E.isRight(result)) result = await writeOutput(output, inChunks(contents[index] ?? []))
+  return unwritten(result)
 }
 
 const keyReport = async (
@@ -54,11 +79,15 @@ const keyReport = async (
   const evidence = await checkEvidence(instance, progress)
   if (E.isLeft(evidence)) return evidence
   const isWhole = evidence.right.state === 'intact'
-  const page = options.out ?? `audit-key-${name.replaceAll(/[^\w-]+/g, '-').slice(-60)}.html`
-  const csv = csvBeside(page)
-  const written = await writeAll([
-    [csv, actionsCsv(lines, dependants)],
-    [page, [keyPage(history, name, basename(csv), evidence.right)]],
+  const { fromMicros, toMicros } = history
+  const from = fromMicros === undefined ? '' : `-from-${boundText(fromMicros, false, true)}`
+  const to = toMicros === undefined ? '' : `-to-${boundText(toMicros, true, true)}`
+  const page = options.out ?? `audit-key-${name.replaceAll(/[^\w-]+/g, '-').slice(-60)}${from}${to}.html`
+  const outputs = keyOutputs(page)
+  const [[csv]] = outputs
+  const written = await writeAll(outputs, [
+    actionsCsv(lines, dependants),
+    [keyPage(history, name, basename(csv), evidence.right)],
   ])
   if (E.isLeft(written)) return written
   const records = lines.length
@@ -86,19 +115,24 @@ export const auditReport = async (
   options: ReportOptions,
   progress?: Progress,
 ): Promise<Outcome> => {
+  const named = options.out === undefined ? [] : (options.key === undefined ? periodOutputs : keyOutputs)(options.out)
+  const replaceable = unwritten(await checkOutputs(named))
+  if (E.isLeft(replaceable)) return replaceable
   if (options.key !== undefined) return keyReport(instance, options.key, options, progress)
   const period = await auditPeriod(instance, options, progress)
   if (E.isLeft(period)) return period
   const { records, logs, verified, activity, summary, fromMicros, toMicros } = period.right
-  const page = options.out ?? `audit-${dayOf(fromMicros)}-to-${dayOf(toMicros - 1)}.html`
-  const [csv, usesCsv, allCsv] = [csvBeside(page), csvBeside(page, '-uses'), csvBeside(page, '-actions')]
+  const from = boundText(fromMicros, false, options.from !== undefined)
+  const page = options.out ?? `audit-${from}-to-${boundText(toMicros, true, options.to !== undefined)}.html`
+  const outputs = periodOutputs(page)
+  const [[csv], [usesCsv], [allCsv]] = outputs
   const { actions } = activity
   const uses = usesAmong(activity)
-  const written = await writeAll([
-    [csv, auditCsv(period.right)],
-    [usesCsv, actionsCsv(uses)],
-    [allCsv, actionsCsv(actions, [], activity.namesOf)],
-    [page, [auditPage(period.right, { records: basename(csv), uses: basename(usesCsv), actions: basename(allCsv) })]],
+  const written = await writeAll(outputs, [
+    auditCsv(period.right),
+    actionsCsv(uses),
+    actionsCsv(actions, [], activity.namesOf),
+    [auditPage(period.right, { records: basename(csv), uses: basename(usesCsv), actions: basename(allCsv) })],
   ])
   if (E.isLeft(written)) return written
   const refusals = countOf(actions, 'refusal')

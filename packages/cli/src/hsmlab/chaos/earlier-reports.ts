@@ -1,25 +1,18 @@
 /** CI must never publish an earlier pass as the result of a run, so a run removes its reports before anything can fail. */
 
 import { statSync } from 'node:fs'
-import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { pagePath } from '@hsmlab/explore'
+import { incidentReports, pagePath } from '@hsmlab/explore'
 import type { AsyncResult } from '@hsmlab/protocol/local'
-import { removeReports, removeScenarioReports } from '@hsmlab/scenario'
-
-type ReportPaths = Parameters<typeof removeScenarioReports>[1]
+import { junitOutputs, removeReports, removeScenarioReports, type ReportPaths } from '@hsmlab/scenario'
 
 /** The word that stands for all shipped incidents, unless a file has this name. */
 export const isIncidents = (word: string): boolean =>
   word === 'incidents' && statSync(word, { throwIfNoEntry: false })?.isFile() !== true
 
 /** Removes the reports that `hsmlab chaos run` writes for these files. */
-export const removeEarlierReports = (files: ReadonlyArray<string>, paths: ReportPaths): AsyncResult<unknown> => {
-  if (!files.some(isIncidents)) return removeScenarioReports(files, paths)
-  const inFolder = (ending: string): string => join(paths.reportFolder, `incidents.${ending}`)
-  const { html = inFolder('html'), jsonReport = inFolder('json'), junit = inFolder('xml') } = paths
-  return removeReports([html, jsonReport, junit])
-}
+export const removeEarlierReports = (files: ReadonlyArray<string>, paths: ReportPaths): AsyncResult<unknown> =>
+  files.some(isIncidents) ? removeReports(incidentReports(paths)) : removeScenarioReports(files, paths)
 
 const PATH = { type: 'string' } as const
 const PATH_OPTIONS = { report: PATH, html: PATH, 'json-report': PATH, junit: PATH, scenario: PATH }
@@ -38,6 +31,6 @@ export const removeReportsOfRefused = (
     values.junit,
   ].map((value) => (typeof value === 'string' ? value : undefined))
   return command === 'explore'
-    ? removeReports([junit, pagePath(reportFolder, undefined)])
+    ? removeReports([...junitOutputs(junit), [pagePath(reportFolder, undefined), 'search-page']])
     : removeEarlierReports(positionals, { reportFolder, html, jsonReport, junit })
 }

@@ -1,10 +1,10 @@
-import { mkdir, writeFile } from 'node:fs/promises'
+import { mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { canStart, tryFile } from '@hsmlab/adapter-node/local'
+import { canStart, tryFile, withHome, writeOutput } from '@hsmlab/adapter-node/local'
 import type { PrivateOptions } from '@hsmlab/instance'
 import { type AsyncResult, CLI_CALLS, PKCS11_FUNCTIONS } from '@hsmlab/protocol/local'
-import { exploreStepOf, openScenario, quotaArguments, type Recipe, removeReports } from '@hsmlab/scenario'
+import { exploreStepOf, junitOutputs, openScenario, quotaArguments, type Recipe, removeReports } from '@hsmlab/scenario'
 import {
   explore,
   exploreJunit,
@@ -139,7 +139,7 @@ const search = async (
   const acceptances = await acceptedIn(flags.accepted, SYMPTOM_KINDS)
   if (E.isLeft(acceptances)) return acceptances
   const folder = await tryFile(`--report: cannot create ${flags.report}`, () =>
-    mkdir(flags.report, { recursive: true }),
+    mkdir(withHome(flags.report), { recursive: true }),
   )
   if (E.isLeft(folder)) return invalid(folder.left)
   const { only = [], skip = [], seconds, jobs, seed = 1, failOn = 5 } = flags
@@ -174,11 +174,9 @@ const exitOf = ({ verdict, isInterrupted }: Report): ExitCode => {
 
 const writeJunit = async (path: string | undefined, text: string): AsyncResult<void> => {
   if (path === undefined) return E.right(undefined)
-  const written = await tryFile(`--junit: cannot write ${path}`, async () => {
-    await mkdir(dirname(path), { recursive: true })
-    await writeFile(path, text)
-  })
-  return E.isLeft(written) ? invalid(written.left) : written
+  const folder = await tryFile(`Cannot write ${path}`, () => mkdir(dirname(withHome(path)), { recursive: true }))
+  const written = E.isLeft(folder) ? folder : await writeOutput([path, 'junit'], text)
+  return E.isLeft(written) ? invalid(`--junit: ${written.left}`) : written
 }
 
 /** `hsmlab chaos explore`. Left: why the search could not run. */
@@ -188,7 +186,7 @@ export const runExplore = async (typed: ExploreArguments, io: HsmlabIo): Promise
   if (E.isRight(opened) && opened.right.step !== undefined)
     return inForeground(opened.right, opened.right.step, typed, io)
   // A wrong path must fail before the search, and a killed search must not leave an earlier verdict.
-  const removed = await removeReports([junit, pagePath(report, shard)])
+  const removed = await removeReports([...junitOutputs(junit), [pagePath(report, shard), 'search-page']])
   if (E.isLeft(removed)) return invalid(removed.left.message)
   const emptied = await writeJunit(junit, '')
   if (E.isLeft(emptied)) return emptied

@@ -3,7 +3,14 @@ import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
-import { NOT_RUNNING, systemReason, withControl } from '@hsmlab/adapter-node/local'
+import {
+  NOT_RUNNING,
+  type Output,
+  removeOutputs,
+  systemReason,
+  withControl,
+  writeOutput,
+} from '@hsmlab/adapter-node/local'
 import type { CallCounts, Problem } from '@hsmlab/protocol/local'
 import { type Limit, limitProblem, type Profile, profileOf, profilePage, withMissingWaits } from '@hsmlab/profile'
 import { EXIT } from '../outcome.ts'
@@ -42,20 +49,32 @@ const inFolder = async (folder: string, work: () => Promise<void>): Promise<Prob
   }
 }
 
-/** Tests that the files can be written, and removes those of an earlier run, which could be mistaken for this one. */
-const clearFiles = (folder: string): Promise<Problem | undefined> =>
-  inFolder(folder, async () => {
-    for (const name of Object.values(FILES)) {
-      await writeFile(join(folder, name), '')
-      await rm(join(folder, name), { force: true })
+const outputsIn = (folder: string): readonly [page: Output, json: Output] => [
+  [resolve(folder, FILES.page), 'profile-page'],
+  [resolve(folder, FILES.json), 'profile-json'],
+]
+
+/** Removes the files of an earlier run, which could be mistaken for this one, and tests that they can be written. */
+const clearFiles = async (folder: string): Promise<Problem | undefined> => {
+  const removed = await removeOutputs(outputsIn(folder))
+  if (E.isLeft(removed)) return { code: 'FileFailed', message: removed.left }
+  return inFolder(folder, async () => {
+    for (const [path] of outputsIn(folder)) {
+      await writeFile(path, '')
+      await rm(path, { force: true })
     }
   })
+}
 
-const writeFiles = (folder: string, profile: Profile): Promise<Problem | undefined> =>
-  inFolder(folder, async () => {
-    await writeFile(join(folder, FILES.page), profilePage(profile))
-    await writeFile(join(folder, FILES.json), `${JSON.stringify(profile, undefined, 2)}\n`)
-  })
+const writeFiles = async (folder: string, profile: Profile): Promise<Problem | undefined> => {
+  // The command may have removed the folder.
+  const problem = await inFolder(folder, async () => undefined)
+  if (problem !== undefined) return problem
+  const [page, json] = outputsIn(folder)
+  const first = await writeOutput(page, profilePage(profile))
+  const written = E.isLeft(first) ? first : await writeOutput(json, `${JSON.stringify(profile, undefined, 2)}\n`)
+  return E.isLeft(written) ? { code: 'FileFailed', message: written.left } : undefined
+}
 
 /** The command's own failure comes first. */
 const exitOf = ({ exitCode, limits }: Profile, isWritten: boolean): number => {
