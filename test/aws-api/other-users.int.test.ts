@@ -1,9 +1,13 @@
-import { execFile } from 'node:child_process'
-import { promisify } from 'node:util'
+import { readFile, writeFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { packageVersion, readInstanceFile, withStandInFolder } from '@hsmlab/adapter-node/local'
+import { NODE } from '@hsmlab/ports/programs'
 import { freePorts } from '../support/free-ports.ts'
-import { makeHome, startInstance, up } from '../support/instance.ts'
+import { bin, makeHome, startInstance, up } from '../support/instance.ts'
+import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
+import { until } from '../support/until.ts'
 
 const NOBODY = 65_534
 const REFUSAL = /only its owner and root, and this connection is from user 65534\..*--share.*--host.* 403$/s
@@ -11,7 +15,7 @@ const REFUSAL = /only its owner and root, and this connection is from user 65534
 /** The body and the status of a request that the user `nobody` sends. */
 const asNobody = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<string> => {
   const all = ['--disable', '--silent', '--insecure', '--write-out', ' %{http_code}', ...args]
-  return (await promisify(execFile)(toolOf(t, 'curl'), all, { uid: NOBODY, gid: NOBODY, cwd: '/', env: {} })).stdout
+  return (await run(toolOf(t, 'curl'), all, { uid: NOBODY, cwd: '/', env: {} })).text
 }
 
 const signed = (service: string): ReadonlyArray<string> => [
@@ -62,6 +66,30 @@ test('another user cannot use the link of the start screen, and no unrequested o
   t.false(JSON.stringify(instance.said()).includes(token))
   for (const args of [['status', '--json'], ['status', '--all'], ['logs']])
     t.false((await instance.hsmlab(...args)).text.includes(token))
+})
+
+test("the browser's arguments, which every user can read, have a code and not the token", async (t) => {
+  if (!hasTools(t, 'root', 'curl')) return
+  const { env, file, folder } = await startInstance(t)
+  await writeFile(file('xdg-open'), `#!/bin/sh\necho "$@" >'${file('arguments')}'\n`, { mode: 0o700 })
+  const { text } = await run(NODE, [bin('hsmlab'), 'open'], { env: { ...env, PATH: folder } })
+  t.regex(text, /^http:\/\/127\.0\.0\.1:\d+\/#code=[\da-f]{32}\n$/)
+  t.false(text.includes(env['HSMLAB_API_TOKEN'] ?? ''))
+  await until(
+    () => readFile(file('arguments'), 'utf8').catch(() => ''),
+    (written) => written === text,
+  )
+})
+
+test('the tunnel to the endpoint of a remote instance serves only its own user', async (t) => {
+  if (!hasTools(t, 'root', 'curl')) return
+  const { HSMLAB_API_URL: url = '', HSMLAB_API_TOKEN: token } = (await startInstance(t)).env
+  const result = await withStandInFolder({ url, token, ca: undefined, version: packageVersion() }, async (folder) => {
+    const health = `${(await readInstanceFile(folder))?.endpoint}/health`
+    t.regex(await asNobody(t, health), /another user.* 403$/s)
+    return E.right((await fetch(health)).status)
+  })
+  t.deepEqual(result, E.right(200))
 })
 
 for (const isShared of [false, true]) {

@@ -14,6 +14,8 @@ export type RunOptions = Readonly<{
   input?: string | Buffer
   /** The command is killed after this time. Default: 3 minutes. */
   millisMax?: number
+  /** The user that the command runs as. Only root can choose one. */
+  uid?: number
 }>
 
 /** Long enough for a busy machine. A command that hangs is killed after this time. */
@@ -35,8 +37,8 @@ export const killGroup = ({ pid }: ChildProcess): void => {
 }
 
 /** Starts a process that is killed when the tests end, if it still runs. Its three standard streams are pipes. */
-export const launch = (command: Program, args: ReadonlyArray<string>, { cwd, env }: RunOptions = {}) => {
-  const child = spawn(command, args, { cwd, env, stdio: 'pipe', detached: true })
+export const launch = (command: Program, args: ReadonlyArray<string>, { cwd, env, uid }: RunOptions = {}) => {
+  const child = spawn(command, args, { cwd, env, uid, stdio: 'pipe', detached: true })
   running.add(child)
   child.once('exit', () => running.delete(child))
   child.stdin.on('error', () => undefined) // The process may exit without reading its input.
