@@ -115,7 +115,7 @@ export const latencyParam = {
 export const zoneParam = {
   ...textParam('ZONE', 'a zone, such as us-east-1a', AvailabilityZoneCodec.is),
   hint: (value: unknown): string | undefined =>
-    /^zone-\d$/.test(String(value))
+    typeof value === 'string' && /^zone-\d$/.test(value)
       ? 'Only scenarios number the zones. hsmlab status lists those of your Region.'
       : undefined,
 } as const

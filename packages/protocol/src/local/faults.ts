@@ -325,9 +325,14 @@ const staleError = (fault: Fault): string | undefined => {
 /** An HSM node is the service of a zone, so its faults are those of that zone. */
 const withZoneForNode = (value: unknown): unknown => {
   const { fault, service: node, ...rest } = Object.fromEntries(entriesOf(value))
-  if (!isFaultName(fault) || faultKind(fault).target !== 'service' || !String(node).startsWith('hsm-node-'))
+  if (
+    !isFaultName(fault) ||
+    faultKind(fault).target !== 'service' ||
+    typeof node !== 'string' ||
+    !node.startsWith('hsm-node-')
+  )
     return value
-  const zone = storedName(String(node))
+  const zone = storedName(node)
   return AvailabilityZoneCodec.is(zone) ? { ...rest, fault: fault.replace('-service', '-az'), zone } : value
 }
 

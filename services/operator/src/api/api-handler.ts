@@ -69,6 +69,9 @@ const readGiven = async (
   { path, query, body }: ApiOperation,
   incoming: HttpIncoming,
 ): Promise<E.Either<LocalError, RequestValues>> => {
+  const pairs = (incoming.query ?? '').split('&').filter((pair) => pair !== '')
+  // `DELETE /v1/faults?id=f1` must not heal all faults.
+  if (query === undefined && pairs.length > 0) return invalid(`${path} takes no query.`)
   if (path.endsWith(WHAT)) return E.right({ what: incoming.path.slice(path.length - WHAT.length) })
   if (body !== undefined) {
     const { body: bytes } = await readWhole(incoming, BODY_SIZE_MAX)
@@ -78,14 +81,13 @@ const readGiven = async (
       ? E.right(value as RequestValues)
       : invalid(`Send one JSON object of at most ${BODY_SIZE_MAX} bytes.`)
   }
-  const pairs = (incoming.query ?? '').split('&').filter((pair) => pair !== '')
-  // `DELETE /v1/faults?id=f1` must not heal all faults.
-  if (query === undefined) return pairs.length === 0 ? E.right({}) : invalid(`${path} takes no query.`)
+  if (query === undefined) return E.right({})
   const values: Array<readonly [string, unknown]> = []
   for (const pair of pairs) {
     const [key = '', ...rest] = pair.split('=')
     const segment = unescaped(rest.join('='))
     if (segment === undefined) return invalid(`${key} has a % that begins no escape of UTF-8. Write % itself as %25.`)
+    if (values.some(([known]) => known === key)) return invalid(`${key} is given twice.`)
     const param = Object.hasOwn(query, key) ? query[key] : undefined
     values.push([key, param === undefined ? segment : valueFromArgument(param, segment)])
   }
