@@ -250,6 +250,7 @@ const COMMANDS = [
   'objdump',
   'ods-hsmutil',
   'perl',
+  'prlimit',
   'pyflakes3',
   'sbsign',
   'sqv',

@@ -1,6 +1,7 @@
-import { existsSync, rmSync, statfsSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { fileSystemSpace } from '@hsmlab/adapter-node/system'
 import type { DiskSpace } from '@hsmlab/ports'
 
 /** Enough space for several thousand deletion records. */
@@ -12,16 +13,8 @@ const LOW_BYTES = 2 * RESERVE_BYTES
 export const diskSpace = (directory: string): DiskSpace => {
   const path = join(directory, 'reserve')
   let isKept = existsSync(path)
-  const hasFree = (bytes: number): boolean => {
-    try {
-      const { bavail, blocks, bsize } = statfsSync(directory)
-      // Some file systems report no sizes.
-      return blocks === 0 || bavail * bsize >= bytes
-    } catch {
-      // The next write reports the cause.
-      return true
-    }
-  }
+  /** If the space is unknown, the next write reports a full disk. */
+  const hasFree = (bytes: number): boolean => (fileSystemSpace(directory).freeBytes ?? Infinity) >= bytes
   const lose = async (): Promise<void> => {
     await rm(path, { force: true }).catch(() => undefined)
     isKept = false

@@ -1,4 +1,4 @@
-export { freeBytes, levelDisk } from './level-disk.ts'
+export { levelDisk } from './level-disk.ts'
 export { copiedHeadCell, headCopyPath } from './head-copy.ts'
 export { intactHeadCell } from './head-file.ts'
 export { levelLogStorage } from './level-log-storage.ts'

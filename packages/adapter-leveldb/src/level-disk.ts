@@ -1,4 +1,4 @@
-import { chmod, copyFile, link, mkdir, readdir, rm, statfs } from 'node:fs/promises'
+import { chmod, copyFile, link, mkdir, readdir, rm } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import * as TE from 'fp-ts/lib/TaskEither.js'
 import * as E from 'fp-ts/lib/Either.js'
@@ -116,10 +116,3 @@ export const levelDisk = (directory: string): Disk => {
 
   return { open: (create) => () => open(create), nvram: { read: nvram.read, write: nvram.write } }
 }
-
-/** The number of bytes that this user may still write on the file system of `directory`. */
-export const freeBytes = (directory: string): TE.TaskEither<StoreFailure, number> =>
-  TE.tryCatch(async () => {
-    const { bavail, bsize } = await statfs(directory)
-    return bavail * bsize
-  }, storeFailure)

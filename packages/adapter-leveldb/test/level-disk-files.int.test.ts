@@ -1,7 +1,7 @@
 import { mkdir, readdir, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
-import { freeBytes, levelDisk } from '../src/index.ts'
+import { levelDisk } from '../src/index.ts'
 import { temporaryDirectory } from './temporary-directory.ts'
 
 const tagOf = (result: { _tag: string; left?: { _tag: string } }): string => result.left?._tag ?? 'no failure'
@@ -63,10 +63,4 @@ test('the store is unavailable if its folder cannot be created', async (t) => {
   await writeFile(file, '')
   t.is(tagOf(await levelDisk(join(file, 'hsm')).open(true)()), 'StoreUnavailable')
   t.is(tagOf(await levelDisk(join(file, 'hsm')).nvram.write(Uint8Array.of(1))()), 'StoreUnavailable')
-})
-
-test('free space is reported in bytes', async (t) => {
-  const free = await freeBytes(await temporaryDirectory(t))()
-  t.true(free._tag === 'Right' && free.right > 0)
-  t.is(tagOf(await freeBytes('/no such folder')()), 'StoreUnavailable')
 })

@@ -8,7 +8,7 @@ import { awsCommand } from '@hsmlab/user-files'
 const invalid = (message: string): AwsError => awsError('CloudHsmInvalidRequestException', message)
 
 const INTERNAL =
-  'The service could not record the request: its disk is full, or failed (see: hsmlab logs). Whether it took effect is ' +
+  'The service could not record the request (for the cause: hsmlab status). Whether it took effect is ' +
   'not known; describe the cluster.'
 
 const known = (subnets: ReadonlyArray<Subnet>): string =>

@@ -86,6 +86,7 @@ const perform = async (
   known.found = found
   const row = Object.hasOwn(rows, found.name) ? rows[found.name] : undefined
   if (row === undefined) return refused(notOffered(service, found.name))
+  if (incoming.refusal !== undefined) return refused(awsError('ServiceUnavailable', incoming.refusal, 503))
   // SDKs generate a new ClientToken for each call of the program.
   const fingerprint = (): number => fingerprintOf({ ...known.input, ClientToken: '' })
   if (env.watch?.isOn() === true)

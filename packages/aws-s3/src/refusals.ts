@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
-import type { StoreFailure } from '@hsmlab/ports'
+import { type StoreFailure, storeReason } from '@hsmlab/ports'
 
 /** S3's errors, with AWS's messages ("Error responses", Amazon S3 API Reference). */
 
@@ -46,11 +46,6 @@ export const headerNotImplemented = (Header: string, additionalMessage?: string)
 export const because = (refused: Refusal, cause: string): Refusal =>
   E.mapLeft((error: AwsError) => explained(error, cause))(refused)
 
-const REASONS: Readonly<Partial<Record<StoreFailure['_tag'], string>>> = {
-  StoreFull: 'the disk is full',
-  StoreMissing: 'a file is missing',
-}
-
 /** An object's file cannot be written or read. SDKs retry after this error. */
-export const filesFailed = ({ _tag }: StoreFailure): Refusal =>
-  refuse('InternalError', `S3 cannot use its files: ${REASONS[_tag] ?? "see hsmlab's log"}.`, 500)
+export const filesFailed = (failure: StoreFailure): Refusal =>
+  refuse('InternalError', `S3 cannot use its files: ${storeReason(failure)}.`, 500)

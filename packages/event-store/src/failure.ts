@@ -1,5 +1,5 @@
 import type { DecodeError, Tagged } from '@hsmlab/event-sourcing'
-import type { StoreFailure } from '@hsmlab/ports'
+import { type StoreFailure, storeReason } from '@hsmlab/ports'
 
 /**
  * - `gap`: records are missing from this position on.
@@ -121,7 +121,7 @@ export const describeOpenFailure = (failure: OpenFailure | RecordUnreadable, ide
     case 'StoreFull':
       return `The disk that holds ${identity}'s log is full.`
     case 'StoreUnavailable':
-      return `The files of ${identity}'s log cannot be read or written${codeOf(failure.cause)}.`
+      return `The files of ${identity}'s log cannot be read or written${failure.reason === undefined ? codeOf(failure.cause) : `: ${failure.reason}`}.`
     case 'LogDamaged':
       return `The log of ${identity} is damaged: ${describeDefect(failure.what, failure.position)}.`
     case 'LogRolledBack':
@@ -139,5 +139,6 @@ export const describeOpenFailure = (failure: OpenFailure | RecordUnreadable, ide
 /** Why the open log of `identity` could not be read. */
 export const describeReadFailure = (failure: ReadFailure, identity: string): string => {
   if (failure._tag !== 'StoreStopped') return describeOpenFailure(failure, identity)
-  return 'The log could not be read: it stopped when a write failed, as on a full disk.'
+  const { reason } = failure
+  return `The log could not be read: ${reason._tag === 'StoreClosed' ? 'it is closed' : `it stopped when a write failed, because ${storeReason(reason)}`}.`
 }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type CauseOf, type Fact, invariant, withCause } from '@hsmlab/event-sourcing'
 import type { DiskReplacement, DiskSpace, HasClock, HasLogger, StoreFailure } from '@hsmlab/ports'
 import type { EventStore } from './event-store.ts'
-import { mayPass, type OpenFailure, type RecordUnreadable } from './failure.ts'
+import { describeOpenFailure, mayPass, type OpenFailure, type RecordUnreadable } from './failure.ts'
 import { listenersOf } from './listeners.ts'
 import { type LogOwner, openEventStore } from './open-event-store.ts'
 import type { HasDisk } from './log-context.ts'
@@ -82,6 +82,13 @@ export const openStateLog = async <State, Event>(
   const durable = listenersOf<Readonly<{ state: State; length: number }>>()
   const damaged = listenersOf<void>()
 
+  /** The reason why a log does not open again may differ from that of the failed write. */
+  const noteCause = (cause: LogTrouble['cause']): void => {
+    const why = describeOpenFailure(cause, identity)
+    if (stopped === undefined || why === describeOpenFailure(stopped.cause, identity)) return
+    stopped = { kind: 'not-writable', cause }
+    logger.log('error', 'log: cannot be opened again yet', { log: identity, why })
+  }
   const reopen = async (attempt: number): Promise<void> => {
     if (isClosed) return
     const opened = await openFolded(env, options, false)
@@ -89,6 +96,7 @@ export const openStateLog = async <State, Event>(
       adopt(opened.right)
       durable.emit({ state: folded.state, length: store.durableHead().revision })
     } else if (mayPass(opened.left)) {
+      noteCause(opened.left)
       clock.after(Math.min(retryMillis.most, retryMillis.first * 2 ** Math.min(attempt, 30)), () => {
         reopening = reopen(attempt + 1)
       })
@@ -100,7 +108,10 @@ export const openStateLog = async <State, Event>(
   }
   const stop = async (cause: StoreFailure): Promise<void> => {
     ;[stopped, isRolledBack] = [{ kind: 'not-writable', cause }, false]
-    logger.log('error', 'log: write failed, opening it again', { log: identity })
+    logger.log('error', 'log: write failed, opening it again', {
+      log: identity,
+      why: describeOpenFailure(cause, identity),
+    })
     upkeep.stop()
     const { replay, result } = startFold(fold)
     const read = await store.replay(replay)()

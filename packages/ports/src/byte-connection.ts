@@ -9,6 +9,10 @@ export interface ByteConnection {
   /** Nothing more is received until `resume`. */
   readonly pause: () => void
   readonly resume: () => void
+  /** Call it after each chunk, with whether the chunk ends within a message. A client that stops there is disconnected. */
+  readonly expectMore?: ((isIncomplete: boolean) => void) | undefined
+  /** Why the process has no room for this connection. The server should tell the client, because the connection is closed soon. */
+  readonly refusal?: string | undefined
 }
 
 /** The server's callbacks for one connection. */

@@ -36,6 +36,8 @@ export type HttpIncoming = HttpHead &
     whole?: (sizeMax: number) => Promise<Uint8Array | undefined>
     /** Looks up who has opened the connection, if it comes from this machine. */
     localUser?: () => Promise<LocalUser>
+    /** Why the process has no room for the connection, which is closed soon. A handler should start no long work. */
+    refusal?: string | undefined
   }>
 
 export type HttpResponse = Readonly<{

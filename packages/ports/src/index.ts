@@ -109,6 +109,7 @@ export type {
   StoreOperation,
   StoreRemains,
 } from './key-value-store.ts'
+export { storeReason } from './key-value-store.ts'
 export { CLIENT_TOOLS } from './client-files.ts'
 export type { ClientCredentials, ClientFiles, ClientTool, HasClientFiles, LogInterval } from './client-files.ts'
 export type { DeviceHome, DeviceStorage } from './device-storage.ts'

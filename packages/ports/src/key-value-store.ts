@@ -1,13 +1,29 @@
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 
-/** A store failure. After any failed write, the store's content is unknown until it is reopened and verified. */
+/** A store failure. After any failed write, the store's content is unknown until it is reopened and verified. `reason` is the system's error for users, and never quotes data. */
 export type StoreFailure =
   | Tagged<'StoreLocked', { cause?: unknown }>
   | Tagged<'StoreMissing', { cause?: unknown }>
   | Tagged<'StoreDamaged', { cause?: unknown }>
-  | Tagged<'StoreFull', { cause?: unknown }>
-  | Tagged<'StoreUnavailable', { cause?: unknown }>
+  | Tagged<'StoreFull', { cause?: unknown; reason?: string }>
+  | Tagged<'StoreUnavailable', { cause?: unknown; reason?: string }>
+
+/** Describes a failure in a clause for users, such as `the disk is full`. */
+export const storeReason = (failure: StoreFailure): string => {
+  switch (failure._tag) {
+    case 'StoreLocked':
+      return 'another process has the files open'
+    case 'StoreMissing':
+      return 'a file is missing'
+    case 'StoreDamaged':
+      return 'a file is damaged'
+    case 'StoreFull':
+      return failure.reason ?? 'the disk is full'
+    case 'StoreUnavailable':
+      return failure.reason ?? 'a read or write has failed'
+  }
+}
 
 export type StoreOperation =
   Readonly<{ type: 'put'; key: Uint8Array; value: Uint8Array }> | Readonly<{ type: 'del'; key: Uint8Array }>

@@ -1,16 +1,26 @@
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ByteConnection, ByteReceiver, ByteServer } from '@hsmlab/ports'
-import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
+import { fileShortageReply, type LocalConnection, type LocalPeer } from '@hsmlab/protocol/local'
 
 /** A request of `cloudhsm-cli` is a line of JSON. No PKCS#11 client begins with this byte. */
 const BRACE = 0x7b
+const LINE_END = 0x0a
 
 const servedLines = (connection: ByteConnection, serve: (connection: LocalConnection) => LocalPeer): ByteReceiver => {
+  if (connection.refusal !== undefined) {
+    connection.send(utf8Bytes(`${fileShortageReply(connection.refusal)}\n`))
+    connection.close()
+    return { receive: () => undefined, closed: () => undefined }
+  }
   const peer = serve({
     send: async (line) => connection.send(utf8Bytes(`${line}\n`)),
     close: connection.close,
   })
-  return { receive: peer.receive, closed: peer.ended }
+  const receive = (chunk: Uint8Array): void => {
+    connection.expectMore?.(chunk.at(-1) !== LINE_END)
+    peer.receive(chunk)
+  }
+  return { receive, closed: peer.ended }
 }
 
 /** Serves `cloudhsm-cli` and PKCS#11 programs at one port. The first byte of a connection tells them apart. */

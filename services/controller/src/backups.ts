@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { fromBase64, toBase64, type Tagged } from '@hsmlab/event-sourcing'
 import type { Backup, TakenBackup } from '@hsmlab/domain/cluster'
 import type { BackupId, CommandId, HsmId, AvailabilityZone } from '@hsmlab/domain'
+import { storeReason } from '@hsmlab/ports'
 import { BACKUP_CHUNK_SIZE_MAX, BACKUP_SIZE_MAX } from '@hsmlab/protocol'
 import type { ControlFailure } from '@hsmlab/control-channel'
 import type { ControllerEnv } from './controller-env.ts'
@@ -100,7 +101,7 @@ export const describeBackupFailure = (failure: BackupFailure): string => {
     case 'StoreMissing':
     case 'StoreDamaged':
     case 'StoreUnavailable':
-      return `The vault cannot be read or written (${failure._tag}).`
+      return `The vault cannot be read or written: ${storeReason(failure)}.`
     case 'StoreFull':
       return "The disk that holds the controller's backups is full."
   }

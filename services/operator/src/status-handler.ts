@@ -7,6 +7,8 @@ import {
   LOCAL_ERROR,
   type LogProblem,
   type LogStatus,
+  type OpenFiles,
+  openFileWarnings,
   type ResultOf,
   type UncheckedPart,
   warningsOf,
@@ -15,8 +17,10 @@ import { callEach } from './call-each.ts'
 import { clustersStatus } from './clusters-status.ts'
 import { ANSWER_STEPS, type Monitor } from './diagnosis/monitor.ts'
 import { inSteps } from './diagnosis/probes.ts'
+import { ONLY_PROCESS, withResourceCauses } from './diagnosis/resource-causes.ts'
 import { withDiagnosis } from './diagnosis/with-diagnosis.ts'
 import type { Chaos } from './faults/fault-control.ts'
+import { markRemovedTargets } from './faults/removed-targets.ts'
 import type { CallResult, Hosts, ServiceApis } from './services.ts'
 
 type InstanceFacts = Readonly<{
@@ -53,6 +57,8 @@ export type StatusDeps = ServiceApis &
     isTemporary?: boolean | undefined
     /** Missing for a temporary instance, and in the playground. */
     measureDisk?: (() => Promise<DiskUsage>) | undefined
+    /** Missing in the playground. */
+    measureOpenFiles?: (() => OpenFiles | undefined) | undefined
     /** Missing if all services are in this process. */
     hosts?: Hosts | undefined
     hostLosses: () => CallResult<ResultOf<ControlMethods['hostLosses']>>
@@ -125,7 +131,11 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
     ] = await Promise.all([
       clustersStatus(apis, chaos.killed(), chaos.active(), mode === 'follow'),
       apis.audit.auditRepairs(),
-      inSteps(deps.clock, regionSteps, Promise.all([apis.region.logStatus(), apis.region.awsPrograms()])),
+      inSteps(
+        deps.clock,
+        regionSteps,
+        Promise.all([apis.region.logStatus(), apis.region.awsPrograms(), apis.region.keyStores()]),
+      ),
       callEach(apis.proxies, (proxy) => proxy.logProblems()),
       mode === 'wait' ? undefined : monitor?.[mode](),
       mode === 'wait' ? undefined : deps.measureDisk?.(),
@@ -138,9 +148,11 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
 
     if (E.isLeft(audit)) unchecked.push({ service: 'audit-sink', subject: 'losses and repairs of the audit log' })
 
-    const [regionNow, aws] = ofRegion ?? []
+    const [regionNow, aws, keyStores] = ofRegion ?? []
     if (regionNow !== undefined && E.isRight(regionNow)) region = regionNow.right
-    else unchecked.push({ service: 'region', subject: 'the logs of the AWS services, and their callers' })
+    const stores = keyStores !== undefined && E.isRight(keyStores) ? keyStores.right.stores : undefined
+    if (regionNow?._tag !== 'Right' || stores === undefined)
+      unchecked.push({ service: 'region', subject: 'the logs of the AWS services, their callers and key stores' })
 
     for (const { target } of ofProxies.failures)
       unchecked.push({ service: target.title, subject: 'the log of key uses' })
@@ -159,7 +171,15 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
     const outdatedVolumes = (await hosts?.outdatedVolumes())?.map(({ note }) => note) ?? []
     const ofServices = diagnosis?.services.flatMap((each) => (each.disk ? { service: each.name, ...each.disk } : []))
     const disks = [...(disk ? [disk] : []), ...(ofServices ?? [])]
-    const warnings = warningsOf(disks, running, E.isRight(audit) ? audit.right.forked : [])
+    const ownFiles = mode === 'wait' ? undefined : deps.measureOpenFiles?.()
+    const processes = [
+      ...(ownFiles ? [{ name: hosts ? 'operator' : ONLY_PROCESS, files: ownFiles }] : []),
+      ...(diagnosis?.services.flatMap(({ name, openFiles }) => (openFiles ? { name, files: openFiles } : [])) ?? []),
+    ]
+    const warnings = [
+      ...warningsOf(disks, running, E.isRight(audit) ? audit.right.forked : []),
+      ...processes.flatMap(({ name, files }) => openFileWarnings(name, files)),
+    ]
     const rulesOff = defaultRulesOff(facts)
     const status: InstanceStatus = {
       version,
@@ -173,7 +193,7 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       ...(facts.strict !== undefined && { strict: facts.strict }),
       ...(facts.allowedRules?.[0] !== undefined && { allowedRules: facts.allowedRules }),
       ...(rulesOff.length > 0 && { rulesOff }),
-      faults: chaos.active(),
+      faults: clusters.controllerAway === true ? chaos.active() : markRemovedTargets(chaos.active(), clusters.clusters),
       ...(hosts && { services: hosts.services(), forgottenProxies: hosts.forgotten() }),
       ...(E.isRight(hostLosses) && hostLosses.right.losses.length > 0 && { hostLosses: hostLosses.right.losses }),
       ...(outdatedVolumes.length > 0 && { outdatedVolumes }),
@@ -189,6 +209,8 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
       ...(url !== undefined && { console: url }),
       ...(unchecked.length > 0 && { unchecked }),
     }
-    return E.right(diagnosis === undefined ? status : withDiagnosis(status, diagnosis))
+    if (diagnosis === undefined) return E.right(status)
+    const resources = { clusters: status.clusters, stores: stores ?? [], processes }
+    return E.right({ ...withDiagnosis(status, diagnosis), diagnosis: withResourceCauses(diagnosis, resources) })
   }
 }

@@ -17,7 +17,7 @@ import {
 } from '@hsmlab/aws-front'
 import { IAM } from '@hsmlab/aws-identity'
 import type { ServiceDefinition } from '@hsmlab/aws-kit'
-import { KMS } from '@hsmlab/aws-kms'
+import { keyStoreStatus, KMS } from '@hsmlab/aws-kms'
 import { S3 } from '@hsmlab/aws-s3'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { LogStorage } from '@hsmlab/event-store'
@@ -285,6 +285,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     },
     awsCalls: {
       logStatus: async () => E.right(logStatus(services)),
+      keyStores: async () => E.right({ stores: [...kmsLog.state().stores.values()].map(keyStoreStatus) }),
       awsCalls: async ({ before }) => {
         const read = await cloudtrail.calls(before)
         return E.isLeft(read) ? E.left({ code: read.left._tag, message: "CloudTrail's log cannot be read." }) : read

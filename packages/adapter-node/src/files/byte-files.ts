@@ -5,6 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ByteFiles, StoreFailure } from '@hsmlab/ports'
 import { handOverFile, system, withFile } from '../system/index.ts'
 import { discardUnnamed } from './unnamed-files.ts'
+import { isSystemError, systemReason } from '../local/system-reason.ts'
 
 /** The number of files that are created in advance as a batch, so that one sync of the folder covers all of them. */
 const SPARE_FILES = 16
@@ -15,7 +16,8 @@ const FOLDER_DIGITS = 2
 const failureOf = (cause: unknown): StoreFailure => {
   const code = cause instanceof Error && 'code' in cause ? cause.code : undefined
   if (code === 'ENOENT') return { _tag: 'StoreMissing', cause }
-  return code === 'ENOSPC' || code === 'EDQUOT' ? { _tag: 'StoreFull', cause } : { _tag: 'StoreUnavailable', cause }
+  const _tag = code === 'ENOSPC' || code === 'EDQUOT' ? 'StoreFull' : 'StoreUnavailable'
+  return { _tag, cause, ...(isSystemError(cause) && { reason: systemReason(cause) }) }
 }
 
 const attempt = async <A>(run: () => Promise<A>): Promise<E.Either<StoreFailure, A>> => {

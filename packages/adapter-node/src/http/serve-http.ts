@@ -21,9 +21,11 @@ import {
 } from '@hsmlab/ports'
 import { systemClock } from '../clock.ts'
 import type { TlsIdentity } from '../local/tls-server.ts'
+import { limitConnection } from '../system/open-files.ts'
 import { acceptTls } from './accept-tls.ts'
 import { type LocalUserOf, systemUsers } from './local-user.ts'
 import { isLoopback } from './peers.ts'
+import { untilTurn } from './pipelining.ts'
 import { serveTunnel, type Tunnels } from './tunnel.ts'
 
 export type HttpUnavailable = Tagged<'HttpUnavailable', { host: string; port: number; cause: unknown }>
@@ -201,9 +203,24 @@ const negotiated = (socket: TLSSocket): HttpIncoming['tls'] => {
   return tlsVersion === null ? undefined : { tlsVersion, cipherSuite: socket.getCipher().name }
 }
 
+/** The connections that the process has no room for, by the client's address. A TLS socket does not lead to its TCP socket. */
+const refusals = new Map<string, string>()
+const endpointsOf = (socket: Socket): string => `${socket.remoteAddress} ${socket.remotePort} ${socket.localPort}`
+
+const noteRefusal = (socket: Socket): void => {
+  const refusal = limitConnection(socket)
+  if (refusal === undefined) return
+  const key = endpointsOf(socket)
+  refusals.set(key, refusal)
+  socket.once('close', () => refusals.delete(key))
+}
+
 const receive =
   (handler: HttpHandler<HttpIncoming>, millisMax: number, userOf: LocalUserOf) =>
   async (incoming: IncomingMessage, outgoing: ServerResponse, expectsContinue: boolean): Promise<void> => {
+    if (outgoing.socket === null) await untilTurn(incoming, outgoing)
+    const refusal = refusals.size === 0 ? undefined : refusals.get(endpointsOf(incoming.socket))
+    if (refusal !== undefined) outgoing.setHeader('connection', 'close')
     const [path = '/', query] = (incoming.url ?? '/').split(/\?(.*)/s, 2)
     let isContinued = !expectsContinue
     const mayContinue = (): void => {
@@ -219,7 +236,7 @@ const receive =
     const { method = 'GET' } = incoming
     const { socket } = incoming
     const localUser = () => userOf(socket)
-    const asked = { method, path, headers: headersOf(incoming), body, whole, sourceIp, isTls, tls, localUser }
+    const asked = { method, path, headers: headersOf(incoming), body, whole, sourceIp, isTls, tls, localUser, refusal }
     const response = await handler(query === undefined ? asked : { ...asked, query })
     // A streamed response may depend on data that the client is still sending.
     const isWhole = typeof response.body === 'string' || response.body instanceof Uint8Array
@@ -301,6 +318,7 @@ export const serveHttp = (
       server.on('checkContinue', serve(true))
       server.on('connect', serveTunnel(options.tunnels))
       const endOthers = options.tls && acceptTls(server, options.tls, millisMax)
+      server.on('connection', noteRefusal)
       const { address, port } = await listening(server, options)
       // The host may be a name. A port on a network is open to everybody there, and so to the users of this machine.
       if (!isLoopback(address.replace(/^::ffff:/, ''))) guarded = undefined

@@ -4,13 +4,20 @@ import {
   CONTROL_METHODS,
   type ControlMethods,
   type InstanceFile,
+  isOutOfFiles,
+  LOCAL_ERROR,
   type LocalClient,
   localClient,
   type LocalError,
   type LocalMethods,
+  OPEN_FILES_FIX,
+  openFilesText,
 } from '@hsmlab/protocol/local'
 import { isRemote, type InstanceAddress } from '../remote/remote-instance.ts'
+import { measureOpenFilesOf } from '../system/open-files.ts'
 import { dialInstance } from './dial-instance.ts'
+import { readInstanceFile } from './instance.ts'
+import { isOfContainers } from './of-containers.ts'
 import { peerOn } from './unix-socket.ts'
 
 /** A client of `methods` on a connected socket. `warn` receives the warnings attached to responses. */
@@ -36,6 +43,14 @@ export const connectControl = async (address: InstanceAddress): Promise<E.Either
     ? (await import('../remote/connect-to-url.ts')).connectToUrl(address)
     : connectToInstance(address, ({ controlSocket }) => controlSocket, CONTROL_METHODS)
 
+/** A process that cannot open another file closes each connection without an answer. The process id of a container means nothing here. */
+const findFileShortage = async (dataDirectory: string): Promise<E.Either<LocalError, never> | undefined> => {
+  const instance = isOfContainers(dataDirectory) ? undefined : await readInstanceFile(dataDirectory)
+  const files = instance && measureOpenFilesOf(instance.pid)
+  if (files === undefined || !isOutOfFiles(files)) return undefined
+  return E.left({ code: LOCAL_ERROR.tooManyOpenFiles, message: `${openFilesText('hsmlab', files)} ${OPEN_FILES_FIX}` })
+}
+
 /** Calls `use` with a connection to the running instance, and closes the connection afterwards. */
 export const withControl = async <A>(
   address: InstanceAddress,
@@ -44,7 +59,9 @@ export const withControl = async <A>(
   const control = await connectControl(address)
   if (E.isLeft(control)) return control
   try {
-    return await use(control.right)
+    const result = await use(control.right)
+    const isClosed = E.isLeft(result) && result.left.code === LOCAL_ERROR.connectionClosed
+    return (isClosed && !isRemote(address) ? await findFileShortage(address) : undefined) ?? result
   } finally {
     control.right.close()
   }

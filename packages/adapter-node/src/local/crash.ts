@@ -23,7 +23,7 @@ export const WITHOUT_ERROR =
 
 /** Starts that failed after the crash may have added lines to the log. */
 const LINES_SEARCHED = 200
-const ERROR_WITH_FRAMES = /^\[?((?:FATAL ERROR|\w*(?:Error|Exception))\b.*)((?:\r?\n +at .*)*)/gm
+const ERROR_WITH_FRAMES = /^\[?((?:FATAL ERROR|\w*(?:Error|Exception|Rejection))\b.*)((?:\r?\n +at .*)*)/gm
 
 /** The last error that Node has printed, with its stack frames and without the values that it quotes. */
 export const lastErrorIn = (stderr: string): string | undefined => {

@@ -54,6 +54,8 @@ export { type InstancePaths, instancePaths, runMarkerName } from './instance-pat
 export { readRunMarker } from './read-run-marker.ts'
 export { readServiceKeys, type ServiceKeysFailure } from './service-keys-file.ts'
 export { keepCustomerCas } from './keep-customer-cas.ts'
+export { fileSystemSpace } from '../system/file-system-space.ts'
+export { measureOpenFiles, watchOpenFiles } from '../system/open-files.ts'
 export { isSystemError, systemErrorMessage, systemReason } from './system-reason.ts'
 export { usableFolder } from './usable-folder.ts'
 export { MEMORY_ENVIRONMENT, SERVICE_MEMORY_ENVIRONMENT } from './memory-environment.ts'

@@ -1,3 +1,6 @@
+import { dirname } from 'node:path'
+import { fileSystemSpace } from '../system/file-system-space.ts'
+
 /** Readable descriptions of the system's error codes, for errors about a path (errno(3)). */
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file or folder',
@@ -15,8 +18,8 @@ const REASONS: Readonly<Record<string, string>> = {
   EROFS: 'the disk is read-only',
   EBUSY: 'another program uses it',
   EIO: 'the disk failed',
-  EMFILE: 'too many files are open',
-  ENFILE: 'too many files are open',
+  EMFILE: 'too many files are open for the limit of ulimit -n',
+  ENFILE: 'too many files are open on this machine',
   ENXIO: 'it is a socket',
   ECONNREFUSED: 'nobody listens there',
 }
@@ -40,11 +43,15 @@ const messageOf = (cause: unknown): string => {
   return '_tag' in cause ? String(cause._tag) : 'unknown error'
 }
 
+/** The system reports it like a lack of space, although df shows some. */
+const isOutOfInodes = ({ code, path }: SystemError): boolean =>
+  code === 'ENOSPC' && path !== undefined && fileSystemSpace(dirname(path)).freeInodes === 0
+
 /** Describes an error for users, such as `the disk is full (ENOSPC)`. Errors other than system errors keep their own message. */
 export const systemReason = (cause: unknown): string => {
   const error = systemErrorIn(cause)
   if (error === undefined) return messageOf(cause)
-  const known = REASONS[error.code]
+  const known = isOutOfInodes(error) ? 'the disk has no free inodes' : REASONS[error.code]
   return known === undefined ? error.code : `${known} (${error.code})`
 }
 

@@ -12,6 +12,7 @@ import { callbackify } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { ByteServer } from '@hsmlab/ports'
+import { limitConnection } from '../system/open-files.ts'
 import { toPem } from '../x509/pem.ts'
 import type { SocketListener } from './listen.ts'
 import { serveSocket } from './unix-server.ts'
@@ -72,7 +73,7 @@ export const serveTls =
       return E.isLeft(own) ? undefined : createSecureContext(optionsOf(own.right))
     }
 
-    const serverFor = (own: TlsIdentity): Server => {
+    const serverFor = (own: TlsIdentity, refusal: string | undefined): Server => {
       const server = createTlsServer({
         ...optionsOf(own),
         SNICallback: callbackify(contextFor),
@@ -82,7 +83,7 @@ export const serveTls =
         handshakeTimeout: HANDSHAKE_MILLIS_MAX,
       })
       server.on('secureConnection', (socket) =>
-        serveSocket(socket, serve(clientCertificates(socket), socket.servername || '')),
+        serveSocket(socket, serve(clientCertificates(socket), socket.servername || ''), refusal),
       )
       server.on('tlsClientError', (cause, socket) => {
         refused(cause.message, socket.remoteAddress ?? '')
@@ -92,8 +93,9 @@ export const serveTls =
     }
 
     const accept = async (socket: Socket): Promise<void> => {
+      const refusal = limitConnection(socket)
       const own = await identity()
-      if (E.isRight(own)) return void serverFor(own.right).emit('connection', socket)
+      if (E.isRight(own)) return void serverFor(own.right, refusal).emit('connection', socket)
       refused(own.left, socket.remoteAddress ?? '')
       socket.destroy()
     }

@@ -3,6 +3,8 @@ import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { ByteConnection, ByteServer } from '@hsmlab/ports'
 import { adaptHeapGrowth } from './heap-growth.ts'
 import { listenAt, type ListenFailure, type SocketListener } from './listen.ts'
+import { stallTimer } from './stall-timer.ts'
+import { limitConnection } from '../system/open-files.ts'
 import type { SocketUsers } from '../system/system.ts'
 
 /** Backpressure limit: the server stops reading from a peer that has left this many bytes unread. */
@@ -10,7 +12,7 @@ const UNSENT_BYTES_MAX = 1024 * 1024
 
 const resolved = Promise.resolve()
 
-const connectionOf = (socket: Socket): ByteConnection => {
+const connectionOf = (socket: Socket, options: Pick<ByteConnection, 'refusal' | 'expectMore'>): ByteConnection => {
   /** The messages to send together in the next microtask. */
   let waiting: Uint8Array[] = []
   let isPausedByReceiver = false
@@ -36,6 +38,7 @@ const connectionOf = (socket: Socket): ByteConnection => {
   })
 
   return {
+    ...options,
     send: (bytes) => {
       if (waiting.push(bytes) === 1) void resolved.then(flush)
     },
@@ -58,13 +61,15 @@ const connectionOf = (socket: Socket): ByteConnection => {
 /** `slice` returns a view on a Buffer but a copy on a Uint8Array, and receivers expect a plain Uint8Array. */
 const plain = (chunk: Buffer): Uint8Array => new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length)
 
-/** Serves one connected stream socket. */
-export const serveSocket = (socket: Socket, serve: ByteServer): void => {
+/** Serves one connected stream socket. `refusal`: the result of `limitConnection`. */
+export const serveSocket = (socket: Socket, serve: ByteServer, refusal?: string): void => {
+  const expectMore = stallTimer(socket)
   socket.on('data', (chunk: Buffer) => {
+    expectMore(false)
     adaptHeapGrowth(chunk.length)
     receiver.receive(plain(chunk))
   })
-  const receiver = serve(connectionOf(socket))
+  const receiver = serve(connectionOf(socket, { refusal, expectMore }))
   socket.on('error', () => socket.destroy()) // After EPIPE or ECONNRESET, the `close` event notifies the receiver.
   socket.on('close', () => receiver.closed())
 }
@@ -77,4 +82,5 @@ export const serveUnixSocket = (
   path: string,
   serve: ByteServer,
   users: SocketUsers = 'owner',
-): TaskEither<ListenFailure, SocketListener> => listenAt(path, (socket) => serveSocket(socket, serve), users)
+): TaskEither<ListenFailure, SocketListener> =>
+  listenAt(path, (socket) => serveSocket(socket, serve, limitConnection(socket)), users)

@@ -3,9 +3,11 @@ import type { Duplex } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
-import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
+import { fileShortageReply, type LocalConnection, type LocalPeer } from '@hsmlab/protocol/local'
 import { system } from '../system/index.ts'
+import { limitConnection } from '../system/open-files.ts'
 import { codeOf, listenAt, type ListenFailure, type SocketListener } from './listen.ts'
+import { stallTimer } from './stall-timer.ts'
 
 /** `NobodyListens`: the socket does not exist, or is stale. */
 export type ConnectFailure = Tagged<'NobodyListens'> | Tagged<'SocketUnavailable', { cause: unknown }>
@@ -37,11 +39,32 @@ export const feed = (socket: Duplex, peer: LocalPeer): void => {
   socket.on('close', () => peer.ended())
 }
 
-/** Listens at `path` for this user only, and calls `serve` to create a handler for each connection. A stale socket file is replaced. */
+const LINE_END = 0x0a
+
+const serveLines = (
+  socket: Socket,
+  serve: (connection: LocalConnection) => LocalPeer,
+  isForPrograms: boolean,
+): void => {
+  const message = isForPrograms ? limitConnection(socket) : undefined
+  if (message !== undefined) {
+    socket.on('error', () => socket.destroy()).resume()
+    return void socket.end(`${fileShortageReply(message)}\n`)
+  }
+  feed(socket, serve(connectionOf(socket)))
+  const expectMore = stallTimer(socket)
+  socket.on('data', (chunk: Buffer) => expectMore(chunk.at(-1) !== LINE_END))
+}
+
+/**
+ * Listens at `path` for this user only, and calls `serve` to create a handler for each connection. A stale socket file is replaced. With
+ * `isForPrograms`, connections are refused while the process is short of open files.
+ */
 export const listenOnUnixSocket = (
   path: string,
   serve: (connection: LocalConnection) => LocalPeer,
-): TaskEither<ListenFailure, SocketListener> => listenAt(path, (socket) => feed(socket, serve(connectionOf(socket))))
+  { isForPrograms = false } = {},
+): TaskEither<ListenFailure, SocketListener> => listenAt(path, (socket) => serveLines(socket, serve, isForPrograms))
 
 /** Connects to `path`. The caller must listen for the socket's errors before it awaits anything else. */
 export const dialUnixSocket = (path: string): Promise<E.Either<ConnectFailure, Socket>> =>

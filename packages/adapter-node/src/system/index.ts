@@ -7,3 +7,5 @@ export const system: System = process.platform === 'win32' ? windows : process.p
 
 export { needsSync } from './durability.ts'
 export { handOverFile, withFile } from './with-file.ts'
+export { type FileSystemSpace, fileSystemSpace } from './file-system-space.ts'
+export { isSystemError, systemReason } from '../local/system-reason.ts'

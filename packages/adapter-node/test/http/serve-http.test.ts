@@ -351,3 +351,27 @@ test('a streamed body is closed if its client has disconnected before the respon
   t.not(closes, 0)
   await server.close()
 })
+
+test('a pipelined request starts only when the earlier responses have been sent', async (t) => {
+  const started: string[] = []
+  const server = await served(async ({ path }) => {
+    started.push(path)
+    return { status: 200, headers: {}, body: path === '/large' ? new Uint8Array(32 * 2 ** 20) : path }
+  })
+  t.teardown(() => server.close())
+  const pipeline = (...paths: ReadonlyArray<string>) => {
+    const socket = connect(server.port, '127.0.0.1')
+    socket.write(
+      paths
+        .map((path) => `GET ${path} HTTP/1.1\r\nHost: a\r\n${path === '/last' ? 'Connection: close\r\n' : ''}\r\n`)
+        .join(''),
+    )
+    return socket
+  }
+  const unread = pipeline('/large', '/never', '/never')
+  await once(unread, 'readable')
+  t.regex(await text(pipeline('/1', '/2', '/last')), /\/1HTTP.*\/2HTTP.*\/last$/s)
+  unread.destroy()
+  await server.idle()
+  t.deepEqual(started, ['/large', '/1', '/2', '/last'])
+})

@@ -37,6 +37,10 @@ test('the error that Node prints is found with its frames, and without the value
   t.is(lastErrorIn('(node:1) Warning: no Error: at all\n'), undefined)
 })
 
+test('a promise that is rejected with something other than an error counts as the last error', (t) => {
+  t.regex(lastErrorIn(spawnSync(NODE, ['-e', 'Promise.reject({})']).stderr) ?? '', /^UnhandledPromiseRejection: /)
+})
+
 test('an instance that listens or was stopped has not crashed', async (t) => {
   const { folder, socket, log } = await deadInstance(t)
   await log(PID, 1)

@@ -15,7 +15,7 @@ const PAST_MICROS = 14 * 86_400e6
 
 const NOT_STORED = awsError(
   'InternalServiceError',
-  'CloudWatch cannot write its data points: its disk is full, or failed. They count, but a stop may lose them.',
+  'CloudWatch cannot write its data points. They count, but a stop may lose them. For the cause: hsmlab logs',
 )
 
 const samplesIn = ({ Value, Values, Counts, StatisticValues }: MetricDatum, at: string): Outcome<Samples> => {

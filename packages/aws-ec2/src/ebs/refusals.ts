@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
-import type { StoreFailure } from '@hsmlab/ports'
+import { type StoreFailure, storeReason } from '@hsmlab/ports'
 
 /** Errors with EC2's codes and messages ("Error codes for the Amazon EC2 API"). */
 
@@ -19,14 +19,9 @@ export const noSuchInstance = (instanceId: string): Refusal =>
 export const noSuchKeyPair = (name: string): Refusal =>
   refuse('InvalidKeyPair.NotFound', `The key pair '${name}' does not exist`)
 
-const REASONS: Readonly<Partial<Record<StoreFailure['_tag'], string>>> = {
-  StoreFull: 'the disk is full',
-  StoreMissing: 'a file is missing',
-  StoreDamaged: 'a block is damaged on the disk',
-}
-
 /** Why blocks cannot be written or read. */
-const fileFault = ({ _tag }: StoreFailure): string => REASONS[_tag] ?? 'see hsmlab logs'
+const fileFault = (failure: StoreFailure): string =>
+  failure._tag === 'StoreDamaged' ? 'a block is damaged on the disk' : storeReason(failure)
 
 export const fileError = (failure: StoreFailure): AwsError =>
   awsError('InternalError', `EBS cannot use its files: ${fileFault(failure)}.`)

@@ -16,10 +16,7 @@ export type OperationHandler<Name extends keyof Operations> = (
 const PRINCIPAL = /^(\d{12}|arn:aws[a-z-]*:(iam|organizations):.*)$/
 
 const NOT_RECORDED = E.left(
-  awsError(
-    'ServerInternalException',
-    'The service could not record the request: its disk is full, or failed (see: hsmlab logs).',
-  ),
+  awsError('ServerInternalException', 'The service could not record the request. For the cause: hsmlab status'),
 )
 
 const shareView = (share: Share): AwsShare => ({

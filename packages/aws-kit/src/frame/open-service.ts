@@ -25,8 +25,7 @@ export type OpenService<State, Event, Running> = Readonly<{
   close: () => Promise<void>
 }>
 
-const UNCONFIRMED =
-  'cannot write its log: its disk is full, or failed. The change may have happened. To see which: hsmlab status'
+const UNCONFIRMED = 'cannot write its log. The change may have happened. For the cause: hsmlab status'
 const DISK_FULL =
   'has changed nothing, because the disk is full. Make room on it, or delete objects, volumes or databases.'
 

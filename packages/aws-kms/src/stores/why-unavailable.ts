@@ -86,3 +86,14 @@ export const unavailable = (arn: string, store: KeyStore | undefined): Refusal =
 
 export const notConnected = (store: KeyStore): Refusal =>
   refusedFor('CustomKeyStoreInvalidStateException', `Custom key store ${store.storeId} is not connected.`, store)
+
+type KeyStoreStatus = Pick<KeyStore, 'storeId' | 'clusterId' | 'connection'> &
+  Readonly<{ problem?: Readonly<{ text: string; fix: string }> }>
+
+/** Describes a store for `hsmlab status`. The first call with the ready-made key waits while its store is set up, and does not fail. */
+export const keyStoreStatus = (store: KeyStore): KeyStoreStatus => {
+  const { storeId, clusterId, connection, isBeingSetUp = false } = store
+  if (connection === 'CONNECTED' || (isBeingSetUp && connection !== 'FAILED')) return { storeId, clusterId, connection }
+  const [text, fix] = explain(store)
+  return { storeId, clusterId, connection, problem: { text, fix } }
+}

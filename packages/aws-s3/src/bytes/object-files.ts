@@ -1,6 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { filesInUse } from '@hsmlab/event-store'
-import type { ByteFiles, GrowingFile, HasChecksums, HasCryptoEngine, HasLogger, StoreFailure } from '@hsmlab/ports'
+import {
+  type ByteFiles,
+  type GrowingFile,
+  type HasChecksums,
+  type HasCryptoEngine,
+  type HasLogger,
+  type StoreFailure,
+  storeReason,
+} from '@hsmlab/ports'
 import { CHUNK_BYTES, chunkForm, sealedSize } from './chunk-form.ts'
 import { chunksOf, type OnPiece } from './chunks-of.ts'
 import { startFileSum } from './file-sum.ts'
@@ -41,7 +49,14 @@ export interface ObjectFiles {
 }
 
 /** Thrown while stored bytes are read. */
-export class ReadingFailed extends Error {}
+export class ReadingFailed extends Error {
+  readonly failure: StoreFailure
+
+  constructor(failure: StoreFailure) {
+    super(storeReason(failure))
+    this.failure = failure
+  }
+}
 
 const slicesOf = (pieces: ReadonlyArray<StoredBytes>, from: number, to: number): ReadonlyArray<Slice> => {
   let start = 0
@@ -126,12 +141,12 @@ export const objectFiles = ({
     let next = batchAt(first)
     for (let index = first; index < end;) {
       const sealed = await next
-      if (E.isLeft(sealed)) throw new ReadingFailed(sealed.left._tag)
+      if (E.isLeft(sealed)) throw new ReadingFailed(sealed.left)
       const after = index + BATCH_CHUNKS
       if (after < end) next = batchAt(after)
       for (let at = 0; index < Math.min(after, end); at += sealedBytes, index += 1) {
         const bytes = open(index, index === lastIndex, sealed.right.subarray(at, at + sealedBytes))
-        if (bytes === undefined) throw new ReadingFailed('StoreDamaged')
+        if (bytes === undefined) throw new ReadingFailed({ _tag: 'StoreDamaged' })
         const start = index * CHUNK_BYTES
         yield bytes.subarray(Math.max(from - start, 0), Math.min(to - start, bytes.length))
       }

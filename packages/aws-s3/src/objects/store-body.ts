@@ -67,7 +67,7 @@ const storeAndVerify = async (
     stored = await files.store(partsOf(body), dataKeys, checksums.update)
   } catch (error) {
     checksums.drop()
-    if (error instanceof ReadingFailed) return filesFailed({ _tag: 'StoreUnavailable' })
+    if (error instanceof ReadingFailed) return filesFailed(error.failure)
     throw error
   }
   if (E.isLeft(stored)) {
@@ -77,7 +77,7 @@ const storeAndVerify = async (
   const summed = await checksums.digests().catch(() => undefined)
   if (summed === undefined) {
     files.drop(filesOf(stored.right))
-    return filesFailed({ _tag: 'StoreUnavailable' })
+    return filesFailed({ _tag: 'StoreUnavailable', reason: 'the checksums could not be computed' })
   }
   const digests = new Map([...summed].map(([of, digest]) => [of, toBase64(digest)]))
   const wanted = given.right?.value ?? trailingChecksum(call, kind)

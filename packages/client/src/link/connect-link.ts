@@ -94,11 +94,13 @@ export const connectLink = async (
     return
   }
   link.connectAt = cluster.now + jittered(cluster, link.connectWait)
+  // An HSM may miss the first attempts while it starts. The attempt that reaches the longest wait shows that the failure lasts.
+  const beginsToLast = link.connectWait < RECONNECT_BACKOFF.max && link.connectWait * 2 >= RECONNECT_BACKOFF.max
   link.connectWait = Math.min(link.connectWait * 2, RECONNECT_BACKOFF.max)
   const why = channel.left._tag
   if (why === 'ChannelSurvived' || why === 'LinkClosed' || (why === 'ClientRefused' && wasRefused)) return
   const anySucceeded = why !== 'NoResponder' && why !== 'RequestTimedOut' && why !== 'OutcomeUnknown'
-  cluster.env.logger.log(anySucceeded ? 'warn' : 'debug', 'connection to HSM failed', {
+  cluster.env.logger.log(anySucceeded || beginsToLast ? 'warn' : 'debug', 'connection to HSM failed', {
     hsmId: link.member.hsmId,
     why: textOf(channel.left),
   })

@@ -139,6 +139,7 @@ export const startSimulatedCluster = async ({
     ...failingApi(REGION_METHODS, NO_SERVER_ERROR),
     ...NO_LOGS,
     ...refusalHandlers(latestRefusals(world.clock.wallMicros)),
+    keyStores: async () => E.right({ stores: [] }),
     logStatus: async () => E.right({ losses: [], repairs: [], problems: [] }),
     awsPrograms: async () => E.right({ programs: [] }),
     charts: async (query) => readCharts(history, query),

@@ -41,8 +41,8 @@ const Locks = (): JSX.Element | null => {
 
 const Warnings = (): JSX.Element => (
   <>
-    {status.value?.warnings?.map(({ subject, summary, text, fix }) => (
-      <b key={subject} class="bad" title={`${text} ${fix}`}>{`${summary}. `}</b>
+    {status.value?.warnings?.map(({ kind, subject, summary, text, fix }) => (
+      <b key={`${kind} ${subject}`} class="bad" title={`${text} ${fix}`}>{`${summary}. `}</b>
     ))}
   </>
 )

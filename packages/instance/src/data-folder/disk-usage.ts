@@ -1,10 +1,10 @@
-import { existsSync, lstatSync, readdirSync, statfsSync } from 'node:fs'
+import { existsSync, lstatSync, readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { systemClock } from '@hsmlab/adapter-node'
-import { unlessThrown } from '@hsmlab/event-sourcing'
+import { fileSystemSpace } from '@hsmlab/adapter-node/local'
 import { type Clock, inTime } from '@hsmlab/ports'
-import { bytesText, DISK_HINT, type DiskUsage, START_BYTES } from '@hsmlab/protocol/local'
+import { bytesText, DISK_HINT, type DiskUsage, INODES_HINT, START_BYTES, START_INODES } from '@hsmlab/protocol/local'
 
 const PAUSE_MILLIS_MIN = 5000
 /** The pause after a measurement grows with the number of files, so that polling a large folder costs no more than polling a small one. */
@@ -16,10 +16,13 @@ const BLOCK_BYTES = 512
 /** A watcher gets each change of the status, and the exact free space of a shared disk changes all the time. */
 const rounded = (bytes: number): number => Number(bytes.toPrecision(3))
 
-/** Some file systems report no sizes. */
 const spaceAt = (path: string): DiskUsage => {
-  const { bavail = 0, blocks = 0, bsize = 0 } = unlessThrown(() => statfsSync(path)) ?? {}
-  return blocks === 0 ? {} : { freeBytes: rounded(bavail * bsize), totalBytes: blocks * bsize }
+  const { freeBytes, freeInodes, ...totals } = fileSystemSpace(path)
+  return {
+    ...(freeBytes !== undefined && { freeBytes: rounded(freeBytes) }),
+    ...(freeInodes !== undefined && { freeInodes: rounded(freeInodes) }),
+    ...totals,
+  }
 }
 
 /**
@@ -66,7 +69,9 @@ export const diskMeter = (root: string, clock: Clock = systemClock): (() => Prom
 /** Adds the free and the needed space to the message of a failed start, if the disk has too little, and otherwise `otherHint`. */
 export const withSpaceNeeded = (message: string, root: string, otherHint?: string): string => {
   if (!existsSync(root) && dirname(root) !== root) return withSpaceNeeded(message, dirname(root), otherHint)
-  const { freeBytes = Infinity } = spaceAt(root)
+  const { freeBytes = Infinity, freeInodes = Infinity } = spaceAt(root)
+  if (freeInodes < START_INODES && freeBytes >= START_BYTES)
+    return `${message}\nThe disk has ${freeInodes} free inodes, and a start needs up to ${START_INODES}. ${INODES_HINT}`
   return freeBytes >= START_BYTES
     ? `${message}${otherHint === undefined ? '' : ` ${otherHint}`}`
     : `${message}\nThe disk has ${bytesText(freeBytes)} free, and a start needs up to ${bytesText(START_BYTES)}. ${DISK_HINT}`

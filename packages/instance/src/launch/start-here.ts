@@ -9,6 +9,7 @@ import {
   packageVersion,
   readListenAddress,
   readNamedFile,
+  watchOpenFiles,
 } from '@hsmlab/adapter-node/local'
 import { openTracer, tracedLogger } from '@hsmlab/adapter-node/tracing'
 import type { Iam } from '@hsmlab/aws-front'
@@ -297,8 +298,10 @@ const startServices = async (
     runtimeDirectory: environment['XDG_RUNTIME_DIR'],
   }
   const endWatch = await watchCrashes(dataDirectory, common.logger)
+  const endFileWatch = watchOpenFiles(common.logger)
   const closeLog = (): Promise<void> => {
     endWatch()
+    endFileWatch()
     return logFile.close()
   }
   const started =

@@ -1,6 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslPrimitives, systemClock } from '@hsmlab/adapter-node'
-import { listenOnUnixSocket, readHostLosses, readResetRecord, COMPOSE_BACKUP_HINT } from '@hsmlab/adapter-node/local'
+import {
+  listenOnUnixSocket,
+  readHostLosses,
+  readResetRecord,
+  COMPOSE_BACKUP_HINT,
+  measureOpenFiles,
+} from '@hsmlab/adapter-node/local'
 import { serviceMacKey } from '@hsmlab/audit'
 import { actionsIn, errorsIn } from '@hsmlab/aws-front'
 import {
@@ -196,6 +202,7 @@ const openOperator = async (
     isTemporary: options.isTemporary,
     writeLogs: options.writeLogs,
     measureDisk: options.writeLogs === undefined ? diskMeter(options.root) : undefined,
+    measureOpenFiles,
     ...historyReader(options.root),
     macKeyOf: (log) => serviceMacKey(options.root, log),
     scenarios: runMode === 'compose' ? undefined : scenarioRunner(options.root, file().region),

@@ -5,7 +5,7 @@ import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { describeStartFailure as describeBusFailure, isTransient, natsBus, zonedNatsBus } from '@hsmlab/adapter-nats'
 import { nodeCertificateVerifier, opensslEngine, processMetrics, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { servingLines, toSocket } from '@hsmlab/adapter-node/link'
-import { composeCommandOf, instancePaths } from '@hsmlab/adapter-node/local'
+import { composeCommandOf, instancePaths, measureOpenFiles, watchOpenFiles } from '@hsmlab/adapter-node/local'
 import {
   initialFaults,
   openServiceLog,
@@ -120,6 +120,8 @@ const runService = async (
   const fields = service.zone === undefined ? {} : { zone: service.zone }
   const { logger, tracer } = await openServiceLog(settings, environment, service.name, fields)
   closers.push(async () => tracer?.close())
+  const endFileWatch = watchOpenFiles(logger)
+  closers.push(async () => endFileWatch())
   const engine = opensslEngine()
   closers.push(engine.close)
   const open = (): ReturnType<typeof openBus> => openBus(service, credentials.nats, settings.zones, logger)
@@ -199,7 +201,10 @@ const runService = async (
   const common = {
     ...healthHandlers(bus.isConnected, hasOwnFolder ? ownMetrics : running.metrics),
     ...faultHandlers(running.setFaults),
-    observe: observeHandler(systemClock, running, { ...bus, lostNetworks }, hasOwnFolder ? measureDisk : undefined),
+    observe: observeHandler(systemClock, running, { ...bus, lostNetworks }, async () => ({
+      ...(hasOwnFolder && { disk: await measureDisk() }),
+      openFiles: measureOpenFiles(),
+    })),
   }
   const servers = {
     [STREAMS.methods]: servingLines(running.forOperator(common)),

@@ -128,7 +128,8 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     const bytes = await servePrograms(pkcs11, programs, options.isShared === true ? 'everybody' : 'owner')()
     if (E.isLeft(bytes)) return E.left({ _tag: 'SocketFailed', path: pkcs11, cause: bytes.left })
     const closers: Closers = [bytes.right.close]
-    const lines = await listenOnUnixSocket(cli, gatedLines(faulty.gate, proxy.serveCli, host.activity?.openCli))()
+    const serveCli = gatedLines(faulty.gate, proxy.serveCli, host.activity?.openCli)
+    const lines = await listenOnUnixSocket(cli, serveCli, { isForPrograms: true })()
     if (E.isLeft(lines)) return abandon(closers, { _tag: 'SocketFailed', path: cli, cause: lines.left })
     closers.push(lines.right.close)
     if (options.listen !== undefined) {

@@ -24,6 +24,8 @@ export interface FrameReader {
   readonly push: (chunk: Uint8Array, sink: FrameSink, tooLong?: FrameSink) => FrameFault | undefined
   /** Returns the number of buffered bytes of an incomplete frame. */
   readonly waiting: () => number
+  /** Whether the stream so far ends within a frame, which may be a skipped one. */
+  readonly isWithinFrame: () => boolean
 }
 
 const faultOf = (options: number, body: number): FrameFault | undefined => {
@@ -107,5 +109,6 @@ export const createFrameReader = (hasNotices = false): FrameReader => {
       return undefined
     },
     waiting: () => filled,
+    isWithinFrame: () => filled + left > 0,
   }
 }

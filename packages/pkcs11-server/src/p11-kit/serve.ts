@@ -79,6 +79,11 @@ const TOO_LONG: RefusedRequest = {
   ),
 }
 
+const refusedConnection = (cause: string): RefusedRequest => ({
+  name: 'C_Initialize',
+  refusal: rejection('CKR_GENERAL_ERROR', cause),
+})
+
 /** `dialect` is the encoding of the latest request, which responses use too, and `code`, `isReplayed` and `notes` describe that request. */
 type ConnectionState = {
   dialect: Dialect
@@ -251,6 +256,7 @@ const serveClient = (
     state.dialect = request.dialect
     state.code = code
     if (decoded === 'malformed') refuseMalformed(code, to - from)
+    else if (peer.refusal !== undefined) refuseBeforeHandler(code, refusedConnection(peer.refusal))
     else if ('served' in decoded) run(code, decoded)
     else refuseBeforeHandler(code, decoded)
   }
@@ -277,7 +283,7 @@ const serveClient = (
       if (!state.isOpen || chunk.length === 0) return
       arrived()
       const fault = frames.push(generation === undefined ? negotiate(chunk) : chunk, onFrame, refuseTooLong)
-      if (fault === undefined) return
+      if (fault === undefined) return peer.expectMore?.(frames.isWithinFrame())
       logger.log('warn', 'a PKCS#11 connection was closed because of a malformed frame', { fault })
       close()
       peer.close()

@@ -82,6 +82,8 @@ const openProgram = (peer: ByteConnection, current: () => ByteServer | undefined
       close: whileServed(peer.close),
       pause: whileServed(peer.pause),
       resume: whileServed(peer.resume),
+      expectMore: peer.expectMore,
+      refusal: peer.refusal,
     })
     own.receiver.receive(first.slice())
     if (initialize !== undefined) own.receiver.receive(resumed(initialize))
@@ -115,6 +117,7 @@ const openProgram = (peer: ByteConnection, current: () => ByteServer | undefined
     if (served === undefined && (inputSize > 0 || !hasVersionAnswer)) connect(server, version)
     if (served?.receiver === undefined || served.isResuming) return
     if (isMovable) forwardFrames(served.receiver)
+    if (isMovable) peer.expectMore?.(inputSize > 0)
     if (!isMovable && inputSize > 0) served.receiver.receive(takeInput(inputSize))
   }
 

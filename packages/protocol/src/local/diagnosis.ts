@@ -2,6 +2,7 @@ import * as t from 'io-ts'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { struct } from '@hsmlab/event-sourcing'
 import { NatsConnection } from './observation.ts'
+import { OpenFiles } from './open-files.ts'
 import { DiskUsage } from './warnings.ts'
 
 /** The state of a service, a NATS server or an HSM. docs/reference/status.md defines each one. */
@@ -18,7 +19,7 @@ export const ComponentState = t.keyof({
 export type ComponentState = t.TypeOf<typeof ComponentState>
 
 /**
- * `components` are the names of the services, NATS servers or HSMs at fault. `summary` has a few words, and `text` whole sentences.
+ * `components` are the names of the services, NATS servers, HSMs, clusters or key stores at fault. `summary` has a few words, and `text` whole sentences.
  * `mayBeTransient`: the beginning or the end of a restart or a pause looks the same for a moment. `faultId`: the injected fault
  * that explains the cause.
  */
@@ -32,8 +33,8 @@ export type OutageCause = t.TypeOf<typeof OutageCause>
 export const CAPABILITY_TITLES = {
   useHsmKeys: 'Use keys through the client proxy',
   createHsmKeys: 'Create keys through the client proxy',
-  useStoreKeys: 'Use KMS keys of a connected key store',
-  createStoreKeys: 'Create KMS keys in a connected key store',
+  useStoreKeys: 'Use KMS keys of a key store',
+  createStoreKeys: 'Create KMS keys in a key store',
   useStandardKeys: 'Use and create standard KMS keys',
   manageClusters: 'Call CloudHSM, EC2 and RAM',
 } as const
@@ -55,7 +56,9 @@ export const Diagnosis = struct(
     /** Calls that need a cluster are left out while there is no active one. */
     capabilities: t.readonlyArray(Capability),
     /** `nats` is missing in one process, and for a service that does not answer. Only a service with its own folder reports a `disk`. */
-    services: t.readonlyArray(struct(COMPONENT, { nats: t.readonlyArray(NatsConnection), disk: DiskUsage })),
+    services: t.readonlyArray(
+      struct(COMPONENT, { nats: t.readonlyArray(NatsConnection), disk: DiskUsage, openFiles: OpenFiles }),
+    ),
     /** The lists have the services that do and do not get an answer from the server. */
     natsServers: t.readonlyArray(
       t.strict({ ...COMPONENT, reachedBy: t.readonlyArray(t.string), missedBy: t.readonlyArray(t.string) }),

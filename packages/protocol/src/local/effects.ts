@@ -9,7 +9,7 @@ const PHRASES: ReadonlyArray<readonly [ReadonlyArray<Name>, string]> = [
   [['useHsmKeys', 'createHsmKeys'], 'using and creating HSM keys'],
   [['useHsmKeys'], 'using HSM keys'],
   [['createHsmKeys'], 'creating HSM keys'],
-  [['useStoreKeys', 'createStoreKeys'], 'KMS keys in a connected key store'],
+  [['useStoreKeys', 'createStoreKeys'], 'KMS keys in a key store'],
   [['useStoreKeys'], 'using KMS keys in a key store'],
   [['createStoreKeys'], 'creating KMS keys in a key store'],
   [['useStandardKeys'], 'standard KMS keys'],

@@ -50,7 +50,26 @@ export {
   InstanceStatus,
   type UncheckedPart,
 } from './instance-status.ts'
-export { bytesText, DISK_HINT, type DiskUsage, diskText, isDiskLow, START_BYTES, warningsOf } from './warnings.ts'
+export {
+  fileReserveOf,
+  fileShortageReply,
+  isOutOfFiles,
+  OPEN_FILES_FIX,
+  type OpenFiles,
+  openFilesText,
+} from './open-files.ts'
+export {
+  bytesText,
+  DISK_HINT,
+  INODES_HINT,
+  START_INODES,
+  type DiskUsage,
+  diskText,
+  isDiskLow,
+  openFileWarnings,
+  START_BYTES,
+  warningsOf,
+} from './warnings.ts'
 export { lockedUsersOf } from './locked-users.ts'
 export { clusterOfTool, LOGIN_CAUSES, PUBLISHED_LOGINS, publishedLoginProblem } from './published-logins.ts'
 export {
@@ -136,7 +155,14 @@ export { mergedMetrics } from './merged-metrics.ts'
 export { METRICS_CONTENT_TYPE, metricsText } from './metrics-text.ts'
 export { Metric } from './metric-methods.ts'
 export type { EventOf, EventSink, LocalHandler, LocalHandlers, LocalMethods, ParamsOf, ResultOf } from './method.ts'
-export { CallLoss, LogProblem, LogRepair, type LogStatus, type LogStatusMethods } from './log-status.ts'
+export {
+  CallLoss,
+  LogProblem,
+  LogRepair,
+  type KeyStoreStatus,
+  type LogStatus,
+  type LogStatusMethods,
+} from './log-status.ts'
 export { isServiceName, printedName, serviceNames, type ServiceName, storedName } from './service-names.ts'
 export { SignedAuditHead } from './signed-audit-head.ts'
 export {

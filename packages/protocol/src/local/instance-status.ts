@@ -65,7 +65,8 @@ export const Injector = t.union([t.literal('scenario'), t.literal('bench'), t.li
 /** An active fault. `text` is its command. Times are wall-clock microseconds. Without `by` a user has injected it. */
 export const ActiveFault = t.intersection([
   t.strict({ id: t.string, fault: Fault, sinceMicros: t.number, text: t.string }),
-  optional({ untilMicros: t.number, by: Injector }),
+  /** `isTargetRemoved`, in the status: the fault has no effect, because the HSMs that it names no longer exist. */
+  optional({ untilMicros: t.number, by: Injector, isTargetRemoved: t.literal(true) }),
 ])
 export type ActiveFault = t.TypeOf<typeof ActiveFault>
 

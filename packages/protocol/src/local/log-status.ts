@@ -56,6 +56,16 @@ const LogStatus = t.strict({
 })
 export type LogStatus = t.TypeOf<typeof LogStatus>
 
+/** A custom key store of KMS. `problem` is missing while its keys can be used. */
+const KeyStoreStatus = struct(
+  { storeId: t.string, clusterId: t.string, connection: t.string },
+  { problem: t.strict({ text: t.string, fix: t.string }) },
+)
+export type KeyStoreStatus = t.TypeOf<typeof KeyStoreStatus>
+
 /** The region's methods that the operator calls for `status`. */
-export const LOG_STATUS_METHODS = { logStatus: { params: t.strict({}), result: LogStatus } } as const
+export const LOG_STATUS_METHODS = {
+  logStatus: { params: t.strict({}), result: LogStatus },
+  keyStores: { params: t.strict({}), result: t.strict({ stores: t.readonlyArray(KeyStoreStatus) }) },
+} as const
 export type LogStatusMethods = typeof LOG_STATUS_METHODS

@@ -49,6 +49,7 @@ export const LOCAL_ERROR = {
   lineTooLong: 'LineTooLong',
   tooManyRequests: 'TooManyRequests',
   connectionClosed: 'ConnectionClosed',
+  tooManyOpenFiles: 'TooManyOpenFiles',
   /** The service that handles the request is not running, or cannot be reached. */
   serviceAway: 'ServiceAway',
   internalError: 'InternalError',

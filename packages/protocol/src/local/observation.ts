@@ -2,6 +2,7 @@ import * as t from 'io-ts'
 import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
 import { struct } from '@hsmlab/event-sourcing'
 import { HsmDescription } from '../control/commands.ts'
+import { OpenFiles } from './open-files.ts'
 import { DiskUsage } from './warnings.ts'
 
 /** An HSM that should be running. `isOfClone`: its cluster belongs to a restore that has not ended. */
@@ -24,14 +25,14 @@ export type NatsConnection = t.TypeOf<typeof NatsConnection>
 
 /**
  * A defect of NATS servers that answer. `not-storing`: the server neither stores nor refuses messages. `unusable`: any other reason why the
- * feed does not work, which `detail` explains.
+ * feed does not work, which `detail` explains. `limit`: the server refuses something that hsmlab needs, because of its `setting`, if that is known.
  */
 export const FeedProblem = struct(
   {
-    kind: t.keyof({ 'no-jetstream': null, 'not-storing': null, 'not-synced': null, unusable: null }),
+    kind: t.keyof({ 'no-jetstream': null, 'not-storing': null, 'not-synced': null, unusable: null, limit: null }),
     servers: t.readonlyArray(t.string),
   },
-  { detail: t.string },
+  { detail: t.string, fix: t.string, setting: t.string },
 )
 export type FeedProblem = t.TypeOf<typeof FeedProblem>
 
@@ -62,6 +63,8 @@ export const Observation = struct(
     lostNetworks: t.readonlyArray(t.string),
     /** From a service with its own folder or volume. */
     disk: DiskUsage,
+    /** From a service in its own process. */
+    openFiles: OpenFiles,
     /** From an HSM node. */
     hsms: t.readonlyArray(HsmDescription),
     /** From an HSM node whose zone has lost its simulated power. */

@@ -2,14 +2,30 @@ import * as t from 'io-ts'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { HsmDescription } from '../control/commands.ts'
 import { backupTooLargeText, DELETED_KEYS_HINT, replaceHsmHint, limitSharesOf } from '../control/lifetime-limits.ts'
+import { fileReserveOf, isOutOfFiles, OPEN_FILES_FIX, type OpenFiles } from './open-files.ts'
 
-/** The size of a data folder, and the free and total bytes of its file system. A value that could not be measured is missing. */
-export const DiskUsage = t.exact(t.partial({ folderBytes: t.number, freeBytes: t.number, totalBytes: t.number }))
+/** The size of a data folder, and the free and total bytes and inodes of its file system. A value that could not be measured is missing. */
+export const DiskUsage = t.exact(
+  t.partial({
+    folderBytes: t.number,
+    freeBytes: t.number,
+    totalBytes: t.number,
+    freeInodes: t.number,
+    totalInodes: t.number,
+  }),
+)
 export type DiskUsage = t.TypeOf<typeof DiskUsage>
 
 /** A limit that is near or reached, or another problem that stops no call yet. `subject` is a service, an HSM or a cluster. `summary` has a few words, and `text` whole sentences. */
 const LimitWarning = t.strict({
-  kind: t.keyof({ disk: null, 'key-handles': null, 'deleted-keys': null, 'rolled-back': null }),
+  kind: t.keyof({
+    disk: null,
+    inodes: null,
+    'open-files': null,
+    'key-handles': null,
+    'deleted-keys': null,
+    'rolled-back': null,
+  }),
   subject: t.string,
   summary: t.string,
   text: t.string,
@@ -29,7 +45,12 @@ const WARNING_SHARE = 0.8
 const LOW_BYTES_MAX = 1e9
 /** A start rewrites the newest records of each log, which take up to 4 MB, and sets some space aside. */
 export const START_BYTES = 32e6
+/** Each file takes an inode. A start creates the files of about twenty logs. */
+export const START_INODES = 500
+const LOW_INODES_MAX = 10_000
 
+export const INODES_HINT =
+  'Delete files outside the data folder, or S3 objects, or move the whole folder to another disk while hsmlab is stopped. df -i shows the inodes.'
 export const DISK_HINT =
   'Make room outside the data folder, or move the whole folder to a larger disk while hsmlab is stopped.'
 const STOP_HINT = 'Free some space before you stop it, or counts of key uses and CloudTrail events may be lost.'
@@ -74,6 +95,27 @@ const diskWarnings = (disks: ReadonlyArray<FolderUsage>): ReadonlyArray<LimitWar
   return [{ kind: 'disk', subject, summary: `The disk ${state}`, text, fix }]
 }
 
+const areInodesLow = ({ freeInodes = Infinity, totalInodes = 0 }: DiskUsage): boolean =>
+  freeInodes < Math.max(Math.min(totalInodes - totalInodes * WARNING_SHARE, LOW_INODES_MAX), START_INODES)
+
+const inodeWarnings = (disks: ReadonlyArray<FolderUsage>): ReadonlyArray<LimitWarning> => {
+  const low = disks.filter(areInodesLow)
+  if (low.length === 0) return []
+  const free = Math.min(...low.flatMap(({ freeInodes }) => freeInodes ?? []))
+  const state = free === 0 ? 'has no free inodes' : `has only ${groupedCountText(free, 'free inode')}`
+  const subject = low.map(({ service = 'operator' }) => service).join(', ')
+  const text = `The disk of ${disks.length === 1 ? 'the data folder' : subject} ${state}. Without inodes, no file can be created, as on a full disk.`
+  return [{ kind: 'inodes', subject, summary: `The disk ${state}`, text, fix: INODES_HINT }]
+}
+
+/** Warns of a process that will soon refuse connections. The refusal itself is an outage. */
+export const openFileWarnings = (subject: string, files: OpenFiles): ReadonlyArray<LimitWarning> => {
+  if ('isExhausted' in files || isOutOfFiles(files) || files.open < files.limit * WARNING_SHARE) return []
+  const summary = `${subject} has ${files.open} open files, and a limit of ${files.limit}`
+  const text = `${summary}. It refuses new connections at ${files.limit - fileReserveOf(files)}.`
+  return [{ kind: 'open-files', subject, summary, text, fix: OPEN_FILES_FIX }]
+}
+
 const percentText = (share: number): string => `${Math.floor(share * 100)} %`
 
 const hsmWarnings = (hsm: HsmDescription): ReadonlyArray<LimitWarning> => {
@@ -114,5 +156,10 @@ export const warningsOf = (
 ): ReadonlyArray<LimitWarning> => {
   const ofHsms = [...hsms, ...hsms.filter(({ isBackupTooLarge }) => isBackupTooLarge)].flatMap(hsmWarnings)
   const ofForks = hsms.flatMap(({ hsmId }) => (forked.includes(hsmId) ? rollbackWarning(hsmId) : []))
-  return [...diskWarnings(disks), ...new Map(ofHsms.map((warning) => [warning.subject, warning])).values(), ...ofForks]
+  return [
+    ...diskWarnings(disks),
+    ...inodeWarnings(disks),
+    ...new Map(ofHsms.map((warning) => [warning.subject, warning])).values(),
+    ...ofForks,
+  ]
 }

@@ -23,7 +23,7 @@ test('the effects begin with the worst verdict, and state each limit once', (t) 
   t.deepEqual(
     effectsOf(capabilities).map(({ label, text, details }) => [label, text, ...details]),
     [
-      ['Fails', 'KMS keys in a connected key store.', 'No HSM answers.'],
+      ['Fails', 'KMS keys in a key store.', 'No HSM answers.'],
       ['Limited', 'using HSM keys. New HSMs cannot start.', 'One HSM answers.'],
       ['Not affected', 'standard KMS keys.'],
     ],

@@ -2,7 +2,7 @@ import test from 'ava'
 import { LANE_SIZE } from '@hsmlab/domain'
 import type { HsmDescription } from '../../src/control/commands.ts'
 import { limitSharesOf } from '../../src/control/lifetime-limits.ts'
-import { bytesText, diskText, isDiskLow, warningsOf } from '../../src/local/warnings.ts'
+import { bytesText, diskText, isDiskLow, openFileWarnings, warningsOf } from '../../src/local/warnings.ts'
 
 const hsm = (facts: Partial<HsmDescription>, name = 'a') =>
   ({ hsmId: `hsm-${name}`, clusterId: 'cluster-a', keys: 0, ...facts }) as HsmDescription
@@ -86,4 +86,20 @@ test('an HSM whose log was rolled back has a warning for as long as it runs', (t
     warnings.map(({ kind, subject }) => `${kind} ${subject}`),
     ['rolled-back hsm-b'],
   )
+})
+
+test('inodes are low below a fifth of all, but always below 500 and never above 10,000', (t) => {
+  for (const [totalInodes, limit] of [
+    [1000, 500],
+    [10_000, 2000],
+    [1e7, 10_000],
+  ] as const) {
+    const kinds = [limit - 1, limit].map((freeInodes) => warningsOf([{ freeInodes, totalInodes }], [])[0]?.kind)
+    t.deepEqual(kinds, ['inodes', undefined])
+  }
+})
+
+test('the warning about open files begins at 80 %, and ends where connections are refused', (t) => {
+  const counts = [819, 820, 959, 960].map((open) => openFileWarnings('region', { open, limit: 1024 }).length)
+  t.deepEqual(counts, [0, 1, 1, 0])
 })

@@ -5,6 +5,7 @@ import type { HsmId } from '@hsmlab/domain'
 import { type DecodeError, type Tagged, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ControlReplyOf, ControlRequestOf } from '@hsmlab/protocol'
 import {
+  type EventStore,
   type OpenFailure,
   describeOpenFailure,
   type ReadFailure,
@@ -189,7 +190,7 @@ const openStore = async ({ engine, logger }: HsmEnv, { disk, replacement }: Devi
   if (replacement === undefined || E.isRight(first.store) || first.store.left._tag !== 'StoreDamaged') return first
   const restored = await restoreLog({ ...env, replacement }, owner)
   if (E.isLeft(restored))
-    return { ...first, store: E.left({ _tag: 'StoreUnavailable', cause: restored.left } as const) }
+    return { ...first, store: E.left<OpenFailure, EventStore>({ _tag: 'StoreUnavailable', cause: restored.left }) }
   if (restored.right === undefined) return first
   logger.log('warn', 'the files of a log were damaged, and are restored without a loss', {
     hsmId: owner.identity,

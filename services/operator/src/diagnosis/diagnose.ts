@@ -150,6 +150,7 @@ export const diagnose = (evidence: Evidence): RawDiagnosis => {
     ...timed(evidence, name, stateIn(findings, name)),
     ...(observation?.nats && { nats: observation.nats }),
     ...(observation?.disk && { disk: observation.disk }),
+    ...(observation?.openFiles && { openFiles: observation.openFiles }),
   }))
   const mayBeSlow = services.some(
     ({ state, sinceMicros, nats = [] }) =>

@@ -54,7 +54,13 @@ export const serverFindings = (servers: ReadonlyArray<ServerView>): ReadonlyArra
   })
 }
 
-const feedCause = ({ kind, servers, detail }: FeedProblem): NonNullable<Finding['cause']> => {
+const feedCause = ({
+  kind,
+  servers,
+  detail = '',
+  fix: advice,
+  setting,
+}: FeedProblem): NonNullable<Finding['cause']> => {
   const [name = ''] = servers
   const cause = (predicate: string, why: string, fix: Fix): NonNullable<Finding['cause']> => ({
     summary: `NATS server ${name} ${predicate}`,
@@ -80,7 +86,13 @@ const feedCause = ({ kind, servers, detail }: FeedProblem): NonNullable<Finding[
         [{ advice: 'Set sync_interval to always in the jetstream block of its configuration, and restart it.' }],
       )
     case 'unusable':
-      return { summary: 'the feed cannot be used', text: `The feed cannot be used. ${detail ?? ''}`.trim() }
+      return { summary: 'the feed cannot be used', text: `The feed cannot be used. ${detail}`.trim() }
+    case 'limit':
+      return {
+        summary: `NATS server ${name} refuses requests${setting === undefined ? '' : ` because of ${setting}`}`,
+        text: detail,
+        ...(advice !== undefined && { fix: [{ advice }] }),
+      }
   }
 }
 
@@ -91,13 +103,14 @@ export const feedFindings = (
 ): ReadonlyArray<Finding> => {
   const findings = services
     .flatMap(({ observation }) => observation?.feedProblems ?? [])
-    .filter(({ servers }) => servers.some(isWorking))
+    // A server that refuses connections does not count as working.
+    .filter(({ kind, servers }) => kind === 'limit' || servers.some(isWorking))
     .map((problem) => ({
       components: problem.servers.toSorted(),
       state: 'impaired' as const,
       cause: feedCause(problem),
     }))
-  return [...new Map(findings.map((finding) => [finding.cause.summary, finding])).values()]
+  return [...new Map(findings.map((finding) => [finding.cause.text, finding])).values()]
 }
 
 /** The end of a cause's text, if a NATS server explains the evidence as well as the services do. */

@@ -9,6 +9,7 @@ import type {
   NatsConnection,
   Observation,
   ObserveMethods,
+  OpenFiles,
   ParamsOf,
   Probe,
   ServiceApi,
@@ -83,12 +84,12 @@ const ownFacts = async (apis: Partial<ServiceApis>): CallResult<Partial<Observat
   return logs._tag === 'Left' ? logs : E.right(failingLogsOf(logs.right.problems))
 }
 
-/** Implements `observe` for a service in this process. `network` is missing if the bus is in memory, `measureDisk` without an own folder. */
+/** Implements `observe` for a service in this process. `network` is missing if the bus is in memory, `measure` without an own process. */
 export const observeHandler = (
   clock: Clock,
   { apis, vantage }: Readonly<{ apis: Partial<ServiceApis>; vantage: Vantage }>,
   network?: NetworkBus,
-  measureDisk?: () => Promise<DiskUsage>,
+  measure?: () => Promise<Readonly<{ disk?: DiskUsage; openFiles: OpenFiles | undefined }>>,
 ): Observe => {
   const probeOn = (bus: Bus): ((target: Target) => Promise<Probe>) => {
     const isAnswered = prober(clock, bus, network === undefined)
@@ -102,12 +103,12 @@ export const observeHandler = (
   const probeForwarding = apis.region && network && probeOn(network)
   return async (params) => {
     const [isPaused, facts] = [vantage.gate.isClosed(), vantage.facts?.()]
-    const [own, probes, nats, forwarding, disk] = await Promise.all([
+    const [own, probes, nats, forwarding, measured] = await Promise.all([
       ownFacts(apis),
       isPaused ? [] : Promise.all(targetsOf(apis, params).map(probe)),
       network?.probeServers(),
       probeForwarding && Promise.all(FORWARDED.map(probeForwarding)),
-      measureDisk?.(),
+      measure?.(),
     ])
     if (E.isLeft(own)) return own
     const lostNetworks = network?.lostNetworks?.()
@@ -118,6 +119,15 @@ export const observeHandler = (
       ...(nats && { nats }),
       ...(forwarding && { forwarding }),
     }
-    return E.right({ isPaused, probes, ...own.right, ...facts, ...ofNetwork, ...(disk && { disk }) })
+    const { disk, openFiles } = measured ?? {}
+    return E.right({
+      isPaused,
+      probes,
+      ...own.right,
+      ...facts,
+      ...ofNetwork,
+      ...(disk && { disk }),
+      ...(openFiles && { openFiles }),
+    })
   }
 }

@@ -172,6 +172,7 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
       logNames: ['kms'],
       ...remote('region', REGION_METHODS, {
         ...failingApi(REGION_METHODS, NOT_SCRIPTED),
+        keyStores: async () => E.right({ stores: [] }),
         logStatus: async () => E.right({ losses: [], repairs: [], problems: [] }),
         logs: async () => E.right({ logs: [{ log: 'kms', length: 3 }] }),
         volumeSize: async ({ volumeId }) => E.right({ bytes: volumeId.length }),

@@ -80,9 +80,9 @@ const seconds = (micros: number): string => `${Math.max(0, Math.round(micros / 1
 /** Formats a table of faults with their start time and remaining time. */
 export const activeFaultsText = (active: ReadonlyArray<ActiveFault>, nowMicros: number): string =>
   textTable(
-    active.map(({ id, text, sinceMicros, untilMicros }) => [
+    active.map(({ id, text, sinceMicros, untilMicros, isTargetRemoved }) => [
       id,
-      text,
+      isTargetRemoved === true ? `${text} (no effect, its HSM was removed)` : text,
       `injected ${seconds(nowMicros - sinceMicros)} ago`,
       untilMicros === undefined ? '' : `ends in ${seconds(untilMicros - nowMicros)}`,
     ]),

@@ -106,7 +106,8 @@ export const healthyVerdict = (view: StatusView): ReadonlyArray<string> => {
     diagnosis.services.some(({ state }) => state !== 'ok') ||
     namedPrograms.some(({ restart }) => restart.verdict !== 'yes') ||
     clusters.some(({ state, lockedUsers = [] }) => state === 'DEGRADED' || lockedUsers.length > 0)
-  const active = faults.length === 0 ? '' : ` ${countText(faults.length, 'injected fault')} can still affect calls.`
+  const effective = faults.filter(({ isTargetRemoved }) => isTargetRemoved !== true).length
+  const active = effective === 0 ? '' : ` ${countText(effective, 'injected fault')} can still affect calls.`
   return [`No outage was found${isTroubled ? ', but see the problems above' : ''}.${active}`]
 }
 
