@@ -2,6 +2,8 @@ import type { Logger } from '@hsmlab/ports'
 import type { NatsAccess } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
 import { Empty, headers, type NatsConnection } from 'nats'
+import { lastErrorOf } from './connect.ts'
+import { findLimit } from './limits.ts'
 import { delay, openConnection } from './connection.ts'
 import { checkServer } from './nats-bus.ts'
 import { CONNECT_WITHIN_MILLIS, inboxOf } from './options.ts'
@@ -37,23 +39,34 @@ const deniedSubjects = async (nats: NatsConnection, rights: ReadonlyArray<BusRig
     }
   }
   void watch()
-  for (const subject of probesOf(needed.flatMap(({ subscribe }) => subscribe))) {
-    nats.subscribe(subject, {
-      callback: (error, asked) => void (error === null && asked.reply?.startsWith(inbox) === true && asked.respond()),
-    })
-  }
   const noStream = headers()
   noStream.set('Nats-Expected-Stream', PROBE)
-  for (const subject of probesOf(needed.flatMap(({ publish }) => publish))) {
-    // `allow_responses` allows one reply to each reply subject.
-    const reply = `${inbox}.${subject}`
-    if (!subject.includes('.STREAM.DELETE.')) nats.publish(subject, Empty, { reply, headers: noStream })
+  // `allow_responses` allows one reply to each reply subject.
+  const send = (subject: string): void =>
+    nats.publish(subject, Empty, { reply: `${inbox}.${subject}`, headers: noStream })
+  const sent = probesOf(needed.flatMap(({ publish }) => publish))
+  for (const subject of sent) if (!subject.includes('.STREAM.DELETE.')) send(subject)
+  // The services take turns, because max_subscriptions applies to each connection.
+  for (const { subscribe } of needed) {
+    const subjects = [...probesOf(subscribe)]
+    const subscriptions = subjects.map((subject) =>
+      nats.subscribe(subject, {
+        callback: (error, asked) => void (error === null && asked.reply?.startsWith(inbox) === true && asked.respond()),
+      }),
+    )
+    subjects.filter((subject) => sent.has(subject)).forEach(send)
+    await nats.flush()
+    for (const subscription of subscriptions) subscription.unsubscribe()
   }
-  // The first flush delivers our own requests, and the second delivers the refusals of our replies.
-  await nats.flush()
+  // This flush delivers the refusals of our last replies.
   await nats.flush()
   await new Promise(setImmediate)
   return { publish: [...denied.publish], subscribe: [...denied.subscribe] }
+}
+
+const limitReached = (nats: NatsConnection, server: string): CheckResult | undefined => {
+  const refusal = findLimit(lastErrorOf(nats))
+  return refusal && E.left({ _tag: 'NatsLimitReached', server, refusal })
 }
 
 const checkOne = async (access: NatsAccess, server: string, rights: ReadonlyArray<BusRights>): Promise<CheckResult> => {
@@ -66,13 +79,17 @@ const checkOne = async (access: NatsAccess, server: string, rights: ReadonlyArra
   })
   if (E.isLeft(opened)) return opened
   try {
+    // The max_payload of an account arrives in a second greeting.
+    await opened.right.nats.flush()
     const checked = checkServer(opened.right)
     if (E.isLeft(checked)) return checked
     const denied = await deniedSubjects(opened.right.nats, rights)
+    const limited = limitReached(opened.right.nats, server)
+    if (limited !== undefined) return limited
     const isAllowed = denied.publish.length + denied.subscribe.length === 0
     return isAllowed ? checked : E.left({ _tag: 'NatsDenies', server, ...denied })
   } catch (cause) {
-    return E.left({ _tag: 'NatsUnreachable', servers: [server], cause })
+    return limitReached(opened.right.nats, server) ?? E.left({ _tag: 'NatsUnreachable', servers: [server], cause })
   } finally {
     await opened.right.nats.close()
   }

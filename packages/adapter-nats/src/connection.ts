@@ -9,8 +9,10 @@ import {
   type ServerInfo,
   type Status,
 } from 'nats'
-import { connect } from './connect.ts'
+import { connect, lastErrorOf } from './connect.ts'
 import { CONNECT_WITHIN_MILLIS, inboxOf, type NatsBusOptions } from './options.ts'
+import { type LastingRefusals, lastingRefusals } from './lasting-refusals.ts'
+import { errorTextOf, findLimit, type ServerRefusal } from './limits.ts'
 import { member } from './member.ts'
 import { probeTls } from './probe-tls.ts'
 import { credentialsRefusal, refusalText } from './refusal.ts'
@@ -30,12 +32,16 @@ export type Connection = Readonly<{
   onLost: (run: () => void) => Unsubscribe
   /** Resolves with true once connected, or with false after `millis` or when the connection is closed permanently. */
   untilUp: (millis: number) => Promise<boolean>
+  /** The limits that the server has reported on this connection, or to the feed that uses it. */
+  refusals: LastingRefusals
   close: () => Promise<void>
 }>
 
 const RETRY_MILLIS = 250
 const DIAL_MILLIS_MAX = 3000
 const CLOSE_MILLIS_MAX = 1000
+/** A server reports each message that it refuses, and none that it accepts. */
+const MESSAGE_REFUSAL_MILLIS = 30_000
 const CREDENTIALS_REFUSED: ReadonlySet<string> = new Set([
   ErrorCode.AuthorizationViolation,
   ErrorCode.AuthenticationExpired,
@@ -100,24 +106,29 @@ const dial = async (options: NatsBusOptions): Promise<E.Either<NatsStartFailure,
     try {
       return E.right(await connect(clientOptions(options)))
     } catch (cause) {
-      const refused = await refusedBy(options, cause)
+      const refusal = findLimit(cause)
+      const limited = refusal && ({ _tag: 'NatsLimitReached', server: servers.join(', '), refusal } as const)
+      // Another service may hold the last connection only for a moment.
+      const refused = refusal?.limit === 'max_connections' ? undefined : (limited ?? (await refusedBy(options, cause)))
       if (refused !== undefined) return E.left(refused)
-      if (performance.now() + RETRY_MILLIS > deadline) return E.left({ _tag: 'NatsUnreachable', servers, cause })
+      if (performance.now() + RETRY_MILLIS > deadline)
+        return E.left(limited ?? { _tag: 'NatsUnreachable', servers, cause })
       await delay(RETRY_MILLIS)
     }
   }
 }
 
-const errorText = (options: NatsBusOptions, code: string, { permissionContext: denied }: Status): string => {
-  if (denied !== undefined) return `${code}: ${denied.operation} to ${denied.subject}`
-  return CREDENTIALS_REFUSED.has(code) ? `It ${refusalText(credentialsRefusal(options, Date.now()))}` : code
-}
+const limitIn = (nats: NatsConnection, { permissionContext: denied }: Status): ServerRefusal | undefined =>
+  denied === undefined
+    ? findLimit(lastErrorOf(nats))
+    : { limit: 'permissions', text: `Permissions Violation: ${denied.operation} to ${denied.subject}` }
 
 const watched = (nats: NatsConnection, options: NatsBusOptions): Connection => {
   const { logger } = options
   let up = true
   let closed = false
   let [lastServer, lostAtMillis] = [nats.getServer(), 0]
+  const refusals = lastingRefusals(logger, () => lastServer)
   const lostListeners = new Set<() => void>()
   const upListeners = new Set<() => void>()
 
@@ -144,11 +155,23 @@ const watched = (nats: NatsConnection, options: NatsBusOptions): Connection => {
         up = true
         lastServer = nats.getServer()
         lastError = ''
+        refusals.clear('connection')
         logger.log('info', 'NATS connection is back', { server: what })
         callAll(upListeners)
       }
       if (type !== Events.Error) continue
-      const error = errorText(options, what, status)
+      const refusal = limitIn(nats, status)
+      if (refusal !== undefined) {
+        const isOfMessage = status.permissionContext?.operation === 'publish' || refusal.limit === 'max_payload'
+        if (isOfMessage) refusals.note('messages', refusal, MESSAGE_REFUSAL_MILLIS)
+        else if (!up) refusals.note('connection', refusal, 2 * DIAL_MILLIS_MAX * options.servers.length)
+        // A refused subscription is missing until the next connection.
+        else refusals.note('connection', refusal)
+        continue
+      }
+      const error = CREDENTIALS_REFUSED.has(what)
+        ? `It ${refusalText(credentialsRefusal(options, Date.now()))}`
+        : errorTextOf(lastErrorOf(nats) ?? what)
       if (error !== lastError) logger.log('warn', 'NATS server reports an error', { error })
       lastError = error
     }
@@ -163,6 +186,7 @@ const watched = (nats: NatsConnection, options: NatsBusOptions): Connection => {
 
   return {
     nats,
+    refusals,
     isUp: () => up && !nats.isClosed(),
     lastServer: () => lastServer,
     hasTriedAll: () => !up && performance.now() - lostAtMillis > options.servers.length * DIAL_MILLIS_MAX,

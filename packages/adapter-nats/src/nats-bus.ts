@@ -62,6 +62,7 @@ export const natsBus =
         ...natsRequests(connection, logger, subjectOf),
         ...natsDatagrams(connection, logger, subjectOf),
         ...feed.right,
+        feedProblems: () => [...feed.right.feedProblems(), ...connection.refusals.problems()],
         isConnected: connection.isUp,
         probeServers: () => probeAnyServer(connection, options.servers),
         flush: () => connection.nats.flush(),

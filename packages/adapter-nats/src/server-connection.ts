@@ -1,9 +1,11 @@
 import type { Logger } from '@hsmlab/ports'
+import type { FeedProblem } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Connection, delay, openConnection } from './connection.ts'
+import { limitProblem } from './lasting-refusals.ts'
 import type { NatsBusOptions } from './options.ts'
 import { retryAfterStall } from './retry-after-stall.ts'
-import type { NatsStartFailure } from './start-failure.ts'
+import { describeStartFailure, type NatsStartFailure } from './start-failure.ts'
 
 /** The connection to one server, and whether it is currently usable. */
 export interface ServerConnection {
@@ -12,6 +14,8 @@ export interface ServerConnection {
   readonly connection: () => Connection | undefined
   /** Whether the connection is up and the server responds. */
   readonly isOpen: () => boolean
+  /** The limits of this server that the connection has reached. */
+  readonly problems: () => ReadonlyArray<FeedProblem>
   readonly close: () => Promise<void>
 }
 
@@ -38,6 +42,8 @@ export const connectToServer = (
   let closed = false
   let unanswered = 0
   let wasOpen = false
+  /** Why there is no first connection yet. */
+  let failure: NatsStartFailure | undefined
 
   const isOpen = (): boolean => connection?.isUp() === true && unanswered <= UNANSWERED_MAX
   const reportChange = (): void => {
@@ -80,8 +86,11 @@ export const connectToServer = (
   const keepTrying = async (): Promise<void> => {
     while (connection === undefined && !closed) {
       await delay(RETRY_MILLIS)
+      const before = failure
       const tried = await attempt()
-      if (E.isLeft(tried)) options.logger.log('debug', 'a NATS server is not there yet', { server })
+      failure = E.isLeft(tried) ? tried.left : undefined
+      if (failure !== undefined && failure._tag !== before?._tag)
+        options.logger.log('warn', 'a NATS server cannot be used yet', { error: describeStartFailure(failure) })
     }
   }
 
@@ -94,6 +103,10 @@ export const connectToServer = (
       server,
       connection: () => connection,
       isOpen,
+      problems: () =>
+        failure?._tag === 'NatsLimitReached'
+          ? [limitProblem(server, failure.refusal)]
+          : (connection?.refusals.problems() ?? []),
       close: async () => {
         closed = true
         await connection?.close()

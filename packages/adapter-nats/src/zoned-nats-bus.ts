@@ -141,6 +141,7 @@ export const zonedNatsBus =
           }),
         ),
       serve: (at, answer) => subscribe(at, (messaging) => messaging.serve(at, answer)),
+      feedProblems: () => [...(feed.right?.feedProblems() ?? []), ...connections.flatMap((lane) => lane.problems())],
       isConnected: () => connections.some((lane) => lane.isOpen()),
       probeServers: () =>
         Promise.all(

@@ -2,13 +2,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   DiscardPolicy,
   type JetStreamManager,
-  nanos,
   NatsError,
   RetentionPolicy,
   StorageType,
   type StreamConfig,
   type StreamInfo,
 } from 'nats'
+import { errorTextOf, findLimit, type ServerRefusal } from '../limits.ts'
 import type { NatsStartFailure } from '../start-failure.ts'
 
 /** The JetStream error codes (`err_code`) that need special handling. */
@@ -20,6 +20,8 @@ const NOT_FOR_ACCOUNT = 10_039
 const MAX_BYTES_REQUIRED = 10_113
 const STORE_FAILED = 10_077
 const STREAM_OFFLINE = 10_118
+/** The stream or the consumer (10014) does not exist, or no server of a cluster can take it yet. */
+const GONE: ReadonlySet<number> = new Set([STREAM_NOT_FOUND, 10_014, NO_SUITABLE_PEERS])
 const NO_ROOM: ReadonlySet<number> = new Set([10_002, 10_023, 10_028, 10_047, 10_122])
 /**
  * Transient errors: the cluster has no leader (10008, 10009), a duplicate of the message is still being stored (10158, from servers newer
@@ -52,7 +54,10 @@ export type FeedConfig = Readonly<{
   bytesMax: number | undefined
 }>
 
-/** The stream refuses new messages when it is full, deletes nothing, and serves reads from the leader only. */
+/**
+ * The stream refuses new messages when it is full, deletes nothing, and serves reads from the leader only. It has the server's default
+ * window for duplicates: two minutes, or the server's limit.
+ */
 const streamConfig = ({
   stream,
   prefix,
@@ -69,7 +74,6 @@ const streamConfig = ({
   max_msgs: -1,
   max_age: 0,
   num_replicas: replicas,
-  duplicate_window: nanos(120_000),
   deny_delete: true,
   deny_purge: true,
   allow_rollup_hdrs: false,
@@ -141,6 +145,13 @@ const mayPass = (cause: unknown): boolean => {
   return error.err_code === STREAM_OFFLINE || /no space left/i.test(error.description)
 }
 
+/** Returns the refusal in an error of JetStream, unless an outage explains the error, or the stream is being replaced. */
+export const findRefusal = (cause: unknown): ServerRefusal | undefined => {
+  const code = errorCodeOf(cause)
+  const isRefusal = code !== undefined && !mayPass(cause) && !isPassing(cause) && !GONE.has(code)
+  return findLimit(cause) ?? (isRefusal ? { text: errorTextOf(cause) } : undefined)
+}
+
 /** Creates the stream, or validates the existing stream. */
 export const ensureStream = async (
   manager: JetStreamManager,
@@ -151,6 +162,7 @@ export const ensureStream = async (
     return checkConfig(config, await addOrFind(manager, config))
   } catch (cause) {
     if (errorCodeOf(cause) === NOT_FOR_ACCOUNT) return E.left({ _tag: 'JetStreamNotForAccount' })
+    if (!isNoRoom(cause) && findLimit(cause) !== undefined) return E.left({ _tag: 'FeedNotMade', stream, cause })
     if (errorCodeOf(cause) === NO_SUITABLE_PEERS) return E.left({ _tag: 'NatsClusterIncomplete', stream, cause })
     if (mayPass(cause)) return E.left({ _tag: 'FeedNotReady', stream, cause })
     return E.left({ _tag: isNoRoom(cause) ? 'FeedHasNoRoom' : 'FeedNotMade', stream, cause })

@@ -11,7 +11,9 @@ import {
   nanos,
 } from 'nats'
 import { type Connection, delay } from '../connection.ts'
+import { errorTextOf } from '../limits.ts'
 import { ownBytes } from '../own-bytes.ts'
+import { findRefusal } from './feed-stream.ts'
 import { sequenceOf } from './find-run.ts'
 import { readRun, type PositionRange } from './run-header.ts'
 
@@ -20,6 +22,8 @@ const PULL_MILLIS = 30_000
 const HEARTBEAT_MILLIS = 3000
 const RETRY_MILLIS = 250
 const UNTIL_UP_MILLIS = 5000
+/** A shorter failure is normal while servers elect a leader. */
+const LASTING_MILLIS = 10_000
 
 export type FollowerContext = Readonly<{
   connection: Connection
@@ -68,6 +72,18 @@ export const followRuns = (
   let cursor: { made: string; sequence: number } | undefined
   /** The search for the first position may overshoot. In that case, the whole stream is read once. */
   let searched = false
+
+  const work = `follow ${subject}`
+  let failing: { sinceMillis: number; isLogged: boolean } | undefined
+
+  const noteFailure = (cause: unknown): void => {
+    const refusal = findRefusal(cause)
+    if (refusal !== undefined) return connection.refusals.note(work, refusal)
+    failing ??= { sinceMillis: performance.now(), isLogged: false }
+    const isLasting = !failing.isLogged && performance.now() - failing.sinceMillis > LASTING_MILLIS
+    failing.isLogged ||= isLasting
+    logger.log(isLasting ? 'warn' : 'debug', 'the feed cannot be followed', { subject, error: errorTextOf(cause) })
+  }
 
   const startSequence = async (): Promise<number> => {
     const { created: made, state } = await manager.streams.info(stream)
@@ -118,8 +134,10 @@ export const followRuns = (
   /** Delivers the messages of one pull and returns the new count, or `undefined` if the consumer must be recreated. */
   const pull = async (consumer: Consumer, delivered: number): Promise<number | undefined> => {
     let count = delivered
+    // The server puts its max_request_batch into the consumer, and would answer no larger pull.
+    const { max_batch: batchMax } = (await consumer.info(true)).config
     messages = await consumer.fetch({
-      max_messages: MESSAGES_AT_ONCE,
+      max_messages: Math.min(MESSAGES_AT_ONCE, batchMax || Infinity),
       expires: PULL_MILLIS,
       idle_heartbeat: HEARTBEAT_MILLIS,
     })
@@ -141,6 +159,8 @@ export const followRuns = (
     const name = await makeConsumer()
     try {
       const consumer = await client.consumers.get(stream, name)
+      connection.refusals.clear(work)
+      failing = undefined
       let delivered: number | undefined = 0
       while (!stopping.signal.aborted && delivered !== undefined) delivered = await pull(consumer, delivered)
     } finally {
@@ -155,17 +175,17 @@ export const followRuns = (
       try {
         await followOnce()
       } catch (cause) {
-        logger.log('debug', 'following the feed again', {
-          subject,
-          error: cause instanceof Error ? cause.message : String(cause),
-        })
+        noteFailure(cause)
         if (!stopping.signal.aborted) await delay(RETRY_MILLIS)
       }
     }
   }
 
   const stopWatching = connection.onLost(() => messages?.stop())
-  void run().finally(stopWatching)
+  void run().finally(() => {
+    stopWatching()
+    connection.refusals.clear(work)
+  })
   return () => {
     stopping.abort()
     messages?.stop()

@@ -5,7 +5,7 @@ import { ErrorCode, type JetStreamClient, type JetStreamManager, NatsError } fro
 import { type Connection, delay } from '../connection.ts'
 import { ownBytes } from '../own-bytes.ts'
 import { isTransient, type NatsStartFailure } from '../start-failure.ts'
-import { errorCodeOf, isNoRoom, isPassing } from './feed-stream.ts'
+import { errorCodeOf, findRefusal, isNoRoom, isPassing } from './feed-stream.ts'
 import { messageAt } from './find-run.ts'
 import { readRun, runHeader } from './run-header.ts'
 
@@ -13,6 +13,8 @@ const ATTEMPTS_MAX = 5
 const ACKNOWLEDGED_WITHIN_MILLIS = 5000
 const RETRY_MILLIS = 250
 const RECONNECTED_WITHIN_MILLIS = 10_000
+/** The owner of a log repeats a refused publication, unless it has been deleted. */
+const REFUSAL_MILLIS = 60_000
 /** The maximum number of queued runs for one log. */
 const WAITING_MAX = 1000
 
@@ -35,7 +37,7 @@ export type RunPublisher = (entry: FeedEntry) => Promise<PublishResult>
 const kept: PublishResult = E.right(undefined)
 const unavailable = (cause: unknown): PublishResult => E.left({ _tag: 'FeedUnavailable', cause })
 
-/** Messages with the same run and content get the same id. The server deduplicates for two minutes, and followers do so permanently. */
+/** Messages with the same run and content get the same id. The server deduplicates for up to two minutes, and followers do so permanently. */
 const messageId = (subject: string, { from, to, message }: FeedEntry): string =>
   `${subject}:${from}-${to}:${createHash('sha256').update(message).digest('base64url').slice(0, 22)}`
 
@@ -88,8 +90,11 @@ export const runPublisher = (publishing: PublisherContext, subject: string): Run
       try {
         await once(entry)
         publishing.onAttempt(false)
+        connection.refusals.clear(subject)
         return kept
       } catch (cause) {
+        const refusal = findRefusal(cause)
+        if (refusal !== undefined) connection.refusals.note(subject, refusal, REFUSAL_MILLIS)
         if (isNoRoom(cause)) return E.left({ _tag: 'FeedFull', cause })
         failure = unavailable(cause)
         if (errorCodeOf(cause) !== undefined && !isPassing(cause)) return failure

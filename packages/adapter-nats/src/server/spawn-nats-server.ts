@@ -41,11 +41,19 @@ ${hasJetStream ? `jetstream { sync_interval: ${syncInterval}, max_file_store: 8G
 ${configuration}
 `
 
+/** As an argument, the store's path needs no quoting. */
+export const serverArguments = (file: string): ReadonlyArray<string> => [
+  '--config',
+  file,
+  '--store_dir',
+  join(dirname(file), 'js'),
+]
+
 /** Starts a server that does not outlive this process, even after SIGKILL. It logs to `child.stderr`. */
 export const spawnNatsServer = ({ binary, file, environment, isClusterMember }: SpawnOptions): ServerProcess => {
   const hook = system.processes.cleanupHook({})
-  // As an argument, the store's path needs no quoting. In a group of its own, the server misses Ctrl-C, and can stop after its clients.
-  const child = spawn(binary, ['--config', file, '--store_dir', join(dirname(file), 'js')], {
+  // In a group of its own, the server misses Ctrl-C, and can stop after its clients.
+  const child = spawn(binary, serverArguments(file), {
     ...system.processes.ownGroup,
     env: environment,
     stdio: ['ignore', 'ignore', 'pipe'],

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { findCrash, logPath, lostLogsProblem } from '@hsmlab/adapter-node/local'
-import { stopInstance, unwrittenLogs } from '@hsmlab/instance'
+import { stopInstance, stopLeftoverNats, unwrittenLogs } from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
 
 const stoppedResult = (pid: number, dataDirectory: string) => {
@@ -13,7 +13,14 @@ const stoppedResult = (pid: number, dataDirectory: string) => {
 /** Implements `hsmlab down`. */
 export const down = async (dataDirectory: string): Promise<Outcome> => {
   const stopped = await stopInstance(dataDirectory)
-  if (E.isLeft(stopped)) return stopped
+  const leftovers = await stopLeftoverNats(dataDirectory)
+  if (E.isLeft(stopped)) {
+    const notes = E.isLeft(leftovers)
+      ? [leftovers.left]
+      : leftovers.right.map((pid) => `Stopped the nats-server that it had left (pid ${pid}).`)
+    return E.left({ ...stopped.left, message: [stopped.left.message, ...notes].join('\n') })
+  }
+  if (E.isLeft(leftovers)) return E.left({ code: 'StillRunning', message: `hsmlab has stopped. ${leftovers.left}` })
   if ((await findCrash(dataDirectory))?.pid === stopped.right)
     return E.left({ code: 'Crashed', message: 'hsmlab has crashed instead of stopping. See: hsmlab status' })
   const pid = stopped.right

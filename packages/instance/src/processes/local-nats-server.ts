@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import {
   freePort,
   isPortTaken,
+  killLeftoverServers,
   natsServerConfiguration,
   spawnNatsServer,
   STARTS_MAX,
@@ -15,6 +16,7 @@ import type { Logger } from '@hsmlab/ports'
 import type { NatsAccess } from '@hsmlab/protocol/local'
 import type { LocalNats } from '../nats/read-local-nats.ts'
 import type { StartFailure } from '../start-failure.ts'
+import { localNatsFile } from './leftover-nats-servers.ts'
 import { type SupervisedProcess, supervisedProcess } from './supervised-process.ts'
 
 /** The NATS servers of an instance. `server` is missing if the user runs them. */
@@ -56,11 +58,15 @@ export const startLocalNatsServer = async (
   root: string,
   logger: Logger,
 ): Promise<E.Either<StartFailure, InstanceNats>> => {
-  const folder = join(root, 'jetstream', 'local')
-  const [file, accessFile] = [join(folder, 'nats.conf'), join(folder, 'access.json')]
+  const file = localNatsFile(root)
+  const folder = dirname(file)
+  const accessFile = join(folder, 'access.json')
   const logFile = join(root, 'log', 'nats.log')
   const prepare = async () => E.right(() => spawnNatsServer({ ...program, file }))
   const server = supervisedProcess({ title: 'nats', logFile, logger, prepare })
+  const killed = await killLeftoverServers(file)
+  if (E.isLeft(killed)) return E.left({ _tag: 'ServiceFailed', message: killed.left })
+  for (const pid of killed.right) logger.log('warn', 'killed the nats-server of an earlier start', { pid })
   try {
     for (let start = 1; ; start += 1) {
       const stored = (start === 1 ? await readAccess(accessFile) : undefined) ?? (await newAccess())
