@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import test from 'ava'
-import { createCa } from '@hsmlab/adapter-node'
+import { createCa, issueServerCertificate } from '@hsmlab/adapter-node'
 import { NODE } from '@hsmlab/ports/programs'
 import { bin, exportsOf, type Instance, startInstance, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
@@ -50,4 +51,26 @@ test("with --https the AWS CLI and Node use HTTPS, and the user's own CAs remain
     '200',
   )
   t.notRegex((await instance.hsmlab('env', '--format', 'dotenv')).text, /SSL_CERT_DIR|CA_BUNDLE/)
+})
+
+test("a shell of hsmlab env trusts the CA's key only for the endpoint's names, also on a data folder of 1.0.0", async (t) => {
+  if (!hasTools(t, 'openssl')) return
+  const instance = await startInstance(t, { permanent: true, args: ['--empty'] })
+  await instance.stop()
+  const path = join(instance.data, 'services/region/endpoint-ca.json')
+  const unlimited = createCa('hsmlab endpoint of 1.0.0', Date.now() * 1000)
+  writeFileSync(path, JSON.stringify(unlimited))
+  await up(t, instance, '--empty')
+  const env = await shellOf(instance, {})
+  const isTrusted = async (ca: typeof unlimited, host: string, purpose = 'sslserver') => {
+    const input = issueServerCertificate(ca, [host], Date.now() * 1000).certificate
+    return (await run(toolOf(t, 'openssl'), ['verify', '-purpose', purpose], { env, input })).status === 0
+  }
+  const ca = JSON.parse(readFileSync(path, 'utf8'))
+  for (const host of ['localhost', 'bucket.s3.localhost', 'region', '127.0.0.1', '::1'])
+    t.true(await isTrusted(ca, host), host)
+  for (const host of ['bank.example', 'www.region', 'notlocalhost', '192.0.2.1', '2001:db8::1'])
+    t.false(await isTrusted(ca, host), host)
+  t.false(await isTrusted(ca, 'localhost', 'sslclient'))
+  t.false(await isTrusted(unlimited, 'localhost'))
 })

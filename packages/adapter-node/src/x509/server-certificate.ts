@@ -4,11 +4,16 @@ import { AsnConvert } from '@peculiar/asn1-schema'
 import {
   Certificate,
   ExtendedKeyUsage,
+  type Extension,
   GeneralName,
+  GeneralSubtree,
+  GeneralSubtrees,
   id_ce_extKeyUsage,
+  id_ce_nameConstraints,
   id_ce_subjectAltName,
   id_kp_clientAuth,
   id_kp_serverAuth,
+  NameConstraints,
   SubjectAlternativeName,
 } from '@peculiar/asn1-x509'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
@@ -32,11 +37,41 @@ const nameOf = (commonName: string): DistinguishedName => [
   ['CN', commonName],
 ]
 
-/** A self-signed CA with a P-256 key, valid for ten years. Both are PEM. */
-export const createCa = (commonName: string, nowMicros: number): Root => {
+const subtrees = (hosts: ReadonlyArray<string>): GeneralSubtrees =>
+  new GeneralSubtrees(
+    hosts.map((host) => {
+      const base = isIP(host) === 0 ? { dNSName: host } : { iPAddress: `${host}/${isIP(host) === 4 ? 32 : 128}` }
+      return new GeneralSubtree({ base: new GeneralName(base) })
+    }),
+  )
+
+/**
+ * Limits a CA to TLS servers with these names and addresses (RFC 5280, 4.2.1.10). A permitted name includes its subdomains. They are
+ * excluded again where no host needs them, because a machine may be named like a top-level domain, such as `dev`.
+ */
+const limitsTo = (hosts: ReadonlyArray<string>): ReadonlyArray<Extension> => {
+  const permitted = [...new Set(hosts.map((host) => host.replace(/^\*\./, '')))]
+  const isParent = (name: string): boolean => hosts.some((host) => host.toLowerCase().endsWith(`.${name.toLowerCase()}`))
+  const excluded = permitted.filter((name) => isIP(name) === 0 && !isParent(name)).map((name) => `.${name}`)
+  const constraints = new NameConstraints({
+    permittedSubtrees: subtrees(permitted),
+    ...(excluded.length > 0 && { excludedSubtrees: subtrees(excluded) }),
+  })
+  return [
+    extension(id_ce_nameConstraints, true, constraints),
+    extension(id_ce_extKeyUsage, false, new ExtendedKeyUsage([id_kp_serverAuth])),
+  ]
+}
+
+/**
+ * A self-signed CA with a P-256 key, valid for ten years. Both are PEM. With `hosts`, the CA can vouch only for those servers. They must
+ * include a name and an address, because a kind that is missing has no limit.
+ */
+export const createCa = (commonName: string, nowMicros: number, hosts?: ReadonlyArray<string>): Root => {
   const key = newKey()
   const name = nameOf(commonName)
-  const order = { subject: name, subjectKey: key, issuer: name, issuerKey: key, isCa: true }
+  const moreExtensions = hosts === undefined ? [] : limitsTo(hosts)
+  const order = { subject: name, subjectKey: key, issuer: name, issuerKey: key, isCa: true, moreExtensions }
   return { certificate: issueCertificate({ ...order, ...validity(nowMicros) }), privateKey: pemOf(key) }
 }
 

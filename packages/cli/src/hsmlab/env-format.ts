@@ -1,8 +1,9 @@
 import type { Variable } from '@hsmlab/instance'
 import { shellWord } from '@hsmlab/user-files'
 
+/** An unquoted `eval $(hsmlab env)` joins the lines. `export` tolerates that. `unset` does not, so it comes first, with a semicolon. */
 const shell = ({ name, value }: Variable): string =>
-  value === '' ? `unset ${name}` : `export ${name}=${shellWord(value)}`
+  value === '' ? `unset ${name};` : `export ${name}=${shellWord(value)}`
 
 /** Returns a delimiter that does not occur as a line in `value`. */
 const delimiterFor = (value: string): string => {
@@ -61,4 +62,7 @@ export const ENV_FORMATS: ReadonlyArray<string> = [...Object.keys(FORMATS), 'jso
 
 /** The variables as lines of the given format. A shell unsets those that are empty. */
 export const envText = (variables: ReadonlyArray<Variable>, format: Exclude<EnvFormat, 'json'>): string =>
-  variables.map(FORMATS[format]).join('\n')
+  variables
+    .toSorted((one, other) => (format === 'shell' ? Number(one.value !== '') - Number(other.value !== '') : 0))
+    .map(FORMATS[format])
+    .join('\n')

@@ -16,9 +16,9 @@ import {
 } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { type EnvFormat, envText } from './env-format.ts'
+import { CHANGED, FORMER_VALUES } from './former-values.ts'
 import { type Outcome, exactResult } from './outcome.ts'
 import { trustVariables } from './trust-env.ts'
-import { unsetVariables } from './unset-variables.ts'
 
 type Variables = Promise<E.Either<Problem, ReadonlyArray<Variable>>>
 
@@ -93,6 +93,20 @@ const S3_CONTROL_NOTE = `
 # AWS_ENDPOINT_URL_S3_CONTROL contains an error text on purpose: that makes
 # Terraform read the tags of a bucket from hsmlab's S3.`
 
+const SAVE_NOTE = '# The next line saves your current values for: hsmlab env --unset\n'
+
+/** The instance is not asked, because it may have stopped. */
+const unset = ({ format, json }: EnvOptions, environment: Environment, warn: Warn): Outcome => {
+  const former = json === true ? undefined : FORMER_VALUES[format]
+  if (former === undefined) {
+    const message = `--unset restores a shell, and a file cannot do that. Use --format with one of: ${Object.keys(FORMER_VALUES).join(', ')}.`
+    return E.left({ code: 'InvalidArgument', message })
+  }
+  if (!environment[CHANGED] && environment['AWS_ENDPOINT_URL'])
+    warn('hsmlab env has not changed this shell, so AWS_ENDPOINT_URL and the other variables stay as they are.')
+  return E.right(exactResult({}, former.restore(environment)))
+}
+
 /** Implements `hsmlab env`. */
 export const env = async (
   instance: InstanceAddress,
@@ -100,12 +114,11 @@ export const env = async (
   environment: Environment,
   warn: Warn,
 ): Promise<Outcome> => {
+  if (options.unset) return unset(options, environment, warn)
   const { format, remote } = options
-  const all = options.unset
-    ? E.right(unsetVariables(environment))
-    : await (remote === undefined
-        ? shellVariables(instance, options, environment, warn)
-        : variablesForOtherHosts(instance, remote === true ? undefined : remote, warn))
+  const all = await (remote === undefined
+    ? shellVariables(instance, options, environment, warn)
+    : variablesForOtherHosts(instance, remote === true ? undefined : remote, warn))
   if (E.isLeft(all)) return all
   const variables = all.right
   if (format === 'cmd' && variables.some(({ value }) => /[^\0-~]/.test(value))) {
@@ -114,6 +127,10 @@ export const env = async (
   const json = byName(variables)
   if (format === 'json') return E.right(exactResult(json, JSON.stringify(json, undefined, 2)))
   const hasComments = options.isExplained === true && format !== 'cmd' && format !== 'github'
+  // Lines that a person pastes on another host stay short.
+  const isPasted = remote !== undefined && (options.isExplained === true || format === 'cmd')
+  const saved = isPasted ? undefined : FORMER_VALUES[format]?.save(Object.keys(json), environment)
   const isOdd = variables.some(({ name, value }) => name === 'AWS_ENDPOINT_URL_S3_CONTROL' && value.includes('/%25'))
-  return E.right(exactResult(json, envText(variables, format) + (hasComments && isOdd ? S3_CONTROL_NOTE : '')))
+  const before = saved === undefined ? '' : `${hasComments ? SAVE_NOTE : ''}${saved}\n`
+  return E.right(exactResult(json, before + envText(variables, format) + (hasComments && isOdd ? S3_CONTROL_NOTE : '')))
 }

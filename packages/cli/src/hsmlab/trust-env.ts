@@ -17,14 +17,14 @@ const der = (tag: number, ...parts: ReadonlyArray<Uint8Array>): Buffer => {
   return Buffer.concat([Uint8Array.of(tag, content.length), content])
 }
 
-/** The file name by which OpenSSL finds one of our CAs in a folder: the output of `openssl x509 -subject_hash`, plus `.0`. */
-const hashedName = (ca: string): string => {
+/** The output of `openssl x509 -subject_hash`. OpenSSL finds a CA in a folder under that name, plus `.0`. */
+const subjectHash = (ca: string): string => {
   const parts = new X509Certificate(ca).subject.split('\n').map((line) => {
     const [attribute = '', text = ''] = line.split('=')
     const type = der(0x06, Uint8Array.of(0x55, 4, ARCS[attribute] ?? 0))
     return der(0x31, der(0x30, type, der(0x0c, Buffer.from(text.toLowerCase()))))
   })
-  return `${createHash('sha1').update(Buffer.concat(parts)).digest().readUInt32LE().toString(16).padStart(8, '0')}.0`
+  return createHash('sha1').update(Buffer.concat(parts)).digest().readUInt32LE().toString(16).padStart(8, '0')
 }
 
 /** Writes a file atomically unless it exists. The file's name is derived from its content, so it never needs an update. */
@@ -63,7 +63,8 @@ export const trustVariables = async ({
   environment,
   isForAll,
 }: TrustOptions): Promise<ReadonlyArray<Variable>> => {
-  const own = await keep(join(folder, 'certs', hashedName(ca)), ca)
+  // Each CA has its own folder, so that a shell does not trust the CAs that it has replaced.
+  const own = await keep(join(folder, subjectHash(ca), `${subjectHash(ca)}.0`), ca)
   const bundle = async (others: string | undefined, otherwise = ''): Promise<string> => {
     const before = others === undefined ? otherwise : await readFile(others, 'utf8')
     if (before === '') return own

@@ -270,7 +270,7 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
     .addOption(
       new Option(
         '-u, --unset',
-        "remove hsmlab's variables instead; values that they replaced do not come back",
+        "restore the variables that the shell had before its first hsmlab env",
       ).conflicts(['https', 'remote', 'services']),
     )
     .addHelpText('after', ENV_EXAMPLES)
