@@ -12,6 +12,13 @@ test.after.always(closeWine)
 
 const PRINT = 'console.log(JSON.stringify(process.env))'
 
+const environmentOf = (pwsh: string, HOME: string) => ({
+  HOME,
+  POWERSHELL_TELEMETRY_OPTOUT: '1',
+  POWERSHELL_UPDATECHECK: 'Off',
+  DOTNET_ROOT: `${dirname(pwsh)}/../lib/dotnet`,
+})
+
 test('PowerShell gets every value unchanged in any code page, and Git Bash gets its own format', async (t) => {
   const pwsh = requireTool(t, 'pwsh')
   const windows = pwsh && (await onWindows(t))
@@ -22,12 +29,7 @@ test('PowerShell gets every value unchanged in any code page, and Git Bash gets 
   const { stdout } = await windows.hsmlab(['env', ...data])
   t.regex(stdout, /^[ -~\n]+$/)
   const script = `$input | Invoke-Expression; & '${process.execPath}' -e '${PRINT}'`
-  const env = {
-    HOME: windows.folder,
-    POWERSHELL_TELEMETRY_OPTOUT: '1',
-    POWERSHELL_UPDATECHECK: 'Off',
-    DOTNET_ROOT: `${dirname(pwsh)}/../lib/dotnet`,
-  }
+  const env = environmentOf(pwsh, windows.folder)
   const result = await run(pwsh, ['-NoProfile', '-Command', script], { input: stdout, env })
   t.is(result.status, 0, result.text)
   t.like(JSON.parse(result.stdout.toString()), await windows.json('env', ...data))
@@ -52,4 +54,36 @@ test('cmd sets the variables with the loop from the manual', async (t) => {
   })
   t.regex(stdout, /^\{/, text)
   t.like(JSON.parse(stdout), await windows.json('env', ...data))
+})
+
+test('cmd and PowerShell get their variables back after two calls of env', async (t) => {
+  const pwsh = requireTool(t, 'pwsh')
+  const windows = pwsh && (await onWindows(t))
+  if (pwsh === undefined || windows === undefined) return
+  const { wine, nodePath, script } = windows
+  const data = ['--data', 'C:\\restored']
+  await windows.json('up', '--detach', ...ANY_PORTS, ...data)
+  t.teardown(() => windows.hsmlab(['down', ...data]))
+  const own = { HSMLAB_DATA: 'C:\\restored', AWS_PROFILE: 'R&D lab', AWS_REGION: 'eu-west-1' }
+  const calls = [[], ['--https'], ['--unset']]
+  const isRestored = ({ stdout, text }) => {
+    const [before, after] = String(stdout)
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line))
+    t.like(before, own, text)
+    t.deepEqual(after, before)
+  }
+
+  const show = `@${nodePath} -e "${PRINT}"`
+  const load = (args) =>
+    `@for /f "tokens=1,*" %%i in ('${nodePath} ${script('hsmlab')} env --format cmd ${args}') do @set %%j`
+  writeFileSync(`${wine.driveC}/restore.cmd`, [show, ...calls.map(load), show].join('\r\n'))
+  isRestored(await wine.run('cmd', ['/c', 'C:\\restore.cmd'], { cwd: windows.folder, env: own }))
+
+  const outputs = []
+  for (const args of calls) outputs.push((await windows.hsmlab(['env', ...args], { env: own })).stdout)
+  const print = `& '${process.execPath}' -e '${PRINT}'`
+  const options = { input: outputs.join(''), env: { ...environmentOf(pwsh, windows.folder), ...own } }
+  isRestored(await run(pwsh, ['-NoProfile', '-Command', `${print}; $input | Invoke-Expression; ${print}`], options))
 })

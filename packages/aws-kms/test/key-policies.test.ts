@@ -39,6 +39,15 @@ for (const [mode, shared] of [
     }
   })
 
+  test(`${mode} an IAM file, a Deny in a key policy binds the key's own account`, async (t) => {
+    const lab = await shared()
+    const { kms } = lab.assume('admin')
+    const KeyId = await lab.newKey({}, deny('kms:Encrypt', everybodyIf('Null', 'kms:EncryptionContext:order', 'true')))
+    t.is(await verdict(kms.encrypt({ KeyId, Plaintext })), 'denied')
+    t.is(await verdict(kms.encrypt({ KeyId, Plaintext, EncryptionContext: { order: '7' } })), 'allowed')
+    t.is(await verdict(kms.describeKey({ KeyId })), 'allowed')
+  })
+
   test(`${mode} an IAM file, a statement without Resource or Action has no effect`, async (t) => {
     const lab = await shared()
     const encryptUnder = async (...statements: ReadonlyArray<Statement>) =>

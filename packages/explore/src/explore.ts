@@ -182,7 +182,7 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
   if (E.isLeft(searched)) return searched
 
   const { result, ...facts } = searched.right
-  const { masked } = commandsOn(instance.environment, signal)
+  const { masked } = commandsOn(instance.environment, recipe, signal)
   const pathOf = (name: string): string => join(reportFolder, `${name}${suffixOf(shard)}.yaml`)
   const nameOf = await scenarioNames(result.findings, pathOf)
   const scenarioPath = (finding: Finding): string => pathOf(nameOf(finding))
@@ -208,7 +208,7 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
   for (const finding of result.findings.toReversed()) {
     const { client, plan } = splitPlan(clients, finding.example.plan)
     const limited = { ...recipe, setup, subject: { ...client.subject, timeout: client.baseline.limits.timeout } }
-    const source = scenarioOf(nameOf(finding), sentenceOf(finding.example), plan, limited)
+    const source = scenarioOf(nameOf(finding), sentenceOf(finding.example), plan, limited, instance.environment)
     const written = await writeReport([scenarioPath(finding), 'search-scenario'], source)
     if (E.isLeft(written)) return written
   }

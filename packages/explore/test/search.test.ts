@@ -148,7 +148,7 @@ test('the scenario of a finding is read back as the same recipe and plan', (t) =
     },
   }
   const plan: Plan = [...faultsOf({ api: 'pkcs11', name: 'C_Sign', nth: 2, phase: 'start-up' }).slice(0, 1), OUTAGE]
-  const read = readScenario(scenarioOf('explore-hangs-error', 'It fails: always.', plan, recipe))
+  const read = readScenario(scenarioOf('explore-hangs-error', 'It fails: always.', plan, recipe, {}))
   if (E.isLeft(read)) return t.fail(JSON.stringify(read.left))
   t.deepEqual(recipeOf(read.right), E.right(recipe))
   t.deepEqual(planOfStep(exploreStepOf(read.right) ?? t.fail(), [OUTAGE]), E.right(plan))

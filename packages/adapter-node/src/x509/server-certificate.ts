@@ -51,7 +51,8 @@ const subtrees = (hosts: ReadonlyArray<string>): GeneralSubtrees =>
  */
 const limitsTo = (hosts: ReadonlyArray<string>): ReadonlyArray<Extension> => {
   const permitted = [...new Set(hosts.map((host) => host.replace(/^\*\./, '')))]
-  const isParent = (name: string): boolean => hosts.some((host) => host.toLowerCase().endsWith(`.${name.toLowerCase()}`))
+  const isParent = (name: string): boolean =>
+    hosts.some((host) => host.toLowerCase().endsWith(`.${name.toLowerCase()}`))
   const excluded = permitted.filter((name) => isIP(name) === 0 && !isParent(name)).map((name) => `.${name}`)
   const constraints = new NameConstraints({
     permittedSubtrees: subtrees(permitted),

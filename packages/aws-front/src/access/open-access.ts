@@ -13,12 +13,17 @@ const DEFAULT_ACCOUNT = '000000000000'
 const ACCOUNT = /^\d{12}$/
 
 /**
- * Whether policies are evaluated even without an IAM file. They are for KMS keys and buckets of another account, and for buckets of the
- * caller's account that have a policy.
+ * The part of a permission check that holds without an IAM file, if any. That is the whole policy of a bucket, and of another account's KMS
+ * key. Of an own key's policy only the Deny statements hold, because they override every permission that the caller could have on AWS.
  */
-const isEvaluated = ({ policies, isAlwaysEvaluated = false }: Ask, caller: string): boolean => {
+const evaluatedPart = (ask: Ask, caller: string): Ask | undefined => {
+  const { policies, isAlwaysEvaluated = false } = ask
   const { account = caller, mustAllow = false, policy } = policies?.resource ?? {}
-  return account === caller ? isAlwaysEvaluated && policy !== undefined : isAlwaysEvaluated || mustAllow
+  if (account !== caller) return isAlwaysEvaluated || mustAllow ? ask : undefined
+  if (policy === undefined) return undefined
+  if (isAlwaysEvaluated) return ask
+  const hasDeny = policy.some(({ effect }) => effect === 'Deny')
+  return hasDeny ? { ...ask, policies: { ...policies, resource: { account, policy } } } : undefined
 }
 
 /**
@@ -46,8 +51,9 @@ export const openAccessFor = (sessions: Pick<Sessions, 'open' | 'uniqueId'>, dir
       isTemporary,
       issuedAtMicros: facts?.issuedAtMicros,
       session: facts,
-      refusalOf: (ask) => {
-        if (!isEvaluated(ask, identity.account)) return undefined
+      refusalOf: (whole) => {
+        const ask = evaluatedPart(whole, identity.account)
+        if (ask === undefined) return undefined
         const userId = (): string => userIdOf(sessions, identity)
         const holder = { identity, grantor: session.right?.grantor, policies: {}, session: facts, isTemporary, userId }
         return refusalOf(holder, accountRegion, occasionOf(head), ask)

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
-import { optionalProgram, requireProgram, spawnSync } from '@hsmlab/ports/programs'
+import { requireProgram, spawnSync } from '@hsmlab/ports/programs'
 import { envText } from '../../src/hsmlab/env-format.ts'
 import { FORMER_VALUES } from '../../src/hsmlab/former-values.ts'
 
@@ -29,12 +29,6 @@ const FISH = {
   start: 'set -g LOCAL not exported; set -e -g PLAIN; set -Ux PLAIN own',
   show: 'count $LOCAL; set -qg PLAIN; echo $status; env | sort; echo "=="',
 }
-const POWERSHELL = {
-  format: 'powershell',
-  load: (file) => `Get-Content ${file} | Invoke-Expression`,
-  start: "$ErrorActionPreference = 'Stop'; Set-StrictMode -Version Latest",
-  show: "env | sort; '=='",
-}
 
 const SHELLS = [
   ['sh', 'sh', QUOTED],
@@ -43,24 +37,23 @@ const SHELLS = [
   ['bash with an unquoted eval', 'bash', posix((file) => `eval $(cat ${file})`)],
   ['bash with another IFS', 'bash', { ...QUOTED, start: `${QUOTED.start}; IFS=$'\\n\\t'` }],
   ['fish', 'fish', FISH],
-  ['PowerShell', 'pwsh', POWERSHELL],
 ] as const
 
 for (const [title, name, { format, load, start, show }] of SHELLS) {
   test(`${title} gets every variable back after two calls of env, and a second restore changes nothing`, (t) => {
-    const program = (name === 'pwsh' ? optionalProgram : requireProgram)(t, name)
+    const program = requireProgram(t, name)
     if (program === undefined) return
     const cwd = temporaryFolder(t)
     writeFileSync(join(cwd, 'first'), output(format, FIRST))
     writeFileSync(join(cwd, 'second'), output(format, SECOND))
     writeFileSync(join(cwd, 'restore'), FORMER_VALUES[format].restore({}))
     const steps = [start, show, load('first'), load('second'), show, load('restore'), show, load('restore'), show]
-    const quiet = { POWERSHELL_TELEMETRY_OPTOUT: '1', POWERSHELL_UPDATECHECK: 'Off' }
-    const env = { PATH: process.env['PATH'], DOTNET_ROOT: process.env['DOTNET_ROOT'], HOME: cwd, ...quiet, ...BEFORE }
+    const env = { PATH: process.env['PATH'], HOME: cwd, ...BEFORE }
     const { stdout, stderr } = spawnSync(program, ['-c', steps.join('\n')], { cwd, env })
     t.is(stderr, '')
     const [before, during = '', after, again] = stdout.split('==\n')
-    for (const line of ['PLAIN=two', 'ODD=one', 'LOCAL=one', 'LATER=two']) t.true(during.split('\n').includes(line), line)
+    for (const line of ['PLAIN=two', 'ODD=one', 'LOCAL=one', 'LATER=two'])
+      t.true(during.split('\n').includes(line), line)
     t.notRegex(during, /^REMOVED=/m)
     t.is(after, before)
     t.is(again, before)

@@ -104,7 +104,7 @@ export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, for
   const { subject, cache } = prepared
   const instance = instanceAccess(host.dataDirectory, cache.contents, signal)
   const lender = lendInTurn(host, prepared.instance)
-  let runner = commandsOn({}, signal)
+  let runner = commandsOn({}, subject, signal)
   let followed: FollowedRun | undefined
   let server: Server = { port: 0, hasPrinted: false }
   let [isRunning, endFollowing] = [false, async (): Promise<void> => undefined]
@@ -178,7 +178,11 @@ export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, for
       }
       const lending = await required('lend its instance', host.lend(lend))
       const ofTest = subject.test === undefined ? {} : { [TEST_VARIABLE]: subject.test }
-      runner = commandsOn({ ...variables, ...lending, ...lender.variables, ...prepared.variables, ...ofTest }, signal)
+      runner = commandsOn(
+        { ...variables, ...lending, ...lender.variables, ...prepared.variables, ...ofTest },
+        subject,
+        signal,
+      )
       // No fault of a search changes an address, so one configuration serves all starts of a run.
       const { why } = await runConfigure(runner, subject.configure)
       if (why !== undefined) throw new LabFailure({ code: 'ConfigureFailed', message: why })

@@ -75,7 +75,7 @@ export const prepare = async (
   const instance = { ...options, strict: recipe.strict, empty: options.empty || recipe.setup.product === 'empty' }
   const environment = await host.start(instance)
   if (E.isLeft(environment)) return environment
-  const commands = commandsOn(environment.right, signal)
+  const commands = commandsOn(environment.right, recipe, signal)
   const done = await withReached(host.dataDirectory, async (reached): AsyncResult<unknown> => {
     const running = await runningInstance(reached)
     if (E.isLeft(running)) return running

@@ -143,7 +143,7 @@ export const runIncidents = async (
   if (E.isLeft(rows)) return rows
   const table = {
     verdict: tableVerdict(rows.right),
-    command: commandsOn(io.environment, signal).masked(commandsText(options.recipe)),
+    command: commandsOn(io.environment, options.recipe, signal).masked(commandsText(options.recipe)),
     rulesOff: rulesOffIn(rows.right),
     deployment: deploymentText(rows.right, options),
     incidents: rows.right,

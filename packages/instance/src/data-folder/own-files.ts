@@ -115,7 +115,11 @@ const DATA_FOLDER: Layout = [
   ),
   folder('bound', files('credentials'), links('(lib)?hsmlab_pkcs11.(so|dylib|dll)')),
   folder('clusters', files('hsm-subnets'), folder('cluster-[2-7a-zA-Z]{11,16}', files('customerCA.crt'))),
-  folder('endpoint-ca', files('bundle-[\\da-f]{12}.pem(.\\d+)?'), folder('(certs|[\\da-f]{8})', files('[\\da-f]{8}.0(.\\d+)?'))),
+  folder(
+    'endpoint-ca',
+    files('bundle-[\\da-f]{12}.pem(.\\d+)?'),
+    folder('(certs|[\\da-f]{8})', files('[\\da-f]{8}.0(.\\d+)?')),
+  ),
   folder('etc', files(`${TOOL}.cfg`)),
   folder('hardware', files('(AWS_CloudHSM_Root-G1|liquid_security_certificate).(crt|key)')),
   folder('heads', files(LOGS)),

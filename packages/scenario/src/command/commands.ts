@@ -2,6 +2,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import { seconds } from '@hsmlab/html-report'
 import type { Problem } from '@hsmlab/protocol/local'
 import { type Command, commandText } from '../file/own-programs.ts'
+import { masker } from '../file/secrets.ts'
 import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'
 import { type CommandEnd, type Group, type GroupOptions, startInGroup } from './group.ts'
 import { type ExitEvidence, lastOutput } from './last-output.ts'
@@ -37,6 +38,7 @@ export type Commands = Readonly<{
 export type CommandsOptions = Readonly<{
   /** The complete environment of a command. */
   variables: NodeJS.ProcessEnv
+  /** The list only grows. */
   secrets: () => ReadonlyArray<string>
   now: () => number
   /** Changes each line of output. A line that becomes empty is dropped. */
@@ -74,7 +76,12 @@ export const commands = ({ variables, secrets, now, signal, edit = (line) => lin
   const seen = new Set<string>()
   let leftOut = 0
   let dockerProblem: Problem | undefined
-  const masked = (text: string): string => secrets().reduce((rest, secret) => rest.replaceAll(secret, '****'), text)
+  let known = { count: 0, mask: masker([]) }
+  const masked = (text: string): string => {
+    const all = secrets()
+    if (all.length !== known.count) known = { count: all.length, mask: masker(all) }
+    return known.mask(text)
+  }
 
   const start = (
     of: string,

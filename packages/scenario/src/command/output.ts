@@ -47,12 +47,3 @@ export const ends = <A>(half: number): Ends<A> => {
     leftOut: () => later - ring.length,
   }
 }
-
-/** Shorter values are not masked, because they would match ordinary text. An example is the ready-made secret key `hsmlab`. */
-const SECRET_LENGTH_MIN = 8
-
-/** The values of variables that are named like a secret. */
-export const secretsIn = (variables: NodeJS.ProcessEnv): ReadonlyArray<string> =>
-  Object.entries(variables).flatMap(([name, value = '']) =>
-    /(?:^|_)(?:PIN|PASSWORD|SECRET|TOKEN)(?:_|$)/.test(name) && value.length >= SECRET_LENGTH_MIN ? [value] : [],
-  )

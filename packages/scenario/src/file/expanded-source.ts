@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { isObject } from '@hsmlab/event-sourcing'
 import { decodeYaml } from '@hsmlab/user-files/yaml'
 import type { Scenario } from './scenario.ts'
+import { withoutSecrets } from './secrets.ts'
 import type { Step } from './steps.ts'
 
 const timeText = (millis: number): string => (millis % 1000 === 0 ? `${millis / 1000}s` : `${millis}ms`)
@@ -17,8 +18,14 @@ const writtenFault = (step: Step): unknown =>
   }
 
 /** Writes a scenario file with the faults that its random steps have chosen. `own` is the scenario as `source` has it. */
-export const expandedSource = (source: string, own: Scenario, expanded: Scenario, seed: number): string => {
-  const read = decodeYaml(source, ({ value }) => E.right(value))
+export const expandedSource = (
+  source: string,
+  own: Scenario,
+  expanded: Scenario,
+  seed: number,
+  variables: NodeJS.ProcessEnv = {},
+): string => {
+  const read = decodeYaml(source, ({ value }) => E.right(withoutSecrets(value, variables)))
   const file = E.isRight(read) && isObject(read.right) ? read.right : {}
   const written = new Map((own.timeline ?? []).map((step, i) => [step, listIn(file['timeline'])[i]]))
   const added = (expanded.assertions ?? []).flatMap((each) =>

@@ -39,7 +39,7 @@ export const openScenario = async (nameOrPath: string): Promise<E.Either<Problem
   }
   const source = await readNamedFile(file)
   if (E.isLeft(source)) return E.left({ code: 'ScenarioUnreadable', message: source.left })
-  const scenario = readScenario(source.right)
+  const scenario = readScenario(source.right, process.env)
   if (E.isRight(scenario)) return E.right({ word: nameOrPath, file, source: source.right, scenario: scenario.right })
   return E.left({ code: 'ScenarioInvalid', message: problemText(file, scenario.left) })
 }

@@ -4,7 +4,7 @@ import { countText } from '@hsmlab/event-sourcing'
 import { LENIENCIES } from '@hsmlab/ports'
 import type { AsyncResult, InstanceStatus, Problem, Recording } from '@hsmlab/protocol/local'
 import { commands as commandsOf } from '../command/commands.ts'
-import { secretsIn } from '../command/output.ts'
+import { secretsIn } from '../file/secrets.ts'
 import { LONG_TIMEOUT_MILLIS, setClusterVariables } from '../command/user-commands.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
 import { countsHits } from '../evaluate/hits.ts'
@@ -118,7 +118,8 @@ const runPhases = async (
   const clock = runClock()
   const drawn: string[] = []
   const { variables } = options
-  const known = [options.admin.password, options.pin.slice(options.pin.indexOf(':') + 1), ...secretsIn(variables)]
+  const own = secretsIn(variables, [asked, options.own, subject]).map(({ value }) => value)
+  const known = [options.admin.password, options.pin.slice(options.pin.indexOf(':') + 1), ...own]
   const commands = commandsOf({ variables, signal, now: clock.now, secrets: () => [...known, ...drawn] })
   const emit = (unmasked: RunEvent): void => {
     const event = { ...unmasked, text: commands.masked(unmasked.text) }
@@ -140,7 +141,8 @@ const runPhases = async (
   const chosen = await chooseFaults(asked, instance, first.right, seed)
   if (E.isLeft(chosen)) return chosen
   const scenario = chosen.right
-  const expanded = scenario === asked ? undefined : expandedSource(options.source, options.own, scenario, seed)
+  const expanded =
+    scenario === asked ? undefined : expandedSource(options.source, options.own, scenario, seed, variables)
   if (expanded !== undefined) {
     const faults = countText(
       (scenario.timeline ?? []).filter((step) => asked.timeline?.includes(step) !== true).length,
@@ -339,7 +341,7 @@ const runPhases = async (
   const facts = {
     file,
     source,
-    expanded: expanded && commands.masked(expanded),
+    expanded,
     untried: expanded === undefined ? undefined : untriedBy(evidence.spans, first.right),
     seed,
     startedAt,

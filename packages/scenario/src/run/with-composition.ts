@@ -131,7 +131,7 @@ const runSetupCommands = async (
 ): AsyncResult<void> => {
   const status = await instance.status()
   if (E.isLeft(status)) return status
-  const commands = commandsOn(variables, signal)
+  const commands = commandsOn(variables, steps, signal)
   setClusterVariables(commands, status.right)
   for (const { command } of steps.filter((step) => step.do === 'run')) {
     const { code } = await commands.run('setup', command, LONG_TIMEOUT_MILLIS)

@@ -5,6 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, tryFile } from '@hsmlab/adapter-node/local'
 import { DEFAULT_HOME_REGION, regionProblem } from '@hsmlab/domain/cluster'
 import { regionOfProfile } from '@hsmlab/instance'
+import { withoutSecrets } from '@hsmlab/scenario/engine'
 import { commandResult, type Outcome } from '../outcome.ts'
 import { findSettings } from '../program/find-settings.ts'
 import { type InitOptions, RUNNER_NAMES } from '../program/init-command.ts'
@@ -68,7 +69,14 @@ export const init = async (
     ...(test === undefined ? [] : [test]),
     ...(command.length === 0
       ? []
-      : [{ path: SCENARIO, text: template(SCENARIO).replace('[./your-app]', () => JSON.stringify(command)) }]),
+      : [
+          {
+            path: SCENARIO,
+            text: template(SCENARIO).replace('[./your-app]', () =>
+              JSON.stringify(withoutSecrets({ command }, environment).command),
+            ),
+          },
+        ]),
     ...(options.ci === true ? [workflowOf(project, test, hasScenario)] : []),
   ]
   const kept = files.map(({ path }) => path).filter((path) => lstatSync(join(folder, path), { throwIfNoEntry: false }))

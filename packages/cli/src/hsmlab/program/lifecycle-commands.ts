@@ -268,10 +268,11 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
       'print the URL, token and CA that another host needs; HOST is the name by which it reaches this host [the hostname]',
     )
     .addOption(
-      new Option(
-        '-u, --unset',
-        "restore the variables that the shell had before its first hsmlab env",
-      ).conflicts(['https', 'remote', 'services']),
+      new Option('-u, --unset', 'restore the variables that the shell had before its first hsmlab env').conflicts([
+        'https',
+        'remote',
+        'services',
+      ]),
     )
     .addHelpText('after', ENV_EXAMPLES)
     .action(async (options: Common & EnvOptions) =>
