@@ -33,7 +33,10 @@ test('PowerShell gets every value unchanged in any code page, and Git Bash gets 
   const result = await run(pwsh, ['-NoProfile', '-Command', script], { input: stdout, env })
   t.is(result.status, 0, result.text)
   t.like(JSON.parse(result.stdout.toString()), await windows.json('env', ...data))
-  t.regex((await windows.hsmlab(['env', ...data], { env: { MSYSTEM: 'MINGW64' } })).stdout, /^export HSMLAB_DATA='C:\\/)
+  t.regex(
+    (await windows.hsmlab(['env', ...data], { env: { MSYSTEM: 'MINGW64' } })).stdout,
+    /^export HSMLAB_DATA='C:\\/m,
+  )
 })
 
 test('cmd sets the variables with the loop from the manual', async (t) => {

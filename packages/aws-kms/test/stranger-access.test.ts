@@ -190,6 +190,15 @@ test('a generated policy is open for an operation exactly if a call from another
     return E.isRight(await row.run(input, { ...call, allowed: asks }))
   }
 
+  /** Skips the permission check, because the former policy may have locked the owner out. */
+  const putPolicy = async (Policy: string) => {
+    const owner = open.holderOf({ accessKeyId: OWNER, region: 'us-east-1' }, { method: 'POST', path: '/', headers: {} })
+    if (E.isLeft(owner)) throw new Error(owner.left.message)
+    const call = { caller: owner.right.caller, requestId: 'test', cause: () => undefined, allowed: [] }
+    const input = { KeyId, Policy, BypassPolicyLockoutSafetyCheck: true }
+    t.like(await services[0]?.rows['PutKeyPolicy']?.run(input, call), { _tag: 'Right' })
+  }
+
   const outcomes = { open: 0, closed: 0 }
   for (let count = 0; count < POLICIES; count += 1) {
     const keys = some([1, 2, 3], () =>
@@ -201,7 +210,7 @@ test('a generated policy is open for an operation exactly if a call from another
       ...some([0, 0, 1, 1, 2], () => anyStatement('Deny', keys)),
     ]
     const Policy = policy(...statements)
-    await ask('PutKeyPolicy', { KeyId, Policy, BypassPolicyLockoutSafetyCheck: true })
+    await putPolicy(Policy)
     const found = accessUnder(statements, { arn: KeyId })
     t.true(found.isComplete, Policy)
     for (const operation of ['Encrypt', 'DescribeKey', 'DisableKey', 'Sign']) {

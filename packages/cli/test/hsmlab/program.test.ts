@@ -130,7 +130,7 @@ test('with --json, results and errors are printed as JSON', async (t) => {
 test('env prints exports that a shell reads back unchanged', async (t) => {
   const { data } = await controlledBy(t, status)
   const { output } = await hsmlab(data, 'env')
-  t.true(output.startsWith(`export A=plain\nexport B='it'\\''s $here'\n`), output)
+  t.true(output.includes(`;\nexport A=plain\nexport B='it'\\''s $here'\n`), output)
 })
 
 test('env supports formats for CI jobs, and lists the valid formats in its error', async (t) => {

@@ -268,7 +268,7 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
       'print the URL, token and CA that another host needs; HOST is the name by which it reaches this host [the hostname]',
     )
     .addOption(
-      new Option('-u, --unset', 'restore the variables that the shell had before its first hsmlab env').conflicts([
+      new Option('-u, --unset', 'restore the variables as they were before this command first changed them').conflicts([
         'https',
         'remote',
         'services',
