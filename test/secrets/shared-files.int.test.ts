@@ -4,15 +4,15 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { bin, makeHome, up, USER1 } from '../support/instance.ts'
-import { run } from '../support/run.ts'
+import { bin, makeHome, type Owner, up, USER1 } from '../support/instance.ts'
+import { type CommandResult, run } from '../support/run.ts'
 import { filesIn, outputHaystack } from '../support/secrets/haystacks.ts'
 import { findSecrets } from '../support/secrets/needles.ts'
 
 const madeUp = () => `made-up-${randomBytes(8).toString('hex')}`
 const VALUES = { variable: madeUp(), option: madeUp(), header: madeUp(), url: madeUp(), setup: madeUp() }
-const needlesOf = (values) =>
-  Object.entries<string>(values).map(([name, value]) => ({ name, bytes: Buffer.from(value) }))
+const needlesOf = (values: Record<string, string>) =>
+  Object.entries(values).map(([name, value]) => ({ name, bytes: Buffer.from(value) }))
 
 /** It calls KMS without a retry, once or for each request, and fails without its secret. */
 const PROGRAM = `import { createServer } from 'node:http'
@@ -29,20 +29,28 @@ else createServer(async (request, response) => {
   response.writeHead((await call()).status).end(echo)
 }).listen(process.env.PORT, '127.0.0.1')`
 
-const project = async (t) => {
+const project = async (t: Owner) => {
   const home = await makeHome(t)
   const cwd = home.file('project')
   await mkdir(cwd)
   await writeFile(home.file('app.mjs'), PROGRAM)
-  const ran = []
-  const hsmlab = async (args, variables = {}) => {
+  const ran: CommandResult[] = []
+  const hsmlab = async (args: string[], variables = {}) => {
     const env = { ...process.env, DEPLOY_TOKEN: VALUES.variable, ...variables }
-    ran.push(await run(NODE, [bin('hsmlab'), ...args], { cwd, env }))
-    return ran.at(-1)
+    const result = await run(NODE, [bin('hsmlab'), ...args], { cwd, env })
+    ran.push(result)
+    return result
   }
-  const leaks = async (values = VALUES) =>
+  const leaks = async (values: Record<string, string> = VALUES) =>
     findSecrets(needlesOf(values), [...(await filesIn(cwd)), outputHaystack(ran)])
-  const command = (mode) => [process.execPath, home.file('app.mjs'), mode, '--api-key', VALUES.option, VALUES.variable]
+  const command = (mode: string) => [
+    process.execPath,
+    home.file('app.mjs'),
+    mode,
+    '--api-key',
+    VALUES.option,
+    VALUES.variable,
+  ]
   return { home, cwd, hsmlab, leaks, command }
 }
 
@@ -97,9 +105,10 @@ test('no export of an instance holds its token or the key of one of its CAs', as
   const { home, hsmlab, leaks } = await project(t)
   const { env } = await up(t, home)
   await home.cloudhsmCli(USER1, ...'key generate-symmetric aes --label orders --key-length-bytes 32'.split(' '))
-  const keyIn = async (path) => JSON.parse(await readFile(join(home.data, path), 'utf8')).privateKey.split('\n')[2]
+  const keyIn = async (path: string) =>
+    JSON.parse(await readFile(join(home.data, path), 'utf8')).privateKey.split('\n')[2]
   const values = {
-    token: env['HSMLAB_API_TOKEN'],
+    token: env['HSMLAB_API_TOKEN'] ?? '',
     "the console's CA": await keyIn('keys/console-ca.json'),
     "the endpoint's CA": await keyIn('services/region/endpoint-ca.json'),
   }

@@ -69,7 +69,7 @@ test('cmd and PowerShell get their variables back after two calls of env', async
   t.teardown(() => windows.hsmlab(['down', ...data]))
   const own = { HSMLAB_DATA: 'C:\\restored', AWS_PROFILE: 'R&D lab', AWS_REGION: 'eu-west-1' }
   const calls = [[], ['--https'], ['--unset']]
-  const isRestored = ({ stdout, text }) => {
+  const isRestored = ({ stdout, text }: { stdout: string | Buffer; text: string }) => {
     const [before, after] = String(stdout)
       .trim()
       .split('\n')
@@ -79,8 +79,8 @@ test('cmd and PowerShell get their variables back after two calls of env', async
   }
 
   const show = `@${nodePath} -e "${PRINT}"`
-  const load = (args) =>
-    `@for /f "tokens=1,*" %%i in ('${nodePath} ${script('hsmlab')} env --format cmd ${args}') do @set %%j`
+  const load = (args: string[]) =>
+    `@for /f "tokens=1,*" %%i in ('${nodePath} ${script('hsmlab')} env --format cmd ${args.join(' ')}') do @set %%j`
   writeFileSync(`${wine.driveC}/restore.cmd`, [show, ...calls.map(load), show].join('\r\n'))
   isRestored(await wine.run('cmd', ['/c', 'C:\\restore.cmd'], { cwd: windows.folder, env: own }))
 

@@ -192,7 +192,10 @@ test('a generated policy is open for an operation exactly if a call from another
 
   /** Skips the permission check, because the former policy may have locked the owner out. */
   const putPolicy = async (Policy: string) => {
-    const owner = open.holderOf({ accessKeyId: OWNER, region: 'us-east-1' }, { method: 'POST', path: '/', headers: {} })
+    const owner = open.holderOf(
+      { accessKeyId: OWNER, sessionToken: undefined, region: 'us-east-1' },
+      { method: 'POST', path: '/', headers: {}, sourceIp: '127.0.0.1' },
+    )
     if (E.isLeft(owner)) throw new Error(owner.left.message)
     const call = { caller: owner.right.caller, requestId: 'test', cause: () => undefined, allowed: [] }
     const input = { KeyId, Policy, BypassPolicyLockoutSafetyCheck: true }

@@ -6,26 +6,28 @@ import { requireProgram, spawnSync } from '@hsmlab/ports/programs'
 import { envText } from '../../src/hsmlab/env-format.ts'
 import { FORMER_VALUES } from '../../src/hsmlab/former-values.ts'
 
+type Values = Readonly<Record<string, string>>
+
 const FIRST = { PLAIN: 'one', ODD: 'one', EMPTY: 'one', LOCAL: 'one', NEW: 'one', REMOVED: '' }
 const SECOND = { PLAIN: 'two', NEW: 'two', LATER: 'two' }
 const BEFORE = { PLAIN: 'own', ODD: `it's "$HOME" \`id\` * \\n\nLATER=x é`, EMPTY: '', REMOVED: 'own', LATER: 'own' }
 
-const output = (format, values, environment = {}) =>
+const output = (format: 'shell' | 'fish' | 'powershell' | 'cmd', values: Values, environment: Values = {}) =>
   `${FORMER_VALUES[format]?.save(Object.keys(values), environment)}\n${envText(
-    Object.entries<string>(values).map(([name, value]) => ({ name, value })),
+    Object.entries(values).map(([name, value]) => ({ name, value })),
     format,
   )}`
 
-const posix = (load) => ({
-  format: 'shell',
+const posix = (load: (file: string) => string) => ({
+  format: 'shell' as const,
   load,
   start: 'set -eu; LOCAL="not exported"',
   show: 'echo "$LOCAL"; env | sort; echo "=="',
 })
 const QUOTED = posix((file) => `eval "$(cat ${file})"`)
 const FISH = {
-  format: 'fish',
-  load: (file) => `cat ${file} | source`,
+  format: 'fish' as const,
+  load: (file: string) => `cat ${file} | source`,
   start: 'set -g LOCAL not exported; set -e -g PLAIN; set -Ux PLAIN own',
   show: 'count $LOCAL; set -qg PLAIN; echo $status; env | sort; echo "=="',
 }
@@ -46,7 +48,7 @@ for (const [title, name, { format, load, start, show }] of SHELLS) {
     const cwd = temporaryFolder(t)
     writeFileSync(join(cwd, 'first'), output(format, FIRST))
     writeFileSync(join(cwd, 'second'), output(format, SECOND))
-    writeFileSync(join(cwd, 'restore'), FORMER_VALUES[format].restore({}))
+    writeFileSync(join(cwd, 'restore'), FORMER_VALUES[format]?.restore({}) ?? '')
     const steps = [start, show, load('first'), load('second'), show, load('restore'), show, load('restore'), show]
     const env = { PATH: process.env['PATH'], HOME: cwd, ...BEFORE }
     const { stdout, stderr } = spawnSync(program, ['-c', steps.join('\n')], { cwd, env })
@@ -62,8 +64,9 @@ for (const [title, name, { format, load, start, show }] of SHELLS) {
 
 test("only cmd's lines contain a former value, and they restore it after two calls of env", (t) => {
   const before = { PLAIN: 'a "b" & %c%', REMOVED: 'made-up-secret', LATER: 'own' }
-  for (const format of ['shell', 'fish', 'powershell']) t.notRegex(output(format, FIRST, before), /made-up-secret/)
-  const applied = (environment, text) => {
+  for (const format of ['shell', 'fish', 'powershell'] as const)
+    t.notRegex(output(format, FIRST, before), /made-up-secret/)
+  const applied = (environment: Values, text = ''): Values => {
     const changes = Object.fromEntries([...text.matchAll(/^set "(\w+)=(.*)"$/gm)].map((line) => line.slice(1)))
     return Object.fromEntries(Object.entries<string>({ ...environment, ...changes }).filter(([, value]) => value))
   }

@@ -166,11 +166,12 @@ export const withoutSecrets = <A>(data: A, variables: Variables): A => {
       (variables[name] ?? value) !== value || names.values().some((each) => each === name)
     let name = base
     for (let count = 2; isTaken(name); count += 1) name = `${base}_${count}`
+    names.set(value, name)
     return name
   }
   const replace = replacer(
     secrets.map(({ value }) => value),
-    (value) => `\${secret:${names.getOrInsertComputed(value, nameOf)}}`,
+    (value) => `\${secret:${names.get(value) ?? nameOf(value)}}`,
   )
   return mapOwn(data, (own) => mapTexts(own, replace)) as A
 }

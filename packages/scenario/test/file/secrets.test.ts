@@ -24,7 +24,8 @@ const PLACES = (value: string) =>
     [{ body: `{"user": "alice", "password": "${value}"}` }, 'PASSWORD'],
   ] as const
 
-const maskOf = (variables, described) => masker(secretsIn(variables, described).map(({ value }) => value))
+const maskOf = (variables: NodeJS.ProcessEnv, described: unknown) =>
+  masker(secretsIn(variables, described).map(({ value }) => value))
 
 test('a secret in any place of a command or request is masked, and a generated scenario gets it back from a variable', (t) => {
   for (const value of ['made-up-9f8e7d6c', 'x7k2']) {
@@ -84,7 +85,7 @@ test('labels, files, published values and references to variables are not secret
 })
 
 test('a scenario is refused by line if a reference has no variable, or one that would not be masked', (t) => {
-  const source = (name) =>
+  const source = (name: string) =>
     `name: a\nduration: 1s\nload:\n  - { name: b, kind: command, command: [app, '\${secret:${name}}'] }\n`
   t.like(readScenario(source('TOKEN'), { TOKEN: 'x' }), { right: { load: [{ command: ['app', 'x'] }] } })
   for (const [name, cause] of [
