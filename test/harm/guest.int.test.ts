@@ -7,9 +7,9 @@ import { type Ledger, ledgerOf } from './ledger.ts'
 import { type LivedIn, livedIn } from './lived-in.ts'
 import { changesSince, runOn } from './try-command.ts'
 
-const runFile = async (instance: LivedIn, body: string) => {
+const runFile = async (instance: LivedIn, body: string, ...args: ReadonlyArray<string>) => {
   await writeFile(instance.file('mine.yaml'), `name: a-scenario-with-a-long-name\nduration: 1s\n${body}`)
-  return runOn(instance, ['chaos', 'run', 'mine.yaml'])
+  return runOn(instance, ['chaos', 'run', 'mine.yaml', ...args])
 }
 
 const CLIENTS = `load:
@@ -83,10 +83,12 @@ test.serial('clients that log in again and again do not lock a user whose passwo
   // By default, the change succeeds only between two logins.
   const args = ['--allow-rule', 'logged-in-password']
   const instance = { ...(await startInstance(t, { permanent: true, args })), logins: [], hsmIds: [] }
-  const { stderr } = await runFile(
-    instance,
-    'load: [{ name: a, kind: login, rate: 50/s }]\ntimeline: [{ at: 100ms, do: set-password, user: user1 }]',
-  )
+  const body = 'load: [{ name: a, kind: login, rate: 50/s }]\ntimeline: [{ at: 100ms, do: set-password, user: user1 }]'
+  const refused = await runFile(instance, body)
+  t.is(refused.status, 2)
+  t.regex(refused.stderr + refused.stdout, /current password of "user1"[^]*Add --yes/)
+  t.notRegex(refused.stderr, /set-password user1: done/)
+  const { stderr } = await runFile(instance, body, '--yes')
   t.regex(stderr, /current password of "user1"[^]*set-password user1: done/)
   const { users } = dataOf<{ users: ReadonlyArray<{ locked: string }> }>(
     await instance.cloudhsmCli(ADMIN, 'user', 'list'),

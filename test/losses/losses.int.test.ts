@@ -130,7 +130,10 @@ test.serial('a key that would return less protected needs --yes in a script', as
   const backupId = await succeeds('create')
   await cli('key set-attribute --filter attr.label=guarded --name extractable --value false')
   await cli('key delete --filter attr.label=guarded')
-  await isRefused(`restore ${backupId} --key guarded`, /less protection[^]*extractable[^]*Nothing was changed\. Add --yes/)
+  await isRefused(
+    `restore ${backupId} --key guarded`,
+    /less protection[^]*extractable[^]*Nothing was changed\. Add --yes/,
+  )
   t.deepEqual(await missing(), ['key guarded'])
   await succeeds(`restore ${backupId} --key guarded --yes`)
   t.deepEqual(await missing(), [])
