@@ -118,4 +118,9 @@ test('no export of an instance holds its token or the key of one of its CAs', as
     t.is(status, 0, text)
   }
   t.deepEqual(await leaks(values), [])
+  const inJob = await hsmlab(['env', '--format', 'github', '--data', home.data], { GITHUB_ACTIONS: 'true' })
+  t.true(
+    inJob.stderr.split('\n').includes(`::add-mask::${values.token}`),
+    "the runner hides the token in the job's log",
+  )
 })

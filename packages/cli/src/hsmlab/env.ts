@@ -126,6 +126,9 @@ export const env = async (
   }
   const json = byName(variables)
   if (format === 'json') return E.right(exactResult(json, JSON.stringify(json, undefined, 2)))
+  // GitHub prints the variables of each later step in its log. Its runner also reads commands from standard error.
+  if (format === 'github' && environment['GITHUB_ACTIONS'] === 'true' && json['HSMLAB_API_TOKEN'] !== undefined)
+    warn(`GitHub masks HSMLAB_API_TOKEN from here on.\n::add-mask::${json['HSMLAB_API_TOKEN']}`)
   const hasComments = options.isExplained === true && format !== 'cmd' && format !== 'github'
   // Lines that a person pastes on another host stay short.
   const isPasted = remote !== undefined && (options.isExplained === true || format === 'cmd')
