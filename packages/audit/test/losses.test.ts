@@ -48,12 +48,18 @@ const nameOf = (loss: Loss): string => {
   return `${loss.kind} ${'label' in loss ? loss.label : loss.username}${details}`
 }
 
-type Situation = Readonly<{ off?: string; unread?: string; damaged?: string; damagedBackup?: string }>
+type Situation = Readonly<{
+  off?: string
+  unread?: string
+  damaged?: string
+  damagedBackup?: string
+  unverified?: true
+}>
 
 const lost = async (
   script: Script,
   faults: ReadonlyArray<Fault>,
-  { off, unread, damaged, damagedBackup }: Situation = {},
+  { off, unread, damaged, damagedBackup, unverified }: Situation = {},
 ) => {
   const all = logsOf([...PROVISIONED, ...script], damaged)
   const live = async () => E.right({ length: 0, bytes: new Uint8Array() })
@@ -62,7 +68,10 @@ const lost = async (
     sources: all.sources
       .filter(({ log }) => log !== unread)
       .map((each) => ({ ...each, live: each.log === off ? undefined : live })),
-    verifyBackups: async () => E.right({ checked: 1, damaged: damagedBackup ? [damagedBackup] : [] }),
+    verifyBackups: async () =>
+      unverified
+        ? E.left({ code: 'ServiceAway', message: 'No answer.' })
+        : E.right({ checked: 1, damaged: damagedBackup ? [damagedBackup] : [] }),
   }
   const result = await faultLossesIn(logs, faults, off === FIRST ? [{ fault: 'kill-hsm', hsm: FIRST }] : [])
   return E.isLeft(result) ? result.left : result.right.map(nameOf).sort()
@@ -185,4 +194,10 @@ test('the last HSM with content is the source of its successor, even while it is
 test('an HSM that has already lost its content keeps no backup from being restored', async (t) => {
   const script = [generate(1, 'old'), ...backup(OLDER), generate(2, 'new')]
   t.deepEqual(await lost(script, [TAMPER], { damaged: SECOND, off: SECOND }), ['key new'])
+})
+
+test('the result is unchecked if the backup that would be restored cannot be verified or read', async (t) => {
+  t.deepEqual(await lost(backup(OLDER), BOTH), [])
+  t.deepEqual(await lost(backup(OLDER), BOTH, { unverified: true }), ['unchecked'])
+  t.deepEqual(await lost(on('controller', backup(OLDER)), BOTH), ['unchecked'])
 })
