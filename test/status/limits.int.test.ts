@@ -45,7 +45,7 @@ test('the limit of open files is named to each kind of client, in status and in 
   if (prlimit === undefined) return
   const instance = await startInstance(t, { permanent: true })
   const { pid, pkcs11Socket } = instance.ready
-  await run(prlimit, ['--pid', String(pid), '--nofile=256'])
+  await run(prlimit, ['--pid', String(pid), '--nofile=256:'])
   const held: Socket[] = []
   t.teardown(() => held.forEach((socket) => socket.destroy()))
   while (held.length < 300) {
@@ -71,4 +71,9 @@ test('the limit of open files is named to each kind of client, in status and in 
   await (await connectToHsm(login)).close()
   await kmsOf(instance).send(ENCRYPT)
   t.is((await listKeys()).status, 0)
+
+  await run(prlimit, ['--pid', String(pid), '--nofile=3:'])
+  const { text } = await instance.hsmlab('status')
+  await run(prlimit, ['--pid', String(pid), '--nofile=256:'])
+  t.regex(text, /too many open files.*Its limit is 3\./s)
 })

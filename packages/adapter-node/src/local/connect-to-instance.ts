@@ -4,7 +4,6 @@ import {
   CONTROL_METHODS,
   type ControlMethods,
   type InstanceFile,
-  isOutOfFiles,
   LOCAL_ERROR,
   type LocalClient,
   localClient,
@@ -14,7 +13,7 @@ import {
   openFilesText,
 } from '@hsmlab/protocol/local'
 import { isRemote, type InstanceAddress } from '../remote/remote-instance.ts'
-import { measureOpenFilesOf } from '../system/open-files.ts'
+import { findExhaustion } from '../system/open-files.ts'
 import { dialInstance } from './dial-instance.ts'
 import { readInstanceFile } from './instance.ts'
 import { isOfContainers } from './of-containers.ts'
@@ -43,11 +42,11 @@ export const connectControl = async (address: InstanceAddress): Promise<E.Either
     ? (await import('../remote/connect-to-url.ts')).connectToUrl(address)
     : connectToInstance(address, ({ controlSocket }) => controlSocket, CONTROL_METHODS)
 
-/** A process that cannot open another file closes each connection without an answer. The process id of a container means nothing here. */
+/** A process that cannot open another file closes or ignores each connection. The process id of a container means nothing here. */
 const findFileShortage = async (dataDirectory: string): Promise<E.Either<LocalError, never> | undefined> => {
   const instance = isOfContainers(dataDirectory) ? undefined : await readInstanceFile(dataDirectory)
-  const files = instance && measureOpenFilesOf(instance.pid)
-  if (files === undefined || !isOutOfFiles(files)) return undefined
+  const files = instance && findExhaustion(instance.pid)
+  if (files === undefined) return undefined
   return E.left({ code: LOCAL_ERROR.tooManyOpenFiles, message: `${openFilesText('hsmlab', files)} ${OPEN_FILES_FIX}` })
 }
 
@@ -56,12 +55,10 @@ export const withControl = async <A>(
   address: InstanceAddress,
   use: (control: ControlClient) => Promise<E.Either<LocalError, A>>,
 ): Promise<E.Either<LocalError, A>> => {
-  const control = await connectControl(address)
+  const control = (isRemote(address) ? undefined : await findFileShortage(address)) ?? (await connectControl(address))
   if (E.isLeft(control)) return control
   try {
-    const result = await use(control.right)
-    const isClosed = E.isLeft(result) && result.left.code === LOCAL_ERROR.connectionClosed
-    return (isClosed && !isRemote(address) ? await findFileShortage(address) : undefined) ?? result
+    return await use(control.right)
   } finally {
     control.right.close()
   }

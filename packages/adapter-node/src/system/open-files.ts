@@ -63,13 +63,12 @@ export const measureOpenFiles = (): OpenFiles | undefined => {
   }
 }
 
-/** Counts the open files of another process of this user. `undefined`: the system does not tell. */
-export const measureOpenFilesOf = (pid: number): OpenFiles | undefined => {
+/** Returns the open files of another process of this user, if the system shows that no descriptor below its limit is free. */
+export const findExhaustion = (pid: number): OpenFiles | undefined => {
   try {
-    return {
-      open: readdirSync(`/proc/${pid}/fd`).length,
-      limit: limitIn(readFileSync(`/proc/${pid}/limits`, 'latin1')),
-    }
+    const limit = limitIn(readFileSync(`/proc/${pid}/limits`, 'latin1'))
+    const open = readdirSync(`/proc/${pid}/fd`).filter((name) => Number(name) < limit).length
+    return open < limit ? undefined : { open, limit }
   } catch {
     return undefined
   }

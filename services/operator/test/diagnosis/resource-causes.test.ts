@@ -57,8 +57,8 @@ test('a fault has no effect if all HSMs on one of its sides were removed', (t) =
   const [present, removed] = ['hsm-aaaaaaaaaaa' as HsmId, 'hsm-bbbbbbbbbbb' as HsmId]
   const faults: ReadonlyArray<Fault> = [
     { fault: 'kill-hsm', hsm: removed },
-    { fault: 'partition', places: [present], from: [removed] },
-    { fault: 'partition', places: [present, removed] },
+    { fault: 'cut', places: [present], from: [removed] },
+    { fault: 'cut', places: [present, removed] },
     { fault: 'kill-hsm', hsm: present },
   ]
   const active = faults.map((fault) => ({ id: 'f1', fault, sinceMicros: 0, text: '' }))
