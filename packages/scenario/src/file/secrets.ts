@@ -130,14 +130,17 @@ export const secretsIn = (variables: Variables, described: unknown): ReadonlyArr
     .toSorted((one, other) => other.value.length - one.value.length)
 }
 
-/** Replaces all values in one pass, so that no replacement is read again. Of two values at one place, the earlier in the list wins. */
-const replacer = (values: ReadonlyArray<string>, by: (value: string) => string): ((text: string) => string) => {
-  const forms = values.map((value) =>
-    value.length >= LONG ? RegExp.escape(value) : `(?<![A-Za-z\\d])${RegExp.escape(value)}(?![A-Za-z\\d])`,
-  )
-  const pattern = new RegExp(forms.join('|'), 'g')
-  return (text) => (values.length === 0 ? text : text.replaceAll(pattern, by))
-}
+/** Replaces the values in the order of the list, and never reads a replacement again. A long value would not fit into a regular expression. */
+const replacer =
+  (values: ReadonlyArray<string>, by: (value: string) => string) =>
+  (text: string): string => {
+    const [value, ...later] = values.filter((each) => text.includes(each))
+    if (value === undefined) return text
+    const parts = text.split(
+      value.length >= LONG ? value : new RegExp(`(?<![A-Za-z\\d])${RegExp.escape(value)}(?![A-Za-z\\d])`),
+    )
+    return parts.map(replacer(later, by)).join(parts.length > 1 ? by(value) : '')
+  }
 
 /** A value as a shell line, YAML, JSON and a URL write it. Output is masked line by line, and a PIN has the form `user:password`. */
 const spellingsOf = (value: string): ReadonlyArray<string> => [

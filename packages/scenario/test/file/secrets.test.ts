@@ -48,6 +48,7 @@ test('a value is masked in each spelling, and with each of its lines', (t) => {
   t.is(mask(JSON.stringify(command)), '["app","--password","****"]')
   t.is(mask(`GET /?q=${encodeURIComponent(value)}`), 'GET /?q=****')
   t.is(mask('second-line-of-it'), '****')
+  t.is(masker(['0123456789'.repeat(10_000)])(`a${'0123456789'.repeat(10_000)}b`), 'a****b')
   t.is(maskOf({ CLOUDHSM_PIN: 'alice:made-up-pass' }, {})('password made-up-pass'), 'password ****')
   t.is(maskOf({ DATABASE_URL: 'postgres://a:made-up-pass@db' }, {})('a:made-up-pass@db'), 'a:****@db')
 })
