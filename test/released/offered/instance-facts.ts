@@ -112,7 +112,8 @@ const observeChanges = async (instance: Instance, { json, note, cloudhsmCli }: O
   await json('chaos list', 'zone down')
   await json('chaos heal')
   await json('events --log operator --type FaultInjected')
-  await json('clock forward 8d')
+  // The move deletes a KMS key.
+  note('hsmlab clock forward 8d', await instance.hsmlab('clock', 'forward', '8d', '--yes', '--json'))
 }
 
 const observeStopped = async (instance: Instance, { json, text, file }: Observer): Promise<void> => {
