@@ -33,17 +33,15 @@ const BAD_VALUES = [
   `${'['.repeat(20_000)}${']'.repeat(20_000)}`,
 ]
 const BAD_BODIES = [
-  ...[
-    '',
-    '{',
-    '[]',
-    '"x"',
-    '1',
-    'null',
-    '{"__proto__":{"millis":1}}',
-    '{"constructor":1}',
-    `{"x":"${'x'.repeat(70_000)}"}`,
-  ],
+  '',
+  '{',
+  '[]',
+  '"x"',
+  '1',
+  'null',
+  '{"__proto__":{"millis":1}}',
+  '{"constructor":1}',
+  `{"x":"${'x'.repeat(70_000)}"}`,
   Buffer.from([0x7b, 0x22, 0xff, 0x22, 0x3a, 0x31, 0x7d]),
   Buffer.from('{"millis":1}', 'utf16le'),
 ]

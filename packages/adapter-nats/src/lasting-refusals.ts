@@ -1,7 +1,7 @@
 import type { Logger } from '@hsmlab/ports'
 import type { FeedProblem } from '@hsmlab/protocol/local'
 import { limitFix, limitText, type ServerRefusal } from './limits.ts'
-import { serverNameOf } from './probe-server.ts'
+import { serverNameOf } from './server-name.ts'
 
 /** The refusals of a server that still hold, by the work that was refused. */
 export interface LastingRefusals {

@@ -1,21 +1,10 @@
 import type { NatsConnection } from '@hsmlab/protocol/local'
 import { type Connection, delay } from './connection.ts'
+import { serverNameOf } from './server-name.ts'
 
 /** Steps are counted instead of time, so that a stall of this process is not blamed on the server. */
 const STEPS = 4
 const STEP_MILLIS = 250
-
-/**
- * The name of a server in `hsmlab status`: its host and port, without credentials. A server of docker-compose.yml has a second host name
- * in its own zone, so both give the name of its container.
- */
-export const serverNameOf = (address: string): string => {
-  const host = address
-    .toLowerCase()
-    .replace(/^.*(?:@|:\/\/)/, '')
-    .replace(/\/$/, '')
-  return (/:\d+$/.test(host) ? host : `${host}:4222`).replace(/^nats[.-](us-east-1[abc]):4222$/, 'nats-$1')
-}
 
 /** Finds out within a second whether the server answers a ping. The connection may be established meanwhile. */
 export const answersPing = async (connection: () => Connection | undefined): Promise<boolean> => {

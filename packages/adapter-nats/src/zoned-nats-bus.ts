@@ -9,7 +9,8 @@ import { checkServer, natsBus, type NatsBus } from './nats-bus.ts'
 import { natsDatagrams } from './nats-datagrams.ts'
 import { natsRequests } from './nats-requests.ts'
 import { NAMESPACE, type NatsBusOptions } from './options.ts'
-import { answersPing, serverNameOf } from './probe-server.ts'
+import { answersPing } from './probe-server.ts'
+import { serverNameOf } from './server-name.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
 export type ZonedNatsBusOptions = NatsBusOptions &

@@ -16,7 +16,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { JetStreamManager, ServerInfo } from 'nats'
 import { type Connection, readGreeting } from '../connection.ts'
 import type { NatsBusOptions } from '../options.ts'
-import { serverNameOf } from '../probe-server.ts'
+import { serverNameOf } from '../server-name.ts'
 import { describeStartFailure, isFeedOutage, type NatsStartFailure } from '../start-failure.ts'
 import type { FeedReadiness } from './feed-readiness.ts'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { serverNameOf } from '../src/probe-server.ts'
+import { serverNameOf } from '../src/server-name.ts'
 
 test('all addresses of a server give one name, without credentials', (t) => {
   const namesOf = (...addresses: string[]) => [...new Set(addresses.map(serverNameOf))]
