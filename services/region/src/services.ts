@@ -22,5 +22,4 @@ export const ANY_SERVICES = SERVICES as unknown as ReadonlyArray<AnyService>
 
 export const serviceNamed = (log: string): AnyService | undefined => ANY_SERVICES.find(({ name }) => name === log)
 
-/** The names of all logs of the Region. Each has a folder of its name in the data folder. */
-export const REGION_LOGS: ReadonlyArray<string> = SERVICES.flatMap(({ name, otherLogs = [] }) => [name, ...otherLogs])
+export { REGION_LOGS } from './log-names.ts'

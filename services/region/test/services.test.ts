@@ -34,3 +34,10 @@ test('a service that is loaded on demand names the APIs of all its models', asyn
     for (const { serviceId } of (await load()).models) t.true(onDemandApis.includes(serviceId), serviceId)
   }
 })
+
+test('log-names.ts lists the logs of all services, in their order', (t) => {
+  t.deepEqual(
+    REGION_LOGS,
+    SERVICES.flatMap(({ name, otherLogs = [] }) => [name, ...otherLogs]),
+  )
+})
