@@ -38,7 +38,7 @@ test('moving the clock by eight days expires backups and deletes a KMS key, and 
 
   // A backup is due a day after the end of the previous one, so the eighth can be seconds late.
   const hours = 8 * 24 + 1
-  const { now, aheadMillis, isComplete, work } = await asked<Forward>('clock', 'forward', `${hours}h`)
+  const { now, aheadMillis, isComplete, work } = await asked<Forward>('clock', 'forward', `${hours}h`, '--yes')
   t.true(isComplete)
   t.is(Math.round((24 * aheadMillis) / DAY_MILLIS), hours)
   isInOrder(t, work)

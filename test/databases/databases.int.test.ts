@@ -103,7 +103,7 @@ test.serial(
     await becomes('inaccessible-kms-key')
     t.regex((await instance.hsmlab('replay')).text, /redshift +sales +us-east-1 +inaccessible-kms-key/)
     t.regex(
-      (await instance.hsmlab('clock', 'forward', '14d')).text,
+      (await instance.hsmlab('clock', 'forward', '14d', '--yes')).text,
       /cluster sales was without its KMS key for 14 days, and was deleted/,
     )
     t.regex(await described('ClusterStatus'), /ClusterNotFound/)

@@ -26,7 +26,7 @@ test('hsmlab clock forward rotates keys and expires imported material on the due
   await encrypt(imported)
 
   type Forward = Readonly<{ work: ReadonlyArray<Readonly<{ text: string }>> }>
-  const { work } = await home.asked<Forward>('clock', 'forward', '181d')
+  const { work } = await home.asked<Forward>('clock', 'forward', '181d', '--yes')
   const about = (arn: string) => work.filter(({ text }) => text.includes(arn)).length
   t.deepEqual([about(rotated), about(imported)], [2, 1])
 
@@ -53,7 +53,7 @@ test('a disabled key is not rotated, and catches up with one rotation when it is
   const client = checkedClient(t, (await up(t, home, '--empty')).ready.endpoint, undefined)
   const KeyId = (await client.send(new kms.CreateKeyCommand({}))).KeyMetadata?.Arn
   const rotationsAfter = async (time: string): Promise<number | undefined> => {
-    await home.asked('clock', 'forward', time)
+    await home.asked('clock', 'forward', time, '--yes')
     return (await client.send(new kms.ListKeyRotationsCommand({ KeyId }))).Rotations?.length
   }
   await client.send(new kms.EnableKeyRotationCommand({ KeyId, RotationPeriodInDays: 90 }))
