@@ -69,7 +69,7 @@ test.serial('opening a log on a full disk fails with an error that names the cau
   await disk.fill()
   await appendUntilStopped(log)
   right(await log.close()())
-  t.deepEqual(await outcome(directory), { _tag: 'StoreFull' })
+  t.deepEqual(await outcome(directory), { _tag: 'StoreFull', reason: 'the disk is full (ENOSPC)' })
   await disk.clear()
   t.is((await outcome(directory))._tag, 'Whole')
 })
