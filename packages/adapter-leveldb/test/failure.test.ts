@@ -9,8 +9,8 @@ const wrapped = (code: string, message: string): Error =>
 test('a full disk is distinguished from other I/O errors by the error message', (t) => {
   const noSpace = Object.assign(new Error('IO error: 000003.log: No space left on device'), { code: 'LEVEL_IO_ERROR' })
   const broken = Object.assign(new Error('IO error: 000003.log: Input/output error'), { code: 'LEVEL_IO_ERROR' })
-  t.deepEqual(storeFailure(noSpace), { _tag: 'StoreFull', cause: noSpace })
-  t.deepEqual(storeFailure(broken), { _tag: 'StoreUnavailable', cause: broken })
+  t.deepEqual(storeFailure(noSpace), { _tag: 'StoreFull', cause: noSpace, reason: 'the disk is full (ENOSPC)' })
+  t.deepEqual(storeFailure(broken), { _tag: 'StoreUnavailable', cause: broken, reason: 'Input/output error' })
   t.is(storeFailure(Object.assign(new Error('write'), { code: 'ENOSPC' }))._tag, 'StoreFull')
   t.is(storeFailure(Object.assign(new Error('write'), { code: 'EDQUOT' }))._tag, 'StoreFull')
 })
