@@ -65,6 +65,6 @@ export const connect = async (options: ConnectionOptions): Promise<NatsConnectio
   try {
     return await NatsConnectionImpl.connect(dialOptions)
   } catch (cause) {
-    throw cause instanceof NatsError && cause.code === ErrorCode.Timeout ? (refusal ?? cause) : cause
+    throw cause instanceof NatsError && cause.code === String(ErrorCode.Timeout) ? (refusal ?? cause) : cause
   }
 }

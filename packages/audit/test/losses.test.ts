@@ -124,9 +124,9 @@ test('a deletion or a tightened protection is lost only if no other HSM knows it
   for (const [history, changes, named] of CHANGES) {
     t.deepEqual(await lost([...history, ...on(FIRST, changes)], [TAMPER]), [...named])
     t.deepEqual(await lost([...history, ...on(FIRST, changes)], [REPLACE], { off: FIRST }), [...named])
-    t.deepEqual(await lost([...history, ...on(FIRST, changes)], [REPLACE]), [], `${named} is handed over`)
-    t.deepEqual(await lost([...history, ...on(SECOND, changes)], [TAMPER]), [], `${named} is on the other HSM`)
-    t.deepEqual(await lost([...history, ...changes], [TAMPER]), [], `${named} is on both HSMs`)
+    t.deepEqual(await lost([...history, ...on(FIRST, changes)], [REPLACE]), [], `${named.join()} is handed over`)
+    t.deepEqual(await lost([...history, ...on(SECOND, changes)], [TAMPER]), [], `${named.join()} is on the other HSM`)
+    t.deepEqual(await lost([...history, ...changes], [TAMPER]), [], `${named.join()} is on both HSMs`)
   }
 })
 
