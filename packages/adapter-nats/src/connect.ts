@@ -6,6 +6,8 @@ import { NatsConnectionImpl, setTransportFactory } from 'nats/lib/src/nats-base-
 import { nodeResolveHost, NodeTransport } from 'nats/lib/src/node_transport.js'
 import { member } from './member.ts'
 
+const TIMEOUT: string = ErrorCode.Timeout
+
 type Address = Readonly<{ hostname: string; port: number }>
 
 /** `onServerError` gets the text of a server that refuses the connection. */
@@ -65,6 +67,6 @@ export const connect = async (options: ConnectionOptions): Promise<NatsConnectio
   try {
     return await NatsConnectionImpl.connect(dialOptions)
   } catch (cause) {
-    throw cause instanceof NatsError && cause.code === String(ErrorCode.Timeout) ? (refusal ?? cause) : cause
+    throw cause instanceof NatsError && cause.code === TIMEOUT ? (refusal ?? cause) : cause
   }
 }

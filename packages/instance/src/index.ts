@@ -50,6 +50,7 @@ export {
   PROFILE_VARIABLES,
   programEnvironment,
   programVariables,
+  SAVED_BY_ENV,
 } from './variables/program-environment.ts'
 export {
   type ConfiguredEndpoint,

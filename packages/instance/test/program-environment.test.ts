@@ -99,3 +99,10 @@ test('FIPS and dual-stack are switched off only if the shell or a profile in use
   for (const name of ['AWS_CONFIG_FILE', 'AWS_SHARED_CREDENTIALS_FILE'])
     t.deepEqual(variants({ [name]: '~/other' }), [undefined, 'false'])
 })
+
+test('a program does not get the values that a shell has saved for env --unset, and the shell keeps them', (t) => {
+  const saved = { _HSMLAB_OLD_AWS_SECRET_ACCESS_KEY: 'made-up', _HSMLAB_CHANGED: ',AWS_SECRET_ACCESS_KEY' }
+  const savedIn = (variables: object) => Object.keys(variables).filter((name) => name in saved)
+  t.deepEqual(savedIn(programEnvironment(OWN, saved)), [])
+  t.deepEqual(savedIn(byName(programVariables(OWN, saved, { isForShell: true }))), [])
+})

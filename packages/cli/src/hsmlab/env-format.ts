@@ -1,4 +1,4 @@
-import type { Variable } from '@hsmlab/instance'
+import { PROFILE_VARIABLES, type Variable } from '@hsmlab/instance'
 import { shellWord } from '@hsmlab/user-files'
 
 /** An unquoted `eval $(hsmlab env)` joins the lines. `export` tolerates that. `unset` does not, so it comes first, with a semicolon. */
@@ -38,8 +38,16 @@ const dotenv = ({ name, value }: Variable): string => {
 /** Quotes text as one argument for the fish shell. */
 export const fishWord = (text: string): string => `'${text.replaceAll(/['\\]/g, '\\$&')}'`
 
+/** One fish shell can hide a universal variable only behind an empty value, and botocore refuses an empty profile name. */
+const hideUniversal = (name: string): string =>
+  PROFILE_VARIABLES.includes(name)
+    ? `echo ${fishWord(`hsmlab: The universal variable ${name} overrides hsmlab's access keys. Remove it with: set -e -U ${name}`)} >&2`
+    : `set -gx ${name} ''`
+
 const fish = ({ name, value }: Variable): string =>
-  value === '' ? `set -e -g ${name}` : `set -gx ${name} ${fishWord(value)}`
+  value === ''
+    ? `set -e -g ${name}; if set -qUx ${name}; ${hideUniversal(name)}; end`
+    : `set -gx ${name} ${fishWord(value)}`
 
 /**
  * Quotes text as one PowerShell expression. The result is ASCII, because PowerShell decodes a program's output with the console's code

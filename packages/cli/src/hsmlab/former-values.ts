@@ -4,20 +4,23 @@
  * A variable is saved only the first time, so one restore undoes any number of calls.
  */
 import type { Environment } from '@hsmlab/adapter-node/local'
+import { SAVED_BY_ENV } from '@hsmlab/instance'
 import { type EnvFormat, envText } from './env-format.ts'
 
 /** The names of the changed variables, each after a comma. */
-export const CHANGED = '_HSMLAB_CHANGED'
+export const CHANGED = `${SAVED_BY_ENV}CHANGED`
 /** The prefix of a saved value. The copy is exported if the original was, and is missing if the original was unset. */
-const OLD = '_HSMLAB_OLD_'
+const OLD = `${SAVED_BY_ENV}OLD_`
 
 export type FormerValues = Readonly<{
   save: (names: ReadonlyArray<string>, environment: Environment) => string
   restore: (environment: Environment) => string
 }>
 
+/** POSIX has no test for an exported variable. It is one if the list of exports changes without it. */
 const shellCopy = (from: string, to: string): string =>
-  `eval "test -z \\"\\\${${from}+x}\\" || ${to}=\\$${from}"; case $(export -p) in *" ${from}="*) export ${to};; esac`
+  `if eval "test -n \\"\\\${${from}+x}\\""; then eval "${to}=\\$${from}"; ` +
+  `test "$(export -p)" = "$(unset "${from}"; export -p)" || export "${to}"; fi`
 
 /** Each part ends with a semicolon, because an unquoted `eval $(hsmlab env)` joins the lines. */
 const shell: FormerValues = {
@@ -27,9 +30,9 @@ const shell: FormerValues = {
   restore: () =>
     [
       `while case \${${CHANGED}-} in *,*) true;; *) false;; esac; do`,
-      `  _hsmlab=\${${CHANGED}##*,}; ${CHANGED}=\${${CHANGED}%,*}; unset $_hsmlab;`,
+      `  _hsmlab=\${${CHANGED}##*,}; ${CHANGED}=\${${CHANGED}%,*}; unset "$_hsmlab";`,
       `  ${shellCopy(`${OLD}$_hsmlab`, '$_hsmlab')};`,
-      `  unset ${OLD}$_hsmlab;`,
+      `  unset "${OLD}$_hsmlab";`,
       `done; unset _hsmlab ${CHANGED}`,
     ].join('\n'),
 }

@@ -10,7 +10,14 @@ type Values = Readonly<Record<string, string>>
 
 const FIRST = { PLAIN: 'one', ODD: 'one', EMPTY: 'one', LOCAL: 'one', NEW: 'one', REMOVED: '' }
 const SECOND = { PLAIN: 'two', NEW: 'two', LATER: 'two' }
-const BEFORE = { PLAIN: 'own', ODD: `it's "$HOME" \`id\` * \\n\nLATER=x é`, EMPTY: '', REMOVED: 'own', LATER: 'own' }
+const BEFORE = {
+  NOTE: 'x LOCAL=y',
+  PLAIN: 'own',
+  ODD: `it's "$HOME" \`id\` * \\n\n LOCAL=x é`,
+  EMPTY: '',
+  REMOVED: 'own',
+  LATER: 'own',
+}
 
 const output = (format: 'shell' | 'fish' | 'powershell' | 'cmd', values: Values, environment: Values = {}) =>
   `${FORMER_VALUES[format]?.save(Object.keys(values), environment)}\n${envText(
@@ -28,7 +35,7 @@ const QUOTED = posix((file) => `eval "$(cat ${file})"`)
 const FISH = {
   format: 'fish' as const,
   load: (file: string) => `cat ${file} | source`,
-  start: 'set -g LOCAL not exported; set -e -g PLAIN; set -Ux PLAIN own',
+  start: 'set -g LOCAL not exported; set -e -g PLAIN; set -Ux PLAIN own; set -Ux REMOVED universal',
   show: 'count $LOCAL; set -qg PLAIN; echo $status; env | sort; echo "=="',
 }
 
@@ -37,7 +44,7 @@ const SHELLS = [
   ['bash', 'bash', QUOTED],
   ['zsh', 'zsh', QUOTED],
   ['bash with an unquoted eval', 'bash', posix((file) => `eval $(cat ${file})`)],
-  ['bash with another IFS', 'bash', { ...QUOTED, start: `${QUOTED.start}; IFS=$'\\n\\t'` }],
+  ['bash with another IFS', 'bash', { ...QUOTED, start: `${QUOTED.start}; IFS=_` }],
   ['fish', 'fish', FISH],
 ] as const
 
@@ -56,7 +63,7 @@ for (const [title, name, { format, load, start, show }] of SHELLS) {
     const [before, during = '', after, again] = stdout.split('==\n')
     for (const line of ['PLAIN=two', 'ODD=one', 'LOCAL=one', 'LATER=two'])
       t.true(during.split('\n').includes(line), line)
-    t.notRegex(during, /^REMOVED=/m)
+    t.notRegex(during, /^REMOVED=./m)
     t.is(after, before)
     t.is(again, before)
   })

@@ -29,6 +29,9 @@ const OF_AN_ACCOUNT = [
   'AWS_CONTAINER_CREDENTIALS_RELATIVE_URI',
 ]
 
+/** The prefix of the variables in which a shell keeps its former values, such as real access keys, for `hsmlab env --unset`. */
+export const SAVED_BY_ENV = '_HSMLAB_'
+
 /** These variables take precedence over HSMLAB_DATA. */
 const BEFORE_THE_FOLDER = ['HSMLAB_URL', 'HSMLAB_PKCS11_SOCKET']
 
@@ -81,6 +84,7 @@ export const programVariables = (
     // With --iam the instance has no access keys, and users bring their own.
     ...(has('AWS_ACCESS_KEY_ID') ? OF_AN_ACCOUNT : []),
     ...(has('HSMLAB_DATA') ? BEFORE_THE_FOLDER : []),
+    ...(routing.isForShell === true ? [] : Object.keys(inherited).filter((name) => name.startsWith(SAVED_BY_ENV))),
   ]
   return [
     ...own,

@@ -11,20 +11,32 @@ type Variables = Readonly<Record<string, string | undefined>>
 type Secret = Readonly<{ name: string; value: string }>
 
 const SECRET_WORD =
-  /(?:^|_)(?:PIN|PASS|PASSPHRASE|CREDENTIALS?|AUTHORIZATION|COOKIE|(?:API|ACCESS|PRIVATE)_?KEY|[A-Z]*(?:PASSWORD|PASSWD|SECRET|TOKEN))\d*(?:_|$)/
+  /(?:^|_)(?:PIN|[A-Z]*(?:STORE|KEY)PASS|PASS|PWD|PASSPHRASE|CREDENTIALS?|AUTHORIZATION|COOKIE|(?:API|ACCESS|PRIVATE)_?KEY|[A-Z]*(?:PASSWORD|PASSWD|SECRET|TOKEN))\d*(?:_|$)/
 /** These names say where a secret is, or how it is used. */
 const ABOUT_A_SECRET = /^NO_|_(?:FILE|PATH|DIR|LABEL|ID|ARN|NAME|TYPE|SOURCE|STDIN|ENV|TTL)$/
 
-/** Converts `--api-key`, `apiKey` or `X-Api-Key` to the style of a variable. */
+/** Converts `--api-key`, `apiKey` or `X-Api-Key` to the style of a variable. A shell sets `PWD` itself. */
 const variableName = (name: string): string =>
   name
     .replace(/^-D(?=[a-z])|^[\W\d]+/, '')
     .replaceAll(/(?<=[a-z])(?=[A-Z])|\W+/g, '_')
     .toUpperCase()
+    .replace(/^PWD$/, 'PASSWORD')
 
-/** The option `--private-key` takes the label of a key, or a file. */
+/** `PWD` is the current folder, and the option `--private-key` usually takes a label or a file. */
 const isSecretName = (name: string): boolean =>
-  SECRET_WORD.test(variableName(name)) && !ABOUT_A_SECRET.test(variableName(name)) && name !== '--private-key'
+  SECRET_WORD.test(variableName(name)) &&
+  !ABOUT_A_SECRET.test(variableName(name)) &&
+  !['PWD', '--private-key'].includes(name)
+
+/** Such a name is as likely to hold a label, an ARN or a file, so its value decides. */
+const MAYBE_SECRET = /(?:^|_)(?:KEY|AUTH|PAT)$/
+const looksGenerated = (value: string): boolean =>
+  /^(?:[\da-f]{32,}$|-----BEGIN [A-Z ]*PRIVATE)/i.test(value) ||
+  (/^(?!alias\/|\/)[\w+/=-]{11,}$/.test(value) && [/\d/, /[a-z]/, /[A-Z]/].every((kind) => kind.test(value)))
+
+const isSecret = (name: string, value: string): boolean =>
+  isSecretName(name) || (MAYBE_SECRET.test(variableName(name)) && looksGenerated(value))
 
 /** A shorter value could be ordinary text. It is therefore found only in a command, and replaced only as a whole word. */
 const LONG = 8
@@ -53,12 +65,13 @@ const IN_TEXT = [
   String.raw`(?<![\w.-])(?<name>pass):`,
 ].map((start) => new RegExp(start + VALUE, 'g'))
 const IN_URL = /:\/\/[^\s/:@]*:([^\s/]+)@/g
+const USER_IN_URL = /:\/\/([^\s/:@]+)@/g
 const LOGIN = /(?<!\S)(?:-u|--user)[ =]["']?[^\s:]+:([^\s"']*[^\s"'\d][^\s"']*)/g
 /** The shell replaces such a value, so the text holds no secret. */
 const EXPANDED = /^(?:\$[\w({]|`|%\w+%)/
 
 const secretOf = (name: string, value: string): ReadonlyArray<Secret> =>
-  isSecretName(name) && value.length >= LENGTH_MIN ? [{ name: variableName(name), value }] : []
+  isSecret(name, value) && value.length >= LENGTH_MIN ? [{ name: variableName(name), value }] : []
 
 const passwordsIn = (text: string, pattern: RegExp): ReadonlyArray<Secret> =>
   [...text.matchAll(pattern)].flatMap(([, value = '']) => secretOf('LOGIN_PASSWORD', value))
@@ -69,6 +82,7 @@ const inText = (text: string): ReadonlyArray<Secret> =>
       secretOf(groups['name'] ?? '', groups['double'] ?? groups['single'] ?? groups['plain'] ?? ''),
     ),
     ...passwordsIn(text, IN_URL),
+    ...passwordsIn(text, USER_IN_URL).filter(({ value }) => looksGenerated(value)),
     ...passwordsIn(text, LOGIN),
   ].filter(({ value }) => !EXPANDED.test(value))
 
@@ -77,7 +91,7 @@ const inWords = (words: ReadonlyArray<string>): ReadonlyArray<Secret> =>
   words.flatMap((word, index) => {
     const [before = '', [, name = '', rest = ''] = []] = [words[index - 1], /^([\w.-]+)=(.*)$/s.exec(word) ?? undefined]
     const whole = [
-      ...(/^-[\w.-]+$/.test(before) && !word.startsWith('--') ? secretOf(before, word) : []),
+      ...(/^-[\w.-]+$/.test(before) && !/^--\w/.test(word) ? secretOf(before, word) : []),
       ...secretOf(name, rest),
     ]
     return whole.length > 0 ? whole : inText(/^(?:-u|--user)$/.test(before) ? `-u ${word}` : word)
@@ -185,17 +199,18 @@ type WithSecrets = Readonly<{ data: unknown; mistakes: ReadonlyArray<Readonly<{ 
 export const withSecrets = (data: unknown, variables: Variables): WithSecrets => {
   const mistakes: WithSecrets['mistakes'][number][] = []
   const valueAt = (path: Path) => (reference: string, name: string) => {
-    if (!isSecretName(name))
-      mistakes.push({
-        path,
-        message: `${reference} would not be masked. Use a variable with PIN, PASSWORD, SECRET or TOKEN in its name`,
-      })
-    else if (!variables[name])
+    const value = variables[name] ?? ''
+    if (value === '')
       mistakes.push({
         path,
         message: `${reference} stands for the variable ${name}, which is not set. Export it with the secret's value`,
       })
-    return variables[name] ?? ''
+    else if (!isSecret(name, value))
+      mistakes.push({
+        path,
+        message: `${reference} would not be masked. Use a variable with PIN, PASSWORD, SECRET or TOKEN in its name`,
+      })
+    return value
   }
   const resolve = (own: unknown, path: Path): unknown =>
     mapTexts(own, (text) => text.replaceAll(/\$\{secret:(\w+)\}/g, valueAt(path)))

@@ -13,6 +13,8 @@ const PLACES = (value: string) =>
     [{ command: ['env', `PGPASSWORD=${value}`, 'psql'] }, 'PGPASSWORD'],
     [{ command: ['sh', '-c', `app --pin ${value} --verbose`] }, 'PIN'],
     [{ command: ['curl', '-H', `Authorization: Bearer ${value}`] }, 'AUTHORIZATION'],
+    [{ command: ['keytool', '-srcstorepass', value] }, 'SRCSTOREPASS'],
+    [{ command: ['app', `Server=x;Pwd=${value}`] }, 'PASSWORD'],
     [{ command: ['curl', '-u', `alice:${value}`] }, 'LOGIN_PASSWORD'],
     [{ command: ['openssl', '-passin', `pass:${value}`] }, 'PASS'],
     [{ command: ['app', `pkcs11:token=hsm1;object=ca?pin-value=${value}`] }, 'PIN_VALUE'],
@@ -60,6 +62,28 @@ test("a reference names the user's variable, and two secrets never share a name"
     withoutSecrets({ command }, variables).command.join(' '),
     'app ${secret:DEPLOY_TOKEN} ${secret:MY_PIN} --token ${secret:TOKEN_2} --token ${secret:TOKEN_3} 47110',
   )
+})
+
+test('a name such as KEY holds a secret only if its value looks generated', (t) => {
+  const isFound = (value: string) =>
+    [
+      secretsIn({ STRIPE_KEY: value }, {}),
+      secretsIn({ GH_PAT: value }, {}),
+      secretsIn({}, { command: ['app', '--private-key', value] }),
+    ].map((found) => found.length === 1)
+  for (const value of ['made_up_Ab3dE6gh', '0f'.repeat(16)]) t.deepEqual(isFound(value), [true, true, true])
+  for (const value of [
+    'orders-key-2026',
+    'alias/Orders2026',
+    'Report2026.pdf',
+    '/etc/Keys/ca2',
+    'arn:aws:kms:us-east-1:0:key/Ab',
+  ])
+    t.deepEqual(isFound(value), [false, false, false], value)
+  t.like(secretsIn({ PWD: '/home/user', MYSQL_PWD: 'made-up-pass' }, {}), [{ name: 'MYSQL_PWD' }])
+  t.like(secretsIn({}, { command: 'git clone https://MadeUp12345@example.com/a ssh://git@example.com/b' }), [
+    { value: 'MadeUp12345' },
+  ])
 })
 
 test('labels, files, published values and references to variables are not secrets', (t) => {
