@@ -5,7 +5,7 @@ import { type ControlClient, instancePaths, readServiceKeys } from '@hsmlab/adap
 import { type BlockHolder, blockFilesIn, EBS } from '@hsmlab/aws-ec2'
 import { type ObjectHolder, objectFilesIn, S3 } from '@hsmlab/aws-s3'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { checkFiles, type FilesChecked, type NamedFile } from '@hsmlab/event-store'
+import { checkFiles, type FilesChecked, type NamedFile, stateAfter } from '@hsmlab/event-store'
 import { type AsyncResult, type FileDefect, RegionKeys } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
@@ -18,6 +18,9 @@ export type FilesVerdict = FilesChecked<Holder>
 /** Receives the number of a service's files that have been checked. */
 export type OnFilesProgress = (what: string, done: number, total: number) => void
 
+const filesOf = (dataDirectory: string, log: string) =>
+  nodeByteFiles(join(instancePaths(dataDirectory).regionLog(log), serviceNamed(log)?.filesFolder ?? ''))
+
 /** The files that a log currently refers to. `undefined` if the log is unreadable, which the log's own verdict reports. */
 const filesNamedBy = async (
   dataDirectory: string,
@@ -27,7 +30,7 @@ const filesNamedBy = async (
   const keys = await readServiceKeys(paths.keyFile('region'), RegionKeys)
   if (E.isLeft(keys)) return undefined
   const env = { engine: opensslPrimitives(), rootKey: fromBase64(keys.right.rootKey) }
-  const files = nodeByteFiles(join(paths.regionLog(source.log), serviceNamed(source.log)?.filesFolder ?? ''))
+  const files = filesOf(dataDirectory, source.log)
   if (source.log === S3.name) {
     const s3 = await foldLog(S3, source)
     return E.isLeft(s3) ? undefined : objectFilesIn({ ...env, files, startChecksum: nodeChecksums() }, s3.right.state)
@@ -49,6 +52,18 @@ export const verifyStoredFiles = async (
     onProgress(source.log, done, total)
     return true
   })
+}
+
+/** Like `verifyStoredFiles`, but only opens each file. */
+export const countMissingFiles = async (dataDirectory: string, source: LogSource): Promise<number | undefined> => {
+  const [named, files] = [await filesNamedBy(dataDirectory, source), filesOf(dataDirectory, source.log)]
+  if (named === undefined) return undefined
+  let missing = 0
+  for (const id of new Set(named.map((file) => file.id))) {
+    const opened = await files.read(id, 0, 0)
+    if (E.isLeft(opened) && stateAfter(opened.left) === 'missing') missing += 1
+  }
+  return missing
 }
 
 /** Lets the running region verify its files. `undefined` if the log is damaged, which the log's own verdict reports. */

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { LogSource } from '../../src/logs/log-source.ts'
-import { verifyServedFiles, verifyStoredFiles } from '../../src/records/verify-files.ts'
+import { countMissingFiles, verifyServedFiles, verifyStoredFiles } from '../../src/records/verify-files.ts'
 import { dataFolder, put } from '../support/data-folder.ts'
 import { memoryLog } from '../support/memory-logs.ts'
 import { DAMAGE } from '../support/results.ts'
@@ -46,6 +46,8 @@ test('files that a log names and the data folder lacks are missing, and an unrea
   ] as const) {
     const verdict = await verdictOn(memoryLog(log, goldenLog(service)))
     t.deepEqual(new Set(verdict?.flaws.map(({ is }) => is)), new Set(['missing']), log)
+    const count = await countMissingFiles(root, memoryLog(log, goldenLog(service)))
+    t.is(count, new Set(verdict?.flaws.map(({ file }) => file)).size, log)
     t.is(await verdictOn(memoryLog(log, [], { broken: DAMAGE })), undefined)
   }
   put(root, 'keys/region.json', '')

@@ -1,4 +1,4 @@
-import { createWriteStream, existsSync, rmSync } from 'node:fs'
+import { createWriteStream, existsSync, rmSync, statSync } from 'node:fs'
 import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, normalize, relative, resolve, sep } from 'node:path'
 import { pipeline } from 'node:stream/promises'
@@ -21,7 +21,7 @@ import {
   COMPOSE_BACKUP_HINT,
   isOfContainers,
 } from '@hsmlab/adapter-node/local'
-import { servicesElsewhere } from '@hsmlab/audit'
+import { findMissingData, type MissingData, servicesElsewhere } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import { isState } from '../data-folder/data-contents.ts'
 import { flushRecords } from './flush-records.ts'
@@ -39,8 +39,13 @@ export type SaveOptions = Readonly<{
   onProgress?: (done: number, total: number) => void
 }>
 
-/** `file` is an absolute path. */
-export type SavedState = Readonly<{ file: string; dataDirectory: string; bytes: number }>
+/** `file` is an absolute path. `missing` is set if the saved state is incomplete. */
+export type SavedState = Readonly<{
+  file: string
+  dataDirectory: string
+  bytes: number
+  missing?: ReadonlyArray<MissingData>
+}>
 
 /** These passes copy most of the data while the instance keeps running. */
 const FREE_PASSES = 3
@@ -147,18 +152,34 @@ export const mirrorPresent = async (
   return E.right(mirror)
 }
 
+/** One line for each missing log or set of files, and the fix. */
+export const missingDataText = (missing: ReadonlyArray<MissingData>): string =>
+  [
+    ...missing.map(({ message }) => `  ${message}`),
+    'Restore the missing data. To accept the loss, restart hsmlab, repair each log that it reports, and delete the affected objects and volumes.',
+    'For details: hsmlab audit verify',
+  ].join('\n')
+
 const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Problem, SavedState>> => {
   const { dataDirectory, file, checkpoint } = options
   const mirror = await (checkpoint === undefined
     ? mirrorPresent(draft, dataDirectory)
     : mirrorCheckpoint(draft, dataDirectory, checkpoint))
   if (E.isLeft(mirror)) return mirror
+  // The mirror is checked, because a running instance changes the original. A checkpoint is a copy that hsmlab has just created.
+  const missing = checkpoint === undefined ? await findMissingData(draft) : []
+  if (missing.length > 0 && statSync(file, { throwIfNoEntry: false })?.size) {
+    return refuse(
+      'DataMissing',
+      `${file} was not replaced, because ${dataDirectory} is incomplete:\n${missingDataText(missing)}\nTo keep the incomplete state as evidence, save it to a new file.`,
+    )
+  }
   const renewed = await renewAccess(draft)
   if (E.isLeft(renewed))
     return refuse('NotSaved', `${dataDirectory} cannot be saved: ${renewed.left}. Restore that file from a backup.`)
   await system.files.rename(await pack(draft, mirror.right, options), file)
   const { size } = await stat(file)
-  return E.right({ file, dataDirectory, bytes: size })
+  return E.right({ file, dataDirectory, bytes: size, ...(missing.length > 0 && { missing }) })
 }
 
 /** Writes a consistent snapshot to a file, atomically. The instance may be running or stopped. */
