@@ -11,6 +11,7 @@ import { storeFailure } from './failure.ts'
 import { headFile } from './head-file.ts'
 import { isTable, isWriteAheadLog } from './level-format.ts'
 import { type Database, levelStore } from './level-store.ts'
+import { noteOpenStore } from './open-stores.ts'
 
 /** Creates missing folders from the top down, and syncs each directory entry before the folder is used. */
 const makeDirectory = async (directory: string): Promise<void> => {
@@ -108,7 +109,12 @@ export const levelDisk = (directory: string): Disk => {
       await restrict(location)
       if (!isThere) await system.files.sync(location)
       nvram.hold()
-      return E.right(droppingTorn(levelStore(database, nvram.release), torn))
+      const noteClosed = noteOpenStore(root)
+      const release = (): Promise<void> => {
+        noteClosed()
+        return nvram.release()
+      }
+      return E.right(droppingTorn(levelStore(database, release), torn))
     } catch (error) {
       return E.left(storeFailure(error))
     }

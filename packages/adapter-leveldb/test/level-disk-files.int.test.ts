@@ -1,7 +1,7 @@
 import { mkdir, readdir, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
-import { levelDisk } from '../src/index.ts'
+import { findRemovedStores, levelDisk } from '../src/index.ts'
 import { temporaryDirectory } from './temporary-directory.ts'
 
 const tagOf = (result: { _tag: string; left?: { _tag: string } }): string => result.left?._tag ?? 'no failure'
@@ -25,6 +25,18 @@ test('folders and files are private to their owner', async (t) => {
     t.is((await stat(join(directory, 'log', file))).mode & 0o777, 0o600, file)
   }
   if (opened._tag === 'Right') await opened.right.close()()
+})
+
+test('a store counts as removed only while it is open and its files are gone', async (t) => {
+  const directory = await storeIn(t)
+  const root = join(directory, '..', '..')
+  const opened = await levelDisk(directory).open(false)()
+  t.deepEqual(findRemovedStores(root), [])
+  await rm(directory, { recursive: true })
+  t.deepEqual(findRemovedStores(root), [join('hsm', 'one')])
+  t.deepEqual(findRemovedStores(join(root, 'other')), [])
+  if (opened._tag === 'Right') await opened.right.close()()
+  t.deepEqual(findRemovedStores(root), [])
 })
 
 test('opening a store that does not exist creates no files', async (t) => {

@@ -1,6 +1,7 @@
 import { cpSync, globSync, readFileSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import test from 'ava'
+import { withControl } from '@hsmlab/adapter-node/local'
 import { saveState } from '../src/saved-state/save.ts'
 import { start } from './support/embedded.ts'
 import { folderWith } from './support/folders.ts'
@@ -33,3 +34,16 @@ test('an incomplete data folder replaces no saved state, and is saved to a new f
     )
   }
 })
+
+for (const isTemporary of [false, true]) {
+  test(`status ${isTemporary ? 'ignores the folders of logs in memory' : 'reports the removed folders of open logs'}`, async (t) => {
+    const root = folderWith(t)
+    right(await start(t, root, { isTemporary }))
+    for (const log of ['kms', 's3']) rmSync(join(root, log), { recursive: true, force: true })
+    const { warnings = [] } = right(await withControl(root, ({ call }) => call('status', {})))
+    t.deepEqual(
+      warnings.flatMap(({ kind, summary }) => (kind === 'log-removed' ? summary : [])),
+      isTemporary ? [] : ['The files of open logs are gone: kms, s3'],
+    )
+  })
+}

@@ -9,6 +9,7 @@ import {
   type LogStatus,
   type OpenFiles,
   openFileWarnings,
+  removedLogWarnings,
   type ResultOf,
   type UncheckedPart,
   warningsOf,
@@ -59,6 +60,8 @@ export type StatusDeps = ServiceApis &
     measureDisk?: (() => Promise<DiskUsage>) | undefined
     /** Missing in the playground. */
     measureOpenFiles?: (() => OpenFiles | undefined) | undefined
+    /** The open logs of this process whose files are gone. Missing for logs in memory. */
+    findRemovedLogs?: (() => ReadonlyArray<string>) | undefined
     /** Missing if all services are in this process. */
     hosts?: Hosts | undefined
     hostLosses: () => CallResult<ResultOf<ControlMethods['hostLosses']>>
@@ -172,11 +175,14 @@ export const statusHandler = (deps: StatusDeps): ((mode: StatusMode) => CallResu
     const ofServices = diagnosis?.services.flatMap((each) => (each.disk ? { service: each.name, ...each.disk } : []))
     const disks = [...(disk ? [disk] : []), ...(ofServices ?? [])]
     const ownFiles = mode === 'wait' ? undefined : deps.measureOpenFiles?.()
+    const ownName = hosts ? 'operator' : ONLY_PROCESS
     const processes = [
-      ...(ownFiles ? [{ name: hosts ? 'operator' : ONLY_PROCESS, files: ownFiles }] : []),
+      ...(ownFiles ? [{ name: ownName, files: ownFiles }] : []),
       ...(diagnosis?.services.flatMap(({ name, openFiles }) => (openFiles ? { name, files: openFiles } : [])) ?? []),
     ]
     const warnings = [
+      ...removedLogWarnings(ownName, deps.findRemovedLogs?.() ?? []),
+      ...(diagnosis?.services.flatMap(({ name, removedLogs = [] }) => removedLogWarnings(name, removedLogs)) ?? []),
       ...warningsOf(disks, running, E.isRight(audit) ? audit.right.forked : []),
       ...processes.flatMap(({ name, files }) => openFileWarnings(name, files)),
     ]

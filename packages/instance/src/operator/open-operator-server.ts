@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { findRemovedStores } from '@hsmlab/adapter-leveldb'
 import { opensslPrimitives, systemClock } from '@hsmlab/adapter-node'
 import {
   listenOnUnixSocket,
@@ -203,6 +204,7 @@ const openOperator = async (
     writeLogs: options.writeLogs,
     measureDisk: options.writeLogs === undefined ? diskMeter(options.root) : undefined,
     measureOpenFiles,
+    findRemovedLogs: options.writeLogs === undefined ? () => findRemovedStores(options.root) : undefined,
     ...historyReader(options.root),
     macKeyOf: (log) => serviceMacKey(options.root, log),
     scenarios: runMode === 'compose' ? undefined : scenarioRunner(options.root, file().region),

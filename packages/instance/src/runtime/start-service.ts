@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { levelFolders } from '@hsmlab/adapter-leveldb'
+import { findRemovedStores, levelFolders } from '@hsmlab/adapter-leveldb'
 import { describeStartFailure as describeBusFailure, isTransient, natsBus, zonedNatsBus } from '@hsmlab/adapter-nats'
 import { nodeCertificateVerifier, opensslEngine, processMetrics, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { servingLines, toSocket } from '@hsmlab/adapter-node/link'
@@ -204,6 +204,7 @@ const runService = async (
     observe: observeHandler(systemClock, running, { ...bus, lostNetworks }, async () => ({
       ...(hasOwnFolder && { disk: await measureDisk() }),
       openFiles: measureOpenFiles(),
+      removedLogs: findRemovedStores(root),
     })),
   }
   const servers = {

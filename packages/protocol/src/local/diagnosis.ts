@@ -57,7 +57,12 @@ export const Diagnosis = struct(
     capabilities: t.readonlyArray(Capability),
     /** `nats` is missing in one process, and for a service that does not answer. Only a service with its own folder reports a `disk`. */
     services: t.readonlyArray(
-      struct(COMPONENT, { nats: t.readonlyArray(NatsConnection), disk: DiskUsage, openFiles: OpenFiles }),
+      struct(COMPONENT, {
+        nats: t.readonlyArray(NatsConnection),
+        disk: DiskUsage,
+        openFiles: OpenFiles,
+        removedLogs: t.readonlyArray(t.string),
+      }),
     ),
     /** The lists have the services that do and do not get an answer from the server. */
     natsServers: t.readonlyArray(

@@ -67,6 +67,7 @@ export {
   diskText,
   isDiskLow,
   openFileWarnings,
+  removedLogWarnings,
   START_BYTES,
   warningsOf,
 } from './warnings.ts'

@@ -65,6 +65,8 @@ export const Observation = struct(
     disk: DiskUsage,
     /** From a service in its own process. */
     openFiles: OpenFiles,
+    /** From a service in its own process: the folders of its open logs that are gone. */
+    removedLogs: t.readonlyArray(t.string),
     /** From an HSM node. */
     hsms: t.readonlyArray(HsmDescription),
     /** From an HSM node whose zone has lost its simulated power. */

@@ -25,6 +25,7 @@ const LimitWarning = t.strict({
     'key-handles': null,
     'deleted-keys': null,
     'rolled-back': null,
+    'log-removed': null,
   }),
   subject: t.string,
   summary: t.string,
@@ -114,6 +115,16 @@ export const openFileWarnings = (subject: string, files: OpenFiles): ReadonlyArr
   const summary = `${subject} has ${files.open} open files, and a limit of ${files.limit}`
   const text = `${summary}. It refuses new connections at ${files.limit - fileReserveOf(files)}.`
   return [{ kind: 'open-files', subject, summary, text, fix: OPEN_FILES_FIX }]
+}
+
+/** `folders`: the paths in the data folder of the logs that the process `subject` has open, and that are gone. */
+export const removedLogWarnings = (subject: string, folders: ReadonlyArray<string>): ReadonlyArray<LimitWarning> => {
+  if (folders.length === 0) return []
+  const summary = `The files of open logs are gone: ${folders.join(', ')}`
+  const text = `${summary}. Calls may still succeed, but the data of these logs, and every new change, is lost when ${subject} stops.`
+  const fix =
+    'If you have moved the folders, move them back. Otherwise, download the data that you need now.\nThen start from a saved state, or restart hsmlab and repair the logs that it reports.'
+  return [{ kind: 'log-removed', subject, summary, text, fix }]
 }
 
 const percentText = (share: number): string => `${Math.floor(share * 100)} %`

@@ -151,6 +151,7 @@ export const diagnose = (evidence: Evidence): RawDiagnosis => {
     ...(observation?.nats && { nats: observation.nats }),
     ...(observation?.disk && { disk: observation.disk }),
     ...(observation?.openFiles && { openFiles: observation.openFiles }),
+    ...(observation?.removedLogs && { removedLogs: observation.removedLogs }),
   }))
   const mayBeSlow = services.some(
     ({ state, sinceMicros, nats = [] }) =>

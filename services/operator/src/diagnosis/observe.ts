@@ -89,7 +89,9 @@ export const observeHandler = (
   clock: Clock,
   { apis, vantage }: Readonly<{ apis: Partial<ServiceApis>; vantage: Vantage }>,
   network?: NetworkBus,
-  measure?: () => Promise<Readonly<{ disk?: DiskUsage; openFiles: OpenFiles | undefined }>>,
+  measure?: () => Promise<
+    Readonly<{ disk?: DiskUsage; openFiles: OpenFiles | undefined; removedLogs?: ReadonlyArray<string> }>
+  >,
 ): Observe => {
   const probeOn = (bus: Bus): ((target: Target) => Promise<Probe>) => {
     const isAnswered = prober(clock, bus, network === undefined)
@@ -119,7 +121,7 @@ export const observeHandler = (
       ...(nats && { nats }),
       ...(forwarding && { forwarding }),
     }
-    const { disk, openFiles } = measured ?? {}
+    const { disk, openFiles, removedLogs = [] } = measured ?? {}
     return E.right({
       isPaused,
       probes,
@@ -128,6 +130,7 @@ export const observeHandler = (
       ...ofNetwork,
       ...(disk && { disk }),
       ...(openFiles && { openFiles }),
+      ...(removedLogs.length > 0 && { removedLogs }),
     })
   }
 }
