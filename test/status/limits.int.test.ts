@@ -9,7 +9,7 @@ import {
 } from '@aws-sdk/client-kms'
 import test from 'ava'
 import { connect as connectToHsm } from '@hsmlab/node-client'
-import { type Instance, startInstance, USER1 } from '../support/instance.ts'
+import { bin, type Instance, makeHome, startInstance, USER1 } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { until } from '../support/until.ts'
@@ -76,4 +76,15 @@ test('the limit of open files is named to each kind of client, in status and in 
   const { text } = await instance.hsmlab('status')
   await run(prlimit, ['--pid', String(pid), '--nofile=256:'])
   t.regex(text, /too many open files.*Its limit is 3\./s)
+})
+
+test('a start whose limit of open files leaves no room for connections fails, and names the limit', async (t) => {
+  const prlimit = requireTool(t, 'prlimit')
+  if (prlimit === undefined) return
+  const home = await makeHome(t)
+  const up = [bin('hsmlab'), 'up', '--detach', '--port', '0', '--console-port', '0', '--data', home.data]
+  t.teardown(() => home.hsmlab('down').then(() => undefined))
+  const { status, text } = await run(prlimit, ['--nofile=105', process.execPath, ...up], { cwd: home.folder })
+  t.is(status, 1)
+  t.regex(text, /ulimit -n/)
 })

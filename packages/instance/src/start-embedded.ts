@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { systemClock, systemRandom } from '@hsmlab/adapter-node'
-import { removeInstanceFile, serveUnixSocket, writeInstanceFile } from '@hsmlab/adapter-node/local'
+import { removeInstanceFile, serveUnixSocket, trackFileShortage, writeInstanceFile } from '@hsmlab/adapter-node/local'
 import { faultHits, KIT_CALL } from '@hsmlab/faults'
 import { callProfiler } from '@hsmlab/profile'
 import type { InstanceFile } from '@hsmlab/protocol/local'
@@ -132,7 +132,11 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   if (E.isLeft(operator)) return abandon(closers, operator.left)
   closers.push(operator.right.close)
 
+  const findFileShortage = trackFileShortage()
   const created = await current.makeReady(options)
+  // The set-up takes a refused connection for a stopped controller, and goes on without a cluster.
+  const files = findFileShortage()
+  if (files !== undefined) return abandon(closers, { _tag: 'TooManyOpenFiles', files })
   if (E.isLeft(created)) return abandon(closers, created.left)
   resets.open({
     root,

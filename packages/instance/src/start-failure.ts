@@ -12,6 +12,7 @@ import type { AuditSinkOpenFailure } from '@hsmlab/audit-sink'
 import type { ControllerOpenFailure } from '@hsmlab/controller'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import { describeOpenFailure } from '@hsmlab/event-store'
+import type { OpenFiles } from '@hsmlab/protocol/local'
 import type { StateLogFailed } from '@hsmlab/region'
 import { shellWord } from '@hsmlab/user-files'
 import type { FixturesFailed } from './fixtures/make-fixtures.ts'
@@ -53,6 +54,7 @@ export type StartFailure =
   /** A single process cannot run an instance whose services have moved to other hosts. */
   | Tagged<'ServicesElsewhere', { titles: ReadonlyArray<string> }>
   | Tagged<'NatsAccountInUse'>
+  | Tagged<'TooManyOpenFiles', { files: OpenFiles }>
   | Tagged<'WatermarksDamaged', { path: string }>
   | Tagged<'SocketFailed', { path: string; cause: ListenFailure }>
 
@@ -140,6 +142,8 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
       return `Services of ${dataDirectory} have moved to other hosts: ${failure.titles.join(', ')}. Start it as before, with --nats and --join-at.`
     case 'NatsAccountInUse':
       return 'Another instance uses this NATS account. Use --nats local or another account, or stop that instance first.'
+    case 'TooManyOpenFiles':
+      return `The limit of open files${'limit' in failure.files ? ` (${failure.files.limit})` : ''} is too low for hsmlab. Raise it with ulimit -n, or with nofile in Docker, and start again.`
     case 'WatermarksDamaged':
       return `${failure.path} is damaged. Remove it, and start again. An outdated copy of a joined service is then not detected until the current one has connected.`
     case 'FolderOfService':

@@ -1,17 +1,14 @@
-import * as E from 'fp-ts/lib/Either.js'
+import type * as E from 'fp-ts/lib/Either.js'
 import { type LocalError, ResetRecord } from '@hsmlab/protocol/local'
 import { instancePaths } from './instance-paths.ts'
-import { readServiceKeys } from './service-keys-file.ts'
+import { readOptionalRecord } from './service-keys-file.ts'
 
 /** Reads the record of resets in this data folder. `undefined`: there was no reset. Fails if the file is unreadable. */
 export const readResetRecord = async (
   dataDirectory: string,
 ): Promise<E.Either<LocalError, ResetRecord | undefined>> => {
   const path = instancePaths(dataDirectory).resetRecord
-  const read = await readServiceKeys(path, ResetRecord).catch(() => undefined)
-  if (read !== undefined && E.isRight(read)) return read
-  if (read?.left._tag === 'InstanceKeysMissing') return E.right(undefined)
-  return E.left({
+  return readOptionalRecord(path, ResetRecord, {
     code: 'ResetRecordDamaged',
     message: `${path}, the record of the history that resets have discarded, cannot be read. Restore it, or move it away to forget those resets.`,
   })

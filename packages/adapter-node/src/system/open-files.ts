@@ -21,9 +21,11 @@ const WATCH_MILLIS = 2000
 /** Oldest first. */
 const surplus = new Set<Socket>()
 let lastRefusal: OpenFiles | undefined
+let refusalCount = 0
 let reportedLimit: number | undefined
 
-const isExhausted = (cause: unknown): boolean => isObject(cause) && ['EMFILE', 'ENFILE'].includes(String(cause['code']))
+export const isExhausted = (cause: unknown): boolean =>
+  isObject(cause) && ['EMFILE', 'ENFILE'].includes(String(cause['code']))
 
 const limitIn = (limits: string): number => Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Infinity)
 
@@ -79,6 +81,7 @@ export const limitConnection = (socket: Socket): string | undefined => {
   const files = probe()
   if (files === undefined || !isOutOfFiles(files)) return undefined
   lastRefusal = files
+  refusalCount += 1
   const timer = setTimeout(() => socket.destroy(), SURPLUS_MILLIS_MAX).unref()
   surplus.add(socket)
   socket.once('close', () => {
@@ -91,6 +94,15 @@ export const limitConnection = (socket: Socket): string | undefined => {
     oldest.destroy()
   }
   return `${openFilesText('hsmlab', files)} ${OPEN_FILES_FIX}`
+}
+
+/** Returns a check of whether this process is out of files, or has refused a connection since this call. The check returns the open files if so. */
+export const trackFileShortage = (): (() => OpenFiles | undefined) => {
+  const before = refusalCount
+  return () => {
+    const files = measureOpenFiles()
+    return files !== undefined && (refusalCount > before || isOutOfFiles(files)) ? files : undefined
+  }
 }
 
 /** Logs when this process runs out of open files, and when it has some again. Returns the function that ends the watch. */
