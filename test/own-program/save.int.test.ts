@@ -81,3 +81,13 @@ test('up --from on a disk that is too small reports the lack of space instead of
   t.is(status, 1)
   t.regex(text, /cannot unpack .*ENOSPC.*Make room there/)
 })
+
+test('a save to a full disk blames the destination', async (t) => {
+  const instance = await startInstance(t, { permanent: true, args: ['--empty'] })
+  const disk = await smallDisk(t, instance.file('small'), 1)
+  if (disk === undefined) return
+  await writeFile(join(disk.path, 'ballast'), new Uint8Array(1 << 20))
+  const { status, text } = await instance.hsmlab('save', join(disk.path, 'state'))
+  t.is(status, 1)
+  t.regex(text, /small\/state cannot be written: the disk is full/)
+})

@@ -26,6 +26,14 @@ const ignoreMissing = (cause: unknown): undefined => {
   return undefined
 }
 
+const WRITE_ERRORS: ReadonlySet<string> = new Set(['ENOSPC', 'EDQUOT', 'EFBIG'])
+
+/** Node puts the source's path into every error of a copy, even if the target has no room. */
+const copy = (from: string, to: string): Promise<void> =>
+  copyFile(from, to, constants.COPYFILE_FICLONE).catch((cause: unknown) =>
+    ignoreMissing(isSystemError(cause) && WRITE_ERRORS.has(cause.code) ? Object.assign(cause, { path: to }) : cause),
+  )
+
 const scan = (root: string, path: string, found: Map<string, FileStatus>, skipped: ReadonlySet<string>): void => {
   if (skipped.has(path)) return
   try {
@@ -68,7 +76,7 @@ export const mirrorOf = (
       if (isFolder) await mkdir(join(target, path), { recursive: true, mode: 0o700 })
       // LevelDB's lock is an empty file, which other processes cannot open on Windows.
       else if (size === 0) await writeFile(join(target, path), '', { mode: 0o600 })
-      else await copyFile(join(source, path), join(target, path), constants.COPYFILE_FICLONE).catch(ignoreMissing)
+      else await copy(join(source, path), join(target, path))
     }
     copied = found
     return gone.length + changed.length === 0

@@ -112,6 +112,9 @@ const pack = async (draft: string, mirror: Mirror, { dataDirectory, onProgress }
 
 const refuse = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
 
+const unwritable = (file: string, cause: unknown): E.Either<Problem, never> =>
+  refuse('NotSaved', `${file} cannot be written: ${systemReason(cause)}. Choose another file.`)
+
 const mirrorCheckpoint = async (
   draft: string,
   dataDirectory: string,
@@ -214,16 +217,18 @@ export const saveState = async (options: SaveOptions): Promise<E.Either<Problem,
   const replaceable = await checkOutputs([[file, 'saved-state']])
   if (E.isLeft(replaceable)) return refuse('NotSaved', replaceable.left)
   const draft = await mkdtemp(join(dirname(file), '.hsmlab-save-')).then(E.right, E.left)
-  if (E.isLeft(draft))
-    return refuse('NotSaved', `${file} cannot be written: ${systemReason(draft.left)}. Choose another file.`)
+  if (E.isLeft(draft)) return unwritable(file, draft.left)
   const clear = (): void => rmSync(draft.right, { recursive: true, force: true, maxRetries: 3 })
   process.once('exit', clear)
   try {
     return await saveBy(draft.right, { ...options, file })
   } catch (cause) {
     if (!isSystemError(cause)) throw cause
-    const why = cause.syscall === 'rename' ? systemReason(cause) : systemErrorMessage(cause)
-    return refuse('NotSaved', `Nothing was saved to ${file}: ${why}.`)
+    // The error of a write to an open file has no path.
+    const isOfDestination = cause.path?.startsWith(draft.right) ?? cause.syscall === 'write'
+    return isOfDestination
+      ? unwritable(file, cause)
+      : refuse('NotSaved', `Nothing was saved to ${file}: ${systemErrorMessage(cause)}.`)
   } finally {
     process.off('exit', clear)
     clear()
