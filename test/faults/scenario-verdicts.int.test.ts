@@ -62,7 +62,15 @@ test.serial('no earlier report survives a run that cannot start', async (t) => {
   const home = await makeHome(t)
   const [junit = '', ...others] = ['junit.xml', 'az-outage.html', 'az-outage.json'].map((name) => home.file(name))
   const run = async (...args: ReadonlyArray<string>): Promise<void> => {
-    for (const path of [junit, ...others]) await writeFile(path, '<?xml version="1.0"?>\n<testsuites name="hsmlab">')
+    await writeFile(junit, '<?xml version="1.0"?>\n<testsuites name="hsmlab">')
+    await writeFile(
+      home.file('az-outage.html'),
+      '<!doctype html><title>hsmlab: az-outage: PASSED</title><p class="brand"><b>hsmlab</b>',
+    )
+    await writeFile(
+      home.file('az-outage.json'),
+      JSON.stringify({ version: 1, verdict: 'passed', subject: 'hsmlab', scenario: {} }, null, 2),
+    )
     const { status } = await home.hsmlab(
       'chaos',
       'run',
