@@ -22,7 +22,12 @@ const publishTo = async (...refusals: ReadonlyArray<NatsError>) => {
   }
   const streams = { getMessage: () => Promise.reject(refusal(404, 10_037, 'no message found')) }
   const publishing = {
-    connection: { isUp: () => true, onLost: () => () => undefined, untilUp: async () => true },
+    connection: {
+      isUp: () => true,
+      onLost: () => () => undefined,
+      untilUp: async () => true,
+      refusals: { note: () => undefined, clear: () => undefined },
+    },
     client: client as JetStreamClient,
     manager: { streams } as unknown as JetStreamManager,
     stream: 'feed',
