@@ -19,6 +19,7 @@ test('an incomplete data folder replaces no saved state, and is saved to a new f
     ['kms', 'kms'],
     ['s3/log', 's3'],
     ['audit', 'audit'],
+    ['keys/region.json', 'keys'],
     ['controller/backups', 'controller'],
     [hsm, basename(hsm)],
   ] as const) {

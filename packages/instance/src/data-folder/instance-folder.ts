@@ -83,6 +83,14 @@ const readSecrets = async (
   return E.right(kept)
 }
 
+/** The key file for which a start would refuse this folder, because the file is missing or damaged. */
+export const unusableKeyFile = async (dataDirectory: string): Promise<string | undefined> => {
+  const paths = instancePaths(dataDirectory)
+  const zones = await storedZones(paths)
+  const read = E.isLeft(zones) ? zones : await readSecrets(paths, servicesIn(zones.right), zones.right)
+  return E.isLeft(read) ? read.left.path : undefined
+}
+
 /** HSMs are stored in one folder per zone, which may exist before the zone's first HSM. */
 const hasHsms = ({ root, hsms }: InstancePaths): boolean =>
   namesIn(hsms).some((zone) => hasOwnFiles(root, `hsm/${zone}`))

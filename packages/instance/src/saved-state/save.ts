@@ -24,6 +24,7 @@ import {
 import { findMissingData, type MissingData, servicesElsewhere } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import { isState } from '../data-folder/data-contents.ts'
+import { unusableKeyFile } from '../data-folder/instance-folder.ts'
 import { flushRecords } from './flush-records.ts'
 import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'
 import { type Mirror, mirrorOf, passesWhile } from './mirror.ts'
@@ -163,6 +164,11 @@ export const missingDataText = (missing: ReadonlyArray<MissingData>): string =>
     'For details: hsmlab audit verify',
   ].join('\n')
 
+const missingKeysIn = async (draft: string): Promise<ReadonlyArray<MissingData>> => {
+  const path = await unusableKeyFile(draft)
+  return path === undefined ? [] : [{ log: 'keys', message: `${relative(draft, path)} is missing or damaged.` }]
+}
+
 const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Problem, SavedState>> => {
   const { dataDirectory, file, checkpoint } = options
   const mirror = await (checkpoint === undefined
@@ -170,7 +176,7 @@ const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Pro
     : mirrorCheckpoint(draft, dataDirectory, checkpoint))
   if (E.isLeft(mirror)) return mirror
   // The mirror is checked, because a running instance changes the original. A checkpoint is a copy that hsmlab has just created.
-  const missing = checkpoint === undefined ? await findMissingData(draft) : []
+  const missing = checkpoint === undefined ? [...(await missingKeysIn(draft)), ...(await findMissingData(draft))] : []
   if (missing.length > 0 && statSync(file, { throwIfNoEntry: false })?.size) {
     return refuse(
       'DataMissing',
