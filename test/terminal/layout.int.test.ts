@@ -66,7 +66,7 @@ test('on a terminal, the commands of the history break no word, lose none, and k
     return text
   }
 
-  t.regex(await screen('backup restore latest --key orders'), /is back in/)
+  t.regex(await screen('backup restore latest --key orders --yes'), /is back in/)
   const printed = await shell(t, instance, 'hsmlab events --key orders')
   const at = /(\S+) +KeyDeleted/.exec(printed)?.[1]
   for (const command of [

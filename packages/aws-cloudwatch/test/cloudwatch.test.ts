@@ -163,7 +163,7 @@ test('data points survive a restart, and the downtime has no data', async (t) =>
 test('data points that could not be written to a full disk are written once there is space', async (t) => {
   const world = await cloudWatchWorld()
   world.points.isFull = true
-  await t.throwsAsync(order(world, 5), { message: /^InternalServiceError: .*disk is full/ })
+  await t.throwsAsync(order(world, 5), { message: /^InternalServiceError: .*cannot write its data points/ })
   world.points.isFull = false
   await world.restart()
   t.deepEqual(await sums(world, ORDERS), [5])

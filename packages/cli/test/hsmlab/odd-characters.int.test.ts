@@ -69,7 +69,6 @@ test('every command that reads keys escapes their labels, and its JSON keeps the
     const { output, errors } = await hsmlab(data, `${line} --data ${data}`)
     t.true(output.includes('Label: hsmlab down, ok') && !output.includes('down --data'), `${line}: ${output}${errors}`)
   }
-  const page = join(data, 'report.html')
   const others = [
     'status',
     'why --all',
@@ -86,7 +85,8 @@ test('every command that reads keys escapes their labels, and its JSON keeps the
     const { output, errors } = await hsmlab(data, line)
     isEscaped(t, output + errors, line)
   }
-  for (const line of ['audit report', `audit report --key ${LABEL}`]) {
+  for (const [index, line] of ['audit report', `audit report --key ${LABEL}`].entries()) {
+    const page = join(data, `report-${index}.html`)
     t.is((await hsmlab(data, `${line} --out ${page}`)).code, 0)
     isEscaped(t, readFileSync(page, 'utf8'), line)
   }

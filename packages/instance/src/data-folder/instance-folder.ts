@@ -88,7 +88,7 @@ export const unusableKeyFile = async (dataDirectory: string): Promise<string | u
   const paths = instancePaths(dataDirectory)
   const zones = await storedZones(paths)
   const read = E.isLeft(zones) ? zones : await readSecrets(paths, servicesIn(zones.right), zones.right)
-  return E.isLeft(read) ? read.left.path : undefined
+  return E.isLeft(read) && 'path' in read.left ? read.left.path : undefined
 }
 
 /** HSMs are stored in one folder per zone, which may exist before the zone's first HSM. */
