@@ -60,6 +60,8 @@ test.serial('at a terminal a destruction asks, and a refusal changes nothing', a
     t.like(done, { status: 0, hasAsked: false }, done?.screen)
     t.regex(done?.screen ?? '', /key "again"/)
     await replaced(hsmId)
+    // This also waits until the client proxy has connected to the new HSM.
+    t.true((await missing()).includes('key again'), fault)
   }
 })
 
