@@ -11,7 +11,8 @@ test('an incomplete data folder replaces no saved state, and is saved to a new f
   const [root, files] = [folderWith(t), folderWith(t)]
   await right(await start(t, root, { empty: false })).stop()
   const good = join(files, 'good')
-  t.is(right(await saveState({ dataDirectory: root, file: good })).missing, undefined)
+  for (const round of ['a new file', 'its earlier state'])
+    t.is(right(await saveState({ dataDirectory: root, file: good })).missing, undefined, round)
   const bytes = readFileSync(good)
   const [hsm = ''] = globSync('hsm/*/*', { cwd: root })
 

@@ -22,6 +22,8 @@ export const untilTurn = (incoming: IncomingMessage, outgoing: ServerResponse): 
     outgoing.once('socket', () => {
       count(-1)
       incoming.off('close', abandon)
-      resolve()
+      // Node 26.0 also passes the turn on after a failed write.
+      if (socket.writable) resolve()
+      else abandon()
     })
   })
