@@ -41,8 +41,9 @@ test.serial('each failed restore beside a running instance can be repeated, and 
   if (original === undefined) return
   const copy = original.file('my copy')
   t.teardown(() => original.hsmlab('down', '--data', copy))
-  const from = ['up', '--from', await savedState(t, original), '--port', '0']
-  t.regex((await original.hsmlab(...from)).text, /beside it, use --data NEW_FOLDER --port 0\.\n$/)
+  const from = ['up', '--from', await savedState(t, original)]
+  const anyPort = ['--port', '0']
+  t.regex((await original.hsmlab(...from, ...anyPort)).text, /beside it, use --data NEW_FOLDER --port 0\.\n$/)
   await mkdir(copy)
   await writeFile(join(copy, 'notes.txt'), '')
   const port = ['--port', new URL(original.ready.endpoint).port]
@@ -53,7 +54,8 @@ test.serial('each failed restore beside a running instance can be repeated, and 
     [['--detach', '--nats', 'local', ...port], /in use/],
     [['--detach', ...overNats(original.server)], /Another instance uses this NATS account/],
   ] as const) {
-    const { status, text } = await original.hsmlab(...from, '--data', copy, ...args)
+    const ports = args.some((arg) => arg === '--port') ? [] : anyPort
+    const { status, text } = await original.hsmlab(...from, '--data', copy, ...args, ...ports)
     t.is(status, 1, text)
     t.regex(text, cause)
     t.deepEqual(await leftIn(copy), ['notes.txt'], text)
