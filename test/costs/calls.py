@@ -34,6 +34,7 @@ CALLS = {
     "an HMAC": lambda: session.sign(hmac, bytes(32), p11.Mechanism(p11.CKM_SHA256_HMAC)),
     "an encryption": lambda: session.encrypt(aes, bytes(32), p11.Mechanism(p11.CKM_AES_ECB)),
     "a search by label": lambda: session.findObjects([(p11.CKA_LABEL, "aes")]),
+    "an attribute read": lambda: session.getAttributeValue(aes, [p11.CKA_LABEL]),
     "a further session": lambda: library.openSession(slot).closeSession(),
     "a session key": lambda: session.destroyObject(generate()),
     "a token key": lambda: session.destroyObject(generate(*flags("TOKEN"))),

@@ -15,7 +15,7 @@ import { countedCluster } from './counted-cluster.ts'
 
 /**
  * The calls of calls.py on three HSMs. Each new key or session is destroyed again. PyKCS11 adds a round trip: it asks for the length of
- * each output first, and continues a search until no object is left.
+ * each output first.
  */
 // prettier-ignore
 const CALLS = {
@@ -23,7 +23,8 @@ const CALLS = {
   'a signature':        [2, 1, 0, 0],
   'an HMAC':            [2, 1, 0, 0],
   'an encryption':      [2, 1, 0, 0],
-  'a search by label':  [4, 3, 0, 0],
+  'a search by label':  [1, 3, 0, 0],
+  'an attribute read':  [2, 2, 0, 0],
   'a further session':  [2, 0, 0, 0],
   'a session key':      [2, 2, 2, 4],
   'a token key':        [2, 10, 7, 14],

@@ -27,7 +27,8 @@ export interface ProgramWatch extends NeedsWatch {
   readonly identify: (program: ProgramIdentity | undefined, tool: string | undefined) => void
   /** The label of a token key that the program has used. */
   readonly labelOf: (handle: number) => string | undefined
-  readonly succeeded: () => void
+  /** Counts successful calls: one by default. */
+  readonly succeeded: (count?: number) => void
   readonly failed: (call: FailedCall) => RefusedProgram
   /** Rewrites a hint for the configure tool of this program's client SDK. */
   readonly withOwnFix: <A extends Pick<Rejection, 'cure'>>(refusal: A) => A

@@ -1,6 +1,7 @@
 #include "call.h"
 
 #include <stdatomic.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "log.h"
@@ -161,17 +162,38 @@ static void expect_form(call_t *call, bool is_proper) {
                 "The answer of hsmlab cannot be read. Use the library of the hsmlab that runs: hsmlab install-client");
 }
 
+/* Inserts the frame option about searches before the body, if there is anything to report. Returns its length. */
+static size_t insert_search_option(call_t *call) {
+  unsigned local_calls = atomic_exchange(&call->link->local_calls, 0);
+  if (local_calls == 0 && !call->wants_objects && !call->follows_search) return 0;
+  char option[40];
+  size_t length = (size_t)snprintf(option, sizeof option, "search %u%s%s", local_calls, call->follows_search ? " ended" : "",
+                                   call->wants_objects ? " objects" : "");
+  message_t *request = &call->request;
+  size_t body = request->length - FRAME_HEADER;
+  put_bytes(request, option, length);
+  if (request->failed) return 0;
+  memmove(request->bytes + FRAME_HEADER + length, request->bytes + FRAME_HEADER, body);
+  memcpy(request->bytes + FRAME_HEADER, option, length);
+  /* The first two fields of the header: the code, which is filled in later, and the length of the options. */
+  change_u64(request, 0, length);
+  for (size_t i = 0; i < call->number_count; i++) call->numbers[i] += length;
+  return length;
+}
+
 bool perform(call_t *call) {
+  const size_t length = call->request.length - FRAME_HEADER;
+  size_t options = call->bound ? sizeof REPLAYED - 1 : 0;
+  if (call->code == CKR_OK && !call->bound && !call->request.failed && length <= BODY_MAX) options = insert_search_option(call);
   refuse_unless(call, !call->request.failed, CKR_HOST_MEMORY, "The program has no memory for the request");
-  refuse_unless(call, call->request.length <= FRAME_HEADER + BODY_MAX, CKR_DATA_LEN_RANGE,
-                "The call has %zu bytes, and one call carries at most %d", call->request.length - FRAME_HEADER, BODY_MAX);
+  refuse_unless(call, length <= BODY_MAX, CKR_DATA_LEN_RANGE, "The call has %zu bytes, and one call carries at most %d", length,
+                BODY_MAX);
   if (call->code != CKR_OK) return false;
   call->sent = true;
   call->code = exchange(call);
   if (call->code != CKR_OK) return false;
   call->answer = (reader_t){ call->received.bytes, call->received.bytes + call->received.length, false };
-  size_t body_at = FRAME_HEADER + (call->bound ? sizeof REPLAYED - 1 : 0);
-  reader_t request = { call->request.bytes + body_at, call->request.bytes + call->request.length, false };
+  reader_t request = { call->request.bytes + FRAME_HEADER + options, call->request.bytes + call->request.length, false };
   uint32_t number = get_u32(&call->answer);
   if (number & WATCHED) atomic_fetch_add(&call->link->changes, 1);
   number &= ~WATCHED;

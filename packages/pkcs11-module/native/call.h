@@ -38,6 +38,8 @@ typedef struct {
   link_t *link;
   /* The call must use this link, and is not retried on a new connection. */
   bool bound;
+  /* For searches: the response should include the first objects, and the session's previous search was ended locally. */
+  bool wants_objects, follows_search;
   session_t *session;
   /* The lock on the session's operations. It is held until the end of the call. */
   mutex_t *turn;

@@ -7,8 +7,11 @@
 /* The byte that both sides send first: hsmlab's dialect of p11-kit's RPC protocol. */
 enum { GREETING = 0x48, FIRST_ROOM = 16 * 1024 };
 
-/* The code of a frame that is no response. Its body is the code of a call that an injected fault holds, or the id of the latest reset. */
-enum { NOTICE = 0, HELD_SIZE = 4, RESET_SIZE = 8 };
+/*
+ * The code of a frame that is not a response. Its body is the code of a call that an injected fault holds, or the id of the latest reset.
+ * An empty body means that the program has lost its sessions, login or handles.
+ */
+enum { NOTICE = 0, LOSS_SIZE = 0, HELD_SIZE = 4, RESET_SIZE = 8 };
 
 typedef struct waiter {
   uint32_t code;
@@ -26,7 +29,7 @@ struct connection {
   /* Protects the fields below. It is released while a thread waits for data. */
   mutex_t lock;
   atomic_bool broken;
-  _Atomic uint64_t reset_id;
+  _Atomic uint64_t reset_id, losses;
   bool greeted, reading;
   uint32_t last_code;
   waiter_t *waiting;
@@ -55,6 +58,8 @@ connection_t *connection_open(wire_t wire) {
 bool connection_is_broken(connection_t *connection) { return atomic_load(&connection->broken); }
 
 uint64_t connection_reset_id(connection_t *connection) { return atomic_load(&connection->reset_id); }
+
+uint64_t connection_losses(connection_t *connection) { return atomic_load(&connection->losses); }
 
 /* Fails all pending calls. The socket stays open, because a thread may still be reading from it. */
 static void break_locked(connection_t *connection) {
@@ -109,6 +114,7 @@ static bool deliver(connection_t *connection) {
     connection->from += FRAME_HEADER + (size_t)body;
     if (code == NOTICE) {
       reader_t notice = { start + FRAME_HEADER, start + FRAME_HEADER + body, false };
+      if (body == LOSS_SIZE) atomic_fetch_add(&connection->losses, 1);
       if (body == RESET_SIZE) atomic_store(&connection->reset_id, get_u64(&notice));
       waiter_t *held = body == HELD_SIZE ? find(connection, get_u32(&notice)) : NULL;
       if (held != NULL) held->held = true;

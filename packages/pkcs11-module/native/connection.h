@@ -22,6 +22,8 @@ bool connection_is_broken(connection_t *connection);
 bool connection_is_open(connection_t *connection);
 /* The id of the instance's latest reset, or 0 if there was none. The server sends it before its first response. */
 uint64_t connection_reset_id(connection_t *connection);
+/* How often the server has announced a loss of sessions, login or handles. It does so only after a search. */
+uint64_t connection_losses(connection_t *connection);
 /* Call only when no thread uses the connection any more. */
 void connection_free(connection_t *connection);
 /* Closes only the socket. For a forked child, in which the threads that used the connection do not exist. */

@@ -117,9 +117,8 @@ CK_RV C_Login(CK_SESSION_HANDLE session, CK_USER_TYPE user, CK_UTF8CHAR *pin, CK
 CK_RV C_Logout(CK_SESSION_HANDLE session) {
   call_t call;
   begin_in_session(&call, LOGOUT, session);
-  if (perform(&call)) {
-    sessions_log_out(call.link->sessions, call.session->slot);
-    atomic_fetch_add(&call.link->changes, 1);
-  }
+  if (perform(&call)) sessions_log_out(call.link->sessions, call.session->slot);
+  /* A logout that fails may have ended the searches too. */
+  if (call.sent) atomic_fetch_add(&call.link->changes, 1);
   return end(&call);
 }

@@ -17,8 +17,10 @@ typedef struct {
   connection_t *connection;
   /* Inherited from the previous link, if there was one and the instance was not reset since. */
   sessions_t *sessions;
-  /* Incremented by every change that may affect which Init calls succeed. */
+  /* Incremented by every change that may affect which Init calls succeed, or the calls of an active search. */
   _Atomic uint64_t changes;
+  /* The calls of searches that were answered locally, and that the server has not counted yet. */
+  _Atomic unsigned local_calls;
   /* Whether the cluster had a slot at the last query. Used only with several clusters. */
   _Atomic bool has_slot;
   _Atomic unsigned users;

@@ -1,4 +1,4 @@
-/* The functions that create, find, read, change and destroy objects. */
+/* The functions that create, read, change and destroy objects. */
 #include <stdatomic.h>
 
 #include "buffer.h"
@@ -66,46 +66,6 @@ CK_RV C_GetAttributeValue(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK
     if (call.code != CKR_OK) keep_reason(unread, sizeof unread - 1);
   }
   return end(&call);
-}
-
-CK_RV C_FindObjectsInit(CK_SESSION_HANDLE session, CK_ATTRIBUTE *template, CK_ULONG count) {
-  call_t call;
-  begin_in_session(&call, FIND_OBJECTS_INIT, session);
-  put_template(&call, template, count);
-  return perform_and_end(&call);
-}
-
-/*
- * PKCS#11 has no length query for C_FindObjects, so a null buffer is a bad argument. However, AWS's sample unwrap_with_template passes a
- * null buffer of this size and expects CKR_OK. That call returns no objects. In both cases the search stays active.
- */
-enum { ROOM_OF_AWS_SAMPLE = 2 };
-
-CK_RV C_FindObjects(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE *objects, CK_ULONG room, CK_ULONG *count) {
-  call_t call;
-  begin_in_session(&call, FIND_OBJECTS, session);
-  refuse_null(&call, count, "the number of objects");
-  refuse_unless(&call, objects != NULL || room == ROOM_OF_AWS_SAMPLE, CKR_ARGUMENTS_BAD,
-                "The pointer that is to receive the objects is null. C_FindObjects does not count objects: give it a buffer, "
-                "and call it until it finds none");
-  if (objects == NULL) room = 0;
-  put_u32(&call.request, at_most_u32(room));
-  if (perform(&call)) {
-    bool present = get_u8(&call.answer) != 0;
-    *count = get_u32(&call.answer);
-    if (*count > room || (!present && *count > 0)) {
-      call.answer.malformed = true;
-      *count = 0;
-    }
-    for (CK_ULONG i = 0; i < *count; i++) objects[i] = get_object(&call.answer);
-  }
-  return end(&call);
-}
-
-CK_RV C_FindObjectsFinal(CK_SESSION_HANDLE session) {
-  call_t call;
-  begin_in_session(&call, FIND_OBJECTS_FINAL, session);
-  return perform_and_end(&call);
 }
 
 CK_RV C_GenerateKey(CK_SESSION_HANDLE session, CK_MECHANISM *mechanism, CK_ATTRIBUTE *template, CK_ULONG count,

@@ -8,7 +8,7 @@
 
 /* The session limit of CloudHSM's library for one application. */
 enum { SESSIONS_MAX = 1024 };
-enum { OPENING_MAX = 160, ACCEPTED_MAX = 8 };
+enum { OPENING_MAX = 160, ACCEPTED_MAX = 8, HELD_OBJECTS_MAX = 16 };
 enum { SLOTS_MAX = 64, PIN_MAX = 128 };
 
 typedef enum { ENCRYPT, DECRYPT, DIGEST, SIGN, VERIFY, KINDS } kind_t;
@@ -27,6 +27,15 @@ typedef struct {
   /* The program's buffer for the IV that the HSM generates. */
   CK_BYTE *new_iv;
 } operation_t;
+
+/* The first objects of a search (search.c). If they are fewer than HELD_OBJECTS_MAX, the search has no others. */
+typedef struct {
+  /* ENDED: the search has ended for the program, but not yet on the server. */
+  enum { NOT_HELD, HELD, ENDED } state;
+  uint64_t version;
+  CK_ULONG next, count;
+  CK_OBJECT_HANDLE objects[HELD_OBJECTS_MAX];
+} search_t;
 
 /* A slot that has open sessions. */
 typedef struct {
@@ -49,6 +58,7 @@ typedef struct {
   slot_t *slot;
   CK_FLAGS flags;
   operation_t operations[KINDS];
+  search_t search;
   /* Fingerprints of the latest Init calls that the server accepted. */
   uint64_t accepted[ACCEPTED_MAX];
   unsigned accepted_count;

@@ -127,6 +127,8 @@ export interface CryptokiConnection {
 
   /** Injects a fault: the program silently loses its sessions, its login or its object handles. */
   readonly lose: (what: ProgramLoss) => Promise<void>
+  /** Sets the function that is called after each such loss. */
+  readonly onLoss: (listener: () => void) => void
   /** Closes the connection like C_Finalize, for programs that exit without calling it. */
   readonly close: () => Promise<void>
 }

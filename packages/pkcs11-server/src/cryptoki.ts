@@ -84,6 +84,7 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
             settings.strictness.noteExtension('unlisted-slot')
           return leniency !== undefined && settings.strictness[leniency === name ? 'refuses' : 'enforces'](leniency)
         },
+        onLoss: (listener) => void (connection.onLoss = listener),
         markLaterPart: (handle) => {
           const session = connection.sessions.get(handle)
           if (session !== undefined) session.isLaterPart = true

@@ -153,7 +153,7 @@ export const programList = (clock: Clock): ProgramList => {
         own.row.lastStart = start
       },
       labelOf: (key) => keyLabelOf(own, { key }),
-      succeeded: () => void (own.row.calls += 1),
+      succeeded: (count = 1) => void (own.row.calls += count),
       failed: (call) => {
         own.row.calls += 1
         if (own.row.name !== '' && isFailure(call)) countFailure(kind, own, call)

@@ -1,13 +1,6 @@
 import { CKA, CKM, CKR } from '@hsmlab/pkcs11'
 import { type Build, PIN } from './build.ts'
-import { DIGEST, inHouse, ROOM, type Scene } from './scene.ts'
-
-/** Runs a call and returns the number of round trips. */
-const trips = async ({ house }: Scene, run: () => Promise<unknown>): Promise<number> => {
-  const before = house.messages()
-  await run()
-  return house.messages() - before
-}
+import { DIGEST, inHouse, ROOM, trips } from './scene.ts'
 
 export const callsContract = (build: Build): void => {
   const testInHouse = inHouse(build)

@@ -8,6 +8,13 @@ export const ROOM = 512
 
 export type Scene = Readonly<{ house: TokenServer; program: ScriptedProgram; session: string }>
 
+/** Runs a call and returns the number of round trips. */
+export const trips = async ({ house }: Scene, run: () => Promise<unknown>): Promise<number> => {
+  const before = house.messages()
+  await run()
+  return house.messages() - before
+}
+
 /** Defines the same test for the socket or pipe and for the network. */
 export const overBoth =
   (build: Build) =>

@@ -133,13 +133,14 @@ static CK_RV call_object(uint32_t number) {
 /* Each call's result has one of these shapes. The other functions share their code. */
 static const uint32_t NUMBERS[] = {
   GET_INFO, GET_SLOT_LIST, GET_SLOT_INFO, GET_TOKEN_INFO, GET_MECHANISM_LIST, GET_MECHANISM_INFO, GET_SESSION_INFO,
-  FIND_OBJECTS, GET_ATTRIBUTE_VALUE, ENCRYPT_INIT, DIGEST_WHOLE, SIGN_FINAL, VERIFY_WHOLE, GENERATE_RANDOM,
+  FIND_OBJECTS_INIT, FIND_OBJECTS, GET_ATTRIBUTE_VALUE, ENCRYPT_INIT, DIGEST_WHOLE, SIGN_FINAL, VERIFY_WHOLE, GENERATE_RANDOM,
   CREATE_OBJECT, GENERATE_KEY_PAIR, UNWRAP_KEY, WRAP_KEY,
 };
 
 static CK_RV call_function(uint32_t number) {
   switch (number) {
     case GET_SLOT_LIST: case GET_MECHANISM_LIST: case FIND_OBJECTS: return call_list(number);
+    case FIND_OBJECTS_INIT: return C_FindObjectsInit(session, NULL, 0) == CKR_OK ? call_list(FIND_OBJECTS) : CKR_OK;
     case GET_ATTRIBUTE_VALUE: return call_attributes();
     case ENCRYPT_INIT: return call_encrypt();
     case DIGEST_WHOLE: return C_Digest(session, input, sizeof input, buffer, &room);

@@ -134,9 +134,11 @@ static CK_RV attribute(void) {
 
 static CK_RV search(void) { return p11->C_FindObjectsInit(number(1), NULL, 0); }
 
+static CK_RV end_search(void) { return p11->C_FindObjectsFinal(number(1)); }
+
 /* find SESSION ROOM [buffer]; without `buffer` it passes ROOM with a null buffer. */
 static CK_RV find(void) {
-  CK_OBJECT_HANDLE objects[16];
+  CK_OBJECT_HANDLE objects[64];
   CK_ULONG count = 0;
   CK_RV code = p11->C_FindObjects(number(1), words[3] == NULL ? NULL : objects, number(2), &count);
   printf(" %lu", count);
@@ -243,7 +245,7 @@ static const struct { const char *name; CK_RV (*run)(void); } COMMANDS[] = {
   { "initialize", initialize }, { "finalize", finalize }, { "slots", slots }, { "open", open_session },
   { "close", close_session }, { "login", login }, { "logout", logout }, { "info", info }, { "pair", make_pair },
   { "aes", make_aes }, { "attribute", attribute }, { "destroy", destroy }, { "random", random_bytes },
-  { "search", search }, { "find", find },
+  { "search", search }, { "find", find }, { "found", end_search },
   { "begin", begin }, { "whole", whole }, { "part", part }, { "finish", finish }, { "verify", verify },
   { "token", token }, { "guarded", make_guarded }, { "wrap", wrap }, { "reload", reload }, { "aside", aside }, { "exit", leave },
 #ifndef _WIN32

@@ -9,7 +9,7 @@ import type { ClusterMode } from '@hsmlab/crypto'
 import { DEFAULT_SETTINGS, openCryptoki } from '@hsmlab/pkcs11-server'
 import { type CallListener, servePkcs11 } from '@hsmlab/pkcs11-server/p11-kit'
 import { type SoftCluster, softCluster } from '@hsmlab/pkcs11-server/soft-token'
-import type { ByteServer } from '@hsmlab/ports'
+import type { ByteServer, CallWatch, ProgramLoss } from '@hsmlab/ports'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import { makeIdentity } from './identity.ts'
 import { makeFolder } from './native.ts'
@@ -34,6 +34,11 @@ export type TokenServer = Readonly<{
   stop: () => Promise<void>
   /** Sets whether the server leaves requests unanswered. */
   ignore: (all: boolean) => void
+  lose: (what: ProgramLoss) => Promise<unknown>
+  /** Starts to watch calls. Returns the list to which their names are added. */
+  record: () => ReadonlyArray<string>
+  /** Removes the options from later requests, as a release does that does not know them. */
+  ignoreOptions: () => void
   /** The refused calls so far, as `C_Name: CKR_CODE: reason`. */
   refusals: ReadonlyArray<string>
   /** Replaces the return value and texts of all later refusals, to imitate another hsmlab version. */
@@ -56,6 +61,9 @@ const replaceRefusal = (frame: Uint8Array, make: () => WireRefusal): Uint8Array 
   ])
   return Buffer.concat([frame.subarray(0, 8), u32(body.length), body])
 }
+
+const withoutOptions = (frame: Buffer): Buffer =>
+  Buffer.concat([frame.subarray(0, 4), u32(0), frame.subarray(8, 12), frame.subarray(12 + frame.readUInt32BE(4))])
 
 export type Transport = Readonly<{
   env: TokenServer['env']
@@ -116,6 +124,20 @@ export const openTokenServer = async (
   }
   let otherRefusal: (() => WireRefusal) | undefined
   let isIgnoring = false
+  let isIgnoringOptions = false
+  let lose: TokenServer['lose'] | undefined
+  let recorded: string[] | undefined
+  const begin: CallWatch['begin'] = (name) => {
+    recorded?.push(name)
+    return { before: undefined, after: undefined, end: () => undefined }
+  }
+  const watch: CallWatch = {
+    isOn: () => recorded !== undefined,
+    begin,
+    beginUnnumbered: begin,
+    beginIndirect: begin,
+    disconnected: () => undefined,
+  }
   let listening: SocketListener | undefined
 
   const counted =
@@ -127,15 +149,16 @@ export const openTokenServer = async (
       counts.connections += 1
       const receive: typeof receiver.receive = (chunk) => {
         counts.messages += 1
-        if (!isIgnoring) receiver.receive(chunk)
+        if (!isIgnoring) receiver.receive(isIgnoringOptions ? withoutOptions(Buffer.from(chunk)) : chunk)
       }
       return { ...receiver, receive }
     }
   const start = async (): Promise<void> => {
     const logger = memoryLogger()
     const cryptoki = openCryptoki({ engine, random: systemRandom, logger })
+    lose = cryptoki.lose
     const open = () => cryptoki.openConnection({ clients: [cluster], settings: DEFAULT_SETTINGS })
-    const opened = await transport.open(counted(servePkcs11(open, logger, {}, listener)))
+    const opened = await transport.open(counted(servePkcs11(open, logger, { watch }, listener)))
     if (E.isLeft(opened)) throw new Error(`the server does not listen: ${JSON.stringify(opened.left)}`)
     listening = opened.right
   }
@@ -160,6 +183,9 @@ export const openTokenServer = async (
     ignore: (all) => {
       isIgnoring = all
     },
+    lose: async (what) => lose?.(what),
+    record: () => (recorded = []),
+    ignoreOptions: () => void (isIgnoringOptions = true),
     refusals,
     refuseWith: (make) => {
       otherRefusal = make

@@ -33,4 +33,5 @@ const LOSSES: Readonly<Record<ProgramLoss, (connection: Connection, token: Token
 /** Silently drops a program's sessions, login or handles in all its slots. */
 export const lose = async (connection: Connection, what: ProgramLoss): Promise<void> => {
   await Promise.all([...connection.tokens.values()].map((token) => LOSSES[what](connection, token)))
+  connection.onLoss?.()
 }

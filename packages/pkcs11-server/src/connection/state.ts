@@ -39,6 +39,7 @@ export type Connection = {
   isClosed: boolean
   /** The seed of the program's object handles. */
   objectSeed: Uint8Array
+  onLoss?: () => void
   readonly tokens: Map<number, Token>
   readonly sessions: Map<number, Session>
 }

@@ -1,5 +1,15 @@
 import { utf8Text } from '@hsmlab/event-sourcing'
 
+/** What our module reports about the searches that it answers locally. */
+export type SearchOption = Readonly<{
+  /** The number of calls that it has answered since its last report. */
+  localCalls: number
+  /** The program has ended the previous search of the request's session. */
+  hasEnded: boolean
+  /** The response to C_FindObjectsInit may include the first objects. */
+  wantsObjects: boolean
+}>
+
 /** The frame options that our module and the JCE provider send. Older releases ignore them. */
 export type FrameOptions = Readonly<{
   program?: string
@@ -8,6 +18,7 @@ export type FrameOptions = Readonly<{
   isLaterPart?: true
   isResumed?: true
   isReplayed?: true
+  search?: SearchOption
 }>
 
 export const PROGRAM = 'program '
@@ -16,6 +27,7 @@ export const RESUMED = 'resumed '
 const LATER_PART = 'later part'
 /** The client library makes the call by itself, to restore its sessions, login or handles on a new connection. */
 const REPLAYED = 'replayed'
+const SEARCH = /^search (\d{1,10})( ended)?( objects)?$/
 const NAME_LENGTH_MAX = 64
 
 /** Control characters are removed from the program name, because it is displayed to users. */
@@ -37,5 +49,8 @@ export const readFrameOptions = (bytes: Uint8Array): FrameOptions => {
   const text = utf8Text(bytes) ?? utf8Text(bytes.subarray(0, Math.max(bytes.lastIndexOf(0), 0))) ?? ''
   if (text === LATER_PART) return { isLaterPart: true }
   if (text === REPLAYED) return { isReplayed: true }
+  const [, count, ended, objects] = SEARCH.exec(text) ?? []
+  if (count !== undefined)
+    return { search: { localCalls: Number(count), hasEnded: ended !== undefined, wantsObjects: objects !== undefined } }
   return text.startsWith(RESUMED) ? { ...programIn(text.slice(RESUMED.length)), isResumed: true } : programIn(text)
 }

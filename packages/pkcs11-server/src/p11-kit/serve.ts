@@ -30,13 +30,14 @@ import type { CallResult, Reply } from '../call-result.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import type { CallName, ResponseOf } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation, generationOf } from './dialect.ts'
-import { type FrameOptions, readFrameOptions } from './frame-options.ts'
+import { withFirstObjects } from './first-objects.ts'
+import { type FrameOptions, readFrameOptions, type SearchOption } from './frame-options.ts'
 import { BODY_SIZE_MAX, createFrameReader, type FrameSink } from './frames.ts'
 import { programNotes } from './note-calls.ts'
 import { ownCalls } from './own-calls.ts'
 import { type ProgramLibrary, programLibrary } from './program-library.ts'
 import { LENIENCY_REFUSED, LENIENCY_REPORT } from './reported-refusal.ts'
-import { errorFrame, heldFrame, resetFrame, responseFrame } from './response-frame.ts'
+import { errorFrame, heldFrame, lossFrame, resetFrame, responseFrame } from './response-frame.ts'
 import { beginningOf, decodeInSomeDialect, type RefusedRequest, type Request, withoutSettings } from './served-calls.ts'
 import { createWireReader } from './wire-reader.ts'
 import { createWireWriter } from './wire-writer.ts'
@@ -84,13 +85,14 @@ const refusedConnection = (cause: string): RefusedRequest => ({
   refusal: rejection('CKR_GENERAL_ERROR', cause),
 })
 
-/** `dialect` is the encoding of the latest request, which responses use too, and `code`, `isReplayed` and `notes` describe that request. */
+/** `dialect` is the encoding of the latest request, which responses use too, and the members from `code` on describe that request. */
 type ConnectionState = {
   dialect: Dialect
-  code: number
   isOpen: boolean
   isResumed: boolean
+  code: number
   isReplayed: boolean
+  wantsObjects?: boolean
   notes?: CallNotes | undefined
 }
 
@@ -231,11 +233,27 @@ const serveClient = (
     observers.programWatch?.identify(identity, tool)
   }
 
+  const announceLoss = (): void => void (state.isOpen && peer.send(lossFrame()))
+
+  const applySearchOption = ({ localCalls, hasEnded, wantsObjects }: SearchOption, session: number): void => {
+    if (localCalls > 0) observers.programWatch?.succeeded(localCalls)
+    // The program has its result already, and the search may have ended for another reason since.
+    if (hasEnded) void library.current().C_FindObjectsFinal(session)
+    // Faults, recordings, profiles and traces need each call of a search.
+    state.wantsObjects = wantsObjects && watch?.isOn() !== true && observers.tracer === undefined
+    if (state.wantsObjects) library.current().onLoss(announceLoss)
+  }
+
   const applyFrameOptions: FrameSink = (_, source, from, to, length) => {
     const options = readFrameOptions(source.subarray(from - length, from))
     identify(options)
     state.isResumed ||= options.isResumed === true
     state.isReplayed = options.isResumed === true || options.isReplayed === true
+    if (options.search !== undefined) {
+      reader.reset(source, from, to, state.dialect)
+      reader.u32()
+      applySearchOption(options.search, reader.u64())
+    }
     const step = options.isLaterPart && beginningOf(reader, source, from, to, state.dialect)
     if (step !== undefined) library.current().markLaterPart(step.session)
   }
@@ -243,6 +261,7 @@ const serveClient = (
   const onFrame: FrameSink = (code, source, from, to, options) => {
     if (!state.isOpen) return
     state.isReplayed = false
+    state.wantsObjects = false
     if (options > 0 && state.dialect.ofModule) applyFrameOptions(code, source, from, to, options)
     // p11-kit's library sends options of its own. Only a C_Initialize from `serverSwitch` or from our own client has ours.
     else if (options > 0 && !library.current().isInitialized()) {
@@ -257,7 +276,7 @@ const serveClient = (
     state.code = code
     if (decoded === 'malformed') refuseMalformed(code, to - from)
     else if (peer.refusal !== undefined) refuseBeforeHandler(code, refusedConnection(peer.refusal))
-    else if ('served' in decoded) run(code, decoded)
+    else if ('served' in decoded) run(code, state.wantsObjects ? withFirstObjects(decoded) : decoded)
     else refuseBeforeHandler(code, decoded)
   }
 
