@@ -13,8 +13,9 @@ const browserFor = shareBrowser(test)
 const SIGNER = `
 import time
 from cryptoki import *
+from retry import retry
 session = open_session(); log_in(session); key = ensure_key(session, b'orders')
-while True: sign(session, key, b'x'); time.sleep(0.2)`
+while True: retry(lambda: sign(session, key, b'x')); time.sleep(0.2)`
 
 test.serial('a laptop shows a healthy signer and a failing KMS client while a zone is broken', async (t) => {
   const browser = await browserFor(t)
