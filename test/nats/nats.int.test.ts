@@ -1,4 +1,8 @@
 import test from 'ava'
+import { connect } from 'nats'
+import { opensslEngine } from '@hsmlab/adapter-node'
+import type { ClusterId } from '@hsmlab/domain'
+import { askInClearAndEncrypted } from '../support/bus/stranger-channel.ts'
 import { agreement, hsmsOf, makeKey, moreSignatures, noneFailed, succeeds } from '../support/cluster.ts'
 import { overNats, startNats, startOverNats } from '../support/nats.ts'
 import {
@@ -46,6 +50,16 @@ test.serial(
     t.log(`longest signature ${Math.round(Math.max(...signers.map((signer) => signer.longestMillis())))} ms`)
   },
 )
+
+test.serial('an HSM over NATS answers no clear frame, even after a valid handshake', async (t) => {
+  const instance = await startOverNats(t)
+  if (instance === undefined) return
+  const nats = await connect({ servers: instance.server.url })
+  t.teardown(() => nats.close())
+  const clusterId = instance.ready.clusters[0]?.clusterId as ClusterId
+  for (const hsm of await hsmsOf(instance))
+    t.deepEqual(await askInClearAndEncrypted(nats, opensslEngine(), clusterId, hsm), [2])
+})
 
 test.serial('a NATS server is refused if it is unreachable or does not sync acknowledged writes', async (t) => {
   const lazy = await startNats(t, '2m')

@@ -90,7 +90,7 @@ export const callClient = <Methods extends LocalMethods>(
     if (epoch === undefined || result === undefined) return 'lost'
     return {
       id: reply.slice(0, ID_SIZE),
-      cipher: channel(engine, result),
+      cipher: channel({ engine, bus }, result),
       epoch: bytesToHex(epoch),
       answeredAt: clock.monotonicMillis(),
     }

@@ -90,7 +90,7 @@ export const serveCalls = (
     if (reply === undefined || result === undefined) return dropped(DROPPED)
     const id = random.bytes(ID_SIZE)
     callers.set(bytesToHex(callerId), caller)
-    channels.set(bytesToHex(id), { caller, cipher: channel(engine, result), isProven: false })
+    channels.set(bytesToHex(id), { caller, cipher: channel({ engine, bus }, result), isProven: false })
     return concatBytes(id, reply)
   }
 

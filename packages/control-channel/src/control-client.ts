@@ -101,7 +101,7 @@ export const controlClient = (
     if (keys === undefined) return undefined
     const open: OpenChannel = {
       header: reply.right.slice(0, CHANNEL_ID_SIZE),
-      cipher: channel(engine, keys),
+      cipher: channel({ engine, bus }, keys),
       waiting: new Map(),
       retired: false,
       unsubscribe: () => undefined,

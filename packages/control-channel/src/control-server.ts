@@ -132,7 +132,7 @@ export const serveControl = (
     const header = random.bytes(CHANNEL_ID_SIZE)
     const replyTo = subject(subjects.controllerFrames(bytesToHex(controllerId), options.availabilityZone))
     makeRoom()
-    channels.set(bytesToHex(header), { header, replyTo, cipher: channel(engine, keys), proven: false })
+    channels.set(bytesToHex(header), { header, replyTo, cipher: channel({ engine, bus }, keys), proven: false })
     return Uint8Array.of(...header, ...reply)
   }
 

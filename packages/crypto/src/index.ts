@@ -57,7 +57,8 @@ export {
   takesParameter,
 } from './mechanisms.ts'
 export { modularInverse, modularPower } from './modular.ts'
-export { type Channel, channel, FRAME_OVERHEAD_BYTES } from './noise/channel.ts'
+export { type Channel, channel, type ChannelEnv, FRAME_OVERHEAD_BYTES } from './noise/channel.ts'
+export type { Checksum } from './noise/clear-cipher.ts'
 export { handshake } from './noise/handshake.ts'
 export {
   isPassword,

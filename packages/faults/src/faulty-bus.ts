@@ -133,6 +133,7 @@ export const faultyBus = (bus: Bus, options: FaultyBusOptions): Bus => {
     ...faultyRequests(bus, options),
     ...faultyFeed(bus, options),
     afterInput: bus.afterInput,
+    inProcessChecksum: bus.inProcessChecksum,
     send: (to, message, isHandedOver) => {
       if (gate.isClosed()) {
         const held = message.slice()

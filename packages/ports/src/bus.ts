@@ -1,4 +1,5 @@
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
+import type { Checksum } from '@hsmlab/crypto'
 import type { Tagged } from '@hsmlab/event-sourcing'
 
 /** A dot-separated name without wildcards, as NATS subjects: `[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*`. */
@@ -45,6 +46,11 @@ export interface Datagrams {
    * expensive messages provides it.
    */
   readonly afterInput?: ((send: () => void) => void) | undefined
+  /**
+   * Channels over this bus use this checksum instead of a cipher. Only the assembly of a single process sets it, on a bus that no other
+   * process can reach.
+   */
+  readonly inProcessChecksum?: Checksum | undefined
 }
 
 export type FeedFailure = Tagged<'FeedUnavailable', { cause?: unknown }> | Tagged<'FeedFull', { cause?: unknown }>

@@ -49,7 +49,7 @@ export const shakeHands = async (lab: Lab, named: HsmIdentity, payload?: Uint8Ar
   const keys = shake.result()
   // A refusal has the channel number 0.
   if (keys === undefined || reply.right.subarray(0, CHANNEL_ID_SIZE).every((byte) => byte === 0)) return undefined
-  return framed(bus, named, proxyId, reply.right.slice(0, CHANNEL_ID_SIZE), channel(engine, keys))
+  return framed(bus, named, proxyId, reply.right.slice(0, CHANNEL_ID_SIZE), channel({ engine, bus }, keys))
 }
 
 const framed = (bus: Bus, hsm: HsmPlace, proxyId: Uint8Array, header: Uint8Array, cipher: Channel) => {

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
+import { crc32 } from 'node:zlib'
 import type { NatsConnection } from 'nats'
-import { channel, type CryptoEngine, handshake } from '@hsmlab/crypto'
+import { type Channel, channel, type CryptoEngine, handshake } from '@hsmlab/crypto'
 import type { ClusterId } from '@hsmlab/domain'
 import { type Base64, fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, CKR, NO_PARAMETER } from '@hsmlab/pkcs11'
@@ -17,6 +18,7 @@ import {
   OPERATIONS,
   PROXY_ID_SIZE,
   type SessionReply,
+  type SessionRequest,
   subjects,
 } from '@hsmlab/protocol'
 import { until } from '../until.ts'
@@ -63,17 +65,7 @@ const bodyOf = (operation: OperationName, handle: number): Uint8Array => {
   )
 }
 
-/**
- * Anybody may shake hands with an HSM, and is then where a client is that has not logged in. Asks for everything, in
- * sessions of its own and of others; resolves to what was done for it that needs a login.
- */
-export const askWithoutLogin = async (
-  nats: NatsConnection,
-  engine: CryptoEngine,
-  clusterId: ClusterId,
-  hsm: HsmPlace,
-  handle: number,
-): Promise<Readonly<{ refused: number; done: ReadonlyArray<string> }>> => {
+const shakeHands = async (nats: NatsConnection, engine: CryptoEngine, clusterId: ClusterId, hsm: HsmPlace) => {
   const response = await nats.request(at(subjects.hello(hsm)), new Uint8Array(0), REQUEST)
   const { staticKey } = response.json<Readonly<{ staticKey: Base64 }>>()
   const shake = handshake(engine, {
@@ -89,7 +81,7 @@ export const askWithoutLogin = async (
   const keys = shake.result()
   if (keys === undefined) throw new Error('the HSM does not shake hands')
   const header = data.slice(0, CHANNEL_ID_SIZE)
-  const cipher = channel(engine, keys)
+  const cipher = channel({ engine, bus: {} }, keys)
   const replies = new Map<number, SessionReply>()
   const listening = nats.subscribe(at(subjects.proxyFrames(proxyId.toString('hex'), hsm.availabilityZone)), {
     callback: (error, frame) => {
@@ -100,12 +92,44 @@ export const askWithoutLogin = async (
       }
     },
   })
+  const send = ({ seal }: Channel, row: SessionRequest): void =>
+    nats.publish(at(subjects.hsmFrames(hsm)), Buffer.concat([header, seal(encodeRequests([row]), header)]))
+  return { keys, cipher, replies, listening, send }
+}
+
+/** Sends request 1 in a clear frame, as a service in the HSM's process would, and then request 2 encrypted. Resolves to the answered ids. */
+export const askInClearAndEncrypted = async (
+  ...args: Parameters<typeof shakeHands>
+): Promise<ReadonlyArray<number>> => {
+  const { keys, cipher, replies, listening, send } = await shakeHands(...args)
+  const row = { operation: OPERATIONS.openSession.code, session: 0, body: bodyOf('openSession', 0) }
+  send(channel({ engine: args[1], bus: { inProcessChecksum: crc32 } }, keys), { ...row, requestId: 1 })
+  // The second frame needs a higher counter than the first.
+  cipher.seal(new Uint8Array(0))
+  send(cipher, { ...row, requestId: 2 })
+  await until(async () => replies.has(2), Boolean)
+  listening.unsubscribe()
+  return [...replies.keys()].filter((id) => id !== 0)
+}
+
+/**
+ * Anybody may shake hands with an HSM, and is then where a client is that has not logged in. Asks for everything, in
+ * sessions of its own and of others; resolves to what was done for it that needs a login.
+ */
+export const askWithoutLogin = async (
+  nats: NatsConnection,
+  engine: CryptoEngine,
+  clusterId: ClusterId,
+  hsm: HsmPlace,
+  handle: number,
+): Promise<Readonly<{ refused: number; done: ReadonlyArray<string> }>> => {
+  const { cipher, replies, listening, send } = await shakeHands(nats, engine, clusterId, hsm)
   const asked = new Map<number, OperationName>()
   const ask = (operation: OperationName, session: number): void => {
     const requestId = asked.size + 1
     asked.set(requestId, operation)
     const row = { requestId, operation: OPERATIONS[operation].code, session, body: bodyOf(operation, handle) }
-    nats.publish(at(subjects.hsmFrames(hsm)), Buffer.concat([header, cipher.seal(encodeRequests([row]), header)]))
+    send(cipher, row)
   }
   ask('openSession', 0)
   const [opened] = await until(

@@ -50,7 +50,7 @@ type Add = (place: CallPlace, text: string, toMillis: number, failure?: string) 
 const addAttempt = (add: Add, attempt: HsmAttempt, subject: CallSubject | undefined, isFirst: boolean): void => {
   const { hsmId, availabilityZone, postedAt, sealingAt, sentAt, receivedAt, endedAt, atHsm, failure } = attempt
   add('proxy', `${isFirst ? 'Reads the call, and chooses' : 'Chooses'} ${hsmId}`, sealingAt ?? postedAt)
-  if (sentAt !== undefined) add('proxy', 'Encrypts the request for this HSM', sentAt)
+  if (sentAt !== undefined) add('proxy', 'Packs the request for this HSM', sentAt)
   if (endedAt === undefined) return
   if (failure !== undefined && failure in LOST) return add('hsm', `${hsmId} ${LOST[failure]}`, endedAt, failure)
   if (atHsm === undefined || sentAt === undefined || receivedAt === undefined) {
@@ -61,9 +61,9 @@ const addAttempt = (add: Add, attempt: HsmAttempt, subject: CallSubject | undefi
   add('hsm', 'Decrypts the request', atHsm.openedAt + shift)
   add('hsm', 'Checks the session, and what the user may do', atHsm.workingAt + shift, failure)
   add('hsm', workText(subject), atHsm.workedAt + shift)
-  add('hsm', 'Encrypts the answer', atHsm.sentAt + shift)
+  add('hsm', 'Packs the answer', atHsm.sentAt + shift)
   add('link', `Back from ${availabilityZone}`, receivedAt)
-  add('proxy', 'Decrypts the answer', endedAt)
+  add('proxy', 'Unpacks the answer', endedAt)
 }
 
 /** Returns the steps of a call in chronological order. */

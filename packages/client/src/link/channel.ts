@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { channel, FRAME_OVERHEAD_BYTES, handshake, type Primitives } from '@hsmlab/crypto'
+import { channel, type ChannelEnv, FRAME_OVERHEAD_BYTES, handshake } from '@hsmlab/crypto'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ClientCredentials } from '@hsmlab/ports'
 import { CHANNEL_ID_SIZE, channelPrologue, ClientProof, clientStatement, ListenerIdentity } from '@hsmlab/protocol'
@@ -37,11 +37,12 @@ const startsWith = (bytes: Uint8Array, prefix: Uint8Array): boolean => {
 
 /** Starts `Noise_NK_25519_AESGCM_SHA256` with an HSM whose static key is verified. */
 export const openChannel = (
-  engine: Primitives,
+  env: ChannelEnv,
   hsm: KnownHsm,
   proxyId: Uint8Array,
   credentials: ClientCredentials | undefined,
 ): Opening => {
+  const { engine } = env
   const ephemeralKey = engine.x25519.generate()
   const noise = handshake(engine, {
     pattern: 'NK',
@@ -66,7 +67,7 @@ export const openChannel = (
       return refusal && E.left(refusal)
     }
     const result = noise.result()
-    return result && E.right(frameChannel(channelId, channel(engine, result)))
+    return result && E.right(frameChannel(channelId, channel(env, result)))
   }
   return { request, complete }
 }

@@ -62,7 +62,7 @@ const makeChannel = async (
   if (await oldChannelRecovers(cluster, link)) return E.left({ _tag: 'ChannelSurvived' })
   if (link.closed) return E.left({ _tag: 'LinkClosed' })
 
-  const { request, complete } = openChannel(cluster.env.engine, hsm.right, link.proxyId, cluster.settings.credentials)
+  const { request, complete } = openChannel(cluster.env, hsm.right, link.proxyId, cluster.settings.credentials)
   const to = subject(subjects.handshake(link.member))
   const reply = await cluster.env.bus.request(to, request, CONNECT_MILLIS)()
   if (E.isLeft(reply)) return reply

@@ -139,7 +139,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
     if (!isTrusted) return Uint8Array.of(...header, ...answer)
     const replyTo = subjects.proxyFrames(bytesToHex(message.subarray(0, PROXY_ID_SIZE)), member.availabilityZone)
     channels.set(bytesToHex(header), {
-      cipher: channel(engine, result),
+      cipher: channel({ engine, bus }, result),
       replyTo,
       header,
       seen: new Map(),

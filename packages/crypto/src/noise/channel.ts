@@ -1,5 +1,6 @@
 import type { Primitives } from '../engine.ts'
 import { TAG_BYTES, transportCipher } from './cipher.ts'
+import { type Checksum, clearCipher, type FrameCipher } from './clear-cipher.ts'
 import type { HandshakeResult } from './handshake.ts'
 import { roomFor } from '../room.ts'
 
@@ -20,18 +21,25 @@ export interface Channel {
   readonly open: (frame: Uint8Array, associatedData?: Uint8Array) => Uint8Array | undefined
 }
 
+export type ChannelEnv = Readonly<{ engine: Primitives; bus: Readonly<{ inProcessChecksum?: Checksum | undefined }> }>
+
 const readCounter = (frame: Uint8Array): number => {
   const view = new DataView(frame.buffer, frame.byteOffset, COUNTER_BYTES)
   return view.getUint32(0) * 2 ** 32 + view.getUint32(4)
 }
 
-/** The channel of a finished handshake; counters start at 0. */
+/**
+ * The channel of a finished handshake; counters start at 0. The bus decides the kind of the channel, and no frame can change it: the
+ * frames are encrypted, unless the bus has an `inProcessChecksum`.
+ */
 export const channel = (
-  primitives: Primitives,
+  { engine, bus }: ChannelEnv,
   { sendKey, receiveKey }: Pick<HandshakeResult, 'sendKey' | 'receiveKey'>,
 ): Channel => {
-  const sending = transportCipher(primitives, sendKey)
-  const receiving = transportCipher(primitives, receiveKey)
+  const cipherOf = (key: Uint8Array): FrameCipher =>
+    bus.inProcessChecksum === undefined ? transportCipher(engine, key) : clearCipher(bus.inProcessChecksum, key)
+  const sending = cipherOf(sendKey)
+  const receiving = cipherOf(receiveKey)
   let next = 0
   let highest = -1
 

@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib'
 import * as E from 'fp-ts/lib/Either.js'
 import {
   nodeCertificateVerifier,
@@ -69,7 +70,7 @@ const mutedWhile = (isMuted: () => boolean, logger: Logger): Logger => ({
   with: (fields) => mutedWhile(isMuted, logger.with(fields)),
 })
 
-/** Opens all services of an instance in this process, in list order. They communicate over an in-memory bus. */
+/** Opens all services of an instance in this process, in list order. They communicate over an in-memory bus, without a cipher. */
 export const openServices = async (
   { instance, options, engine, logger, tracer, faults, socket, lasting, onAdded }: ServicesToOpen,
   closers: Closers,
@@ -82,7 +83,10 @@ export const openServices = async (
     async () => closeClock(),
     () => Promise.allSettled(starting),
   )
-  const bus = memoryBus({ clock, turn: turnWhenStuck(), feedRetention: FEED_RETENTION })
+  const bus = {
+    ...memoryBus({ clock, turn: turnWhenStuck(), feedRetention: FEED_RETENTION }),
+    inProcessChecksum: crc32,
+  }
   const open = new Map<Service, OpenService>()
   const sources: MetricSource[] = [processMetrics()]
   const measureDisk = diskMeter(paths.root)

@@ -164,7 +164,7 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
     const header = unusedChannelId()
     const [key, id] = [channelKey(header), bytesToHex(header)]
     const replyTo = subject(subjects.proxyFrames(bytesToHex(proxyId), options.availabilityZone))
-    const cipher = channel(engine, keys)
+    const cipher = channel(env, keys)
     const lastHeard = clock.monotonicMillis()
     const opened = proxyChannel({ key, id, header, replyTo, cipher, certificate: admitted.right, lastHeard })
     channels.set(key, opened)
