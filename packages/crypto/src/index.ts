@@ -68,7 +68,15 @@ export {
   passwordVerifier,
   type PasswordVerifier,
 } from './password.ts'
-export type { AesKey, BlockCipherKey, CryptoBackend, Direction, MacKey, MlDsaInput } from './processor/backend.ts'
+export {
+  type AesKey,
+  andThen,
+  type BlockCipherKey,
+  type CryptoBackend,
+  type Direction,
+  type MacKey,
+  type MaybePromise,
+} from './processor/backend.ts'
 export { cryptoEngine } from './processor/crypto-engine.ts'
 export {
   ABOVE_MODULUS,

@@ -1,21 +1,25 @@
 import { createECDH, createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto'
+import * as E from 'fp-ts/lib/Either.js'
 import {
+  andThen,
   bytesToNumber,
   type CryptoBackend,
+  type CryptoResult,
   type CurveName,
   CURVES,
   type EcKeyPair,
   ecSec1,
   ecSpki,
+  type MaybePromise,
   numberToBytes,
 } from '@hsmlab/crypto'
 import { plain } from './bytes.ts'
+import { ecdsaSignDigest } from './ecdsa-sign.ts'
+import { lazy } from './lazy.ts'
+import { isQuick, type NonceStock, nonceStock } from './nonce-stock.ts'
 import type { WorkerPool } from './worker-pool.ts'
 import { OPENSSL_HASH } from './hash.ts'
 import { type HeavyJob, runHeavyJob } from './heavy-job.ts'
-
-/** OpenSSL has hand-written assembly for P-256 alone; the others take 0.3 to 2 ms. */
-const isQuick = (curve: CurveName): boolean => curve === 'secp256r1'
 
 /** Runs P-256 jobs on this thread, and passes jobs for other curves to the pool. */
 const runner = (curve: CurveName, pool: WorkerPool) => (job: HeavyJob) => {
@@ -24,26 +28,27 @@ const runner = (curve: CurveName, pool: WorkerPool) => (job: HeavyJob) => {
   return runHeavyJob(job)
 }
 
-/** Computes a value on first use. */
-const lazy = <A>(make: () => A): (() => A) => {
-  let created: { value: A } | undefined
-  return () => (created ??= { value: make() }).value
-}
-
-const opensslEcPrivateKey =
-  (pool: WorkerPool): CryptoBackend['openEcPrivate'] =>
-  (curve, scalar) => {
+const opensslEcPrivateKey = (pool: WorkerPool): CryptoBackend['openEcPrivate'] => {
+  const stocks: Partial<Record<CurveName, NonceStock>> = {}
+  return (curve, scalar) => {
     const run = runner(curve, pool)
+    const takeNonce = (stocks[curve] ??= nonceStock(curve, pool))
     const privateKey = bytesToNumber(scalar)
     const sec1 = Buffer.from(ecSec1(curve, scalar))
     const key = lazy((): KeyObject => createPrivateKey({ key: sec1, format: 'der', type: 'sec1' }))
+    const signDigest = (digest: Uint8Array): MaybePromise<CryptoResult> =>
+      andThen(takeNonce(), (nonce) => {
+        if (E.isLeft(nonce)) return nonce
+        const signature = ecdsaSignDigest(curve, privateKey, digest, nonce.right)
+        return signature === undefined ? signDigest(digest) : E.right(signature)
+      })
     return {
-      signDigest: (digest) => run({ _tag: 'ecdsa-sign-digest', curve, privateKey, digest }),
-      signMessage: (hash, message) => run({ _tag: 'ecdsa-sign', key: key(), hash: OPENSSL_HASH[hash], message }),
+      signDigest,
       agree: (point) => run({ _tag: 'ecdh', key: key(), curve, point }),
       close: () => void sec1.fill(0),
     }
   }
+}
 
 const opensslEcPublicKey =
   (pool: WorkerPool): CryptoBackend['openEcPublic'] =>

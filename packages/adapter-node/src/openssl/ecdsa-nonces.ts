@@ -1,9 +1,9 @@
 import { createECDH, randomFillSync } from 'node:crypto'
-import { bytesToNumber, type CurveName, CURVES, modularInverse } from '@hsmlab/crypto'
+import { bytesToNumber, type Curve, type CurveName, CURVES, modularInverse, numberToBytes } from '@hsmlab/crypto'
 
 /**
  * The precomputed values of a signature, which depend on neither key nor digest. A nonce must be used only once, because reuse reveals the
- * private key.
+ * private key. It exists only in memory.
  */
 export type Nonce = Readonly<{
   /** The x coordinate of k·G, modulo n. */
@@ -15,93 +15,79 @@ export type Nonce = Readonly<{
 }>
 
 /**
- * `batch` is the number of nonces that share one modular inversion (Montgomery's trick). `stock` is the number of nonces to precompute.
- * Only P-256 is fast enough for precomputing: there the inversion alone would be half the cost of a signature, and a nonce is ready before
- * the client sends its next request.
+ * Uniform numbers from 1 to n − 1, by rejection sampling (FIPS 186-5 §A.3.2). A biased k would reveal the private key. One call of `fill`
+ * serves all of them, because each call takes a third of the time of k·G on P-256.
  */
-const PLANS: Readonly<Record<CurveName, Readonly<{ batch: number; stock: number }>>> = {
-  secp224r1: { batch: 1, stock: 0 },
-  secp256r1: { batch: 16, stock: 32 },
-  secp384r1: { batch: 1, stock: 0 },
-  secp521r1: { batch: 1, stock: 0 },
-  secp256k1: { batch: 1, stock: 0 },
-}
-
-/** Precomputing more than one nonce per event loop turn lets the stock grow while signatures consume it. */
-const DRAFTS_PER_TURN = 2
-
-/** Blinding factors are generated in batches, because each call to OpenSSL takes a third of the time of k·G. */
-const BLINDS_PER_CALL = 32
-
-const blindsBelow = (n: bigint, bytes: number): (() => bigint) => {
-  const pool = new Uint8Array(BLINDS_PER_CALL * bytes)
-  let at = pool.length
-  return () => {
-    if (at === pool.length) {
-      randomFillSync(pool)
-      at = 0
-    }
-    at += bytes
-    return bytesToNumber(pool.subarray(at - bytes, at)) % n
+export const randomScalars = (
+  curve: Curve,
+  count: number,
+  fill: (bytes: Uint8Array) => unknown = randomFillSync,
+): ReadonlyArray<bigint> => {
+  const { bits, bytes, n } = curve
+  const random = new Uint8Array(count * bytes)
+  fill(random)
+  const scalars: Array<bigint> = []
+  for (let at = 0; at < random.length; at += bytes) {
+    const scalar = BigInt.asUintN(bits, bytesToNumber(random.subarray(at, at + bytes)))
+    if (scalar !== 0n && scalar < n) scalars.push(scalar)
   }
+  random.fill(0)
+  return scalars.length === count ? scalars : [...scalars, ...randomScalars(curve, count - scalars.length, fill)]
 }
 
-type Draft = Readonly<{ r: bigint; blind: bigint; product: bigint }>
+/** The inverses modulo n, for the price of one inversion (Montgomery's trick). */
+const inverses = (values: ReadonlyArray<bigint>, n: bigint): ReadonlyArray<bigint> => {
+  let product = 1n
+  const results = values.map((value) => {
+    const before = product
+    product = (product * value) % n
+    return before
+  })
+  let rest = modularInverse(product, n)
+  for (let i = values.length - 1; i >= 0; i -= 1) {
+    results[i] = (rest * (results[i] ?? 1n)) % n
+    rest = (rest * (values[i] ?? 1n)) % n
+  }
+  return results
+}
 
-/**
- * Generates nonces for one curve, like OpenSSL's ECDSA_sign_setup. OpenSSL computes k and k·G, and this code computes the inverse. The
- * stock is refilled after the current turn's replies are sent, so an isolated signature does not wait for k·G.
- */
-export const ecdsaNonces = (curve: CurveName): (() => Nonce) => {
-  const { bytes, n, opensslName } = CURVES[curve]
-  const { batch, stock } = PLANS[curve]
+/** The x coordinate of k·G. `setPrivateKey` takes two fifths of the time of `generateKeys`, which sets up the curve for each key. */
+const baseMultiplier = ({ bytes, opensslName }: Curve): ((k: bigint) => bigint) => {
   const ecdh = createECDH(opensslName)
-  const nextBlind = blindsBelow(n, bytes)
-  const drafts: Array<Draft> = []
-  const ready: Array<Nonce> = []
-  let isScheduled = false
-
-  const draft = (): Draft => {
-    const point = ecdh.generateKeys()
-    const r = bytesToNumber(point.subarray(1, 1 + bytes)) % n
-    const blind = nextBlind()
-    if (r === 0n || blind === 0n) return draft()
-    return { r, blind, product: (bytesToNumber(ecdh.getPrivateKey()) * blind) % n }
+  return (k) => {
+    const scalar = numberToBytes(k, bytes)
+    ecdh.setPrivateKey(scalar)
+    scalar.fill(0)
+    return bytesToNumber(ecdh.getPublicKey().subarray(1, 1 + bytes))
   }
+}
 
-  const finish = (): void => {
-    const before: Array<bigint> = []
-    let product = 1n
-    for (const each of drafts) {
-      before.push(product)
-      product = (product * each.product) % n
-    }
-    let rest = modularInverse(product, n)
-    for (let each = drafts.pop(); each !== undefined; each = drafts.pop()) {
-      ready.push({ r: each.r, blind: each.blind, inverse: (rest * (before.pop() ?? 1n)) % n })
-      rest = (rest * each.product) % n
-    }
-  }
+/** Computes nonces, like OpenSSL's ECDSA_sign_setup. */
+export const ecdsaNonces = (name: CurveName, count: number): Array<Nonce> => {
+  const curve = CURVES[name]
+  const { n } = curve
+  const multiply = baseMultiplier(curve)
+  const ks = randomScalars(curve, count)
+  const blinds = randomScalars(curve, count)
+  const blinded = ks.map((k, i) => (k * (blinds[i] ?? 0n)) % n)
+  return inverses(blinded, n).map((inverse, i) => ({ r: multiply(ks[i] ?? 0n) % n, blind: blinds[i] ?? 0n, inverse }))
+}
 
-  const isShort = (): boolean => ready.length + drafts.length < stock
+/** The form in which nonces leave a thread: r ‖ blind ‖ inverse of each. */
+export const encodeNonces = (curve: CurveName, nonces: ReadonlyArray<Nonce>): Uint8Array => {
+  const { bytes } = CURVES[curve]
+  const numbers = nonces.flatMap(({ r, blind, inverse }) => [r, blind, inverse])
+  const all = new Uint8Array(numbers.length * bytes)
+  for (const [i, number] of numbers.entries()) all.set(numberToBytes(number, bytes), i * bytes)
+  return all
+}
 
-  const stockUp = (): void => {
-    isScheduled = false
-    for (let i = 0; i < DRAFTS_PER_TURN && isShort(); i++) drafts.push(draft())
-    if (drafts.length >= batch) finish()
-  }
-
-  return () => {
-    if (ready.length === 0) {
-      while (drafts.length < batch) drafts.push(draft())
-      finish()
-    }
-    const nonce = ready.pop()
-    if (nonce === undefined) throw new Error('invariant broken: finished drafts are nonces')
-    if (!isScheduled && isShort()) {
-      isScheduled = true
-      setImmediate(stockUp)
-    }
-    return nonce
-  }
+export const decodeNonces = (curve: CurveName, all: Uint8Array): Array<Nonce> => {
+  const { bytes } = CURVES[curve]
+  const numberAt = (place: number): bigint => bytesToNumber(all.subarray(place * bytes, (place + 1) * bytes))
+  return Array.from({ length: all.length / 3 / bytes }, (_, i) => ({
+    r: numberAt(3 * i),
+    blind: numberAt(3 * i + 1),
+    inverse: numberAt(3 * i + 2),
+  }))
 }

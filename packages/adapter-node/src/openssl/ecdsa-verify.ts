@@ -1,6 +1,5 @@
-import { createECDH, type ECDH } from 'node:crypto'
+import { createECDH, createPublicKey, hash, verify } from 'node:crypto'
 import { bytesToNumber, type Curve, type CurveName, CURVES, modularInverse, numberToBytes } from '@hsmlab/crypto'
-import { unlessThrown } from '@hsmlab/event-sourcing'
 import { digestNumber } from './ecdsa-sign.ts'
 
 type Point = Readonly<{ x: bigint; y: bigint }>
@@ -10,60 +9,47 @@ const pointOf = (bytes: Uint8Array): Point => {
   return { x: bytesToNumber(bytes.subarray(1, middle)), y: bytesToNumber(bytes.subarray(middle)) }
 }
 
-/**
- * Whether `x` is the x coordinate of `one` + `other`, without a division: with slope dy/dx it is
- * (dy² − (x₁ + x₂) dx²) / dx². The point at infinity has none.
- */
-const isSumAt = ({ p, a }: Curve, one: Point, other: Point, x: bigint): boolean => {
-  const isSame = one.x === other.x
-  if (isSame && one.y !== other.y) return false
-  const dx = isSame ? 2n * one.y : other.x - one.x
-  const dy = isSame ? 3n * one.x * one.x + a : other.y - one.y
-  const square = dx * dx
-  return (x * square - (dy * dy - (one.x + other.x) * square)) % p === 0n
+const modulo = (value: bigint, modulus: bigint): bigint => ((value % modulus) + modulus) % modulus
+
+/** The sum of two points with different x coordinates, in uncompressed form. */
+const sum = ({ p, bytes }: Curve, one: Point, other: Point): Uint8Array => {
+  const slope = (other.y - one.y) * modularInverse(modulo(other.x - one.x, p), p)
+  const x = modulo(slope * slope - one.x - other.x, p)
+  const y = modulo(slope * (one.x - x) - one.y, p)
+  return Buffer.concat([Uint8Array.of(4), numberToBytes(x, bytes), numberToBytes(y, bytes)])
 }
 
-/** The x coordinate of `factor` times a point with x coordinate `x`; `undefined` when the curve has no such point. */
-const multiplied = (ecdh: ECDH, { bytes }: Curve, factor: bigint, x: bigint): bigint | undefined => {
-  const compressed = new Uint8Array(1 + bytes)
-  compressed[0] = 2
-  compressed.set(numberToBytes(x, bytes), 1)
-  return unlessThrown(() => {
-    ecdh.setPrivateKey(numberToBytes(factor, bytes))
-    return bytesToNumber(ecdh.computeSecret(compressed))
-  })
+/** The `point` shifted by `factor`·G. `undefined` in the few cases that need more than the general formula of addition. */
+const shifted = (curve: Curve, point: Point, factor: bigint): Uint8Array | undefined => {
+  if (factor === 0n) return undefined
+  const ecdh = createECDH(curve.opensslName)
+  ecdh.setPrivateKey(numberToBytes(factor, curve.bytes))
+  const shift = pointOf(ecdh.getPublicKey())
+  return shift.x === point.x ? undefined : sum(curve, point, shift)
 }
 
 /**
- * Verifies an ECDSA signature of a precomputed digest. node:crypto cannot do that directly, so its ECDH is used: the signature is valid if
- * and only if (s/r)·R = Q + (e/r)·G for a point R whose x coordinate is r modulo n. Only the x coordinate of R is known. That suffices,
- * because −R gives the negative and ECDH compares x coordinates. `signature` is r ‖ s, and `point` must be on the curve.
+ * Verifies an ECDSA signature of a precomputed digest e, although node:crypto verifies only messages. The signature is valid for e under
+ * the key Q if and only if it is valid for any other digest e₀ under the key Q + ((e − e₀)/r)·G. So OpenSSL verifies a stand-in message
+ * under that key. `signature` is r ‖ s, and `point` must be on the curve.
  */
 export const ecdsaVerifyDigest = (
-  curve: CurveName,
+  name: CurveName,
   point: Uint8Array,
   digest: Uint8Array,
   signature: Uint8Array,
 ): boolean => {
-  const facts = CURVES[curve]
-  const { bits, bytes, n, p, opensslName } = facts
+  const curve = CURVES[name]
+  const { bits, bytes, n, opensslName: namedCurve } = curve
   const r = bytesToNumber(signature.subarray(0, bytes))
-  const s = bytesToNumber(signature.subarray(bytes))
-  if (r === 0n || s === 0n || r >= n || s >= n) return false
-
-  const ecdh = createECDH(opensslName)
-  const inverse = modularInverse(r, n)
-  const onG = (digestNumber(digest, bits) * inverse) % n
-  const onR = (s * inverse) % n
-  const publicPoint = pointOf(point)
-  const isTarget = (x: bigint): boolean => {
-    if (onG === 0n) return x === publicPoint.x
-    ecdh.setPrivateKey(numberToBytes(onG, bytes))
-    return isSumAt(facts, publicPoint, pointOf(ecdh.getPublicKey()), x)
+  if (r === 0n || r >= n) return false
+  // At most three stand-ins have no shifted key.
+  for (let attempt = 0; ; attempt += 1) {
+    const standIn = Uint8Array.of(attempt)
+    const difference = digestNumber(digest, bits) - digestNumber(hash('sha256', standIn, 'buffer'), bits)
+    const shiftedPoint = shifted(curve, pointOf(point), modulo(difference * modularInverse(r, n), n))
+    if (shiftedPoint === undefined) continue
+    const key = createPublicKey({ key: shiftedPoint, format: 'raw-public', asymmetricKeyType: 'ec', namedCurve })
+    return verify('sha256', standIn, { key, dsaEncoding: 'ieee-p1363' }, signature)
   }
-  for (let x = r; x < p; x += n) {
-    const found = multiplied(ecdh, facts, onR, x)
-    if (found !== undefined && isTarget(found)) return true
-  }
-  return false
 }

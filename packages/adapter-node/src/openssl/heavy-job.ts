@@ -1,11 +1,19 @@
-import { constants, createPublicKey, diffieHellman, type KeyObject, privateDecrypt, sign, verify } from 'node:crypto'
+import {
+  constants,
+  createPublicKey,
+  diffieHellman,
+  type KeyObject,
+  privateDecrypt,
+  randomBytes,
+  sign,
+  verify,
+} from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import {
   ABOVE_MODULUS,
   type CryptoResult,
   type CurveName,
   ecSpki,
-  type MlDsaInput,
   type MlDsaParameterSet,
   SIGNATURE_INVALID,
   verdict,
@@ -13,14 +21,13 @@ import {
 import { ed25519phSign, ed25519phVerify, mlDsaSign, mlDsaVerify } from '@hsmlab/crypto/noble/signatures'
 import { refuse } from '@hsmlab/pkcs11'
 import { plain } from './bytes.ts'
-import { ecdsaSignDigest } from './ecdsa-sign.ts'
+import { ecdsaNonces, encodeNonces } from './ecdsa-nonces.ts'
 import { ecdsaVerifyDigest } from './ecdsa-verify.ts'
 
 /** A computation of more than 100 µs, in a form that can be sent to another thread. */
 export type HeavyJob =
   | Readonly<{ _tag: 'rsa-private'; key: KeyObject; block: Uint8Array }>
-  | Readonly<{ _tag: 'ecdsa-sign-digest'; curve: CurveName; privateKey: bigint; digest: Uint8Array }>
-  | Readonly<{ _tag: 'ecdsa-sign'; key: KeyObject; hash: string; message: Uint8Array }>
+  | Readonly<{ _tag: 'ecdsa-nonces'; curve: CurveName; count: number }>
   | Readonly<{
       _tag: 'ecdsa-verify-digest'
       curve: CurveName
@@ -32,20 +39,14 @@ export type HeavyJob =
   | Readonly<{ _tag: 'ecdh'; key: KeyObject; curve: CurveName; point: Uint8Array }>
   | Readonly<{ _tag: 'ed25519ph-sign'; seed: Uint8Array; digest: Uint8Array }>
   | Readonly<{ _tag: 'ed25519ph-verify'; publicKey: Uint8Array; digest: Uint8Array; signature: Uint8Array }>
+  | Readonly<{ _tag: 'ml-dsa-sign'; key: KeyObject; message: Uint8Array }>
+  | Readonly<{ _tag: 'ml-dsa-verify'; key: KeyObject; message: Uint8Array; signature: Uint8Array }>
+  | Readonly<{ _tag: 'ml-dsa-sign-mu'; parameterSet: MlDsaParameterSet; secretKey: Uint8Array; mu: Uint8Array }>
   | Readonly<{
-      _tag: 'ml-dsa-sign'
-      parameterSet: MlDsaParameterSet
-      secretKey: Uint8Array
-      kind: MlDsaInput
-      input: Uint8Array
-      entropy: Uint8Array
-    }>
-  | Readonly<{
-      _tag: 'ml-dsa-verify'
+      _tag: 'ml-dsa-verify-mu'
       parameterSet: MlDsaParameterSet
       publicKey: Uint8Array
-      kind: MlDsaInput
-      input: Uint8Array
+      mu: Uint8Array
       signature: Uint8Array
     }>
 
@@ -92,10 +93,8 @@ const compute = (job: HeavyJob): CryptoResult => {
   switch (job._tag) {
     case 'rsa-private':
       return rsaPrivate(job.key, job.block)
-    case 'ecdsa-sign-digest':
-      return E.right(ecdsaSignDigest(job.curve, job.privateKey, job.digest))
-    case 'ecdsa-sign':
-      return E.right(plain(sign(job.hash, job.message, { key: job.key, dsaEncoding })))
+    case 'ecdsa-nonces':
+      return E.right(encodeNonces(job.curve, ecdsaNonces(job.curve, job.count)))
     case 'ecdsa-verify-digest':
       return verdict(ecdsaVerifyDigest(job.curve, job.point, job.digest, job.signature))
     case 'ecdsa-verify':
@@ -107,9 +106,13 @@ const compute = (job: HeavyJob): CryptoResult => {
     case 'ed25519ph-verify':
       return verdict(ed25519phVerify(job.publicKey, job.digest, job.signature))
     case 'ml-dsa-sign':
-      return E.right(mlDsaSign(job.parameterSet, job.secretKey, job.kind, job.input, job.entropy))
+      return E.right(plain(sign(null, job.message, job.key)))
     case 'ml-dsa-verify':
-      return verdict(mlDsaVerify(job.parameterSet, job.publicKey, job.kind, job.input, job.signature))
+      return verdict(verify(null, job.message, job.key, job.signature))
+    case 'ml-dsa-sign-mu':
+      return E.right(mlDsaSign(job.parameterSet, job.secretKey, 'mu', job.mu, randomBytes(32)))
+    case 'ml-dsa-verify-mu':
+      return verdict(mlDsaVerify(job.parameterSet, job.publicKey, 'mu', job.mu, job.signature))
   }
 }
 

@@ -3,7 +3,7 @@ import { createSecretKey } from 'node:crypto'
 import { type CryptoEngine, cryptoEngine, type MacKey } from '@hsmlab/crypto'
 import { systemRandom } from '../random.ts'
 import { opensslAesKey, opensslBlockCipher } from './aes-key.ts'
-import { borrowedSignatures } from './borrowed-signatures.ts'
+import { opensslMlDsa } from './ml-dsa-keys.ts'
 import { workerPool } from './worker-pool.ts'
 import { opensslEc } from './ec-keys.ts'
 import { opensslHash, opensslHmac, opensslStartHash } from './hash.ts'
@@ -38,7 +38,12 @@ export const opensslEngine = ({ workers }: OpensslEngineOptions = {}): OpensslEn
     ...opensslPrimitives(),
     ...opensslEc(threads),
     ...opensslRsa(threads),
-    ...borrowedSignatures(threads),
+    // node:crypto lacks Ed25519ph, so noble computes it.
+    ed25519ph: {
+      sign: (seed, digest) => threads.run({ _tag: 'ed25519ph-sign', seed, digest }),
+      verify: (publicKey, digest, signature) => threads.run({ _tag: 'ed25519ph-verify', publicKey, digest, signature }),
+    },
+    mlDsa: opensslMlDsa(threads),
     name: 'openssl',
     randomBytes: systemRandom.bytes,
     hash: opensslHash,

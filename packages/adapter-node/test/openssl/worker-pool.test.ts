@@ -47,7 +47,7 @@ test('a block that is not below the modulus is bad data, on any thread', async (
 test('a job that OpenSSL refuses gives a device error and does not break the thread', async (t) => {
   const threads = workerPool(1)
   t.teardown(threads.close)
-  const refused = { _tag: 'ecdsa-sign', key, hash: 'no such hash', message: block(1) } as const
+  const refused = { _tag: 'ecdh', key, curve: 'secp256r1', point: block(1) } as const
   const results = await Promise.all([threads.run(refused), threads.run(job(1)), threads.run(refused)])
   t.deepEqual(
     results.map((result) => (result._tag === 'Left' ? result.left._tag : 'CKR_OK')),

@@ -41,12 +41,7 @@ export const nobleEcPoint = (curve: CurveName, scalar: Uint8Array): Uint8Array =
 const leftmost = (curve: CurveName, digest: Uint8Array): Uint8Array => digest.subarray(0, CURVES[curve].bytes)
 
 /** Deterministic nonces (RFC 6979), hedged with 32 bytes of `random` (§3.6). The same seed gives the same signature. */
-export const nobleEcPrivateKey = (
-  curve: CurveName,
-  scalar: Uint8Array,
-  hash: Hash,
-  random: RandomBytes,
-): EcPrivateKey => {
+export const nobleEcPrivateKey = (curve: CurveName, scalar: Uint8Array, random: RandomBytes): EcPrivateKey => {
   const secret = Uint8Array.from(scalar)
   const signDigest: EcPrivateKey['signDigest'] = (digest) =>
     E.right(
@@ -54,7 +49,6 @@ export const nobleEcPrivateKey = (
     )
   return {
     signDigest,
-    signMessage: (name, message) => signDigest(hash(name, message)),
     agree: (point) => E.right(NOBLE[curve].getSharedSecret(secret, point).slice(1)),
     close: () => void secret.fill(0),
   }

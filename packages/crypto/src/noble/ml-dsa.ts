@@ -1,11 +1,15 @@
 import { ml_dsa44, ml_dsa65, ml_dsa87 } from '@noble/post-quantum/ml-dsa.js'
 import type { MlDsaParameterSet } from '../engine.ts'
-import type { MlDsa, MlDsaInput } from '../processor/backend.ts'
+import type { MlDsaInput } from '../processor/backend.ts'
 import { unlessRefused } from './unless-refused.ts'
 
 const ML_DSA = { 'ML-DSA-44': ml_dsa44, 'ML-DSA-65': ml_dsa65, 'ML-DSA-87': ml_dsa87 }
 
-export const mlDsaKeysOf: MlDsa['keysOf'] = (parameterSet, seed) => ML_DSA[parameterSet].keygen(seed.slice())
+/** FIPS 204 §6.1. */
+export const mlDsaKeysOf = (
+  parameterSet: MlDsaParameterSet,
+  seed: Uint8Array,
+): Readonly<{ secretKey: Uint8Array; publicKey: Uint8Array }> => ML_DSA[parameterSet].keygen(seed.slice())
 
 /** `entropy`: the 32 random bytes that hedge a signature (FIPS 204 §3.4). */
 export const mlDsaSign = (

@@ -51,7 +51,7 @@ export const nobleBackend = ({ random, rsaKeys = [] }: NobleEngineOptions): Cryp
       const key = Uint8Array.from(value)
       return { mac: (name, message) => nobleHmac(name, key, message), close: () => void key.fill(0) }
     },
-    openEcPrivate: (curve, scalar) => nobleEcPrivateKey(curve, scalar, nobleHash, random.bytes),
+    openEcPrivate: (curve, scalar) => nobleEcPrivateKey(curve, scalar, random.bytes),
     openEcPublic: (curve, point) => nobleEcPublicKey(curve, point, nobleHash),
     openRsaPrivate: nobleRsaPrivateKey,
     openRsaPublic: nobleRsaPublicKey,
@@ -61,9 +61,15 @@ export const nobleBackend = ({ random, rsaKeys = [] }: NobleEngineOptions): Cryp
       verify: (publicKey, digest, signature) => verdict(ed25519phVerify(publicKey, digest, signature)),
     },
     mlDsa: {
-      keysOf: mlDsaKeysOf,
-      sign: (set, secretKey, kind, input) => E.right(mlDsaSign(set, secretKey, kind, input, random.bytes(32))),
-      verify: (...signed) => verdict(mlDsaVerify(...signed)),
+      publicKeyOf: (set, seed) => mlDsaKeysOf(set, seed).publicKey,
+      openPrivate: (set, seed) => {
+        const { secretKey } = mlDsaKeysOf(set, seed)
+        return {
+          sign: (kind, input) => E.right(mlDsaSign(set, secretKey, kind, input, random.bytes(32))),
+          close: () => void secretKey.fill(0),
+        }
+      },
+      openPublic: (set, publicKey) => ({ verify: (...signed) => verdict(mlDsaVerify(set, publicKey, ...signed)) }),
     },
   }
 }

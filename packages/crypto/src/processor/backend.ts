@@ -50,7 +50,6 @@ export interface AesKey extends BlockCipherKey, MacKey {
 /** Signatures are r s, each as wide as the order. A digest longer than the order is cut as FIPS 186-5 §6.4.1 says. */
 export interface EcPrivateKey {
   readonly signDigest: (digest: Uint8Array) => MaybePromise<CryptoResult>
-  readonly signMessage: (hash: HashName, message: Uint8Array) => MaybePromise<CryptoResult>
   /** ECDH: the x coordinate of the product with a point that lies on the curve, as wide as the field. */
   readonly agree: (point: Uint8Array) => MaybePromise<CryptoResult>
   readonly close: () => void
@@ -81,26 +80,22 @@ export interface Ed25519Prehashed {
 /** The signed input: the message with an empty context (FIPS 204 §5.2), or the 64-byte µ computed from it (§6.2). */
 export type MlDsaInput = 'message' | 'mu'
 
-/** Hedged ML-DSA. The caller has checked the signature length. */
+/** Its signatures are hedged (FIPS 204 §3.4). */
+export interface MlDsaPrivateKey {
+  readonly sign: (kind: MlDsaInput, input: Uint8Array) => MaybePromise<CryptoResult>
+  readonly close: () => void
+}
+
+/** The caller has checked the signature length. */
+export interface MlDsaPublicKey {
+  readonly verify: (kind: MlDsaInput, input: Uint8Array, signature: Uint8Array) => MaybePromise<CryptoResult>
+}
+
+/** A seed is the 32 bytes of ξ (FIPS 204 §6.1). The caller has checked the lengths of keys. */
 export interface MlDsa {
-  /** FIPS 204 §6.1, from the 32 bytes of ξ. */
-  readonly keysOf: (
-    parameterSet: MlDsaParameterSet,
-    seed: Uint8Array,
-  ) => Readonly<{ secretKey: Uint8Array; publicKey: Uint8Array }>
-  readonly sign: (
-    parameterSet: MlDsaParameterSet,
-    secretKey: Uint8Array,
-    kind: MlDsaInput,
-    input: Uint8Array,
-  ) => MaybePromise<CryptoResult>
-  readonly verify: (
-    parameterSet: MlDsaParameterSet,
-    publicKey: Uint8Array,
-    kind: MlDsaInput,
-    input: Uint8Array,
-    signature: Uint8Array,
-  ) => MaybePromise<CryptoResult>
+  readonly publicKeyOf: (parameterSet: MlDsaParameterSet, seed: Uint8Array) => Uint8Array
+  readonly openPrivate: (parameterSet: MlDsaParameterSet, seed: Uint8Array) => MlDsaPrivateKey
+  readonly openPublic: (parameterSet: MlDsaParameterSet, publicKey: Uint8Array) => MlDsaPublicKey
 }
 
 /**
@@ -129,5 +124,5 @@ export interface CryptoBackend extends Primitives {
 }
 
 /** Applies `change` to a value immediately, or to a promise when it resolves. */
-export const andThen = <A, B>(value: MaybePromise<A>, change: (value: A) => B): MaybePromise<B> =>
+export const andThen = <A, B>(value: MaybePromise<A>, change: (value: A) => MaybePromise<B>): MaybePromise<B> =>
   value instanceof Promise ? value.then(change) : change(value)

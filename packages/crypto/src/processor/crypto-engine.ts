@@ -128,7 +128,7 @@ export const cryptoEngine = (backend: CryptoBackend): CryptoEngine => {
     generateRsa: backend.generateRsa,
     generateMlDsa: (parameterSet) => {
       const seed = backend.randomBytes(ML_DSA_SEED_BYTES)
-      return { seed, publicKey: backend.mlDsa.keysOf(parameterSet, seed).publicKey }
+      return { seed, publicKey: backend.mlDsa.publicKeyOf(parameterSet, seed) }
     },
     publicHalf: (material) => publicHalf(backend, material),
     open,

@@ -14,6 +14,8 @@ import type {
   EcPrivateKey,
   EcPublicKey,
   MacKey,
+  MlDsaPrivateKey,
+  MlDsaPublicKey,
   RsaPrivateKey,
   RsaPublicKey,
 } from './backend.ts'
@@ -29,8 +31,8 @@ export type Handle =
   | Readonly<{ _tag: 'rsa-public'; bits: number; modulusBytes: number; key: RsaPublicKey }>
   | Readonly<{ _tag: 'ed25519-private'; bits: number; seed: Uint8Array }>
   | Readonly<{ _tag: 'ed25519-public'; bits: number; publicKey: Uint8Array }>
-  | Readonly<{ _tag: 'ml-dsa-private'; bits: number; parameterSet: MlDsaParameterSet; secretKey: Uint8Array }>
-  | Readonly<{ _tag: 'ml-dsa-public'; bits: number; parameterSet: MlDsaParameterSet; publicKey: Uint8Array }>
+  | Readonly<{ _tag: 'ml-dsa-private'; bits: number; parameterSet: MlDsaParameterSet; key: MlDsaPrivateKey }>
+  | Readonly<{ _tag: 'ml-dsa-public'; bits: number; parameterSet: MlDsaParameterSet; key: MlDsaPublicKey }>
 
 type OpenResult = E.Either<Rejection, Handle>
 
@@ -120,17 +122,17 @@ const openMlDsa = (
   const bits = publicKeyBytes * 8
   if (material._tag === 'ml-dsa-private') {
     if (material.seed.length !== KEY_BYTES) return INVALID
-    const { secretKey } = backend.mlDsa.keysOf(parameterSet, material.seed)
-    return E.right({ _tag: material._tag, bits, parameterSet, secretKey })
+    const key = backend.mlDsa.openPrivate(parameterSet, material.seed)
+    return E.right({ _tag: material._tag, bits, parameterSet, key })
   }
-  const publicKey = Uint8Array.from(material.publicKey)
-  return publicKey.length === publicKeyBytes ? E.right({ _tag: material._tag, bits, parameterSet, publicKey }) : INVALID
+  if (material.publicKey.length !== publicKeyBytes) return INVALID
+  const key = backend.mlDsa.openPublic(parameterSet, Uint8Array.from(material.publicKey))
+  return E.right({ _tag: material._tag, bits, parameterSet, key })
 }
 
 /** Wipes the key material where possible. */
 export const closeHandle = (handle: Handle): void => {
   if ('seed' in handle) handle.seed.fill(0)
-  if ('secretKey' in handle) handle.secretKey.fill(0)
   if ('key' in handle && 'close' in handle.key) handle.key.close()
 }
 

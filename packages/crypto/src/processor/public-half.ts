@@ -26,9 +26,7 @@ export const publicHalf = (backend: CryptoBackend, material: KeyMaterial): Publi
       return { _tag: 'ed25519-public', publicKey: backend.ed25519.publicKey(material.seed) }
     case 'ml-dsa-private': {
       const { parameterSet, seed } = material
-      const { publicKey, secretKey } = backend.mlDsa.keysOf(parameterSet, seed)
-      secretKey.fill(0)
-      return { _tag: 'ml-dsa-public', parameterSet, publicKey }
+      return { _tag: 'ml-dsa-public', parameterSet, publicKey: backend.mlDsa.publicKeyOf(parameterSet, seed) }
     }
   }
 }

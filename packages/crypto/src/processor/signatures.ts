@@ -42,7 +42,7 @@ export const signWith = (
   switch (handle._tag) {
     case 'ec-private':
       if (algorithm !== 'ecdsa') return WRONG_KEY
-      if (hash !== undefined) return handle.key.signMessage(hash, message)
+      if (hash !== undefined) return handle.key.signDigest(backend.hash(hash, message))
       return message.length === 0 ? NO_DIGEST : handle.key.signDigest(message)
     case 'rsa-private':
       return signRsa(backend, handle, facts, parameter, message)
@@ -51,7 +51,7 @@ export const signWith = (
     case 'ml-dsa-private': {
       const kind = mlDsaInput(algorithm)
       if (!isMlDsaInput(kind, message)) return notMu(message)
-      return backend.mlDsa.sign(handle.parameterSet, handle.secretKey, kind, message)
+      return handle.key.sign(kind, message)
     }
     default: {
       const mac = macOf(handle, facts, message)
@@ -89,7 +89,7 @@ export const verifyWith = (
       if (!isMlDsaInput(kind, message)) return notMu(message)
       if (signature.length !== ML_DSA_SIGNATURE_BYTES[handle.parameterSet])
         return signatureLengthRange(signature.length, ML_DSA_SIGNATURE_BYTES[handle.parameterSet])
-      return backend.mlDsa.verify(handle.parameterSet, handle.publicKey, kind, message, signature)
+      return handle.key.verify(kind, message, signature)
     }
     default: {
       const mac = macOf(handle, facts, message)

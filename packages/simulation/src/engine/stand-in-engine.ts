@@ -156,7 +156,6 @@ const ec = (hash: CryptoBackend['hash']): Pick<CryptoBackend, 'openEcPrivate' | 
       return {
         agree: (other) => E.right(p256.getSharedSecret(scalar, other).slice(1)),
         signDigest,
-        signMessage: (name, message) => signDigest(hash(name, message)),
         close: () => undefined,
       }
     },
