@@ -35,13 +35,15 @@ export const unsent = (why: Rejection): AskResult<never> => E.left({ failure: wh
 const outcomeOf = (
   cluster: Cluster,
   link: Link,
-  request: Pick<Ask, 'operation' | 'body' | 'secret'>,
+  { operation, body, secret }: Pick<Ask, 'operation' | 'body' | 'secret'>,
   { session, silenceTimeout, within = CALL_MILLIS, excess }: AskOptions,
 ): Promise<Outcome> =>
   new Promise((resolve) =>
     post(cluster, link, {
       _tag: 'ask',
-      ...request,
+      operation,
+      body,
+      secret,
       session,
       silenceTimeout,
       resolve,

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type * as t from 'io-ts'
-import { canonicalJson, decodeQuickly, type Json, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
+import { roomFor } from '@hsmlab/crypto'
+import { canonicalJson, decodeQuickly, type Json, parseJsonBytes, utf8Bytes, utf8Into } from '@hsmlab/event-sourcing'
 
 /** Turns a value into the body of a request or reply, and back. `decode` gives `undefined` for a malformed body. */
 export type BodyCodec<A> = Readonly<{
@@ -21,11 +22,16 @@ export const json = <A>(codec: t.Type<A, unknown>): BodyCodec<A> => ({
 })
 
 /**
- * JSON for a large value whose members are exactly those of the codec. It is serialized directly, which takes a fifth of the time, and
+ * JSON for a large or frequent value whose members are exactly those of the codec. It is serialized directly, which takes a fifth of the time, and
  * decoded like `json`.
  */
 export const jsonAsItIs = <A>(codec: t.Type<A, unknown>): BodyCodec<A> => ({
-  encode: (value) => utf8Bytes(JSON.stringify(value)),
+  encode: (value) => {
+    const text = JSON.stringify(value)
+    const { bytes, at } = roomFor(text.length)
+    const body = bytes.subarray(at, at + text.length)
+    return utf8Into(text, body) ? body : utf8Bytes(text)
+  },
   decode: json(codec).decode,
 })
 

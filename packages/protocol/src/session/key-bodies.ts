@@ -38,17 +38,17 @@ const Generation = {
 const WithQuorum = t.exact(t.partial({ quorum: KeyQuorum }))
 
 export const GENERATE_KEY = {
-  request: json(t.intersection([t.strict({ ...Generation, template: KeyTemplate }), WithQuorum])),
-  reply: json(t.strict({ key: KeyView })),
+  request: jsonAsItIs(t.intersection([t.strict({ ...Generation, template: KeyTemplate }), WithQuorum])),
+  reply: jsonAsItIs(t.strict({ key: KeyView })),
 }
 export const GENERATE_KEY_PAIR = {
-  request: json(
+  request: jsonAsItIs(
     t.intersection([
       t.strict({ ...Generation, publicTemplate: KeyTemplate, privateTemplate: KeyTemplate }),
       WithQuorum,
     ]),
   ),
-  reply: json(t.strict({ publicKey: KeyView, privateKey: KeyView })),
+  reply: jsonAsItIs(t.strict({ publicKey: KeyView, privateKey: KeyView })),
 }
 
 /**
@@ -56,7 +56,7 @@ export const GENERATE_KEY_PAIR = {
  * order, and the attributes of at most the first `limit`. `among`: only these handles, in ascending order. `keysOnly`: no certificates.
  */
 export const FIND_KEYS = {
-  request: json(
+  request: jsonAsItIs(
     struct(
       { filter: KeyFilter, after: t.number, limit: t.number },
       { among: t.readonlyArray(KeyHandleCodec), keysOnly: t.boolean },
@@ -71,8 +71,8 @@ export const FIND_KEYS = {
   ),
 }
 export const GET_KEY = {
-  request: json(t.strict({ handle: KeyHandleCodec })),
-  reply: json(t.strict({ key: KeyView })),
+  request: jsonAsItIs(t.strict({ handle: KeyHandleCodec })),
+  reply: jsonAsItIs(t.strict({ key: KeyView })),
 }
 export const EXTRACT_KEY = {
   request: json(t.strict({ handle: KeyHandleCodec })),
@@ -85,7 +85,7 @@ export const INSERT_KEY = {
 
 /** The first HSM gets no `tombstone`, so it creates and returns one. The client sends that tombstone to the other HSMs. */
 export const DESTROY_KEY = {
-  request: json(
+  request: jsonAsItIs(
     struct({ commandId: CommandIdCodec, handle: KeyHandleCodec }, { tombstone: Tombstone, seen: StampCodec }),
   ),
   reply: json(t.exact(t.partial({ tombstone: Tombstone }))),
