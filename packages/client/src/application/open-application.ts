@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { Mechanism, Rejection } from '@hsmlab/pkcs11'
 import { LENIENT } from '@hsmlab/ports'
@@ -55,12 +56,19 @@ const closeApplication = async (application: ApplicationState): Promise<void> =>
   cluster.applications.delete(application)
 }
 
+/** Programs read a key's attributes one by one. An HSM answers each read, but a reply that equals the previous one is not decoded again. */
+const latestReads = new WeakMap<ApplicationState, Readonly<{ body: Uint8Array; key: KeyView }>>()
+
 const getKey = async (application: ApplicationState, handle: KeyHandle): ClientResult<KeyView> => {
   const { request, reply } = OPERATIONS.getKey
   const answer = await call(application, OPERATION.getKey, handle, request.encode({ handle }))
   if (E.isLeft(answer)) return answer
+  const latest = latestReads.get(application)
+  if (latest !== undefined && equalBytes(latest.body, answer.right)) return E.right(latest.key)
   const read = reply.decode(answer.right)
-  return read === undefined ? E.left(garbageFailure) : E.right(read.key)
+  if (read === undefined) return E.left(garbageFailure)
+  latestReads.set(application, { body: new Uint8Array(answer.right), key: read.key })
+  return E.right(read.key)
 }
 
 const cryptoCall = (

@@ -64,6 +64,8 @@ export const createObjectTable = (firstObject: number): ObjectTable => {
 
   const remember: ObjectTable['remember'] = ({ handle, attributes }, session) => {
     const object = first + handle
+    const known = byObject.get(object)
+    if (known?.attributes === attributes) return known
     const shape = keyShape(attributes)
     const entry: KnownObject = {
       object,
@@ -71,7 +73,7 @@ export const createObjectTable = (firstObject: number): ObjectTable => {
       attributes,
       shape,
       kind: shape?.kind ?? kindOf(attributes),
-      session: byObject.get(object)?.session ?? session,
+      session: known?.session ?? session,
     }
     byObject.set(object, entry)
     if (entry.session !== 0) ofSessions.add(object)

@@ -67,10 +67,25 @@ export const findView = (core: HsmCore, session: Session, handle: KeyHandle): Ke
 
 export const NO_KEY = E.left(NO_OBJECT)
 
+/**
+ * The latest reply of each session, because programs read a key's attributes one by one. Every change of a key replaces its record, and
+ * every login replaces the user. A repeated reply is encoded only once.
+ */
+const latestReads = new WeakMap<
+  Session,
+  Readonly<{ record: Viewable; user: Session['user']; reply: ReplyOf<'getKey'> }>
+>()
+
 export const getKey: Handler<'getKey'> = (core, session, { handle }) =>
   whenSettled(core, () => {
+    const record = session.keys.get(handle) ?? core.log.state.keys.get(handle)
+    const latest = latestReads.get(session)
+    if (latest !== undefined && latest.record === record && latest.user === session.user) return E.right(latest.reply)
     const key = findView(core, session, handle)
-    return key === undefined ? NO_KEY : E.right({ key })
+    if (key === undefined) return NO_KEY
+    const reply = { key }
+    if (record !== undefined) latestReads.set(session, { record, user: session.user, reply })
+    return E.right(reply)
   })
 
 /** Like `matches`, without a copy of the key's attributes. */

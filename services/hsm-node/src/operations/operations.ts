@@ -70,6 +70,16 @@ type Row = Bodies<unknown, unknown> & OperationRules
 type Route = OperationRules &
   Readonly<{ answer: (core: HsmCore, origin: string | Session, body: Uint8Array) => Answer | Promise<Answer> }>
 
+/** For a handler that repeats its replies. A body is kept as long as the handler keeps its reply. */
+const oncePerReply = (encode: (reply: unknown) => Uint8Array): typeof encode => {
+  const bodies = new WeakMap<object, Uint8Array>()
+  return (reply) => {
+    const body = bodies.get(reply as object) ?? encode(reply)
+    bodies.set(reply as object, body)
+    return body
+  }
+}
+
 /** This is the hot path of every signature. A reply that is already bytes needs no copy and no extra promise. */
 const routeOf = (name: OperationName): Route => {
   const { request: requests, reply, ...rules } = OPERATIONS[name] as unknown as Row
@@ -77,7 +87,8 @@ const routeOf = (name: OperationName): Route => {
   // A repeated command gets its original reply, even after a logout. The domain checks the role for new commands.
   const asker = rules.retry === 'logged' ? 'session' : rules.asker
   const isBytes = reply === (BYTES as unknown)
-  const encoded = (result: Result): Answer => (E.isLeft(result) ? result : E.right(reply.encode(result.right)))
+  const encode = name === 'getKey' ? oncePerReply(reply.encode) : reply.encode
+  const encoded = (result: Result): Answer => (E.isLeft(result) ? result : E.right(encode(result.right)))
 
   const handle = (core: HsmCore, origin: string | Session, request: unknown): Answer | Promise<Answer> => {
     const refused = typeof origin === 'string' ? undefined : refusalOf(asker, origin)

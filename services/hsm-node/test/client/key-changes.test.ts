@@ -149,3 +149,25 @@ test('a retried change is applied once, and a change from another cluster is ref
   t.is(forged.ckr, 'CKR_FUNCTION_FAILED')
   await cluster.close()
 })
+
+test('a repeated read shows each change at once, and no key after a logout or a deletion', async (t) => {
+  const cluster = await realCluster()
+  const { settled } = cluster
+  const [reader, writer, leaver] = [await cluster.loggedIn(), await cluster.loggedIn(), await cluster.loggedIn()]
+  const handle = await makeAes(cluster, writer)
+  /** Reads twice from each HSM. */
+  const labelsFor = async (application: Application): Promise<ReadonlyArray<string | undefined>> => {
+    const labels = new Set<string | undefined>()
+    for (let i = 0; i < 6; i += 1) labels.add((await attributesOf(cluster, application, handle))?.CKA_LABEL)
+    return [...labels]
+  }
+  for (const name of ['one', 'two']) {
+    t.deepEqual(await settled(writer.changeKey(handle, label(name))), DONE)
+    for (const each of [reader, leaver]) t.deepEqual(await labelsFor(each), [toBase64(utf8Bytes(name))])
+  }
+  t.deepEqual(await settled(leaver.logout()), DONE)
+  t.deepEqual(await labelsFor(leaver), [undefined])
+  t.deepEqual(await settled(writer.destroyKey(handle)), DONE)
+  t.deepEqual(await labelsFor(reader), [undefined])
+  await cluster.close()
+})
