@@ -22,6 +22,8 @@ void message_end(message_t *message) {
 /* Avoids realloc, which would leave an unwiped copy in memory. */
 static bool grow(message_t *message, size_t wanted) {
   size_t room = message->room * 2 > wanted ? message->room * 2 : wanted;
+  /* A long input is followed by a few short values, which should not cause another copy. */
+  room += MESSAGE_SMALL;
   uint8_t *bytes = message->failed ? NULL : malloc(room);
   if (bytes == NULL) {
     message->failed = true;

@@ -74,7 +74,10 @@ export const createFrameReader = (hasNotices = false): FrameReader => {
 
   const keep = (chunk: Uint8Array): void => {
     if (filled + chunk.length > pending.length) {
-      const grown = new Uint8Array(Math.max(256, (filled + chunk.length) * 2))
+      // A long frame gets its whole buffer at once, because every growth copies and wipes the bytes so far.
+      const size = sizeAt(new DataView(pending.buffer), 0, filled)
+      const fits = size >= filled + chunk.length && size <= FRAME_HEADER_SIZE + OPTIONS_SIZE_MAX + BODY_SIZE_MAX
+      const grown = new Uint8Array(fits ? size : Math.max(256, (filled + chunk.length) * 2))
       grown.set(pending.subarray(0, filled))
       // The old buffer is wiped, because it may contain a PIN.
       pending.fill(0)
