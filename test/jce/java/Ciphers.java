@@ -30,6 +30,24 @@ class Ciphers extends Checks {
     return all.toByteArray();
   }
 
+  private static byte[] streamed(Cipher cipher, byte[] data) throws Exception {
+    return new CipherInputStream(new ByteArrayInputStream(data), cipher).readAllBytes();
+  }
+
+  /** A stream returns what its source has supplied so far, and a program's own updates return their blocks at once. */
+  private static void holdsNothingBack(String name, SecretKey key, int length) throws Exception {
+    Cipher seals = cipher(name, HSM, Cipher.ENCRYPT_MODE, key, name.contains("ECB") ? null : new IvParameterSpec(new byte[16]));
+    ByteArrayInputStream source = new ByteArrayInputStream(bytes(length)) {
+      @Override
+      public synchronized int read(byte[] into, int at, int room) {
+        if (available() == 0) throw new IllegalStateException("The stream waits for more input");
+        return super.read(into, at, room);
+      }
+    };
+    same(length, new CipherInputStream(source, seals).readNBytes(new byte[length], 0, length));
+    for (int i = 0; i < 3; i++) same(512, seals.update(new byte[512]).length);
+  }
+
   private static void compare(String name, SecretKey key, int length) throws Exception {
     // The counter of CTR overflows.
     byte[] start = new byte[name.startsWith("AES") ? 16 : 8];
@@ -41,8 +59,10 @@ class Ciphers extends Checks {
     same(sealed.length, seals.getOutputSize(length));
     same(sealed, seals.doFinal(data));
     same(sealed, inParts(seals, data));
+    same(sealed, streamed(seals, data));
     Cipher opens = cipher(name, HSM, Cipher.DECRYPT_MODE, key, iv);
     same(data, inParts(opens, sealed));
+    same(data, streamed(opens, sealed));
     if (length > 0) refused(ShortBufferException.class, () -> opens.doFinal(sealed, 0, sealed.length, new byte[length - 1]));
     byte[] exact = new byte[length];
     same(length, opens.doFinal(sealed, 0, sealed.length, exact));
@@ -53,7 +73,8 @@ class Ciphers extends Checks {
     for (String mode : modes) {
       String name = key.getAlgorithm() + "/" + mode;
       boolean isWhole = mode.endsWith("NoPadding") && !mode.startsWith("CTR");
-      for (int length : isWhole ? new int[] {0, 16, 70_000} : new int[] {0, 1, 16, 70_001}) {
+      if (name.startsWith("AES")) check(name + " in time", () -> holdsNothingBack(name, key, mode.endsWith("NoPadding") ? 2048 : 2064));
+      for (int length : isWhole ? new int[] {0, 16, 70_000} : new int[] {0, 1, 16, 2048, 70_001}) {
         check(name + " with " + length + " bytes", () -> compare(name, key, length));
       }
     }

@@ -23,7 +23,7 @@ record Blocks(CipherScheme scheme, boolean isSealing, Call call, byte[] iv, byte
   record Step(byte[] output, Blocks next) {}
 
   /** One call accepts about 16 KB. This value is a multiple of all block sizes. */
-  private static final int PART = 16_000;
+  static final int PART = 16_000;
 
   /** The output size of `update` for `length` more input bytes. The last block is held back while it may be padding. */
   int updateSize(int length) {

@@ -21,6 +21,7 @@ import java.security.spec.AlgorithmParameterSpec;
 import java.util.Arrays;
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
+import javax.crypto.CipherInputStream;
 import javax.crypto.CipherSpi;
 import javax.crypto.IllegalBlockSizeException;
 import javax.crypto.ShortBufferException;
@@ -31,9 +32,12 @@ final class HsmCipher extends CipherSpi {
   private static final int WRAP_ROOM = 16;
   /** From "Known issues for the JCE SDK". The HSMs take a little more. */
   private static final int GCM_BYTES_MAX = 16_000;
+  /** CipherInputStream passes its input in pieces of this size, unless its source has no more at the moment. */
+  private static final int STREAM_PIECE = 512;
 
   private final Hsm hsm;
   private final CipherScheme scheme;
+  /** The input that has not been passed to `blocks` or the HSMs yet. */
   private final ByteArrayOutputStream data = new ByteArrayOutputStream();
   private final CipherParameters parameters;
   private int operation;
@@ -123,14 +127,38 @@ final class HsmCipher extends CipherSpi {
     parameters.addAad(bytes, from, length);
   }
 
-  @Override
-  protected byte[] engineUpdate(byte[] bytes, int from, int length) {
-    if (blocks == null) {
+  private static boolean isCalledByStream() {
+    return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+        .dropWhile(name -> name.equals(HsmCipher.class.getName()) || name.equals(Cipher.class.getName()))
+        .findFirst().filter(CipherInputStream.class.getName()::equals).isPresent());
+  }
+
+  /**
+   * Whether an update only collects its input. The pieces of a CipherInputStream are collected until they fill a call to the HSMs. Other
+   * callers may rely on getting each block at once, and so may an interactive protocol, which cannot use padding. The first piece is
+   * always sent, so that the first read reports an unusable key.
+   */
+  private boolean collects(int length) {
+    if (blocks == null) return true;
+    return length == STREAM_PIECE && scheme.pads() && hasSentPart && data.size() + 2 * length <= Blocks.PART
+        && (data.size() > 0 || isCalledByStream());
+  }
+
+  private byte[] withCollected(byte[] more) {
+    if (data.size() == 0) return more;
+    byte[] all = Arrays.copyOf(data.toByteArray(), data.size() + more.length);
+    System.arraycopy(more, 0, all, data.size(), more.length);
+    return all;
+  }
+
+  private byte[] update(byte[] bytes, int from, int length, boolean collects) {
+    if (collects) {
       data.write(bytes, from, length);
       return new byte[0];
     }
     try {
-      Blocks.Step step = blocks.update(slice(bytes, from, length));
+      Blocks.Step step = blocks.update(withCollected(slice(bytes, from, length)));
+      data.reset();
       blocks = step.next();
       return step.output();
     } catch (HsmException cause) {
@@ -139,9 +167,15 @@ final class HsmCipher extends CipherSpi {
   }
 
   @Override
+  protected byte[] engineUpdate(byte[] bytes, int from, int length) {
+    return update(bytes, from, length, collects(length));
+  }
+
+  @Override
   protected int engineUpdate(byte[] bytes, int from, int length, byte[] output, int at) throws ShortBufferException {
-    if (blocks != null && output.length - at < blocks.updateSize(length)) throw shortBuffer();
-    byte[] result = engineUpdate(bytes, from, length);
+    boolean collects = collects(length);
+    if (!collects && output.length - at < blocks.updateSize(data.size() + length)) throw shortBuffer();
+    byte[] result = update(bytes, from, length, collects);
     System.arraycopy(result, 0, output, at, result.length);
     return result.length;
   }
@@ -150,13 +184,12 @@ final class HsmCipher extends CipherSpi {
   private byte[] finish(byte[] last, int room) throws IllegalBlockSizeException, BadPaddingException {
     boolean isShort = false;
     try {
-      byte[] all = Arrays.copyOf(data.toByteArray(), data.size() + last.length);
-      System.arraycopy(last, 0, all, data.size(), last.length);
+      byte[] all = withCollected(last);
       if (scheme.mode() == CipherScheme.Mode.GCM && isSealing() && all.length > GCM_BYTES_MAX && hsm.refuses("long-gcm-message")) {
         throw new IllegalBlockSizeException("CloudHSM's provider encrypts at most 16,000 bytes with AES-GCM. Encrypt the data in pieces."
             + Hsm.ruleNote("long-gcm-message"));
       }
-      byte[] result = blocks == null ? inHsm(parameters.iv(), all, false) : blocks.finish(last);
+      byte[] result = blocks == null ? inHsm(parameters.iv(), all, false) : blocks.finish(all);
       isShort = result.length > room;
       return isShort ? null : result;
     } catch (HsmException cause) {
@@ -241,7 +274,7 @@ final class HsmCipher extends CipherSpi {
   @Override
   protected int engineGetOutputSize(int length) {
     if (scheme.isRsa() && key instanceof RSAKey rsa) return (rsa.getModulus().bitLength() + 7) / 8;
-    if (blocks != null) return blocks.finalSize(length);
+    if (blocks != null) return blocks.finalSize(data.size() + length);
     int all = data.size() + length;
     if (scheme.mode() != CipherScheme.Mode.GCM) return all + WRAP_ROOM;
     return isSealing() ? all + parameters.tagSize() : Math.max(0, all - parameters.tagSize());
