@@ -7,7 +7,7 @@ import { createP11KitClient, MODULE_GENERATION, type P11KitClient } from '@hsmla
 import { HsmError } from './hsm-error.ts'
 
 /** One program's connection to the client proxy, in the protocol of hsmlab's PKCS#11 module. */
-export interface Connection extends Pick<P11KitClient, 'call' | 'callWithInit'> {
+export interface Connection extends Pick<P11KitClient, 'call' | 'callWithInit' | 'takesDigests'> {
   readonly initialize: () => Promise<CallResult<void>>
   /** Returns the value of a call, or throws its `HsmError`. */
   readonly valueOf: <A>(result: CallResult<A>) => A
@@ -57,6 +57,7 @@ export const connectionOn = ({ socket, settings }: ProxySocket): Connection => {
   return {
     call: client.call,
     callWithInit: client.callWithInit,
+    takesDigests: client.takesDigests,
     initialize: () => {
       const own = Buffer.from(settings === undefined ? '' : `${settings.text}\0pkcs11\0${settings.path}`)
       // The proxy lists the tool "node" as pkcs11, but knows that this client, and not the program, closes lost sessions.

@@ -1,6 +1,14 @@
-import { CKA, CKA_HSMLAB_PUBLIC_KEY_INFO, NO_PARAMETER } from '@hsmlab/pkcs11'
-import { type AttributeName, type AttributeValue, programAttribute, toKeyValue } from '@hsmlab/pkcs11-server'
-import type { RequestOf } from '@hsmlab/pkcs11-server/p11-kit'
+import { hash } from 'node:crypto'
+import { prehashed } from '@hsmlab/crypto'
+import { CKA, CKA_HSMLAB_PUBLIC_KEY_INFO, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
+import {
+  type AttributeName,
+  type AttributeValue,
+  ONE_CALL_BYTES_MAX,
+  programAttribute,
+  toKeyValue,
+} from '@hsmlab/pkcs11-server'
+import { BODY_SIZE_MAX, type RequestOf } from '@hsmlab/pkcs11-server/p11-kit'
 import { HsmError } from './hsm-error.ts'
 import type { Attributes, StoredKey } from './keys.ts'
 import type { KeyOperations } from './named-methods.ts'
@@ -39,9 +47,16 @@ const bytesIn = (output: unknown): Uint8Array => {
   throw new HsmError('CKR_BUFFER_TOO_SMALL', 'The client proxy has returned only the length of the result.')
 }
 
+/** The digest of a message that the client proxy would hash itself. A message near the limit of a call is left for the proxy to refuse. */
+const digestOfLong = ({ type }: Mechanism, message: Uint8Array): Uint8Array | undefined => {
+  if (message.length <= ONE_CALL_BYTES_MAX || message.length > BODY_SIZE_MAX - ROOM_BYTES) return undefined
+  const name = prehashed(type)?.hash
+  return name && hash(name.replace('-', ''), message, 'buffer')
+}
+
 /** The operations as PKCS#11 calls. Session keys belong to `mainSession`, which lasts as long as the connection. */
 export const keyOperations = (
-  { call, callWithInit, valueOf }: Connection,
+  { call, callWithInit, takesDigests, valueOf }: Connection,
   mainSession: number,
   inSession: InSession,
 ): KeyOperations<StoredKey> => {
@@ -120,14 +135,21 @@ export const keyOperations = (
 
   const transform =
     (name: 'C_Sign' | 'C_Encrypt' | 'C_Decrypt'): KeyOperations<StoredKey>['sign'] =>
-    async (key, mechanism, input) =>
-      bytesIn(
+    async (key, mechanism, input) => {
+      const digest = name === 'C_Sign' && takesDigests() ? digestOfLong(mechanism, input) : undefined
+      return bytesIn(
         valueOf(
           await inSession((session) =>
-            callWithInit(name, [session, mechanism, key], [session, input, input.length + ROOM_BYTES]),
+            callWithInit(
+              name,
+              [session, mechanism, key],
+              [session, digest ?? input, input.length + ROOM_BYTES],
+              digest !== undefined,
+            ),
           ),
         ),
       )
+    }
 
   return {
     generateKey: async (template, { mechanism: type }) => {
@@ -162,11 +184,18 @@ export const keyOperations = (
       const handle = valueOf(await generating(template, (session) => call('C_UnwrapKey', [session, ...values])))
       return getKey(handle, { CKA_ID: '', CKA_EXTRACTABLE: true, ...template })
     },
-    verify: async (key, mechanism, message, signature) =>
-      valueOf(
+    verify: async (key, mechanism, message, signature) => {
+      const digest = takesDigests() && signature.length < ROOM_BYTES / 2 ? digestOfLong(mechanism, message) : undefined
+      return valueOf(
         await inSession((session) =>
-          callWithInit('C_Verify', [session, mechanism, key], [session, message, signature]),
+          callWithInit(
+            'C_Verify',
+            [session, mechanism, key],
+            [session, digest ?? message, signature],
+            digest !== undefined,
+          ),
         ),
-      ),
+      )
+    },
   }
 }

@@ -12,4 +12,6 @@ export type CallMechanism = Readonly<{
   parameter:
     (MechanismParameter & ParameterLayout) | Readonly<{ _tag: 'other'; fields: ReadonlyArray<number | Uint8Array> }>
   returnsParameter?: boolean
+  /** The client library has hashed the message with the mechanism's hash, and passes the digest in its place. */
+  takesDigest?: true
 }>

@@ -197,3 +197,17 @@ test.serial('options that contradict each other or are misspelt are refused', as
   }))
   for (const options of [...wrong, ...atAddress]) await t.throwsAsync(open(options as object), { name: 'TypeError' })
 })
+
+test.serial('a long message, which the client hashes itself, is refused like a short one', async (t) => {
+  await using hsm = await open()
+  const { publicKey, privateKey } = await hsm.generateKeyPair('P-521', { token: false })
+  // The hash is too weak for the curve, the key is of another type, and a public key cannot sign.
+  for (const [key, algorithm] of [
+    [privateKey, 'ECDSA-SHA256'],
+    [privateKey, 'RSA-PSS-SHA512'],
+    [publicKey, 'ECDSA-SHA512'],
+  ] as const) {
+    const { code, message } = await t.throwsAsync(hsm.sign(key, algorithm, 'a'), { instanceOf: HsmError })
+    await t.throwsAsync(hsm.sign(key, algorithm, 'a'.repeat(5000)), { code, message })
+  }
+})

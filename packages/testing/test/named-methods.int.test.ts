@@ -90,6 +90,22 @@ for (const { client, open, hsm } of clients) {
     }
   })
 
+  test(`${client}: the signature of a long message is valid for Node, and only for that message`, async (t) => {
+    const pairs = { ec: await hsm.generateKeyPair('P-256'), rsa: await hsm.generateKeyPair('RSA-2048') }
+    for (const long of [randomBytes(4096), randomBytes(4097)]) {
+      for (const scheme of ['ECDSA', 'RSA-PKCS1', 'RSA-PSS'] as const) {
+        const { publicKey: key, privateKey } = scheme === 'ECDSA' ? pairs.ec : pairs.rsa
+        const options = scheme === 'RSA-PSS' ? { key, padding: constants.RSA_PKCS1_PSS_PADDING } : key
+        for (const bits of [256, 384, 512] as const) {
+          const signature = await hsm.sign(privateKey, `${scheme}-SHA${bits}`, long)
+          t.true(verify(`sha${bits}`, long, options, signature))
+          t.true(await hsm.verify(key, `${scheme}-SHA${bits}`, long, signature))
+          t.false(await hsm.verify(key, `${scheme}-SHA${bits}`, Buffer.concat([long, message]), signature))
+        }
+      }
+    }
+  })
+
   test(`${client}: a message that is too long is refused with the way to sign it`, async (t) => {
     const { privateKey } = await hsm.generateKeyPair('P-256')
     await t.throwsAsync(hsm.sign(privateKey, 'ECDSA-SHA256', Buffer.alloc(17 << 20)), { message: /use signDigest/ })

@@ -222,7 +222,7 @@ const withSource = (parameter: MechanismParameter): MechanismParameter =>
     : parameter
 
 /** The mechanism to send to the HSM. `makesIv` means that the HSM generates the IV and returns it in the program's parameter. */
-export type CheckedMechanism = Readonly<{ mechanism: Mechanism; makesIv: boolean }>
+export type CheckedMechanism = Readonly<{ mechanism: Mechanism; makesIv: boolean; takesDigest?: true | undefined }>
 
 /** Returns CKR_MECHANISM_PARAM_INVALID for an invalid parameter. */
 export const checkedMechanism = (given: ParameterContext): CallResult<CheckedMechanism> => {
@@ -234,5 +234,9 @@ export const checkedMechanism = (given: ParameterContext): CallResult<CheckedMec
   const fault = faultOf(parameter, given) ?? strictFault(given)
   if (fault !== undefined) return fault
   const makesIv = type === CKM.CKM_AES_GCM && isSeal(wanted) && mechanism.returnsParameter === true
-  return E.right({ mechanism: { type, parameter: withSource(copied(parameter)) }, makesIv })
+  return E.right({
+    mechanism: { type, parameter: withSource(copied(parameter)) },
+    makesIv,
+    takesDigest: mechanism.takesDigest,
+  })
 }

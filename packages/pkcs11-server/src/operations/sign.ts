@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
-import { lengthRange, type MechanismFacts, signatureLengthRange } from '@hsmlab/crypto'
+import { HASHES, lengthRange, type MechanismFacts, signatureLengthRange } from '@hsmlab/crypto'
 import type { Mechanism } from '@hsmlab/pkcs11'
 import { type CallResult, DONE, type Reply } from '../call-result.ts'
 import type { Output, Room } from '../output.ts'
@@ -26,6 +26,8 @@ export type KeyOperation = Readonly<{
   mechanism: Mechanism
   /** The HSM generates the IV of an encryption and returns it in the program's parameter. */
   makesIv: boolean
+  /** See `CallMechanism`. */
+  takesDigest?: true | undefined
   facts: MechanismFacts
 }>
 
@@ -68,9 +70,21 @@ const isTooLong = ({ limitBytes }: MessageRule, length: number): boolean =>
 const tooLong = ({ limitBytes }: MessageRule, length: number): CallResult<never> =>
   lengthRange('sign', length, `at most ${limitBytes} bytes`)
 
+/** Builds the HSM call for the input of C_Sign or C_Verify. */
+const callFor = (
+  { engine, mechanism, takesDigest }: KeyOperation,
+  rule: MessageRule,
+  input: Uint8Array,
+): CallResult<SignatureCall> => {
+  if (takesDigest !== true) return wholeCall(engine, mechanism, rule, input)
+  return rule.hash !== undefined && input.length === HASHES[rule.hash].bytes
+    ? E.right(digestCall(mechanism, input))
+    : lengthRange('sign', input.length, "the length of the mechanism's hash")
+}
+
 /** A signature's length is known in advance, so the HSM signs only once, when the buffer is large enough. */
 export const signOperation = (operation: KeyOperation): SignOperation => {
-  const { application, engine, key, mechanism, facts } = operation
+  const { application, key, mechanism, facts } = operation
   const length = signatureLength(facts, key.shape)
   const rule = messageRule(facts, mechanism)
   const parts = partsOf(operation, rule)
@@ -83,7 +97,7 @@ export const signOperation = (operation: KeyOperation): SignOperation => {
     whole: (message, room) => {
       if (parts.begun()) return BEGUN_IN_PARTS
       if (isTooLong(rule, message.length)) return tooLong(rule, message.length)
-      return lacksRoom(room) ? E.right(length) : sign(wholeCall(engine, mechanism, rule, message))
+      return lacksRoom(room) ? E.right(length) : sign(callFor(operation, rule, message))
     },
     update: parts.add,
     final: (room) => (rule.inParts && lacksRoom(room) ? E.right(length) : sign(parts.call())),
@@ -91,7 +105,7 @@ export const signOperation = (operation: KeyOperation): SignOperation => {
 }
 
 export const verifyOperation = (operation: KeyOperation): VerifyOperation => {
-  const { application, engine, key, mechanism, facts } = operation
+  const { application, key, mechanism, facts } = operation
   const length = signatureLength(facts, key.shape)
   const rule = messageRule(facts, mechanism)
   const parts = partsOf(operation, rule)
@@ -106,7 +120,7 @@ export const verifyOperation = (operation: KeyOperation): VerifyOperation => {
     whole: (message, signature) => {
       if (parts.begun()) return BEGUN_IN_PARTS
       if (isTooLong(rule, message.length)) return tooLong(rule, message.length)
-      return verify(wholeCall(engine, mechanism, rule, message), signature)
+      return verify(callFor(operation, rule, message), signature)
     },
     update: parts.add,
     final: (signature) => verify(parts.call(), signature),

@@ -6,7 +6,7 @@ import type { KeyShape } from '../keys/key-shape.ts'
 import type { HashEngine } from '../settings.ts'
 
 /** The longest message, in bytes, that is sent to the HSM unhashed. Longer messages are hashed locally. */
-const ONE_CALL_BYTES_MAX = 4 * 1024
+export const ONE_CALL_BYTES_MAX = 4 * 1024
 /** The longest message for CKM_AES_CMAC. AWS documents no limit for it, so we use AWS's highest limit for any MAC. */
 const MAC_BYTES_MAX = 16_288
 const CMAC_BYTES = 16

@@ -7,7 +7,7 @@ import { type Call, CALLS, type CallName, ERROR_CALL, HANDSHAKE, type RequestOf,
 import { type Dialect, DIALECTS, type Generation } from './dialect.ts'
 import { PROGRAM } from './frame-options.ts'
 import { createFrameReader, FRAME_HEADER_SIZE } from './frames.ts'
-import { joinedCall } from './joined-calls.ts'
+import { joinedCall, OF_DIGEST } from './joined-calls.ts'
 import { ckrName } from './return-value.ts'
 import { createWireReader } from './wire-reader.ts'
 import { createWireWriter } from './wire-writer.ts'
@@ -27,7 +27,10 @@ export interface P11KitClient {
     name: N,
     init: RequestOf<'C_SignInit'>,
     values: RequestOf<N>,
+    isDigest?: boolean,
   ) => Promise<CallResult<ResponseOf<N>>>
+  /** Whether the server has announced that C_Sign and C_Verify take `isDigest`, and then the digest in place of the message. */
+  readonly takesDigests: () => boolean
   /** Sends C_Initialize. Our module has a seed and its settings in `reserved`. `hsmlab status` lists the client as `program`. */
   readonly initialize: (program?: string, reserved?: Uint8Array) => Promise<CallResult<void>>
   readonly receive: (chunk: Uint8Array) => void
@@ -53,6 +56,7 @@ export const createP11KitClient = (
   let negotiated: number | undefined
   let nextCode = FIRST_CODE
   let open = true
+  let takesDigests = false
   const usualOptions = dialect.ofModule ? EMPTY : MODULE_NAME
 
   /** In our module's dialect, the reason follows a text for standard error and a line for the log. */
@@ -76,6 +80,7 @@ export const createP11KitClient = (
   }
 
   const onFrame = (code: number, source: Uint8Array, from: number, to: number): void => {
+    if (code === 0 && to - from === 1) takesDigests = true
     const waiting = pending.get(code)
     pending.delete(code)
     waiting?.settle(read(waiting, source, from, to))
@@ -109,8 +114,11 @@ export const createP11KitClient = (
   send(Uint8Array.of(generation))
   return {
     call: (name, values) => request(CALLS[name] as Call, values),
-    callWithInit: (name, init, values) =>
-      request(joinedCall(CALLS[`${name}Init`] as Call, CALLS[name] as Call), [init, values]),
+    callWithInit: (name, init, values, isDigest = false) => {
+      const joined = joinedCall(CALLS[`${name}Init`], CALLS[name])
+      return request(isDigest ? { ...joined, number: OF_DIGEST + joined.number } : joined, [init, values])
+    },
+    takesDigests: () => takesDigests,
     initialize: (program, reserved = Uint8Array.of(0)) =>
       request(CALLS.C_Initialize, [HANDSHAKE, 0, reserved], program ? utf8Bytes(PROGRAM + program) : usualOptions),
     receive: (chunk) => {

@@ -1,10 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { CallMechanism } from '../call-mechanism.ts'
 import { whenDone } from '../call-result.ts'
 import type { Call, CallName } from './calls.ts'
 import type { Handler, ServedCall } from './served-calls.ts'
 
 /** Joined calls are numbered above all of p11-kit's calls. */
 export const FIRST_JOINED = 1_000
+
+/** Added to the number of a joined C_Sign or C_Verify whose message is replaced by its digest. */
+export const OF_DIGEST = 2_000
 
 const KINDS = ['Encrypt', 'Decrypt', 'Digest', 'Sign', 'Verify'] as const
 
@@ -41,13 +45,26 @@ const join = (begin: ServedCall, step: ServedCall): ServedCall => ({
   handler: inTurn(begin.handler, step.handler),
 })
 
+/** The call keeps its name and mechanism, so rules and records treat it like the call with the message. */
+const ofDigest = ({ name, call, handler }: ServedCall): ServedCall => ({
+  name,
+  call: { ...call, number: OF_DIGEST + call.number },
+  handler:
+    handler &&
+    ((connection, first, second) => {
+      const [session, mechanism, key] = first as readonly [number, CallMechanism | undefined, number]
+      return handler(connection, [session, mechanism && { ...mechanism, takesDigest: true }, key], second)
+    }),
+})
+
 /**
  * Builds the joined calls of our own module, such as C_SignInit with C_Sign, which save a round trip. The request contains the arguments of
  * both calls in order. The response is that of the second call.
  */
 export const joinedCalls = (served: ReadonlyArray<ServedCall>): ReadonlyArray<ServedCall> => {
   const named = (name: CallName) => served.filter((each) => each.name === name)
-  return STEPS.flatMap(([begin, step]) =>
+  const joined = STEPS.flatMap(([begin, step]) =>
     named(begin).flatMap((first) => named(step).map((second) => join(first, second))),
   )
+  return [...joined, ...joined.filter(({ name }) => name === 'C_Sign' || name === 'C_Verify').map(ofDigest)]
 }

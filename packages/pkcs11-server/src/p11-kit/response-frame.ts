@@ -115,6 +115,9 @@ export const heldFrame = (code: number): Uint8Array => {
 /** Tells our module that the program has lost its sessions, login or handles, so that it answers no call of an active search. */
 export const lossFrame = (): Uint8Array => new Uint8Array(FRAME_HEADER_SIZE)
 
+/** Tells `hsmlab/client` that it may send the digest of a message. The body is one byte, and earlier releases ignore the frame. */
+export const digestsFrame = (): Uint8Array => new Uint8Array(FRAME_HEADER_SIZE + 1).with(FRAME_HEADER_SIZE - 1, 1)
+
 /**
  * Tells our module and JCE provider which reset was the latest. A client that knows another one does not restore its sessions and its login.
  * Earlier releases ignore the frame, as they do with `heldFrame`.

@@ -37,7 +37,7 @@ import { programNotes } from './note-calls.ts'
 import { ownCalls } from './own-calls.ts'
 import { type ProgramLibrary, programLibrary } from './program-library.ts'
 import { LENIENCY_REFUSED, LENIENCY_REPORT } from './reported-refusal.ts'
-import { errorFrame, heldFrame, lossFrame, resetFrame, responseFrame } from './response-frame.ts'
+import { digestsFrame, errorFrame, heldFrame, lossFrame, resetFrame, responseFrame } from './response-frame.ts'
 import { beginningOf, decodeInSomeDialect, type RefusedRequest, type Request, withoutSettings } from './served-calls.ts'
 import { createWireReader } from './wire-reader.ts'
 import { createWireWriter } from './wire-writer.ts'
@@ -230,6 +230,7 @@ const serveClient = (
     const identity = { program, ...(script !== undefined && { script }) }
     library.nameProgram(identity)
     nameTool(tool)
+    if (tool === 'node') peer.send(digestsFrame())
     observers.programWatch?.identify(identity, tool)
   }
 
