@@ -4,12 +4,14 @@ import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
 import { setTimeout } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
+import { connect } from '@hsmlab/node-client'
 import { NODE } from '@hsmlab/ports/programs'
 import { bin, type Home, makeHome, startInstance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { killGroup, launch, run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { countedCluster } from './counted-cluster.ts'
+import { countingRelay } from './counting-relay.ts'
 
 /** Counts guard the speed, because they are the same on every machine. Raise one only on purpose. */
 
@@ -32,6 +34,10 @@ const CALLS = {
   'an unwrapped key':   [2, 2, 2, 4],
   'a logout and login': [2, 6, 6, 12],
 }
+/** The round trips in which Java encrypts 512 KiB with AES-CBC. A CipherInputStream passes them in 1,024 pieces. */
+const JAVA_CIPHER = { doFinal: 33, stream: 35 }
+/** The bytes that `hsmlab/client` may send to sign or verify a message of 1 MiB. */
+const LONG_MESSAGE_BYTES_MAX = 300
 /** The kilobytes that a command may receive from an instance whose HSM logs have 6,000 records. `events` needs more than 1,500. */
 const SHORT_COMMANDS = {
   'events -n 10': 700,
@@ -62,6 +68,40 @@ test('each kind of PKCS#11 call has its known cost', async (t) => {
     costs[name] = (await totalsAfter(name)).map((total, column) => total - (before[column] ?? 0))
   }
   t.deepEqual(costs, CALLS)
+})
+
+test('a cipher stream of Java takes about as many round trips as doFinal', async (t) => {
+  if (!hasTools(t, 'java', 'cloudhsm-jce.jar')) return
+  const { folder: cwd, file, ready } = await startInstance(t)
+  const traffic = await countingRelay(t, file('relay'), ready.pkcs11Socket)
+  const env = { HSMLAB_PKCS11_SOCKET: file('relay'), HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
+  const java = launch(toolOf(t, 'java'), ['-cp', toolOf(t, 'cloudhsm-jce.jar'), join(root, 'test/costs/Stream.java')], {
+    cwd,
+    env,
+  })
+  t.teardown(() => killGroup(java))
+  const [lines, errors] = [createInterface(java.stdout)[Symbol.asyncIterator](), text(java.stderr)]
+  const tripsOf = async (kind: string): Promise<number> => {
+    java.stdin.write(kind)
+    return (await lines.next()).done === true ? t.fail(await errors) : traffic().requests
+  }
+  // The first message includes the login and the key.
+  await tripsOf('d')
+  t.deepEqual({ doFinal: await tripsOf('d'), stream: await tripsOf('s') }, JAVA_CIPHER)
+})
+
+test('hsmlab/client sends only the digest of a long message', async (t) => {
+  const { file, ready } = await startInstance(t)
+  const traffic = await countingRelay(t, file('relay'), ready.pkcs11Socket)
+  await using hsm = await connect({ socket: file('relay'), username: 'user1', password: 'password1' })
+  const { publicKey, privateKey } = await hsm.generateKeyPair('P-256', { token: false })
+  const message = Buffer.alloc(1 << 20)
+  traffic()
+  const signature = await hsm.sign(privateKey, 'ECDSA-SHA256', message)
+  const signing = traffic()
+  t.true(await hsm.verify(publicKey, 'ECDSA-SHA256', message, signature))
+  for (const { requests, bytes } of [signing, traffic()])
+    t.true(requests === 1 && bytes < LONG_MESSAGE_BYTES_MAX, `${requests} requests have ${bytes} bytes`)
 })
 
 const RECEIVED = `
