@@ -26,8 +26,8 @@ const lengthBytes = (length: number): Uint8Array => {
 
 /** Encodes the tag, the length and the concatenated contents. */
 export const der = (tag: number, ...contents: ReadonlyArray<Uint8Array>): Uint8Array => {
-  const content = concatBytes(...contents)
-  return concatBytes(Uint8Array.of(tag), lengthBytes(content.length), content)
+  const length = contents.reduce((sum, content) => sum + content.length, 0)
+  return concatBytes(Uint8Array.of(tag), lengthBytes(length), ...contents)
 }
 
 /** An INTEGER from its magnitude, big-endian. */
