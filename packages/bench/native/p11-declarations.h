@@ -1,4 +1,4 @@
-/* The types and constants of PKCS#11 that p11-bench.c uses. With them, it compiles without the headers of the standard. */
+/* The types and constants of PKCS#11 that the load generators use. With them, they compile without the standard's headers. */
 #pragma once
 
 typedef unsigned long ulong_t;
@@ -9,6 +9,7 @@ typedef struct { ulong_t type; void *value; ulong_t length; } attribute_t;
 typedef struct { void *create, *destroy, *lock, *unlock; ulong_t flags; void *reserved; } initialize_t;
 typedef struct { ulong_t slot, state, flags, device_error; } session_info_t;
 typedef struct { byte_t *iv; ulong_t iv_length, iv_bits; byte_t *aad; ulong_t aad_length, tag_bits; } gcm_t;
+typedef struct { ulong_t kdf, shared_length; byte_t *shared; ulong_t point_length; byte_t *point; } ecdh_t;
 
 /* PKCS#11 v2.40 §5, in the order of CK_FUNCTION_LIST. Unused functions are only counted. */
 typedef struct {
@@ -26,19 +27,30 @@ typedef struct {
   ulong_t (*logout)(ulong_t);
   void *unused_5[2];
   ulong_t (*destroy_object)(ulong_t, ulong_t);
-  void *unused_6[3];
+  void *unused_6;
+  ulong_t (*get_attribute_value)(ulong_t, ulong_t, attribute_t *, ulong_t);
+  void *unused_7;
   ulong_t (*find_objects_init)(ulong_t, attribute_t *, ulong_t);
   ulong_t (*find_objects)(ulong_t, ulong_t *, ulong_t, ulong_t *);
   ulong_t (*find_objects_final)(ulong_t);
   ulong_t (*encrypt_init)(ulong_t, mechanism_t *, ulong_t);
   ulong_t (*encrypt)(ulong_t, byte_t *, ulong_t, byte_t *, ulong_t *);
-  void *unused_7[11];
+  void *unused_8[6];
+  ulong_t (*digest_init)(ulong_t, mechanism_t *);
+  ulong_t (*digest)(ulong_t, byte_t *, ulong_t, byte_t *, ulong_t *);
+  void *unused_9[3];
   ulong_t (*sign_init)(ulong_t, mechanism_t *, ulong_t);
   ulong_t (*sign)(ulong_t, byte_t *, ulong_t, byte_t *, ulong_t *);
-  void *unused_8[14];
+  void *unused_10[4];
+  ulong_t (*verify_init)(ulong_t, mechanism_t *, ulong_t);
+  ulong_t (*verify)(ulong_t, byte_t *, ulong_t, byte_t *, ulong_t);
+  void *unused_11[8];
   ulong_t (*generate_key)(ulong_t, mechanism_t *, attribute_t *, ulong_t, ulong_t *);
   ulong_t (*generate_key_pair)(ulong_t, mechanism_t *, attribute_t *, ulong_t, attribute_t *, ulong_t, ulong_t *,
                                ulong_t *);
+  ulong_t (*wrap_key)(ulong_t, mechanism_t *, ulong_t, ulong_t, byte_t *, ulong_t *);
+  ulong_t (*unwrap_key)(ulong_t, mechanism_t *, ulong_t, byte_t *, ulong_t, attribute_t *, ulong_t, ulong_t *);
+  ulong_t (*derive_key)(ulong_t, mechanism_t *, ulong_t, attribute_t *, ulong_t, ulong_t *);
 } functions_t;
 
 enum { CKF_RW_SESSION = 2, CKF_SERIAL_SESSION = 4, CKF_OS_LOCKING_OK = 2, CKU_USER = 1 };
@@ -50,3 +62,15 @@ enum { CKA_SENSITIVE = 0x103, CKA_ENCRYPT = 0x104, CKA_SIGN = 0x108, CKA_VERIFY 
 enum { CKA_PUBLIC_EXPONENT = 0x122, CKA_VALUE_LEN = 0x161, CKA_EC_PARAMS = 0x180 };
 enum { CKM_RSA_PKCS_KEY_PAIR_GEN = 0, CKM_RSA_PKCS = 1, CKM_EC_KEY_PAIR_GEN = 0x1040, CKM_ECDSA = 0x1041 };
 enum { CKM_AES_KEY_GEN = 0x1080, CKM_AES_GCM = 0x1087, CKM_GENERIC_SECRET_KEY_GEN = 0x350, CKM_SHA256_HMAC = 0x251 };
+enum { CKA_WRAP = 0x106, CKA_UNWRAP = 0x107, CKA_DERIVE = 0x10c, CKA_EXTRACTABLE = 0x162, CKA_EC_POINT = 0x181, CKD_NULL = 1 };
+enum { CKM_SHA256_RSA_PKCS = 0x40, CKM_SHA256 = 0x250, CKM_ECDSA_SHA256 = 0x1044, CKM_ECDH1_DERIVE = 0x1050 };
+enum { CKM_EC_EDWARDS_KEY_PAIR_GEN = 0x1055, CKM_EDDSA = 0x1057, CKM_AES_ECB = 0x1081, CKM_AES_CBC_PAD = 0x1085 };
+enum { CKM_AES_CMAC = 0x108a, CKM_AES_KEY_WRAP = 0x2109 };
+
+/* CloudHSM's own numbers do not fit into an enum. */
+#define CKM_CLOUDHSM_ML_DSA_KEY_PAIR_GEN 0x8000001cUL
+#define CKM_CLOUDHSM_ML_DSA 0x8000001dUL
+#define CKM_CLOUDHSM_EDDSA 0x80001057UL
+#define CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD 0x80002109UL
+#define CKA_CLOUDHSM_PARAMETER_SET 0x80485301UL
+#define CKP_CLOUDHSM_ML_DSA_65 2UL

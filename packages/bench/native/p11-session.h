@@ -1,4 +1,4 @@
-/* How p11-bench.c loads a module, logs in, and repeats a call whose HSM was lost, as AWS advises. */
+/* How the load generators load a module, log in, and repeat a call whose HSM was lost, as AWS advises. */
 #pragma once
 
 #include <dlfcn.h>

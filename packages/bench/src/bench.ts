@@ -8,7 +8,7 @@ import type { Figures, Measurements } from './figures.ts'
 import { type LoadGenerator, loadGenerator } from './load.ts'
 import { watchMachine } from './machine.ts'
 import { BenchFailure } from './run-tool.ts'
-import { distributedRounds, roundsOf, type Section, type SectionContext, SECTIONS, type Stoppable } from './sections.ts'
+import { reportedRounds, type Section, type SectionContext, SECTIONS, type Stoppable } from './sections.ts'
 
 export type BenchOptions = Readonly<{
   /** Duration of each measurement. */
@@ -57,9 +57,7 @@ const measure = async (options: BenchOptions, folder: string, say: Say): Promise
     const context = { folder: join(folder, section), seconds, quick, nats, generator, say, skip }
     Object.assign(measured, await runSection(section, context))
   }
-  const { rounds, millis } = sections.every((section) => section === 'nats')
-    ? distributedRounds(options)
-    : roundsOf(options)
+  const { rounds, millis } = reportedRounds(sections, options)
   return { machine: machine(), rounds, secondsEach: millis / 1000, ...measured }
 }
 

@@ -1,3 +1,4 @@
+import type { Baseline, BreadthClient, BreadthOperation } from './breadth-cases.ts'
 import type { Mode, Operation } from './load.ts'
 import type { TlsKey } from './nginx.ts'
 
@@ -206,6 +207,21 @@ export type ClientFigures = Readonly<{
   emptyNodeMillis: ReadonlyArray<number>
 }>
 
+/**
+ * The time of one operation through one client, beside its baseline. `size` counts bytes, or the keys of a listing. The times are medians of
+ * the rounds, and `costRatio` divides them, so a higher ratio is worse. A row that lacks a figure has the reason in `notMeasured`.
+ */
+export type BreadthRow = Readonly<{
+  operation: BreadthOperation
+  size: number
+  client: BreadthClient
+  micros?: number
+  baseline?: Baseline
+  baselineMicros?: number
+  costRatio?: number
+  notMeasured?: string
+}>
+
 /** Events per second that the feed acknowledged: with one event in a message, and with `runEvents`. */
 export type PublishRate = Readonly<{ single: number; inRuns: number; runEvents: number }>
 
@@ -268,6 +284,8 @@ export type RunningFigures = Readonly<{ machine: Machine; zoneLoss: ZoneLoss; zo
 export type Measurements = Readonly<{
   rates: ReadonlyArray<Rate>
   client?: ClientFigures
+  /** The worst ratio comes first, and the rows without a ratio last. */
+  breadth: ReadonlyArray<BreadthRow>
   distributed?: NatsFigures
   halfLoad?: HalfLoad
   network?: NetworkCost

@@ -1,5 +1,6 @@
 export { bench } from './bench.ts'
 export { benchRunning } from './bench-running.ts'
+export { BREADTH_OPERATIONS, CALLER_NAMES } from './breadth-cases.ts'
 export * from './figures.ts'
 export { NAMES } from './load.ts'
 export { TLS_KEYS, type TlsKey } from './nginx.ts'

@@ -6,7 +6,8 @@ import { parseJson } from '@hsmlab/event-sourcing'
 import { p11KitModule } from '@hsmlab/pkcs11-module'
 import { BenchFailure, runTool } from './run-tool.ts'
 
-const SOURCE = findAbove(import.meta.url, 'packages/bench/native/p11-bench.c')
+/** The path of a load generator's source. */
+export const findSource = (name: string): string => findAbove(import.meta.url, `packages/bench/native/${name}`)
 
 const Load = t.strict({
   done: t.number,
@@ -76,9 +77,12 @@ export type LoadGenerator = Readonly<{
   ) => Promise<Load>
 }>
 
-const compile = async (program: string): Promise<void> => {
+/** Compiles the C program `name` into `folder`, and returns the path of the executable. */
+export const compile = async (name: string, folder: string): Promise<string> => {
+  const program = join(folder, name)
   try {
-    await runTool('cc', ['-O2', '-pthread', '-o', program, SOURCE, '-ldl'])
+    await runTool('cc', ['-O2', '-pthread', '-o', program, findSource(`${name}.c`), '-ldl'])
+    return program
   } catch (error) {
     const why = error instanceof BenchFailure ? error.message : String(error)
     throw new BenchFailure(
@@ -87,19 +91,22 @@ const compile = async (program: string): Promise<void> => {
   }
 }
 
+/** The variables that direct a PKCS#11 module to `target`. */
+export const targetVariables = ({ socket = '', env = {} }: Target): Readonly<Record<string, string>> => ({
+  P11_KIT_SERVER_ADDRESS: `unix:path=${socket}`,
+  HSMLAB_PKCS11_SOCKET: socket,
+  ...env,
+})
+
 /** Compiles the load generator into `folder`. */
 export const loadGenerator = async (folder: string): Promise<LoadGenerator> => {
   const p11Kit = p11KitModule()
   if (p11Kit === undefined) {
     throw new BenchFailure("p11-kit's client library is not installed (Debian: apt-get install p11-kit-modules)")
   }
-  const program = join(folder, 'p11-bench')
-  await compile(program)
-  const call = (target: Target, ...args: ReadonlyArray<string>): Promise<string> => {
-    const { socket = '', pin, module = p11Kit, env = {} } = target
-    const addresses = { P11_KIT_SERVER_ADDRESS: `unix:path=${socket}`, HSMLAB_PKCS11_SOCKET: socket }
-    return runTool(program, [module, pin, ...args], { ...addresses, ...env }, 0, target.signal)
-  }
+  const program = await compile('p11-bench', folder)
+  const call = (target: Target, ...args: ReadonlyArray<string>): Promise<string> =>
+    runTool(program, [target.module ?? p11Kit, target.pin, ...args], targetVariables(target), 0, target.signal)
   return {
     program,
     makeKeys: async (target) => void (await call(target, 'keys')),

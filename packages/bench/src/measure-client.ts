@@ -1,19 +1,18 @@
-import { spawn } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { createInterface } from 'node:readline'
-import { text } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
 import { findAbove } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import { type ClientFigures, median } from './figures.ts'
 import type { Load, LoadGenerator, Target } from './load.ts'
-import { BenchFailure, runTool, stopServer } from './run-tool.ts'
+import { BenchFailure, runTool, startLineProgram } from './run-tool.ts'
 import { nodeMillis } from './time-commands.ts'
 import { NEW_INSTANCE_CALLS, warmUp } from './warm-up.ts'
 
-/** The file that the package exports as `hsmlab/client`. */
-const CLIENT = 'packages/node-client/dist/bundle/client.js'
+/** The URL of the file that the package exports as `hsmlab/client`. */
+export const findClientUrl = (): string =>
+  pathToFileURL(findAbove(import.meta.url, 'packages/node-client/dist/bundle/client.js')).href
+
 const CONCURRENT_CALLS = 8
 const IMPORTS = 9
 
@@ -65,7 +64,7 @@ console.log(String(performance.now() - begun))`
 /** Writes a program, and returns the arguments with which Node runs it on the client. */
 const writeProgram = async (file: string, source: string): Promise<ReadonlyArray<string>> => {
   await writeFile(file, source)
-  return [file, pathToFileURL(findAbove(import.meta.url, CLIENT)).href]
+  return [file, findClientUrl()]
 }
 
 type Signatures = Pick<Load, 'perSecond' | 'retried' | 'failed'>
@@ -74,18 +73,9 @@ type Signatures = Pick<Load, 'perSecond' | 'retried' | 'failed'>
 const startSigner = async (folder: string, socket: string) => {
   const { username, password } = READY_MADE.cryptoUser
   const program = await writeProgram(join(folder, 'signer.mjs'), SIGNER)
-  const child = spawn(process.execPath, [...program, JSON.stringify({ socket, username, password })])
-  const errors = text(child.stderr)
-  const lines = createInterface(child.stdout)[Symbol.asyncIterator]()
-  // A write fails if the program has exited. `run` then reports its error output.
-  child.stdin.on('error', () => undefined)
-  const run = async (millis: number): Promise<Signatures> => {
-    child.stdin.write(`${millis}\n`)
-    const line = await lines.next()
-    if (line.done === true) throw new BenchFailure(`the program with hsmlab/client has exited. ${await errors}`.trim())
-    return JSON.parse(line.value) as Signatures
-  }
-  return { run, stop: () => stopServer(child) }
+  const args = [...program, JSON.stringify({ socket, username, password })]
+  const { ask, stop } = startLineProgram('the program with hsmlab/client', process.execPath, args)
+  return { run: async (millis: number) => JSON.parse(await ask(String(millis))) as Signatures, stop }
 }
 
 const measureImport = async (folder: string): Promise<Pick<ClientFigures, 'importMillis' | 'emptyNodeMillis'>> => {

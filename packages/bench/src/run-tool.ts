@@ -1,5 +1,7 @@
 import { type ChildProcess, execFile, spawn, type SpawnOptions } from 'node:child_process'
 import { once } from 'node:events'
+import { createInterface } from 'node:readline'
+import { text } from 'node:stream/consumers'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -63,4 +65,43 @@ export const stopServer = async (child: ChildProcess): Promise<void> => {
   const exited = once(child, 'exit')
   child.kill('SIGTERM')
   await exited
+}
+
+/** A program that answers each line of its input with one line. */
+export interface LineProgram {
+  /** Throws a `BenchFailure` if the program has exited. A program that does not answer in `withinMillis` is killed; 0 means no limit. */
+  readonly ask: (line: string, withinMillis?: number) => Promise<string>
+  readonly stop: () => Promise<void>
+}
+
+/** `name` stands for the program in error messages. */
+export const startLineProgram = (
+  name: string,
+  file: string,
+  args: ReadonlyArray<string>,
+  env: Environment = {},
+): LineProgram => {
+  const child = spawn(file, args, { env: { ...process.env, ...env } })
+  const errors = text(child.stderr)
+  const lines = createInterface(child.stdout)[Symbol.asyncIterator]()
+  let failure: string | undefined
+  child.once('error', ({ message }) => (failure = `cannot start: ${message}`))
+  // A write fails if the program has exited. `ask` then reports its error output.
+  child.stdin.on('error', () => undefined)
+  const giveUp = (millis: number): void => {
+    failure = `did not answer within ${millis / 1000} s`
+    child.kill('SIGKILL')
+  }
+  return {
+    ask: async (line, withinMillis = 0) => {
+      child.stdin.write(`${line}\n`)
+      const timer = withinMillis > 0 ? setTimeout(giveUp, withinMillis, withinMillis) : undefined
+      const answer = await lines.next()
+      clearTimeout(timer)
+      if (answer.done !== true) return answer.value
+      const output = await errors
+      throw new BenchFailure(`${name} ${failure ?? `has exited. ${output}`}`.trim())
+    },
+    stop: async () => (child.pid === undefined ? undefined : stopServer(child)),
+  }
 }

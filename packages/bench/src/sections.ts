@@ -2,9 +2,12 @@ import { join } from 'node:path'
 import { NATS_SERVER_HINT } from '@hsmlab/adapter-nats/server'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
 import { type BenchNats, startBenchNats } from './bench-nats.ts'
+import { startCallers } from './breadth-callers.ts'
+import { BREADTH_CASES } from './breadth-cases.ts'
 import type { Measurements } from './figures.ts'
 import { keyInFile, keyOfEngine, keyOfProvider } from './key-places.ts'
 import type { LoadGenerator } from './load.ts'
+import { measureBreadth } from './measure-breadth.ts'
 import { measureClient } from './measure-client.ts'
 import { measureCounting } from './measure-counting.ts'
 import { measureDatabases } from './measure-databases.ts'
@@ -77,9 +80,16 @@ const DISTRIBUTED_ROUNDS = 7
 
 const times = ({ quick }: Effort, count: number): number => (quick ? 1 : count)
 
-export const roundsOf = (effort: Effort) => ({ rounds: times(effort, ROUNDS), millis: effort.seconds * 1000 })
+const roundsOf = (effort: Effort) => ({ rounds: times(effort, ROUNDS), millis: effort.seconds * 1000 })
 const shortRounds = (effort: Effort, count = ROUNDS) => ({ rounds: times(effort, count), millis: effort.seconds * 500 })
-export const distributedRounds = (effort: Effort) => shortRounds(effort, DISTRIBUTED_ROUNDS)
+const distributedRounds = (effort: Effort) => shortRounds(effort, DISTRIBUTED_ROUNDS)
+const breadthRounds = (effort: Effort) => ({ rounds: times(effort, ROUNDS), millis: effort.seconds * 50 })
+
+/** The rounds that a run of `sections` reports. */
+export const reportedRounds = (sections: ReadonlyArray<string>, effort: Effort) => {
+  if (sections.every((section) => section === 'nats')) return distributedRounds(effort)
+  return sections.every((section) => section === 'breadth') ? breadthRounds(effort) : roundsOf(effort)
+}
 
 const startEmbedded = async ({ folder, stopAtEnd }: SectionContext): Promise<BenchInstance> =>
   stopAtEnd(await startInstance(join(folder, 'data')))
@@ -158,6 +168,15 @@ const client: Measure = async (context) => {
   const load = await context.generator()
   const target = { ...(await startEmbedded(context)), module }
   return { client: await measureClient(load, target, context.folder, roundsOf(context)) }
+}
+
+const breadth: Measure = async (context) => {
+  const { folder, stopAtEnd, say } = context
+  const load = await context.generator()
+  // FIPS mode has no Ed25519.
+  const instance = stopAtEnd(await startInstance(join(folder, 'data'), ['--mode', 'NON_FIPS']))
+  const callers = stopAtEnd(await startCallers(load, folder, instance, await startBaseline(context)))
+  return { breadth: await measureBreadth(callers, BREADTH_CASES, breadthRounds(context), say) }
 }
 
 const withNats =
@@ -275,6 +294,7 @@ export const SECTIONS = {
   idle,
   pkcs11,
   client,
+  breadth,
   nats,
   feed,
   tls,

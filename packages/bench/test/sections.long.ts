@@ -1,7 +1,8 @@
 import test from 'ava'
 import { p11KitModule, pkcs11Module } from '@hsmlab/pkcs11-module'
 import { leaveOut } from '@hsmlab/ports/programs'
-import type { Figures } from '../src/figures.ts'
+import { BREADTH_CASES } from '../src/breadth-cases.ts'
+import type { BreadthRow, Figures } from '../src/figures.ts'
 import { runTool } from '../src/run-tool.ts'
 import { HSMLAB } from '../src/targets.ts'
 
@@ -30,6 +31,22 @@ test.serial('the client section compares hsmlab/client with the module, and time
       .flat()
       .every((figure) => figure > 0),
   )
+})
+
+test.serial('the breadth section measures every row whose programs are installed', async (t) => {
+  if (p11KitModule() === undefined || pkcs11Module() === undefined)
+    return leaveOut(t, 'this machine lacks p11-kit or a C compiler')
+  const { breadth = [], ...others } = await benchOnly('breadth')
+  t.deepEqual(Object.keys(others), RUN_MEMBERS)
+  t.is(breadth.length, BREADTH_CASES.flatMap(([, , clients]) => clients).length)
+  const gaps = breadth.filter(({ costRatio = 0 }) => costRatio <= 0)
+  const isForLackOfProgram = ({ notMeasured = '' }: BreadthRow) =>
+    /not installed|without a JDK|ENOENT/.test(notMeasured)
+  t.deepEqual(
+    gaps.filter((row) => !isForLackOfProgram(row)),
+    [],
+  )
+  if (gaps.length > 0) leaveOut(t, 'this machine lacks SoftHSM2 or a JDK')
 })
 
 test.serial('the signer repeats the call that fails with its zone, and no signature is given up', async (t) => {

@@ -1,3 +1,4 @@
+import { breadthTables } from './breadth-text.ts'
 import { textTable } from './table.ts'
 import {
   type NatsFigures,
@@ -389,6 +390,7 @@ export const figuresText = (figures: Figures): string => {
   return [
     ...wideTable(HEADER, rates?.map(row)),
     ...figureTable('MEASURE', measureRows(figures)),
+    ...ifMeasured(figures.breadth, breadthTables).flat(),
     ...ifMeasured(distributed, distributedTable),
     ...figureTable('AUDIT', auditRows),
     ...wideTable(KMS_HEADER, kms?.map(kmsRow)),

@@ -179,6 +179,28 @@ test('a run of one section prints only its rows', (t) => {
   )
 })
 
+test('the breadth table names each baseline, and a missing figure is a dash with a reason', (t) => {
+  const { machine, rounds, secondsEach } = figures
+  const compared = { micros: 1234.5, baseline: 'doFinal', baselineMicros: 0.25, costRatio: 4938 } as const
+  const breadth: Figures['breadth'] = [
+    { operation: 'aes-cbc-stream', size: 2 ** 20, client: 'java', ...compared },
+    { operation: 'list', size: 10, client: 'p11Kit', micros: 90, notMeasured: 'no baseline' },
+    { operation: 'hmac', size: 16_000, client: 'java', notMeasured: 'no JDK' },
+  ]
+  const tables = terminalText(figuresText({ machine, rounds, secondsEach, breadth })).split('\n\n').slice(0, -1)
+  t.deepEqual(
+    tables.flatMap((table) => table.replaceAll(/ {2,}/g, '|').split('\n')),
+    [
+      'BREADTH, WORST FIRST|SIZE|CLIENT|BASELINE|µs|BASELINE µs|COST RATIO',
+      'AES-CBC, cipher stream|1 MiB|Java|doFinal|1,230|0.25|4,940',
+      'list keys with labels|10 keys|p11-kit|-|90|-|-',
+      'NOT MEASURED|SIZE|CLIENT|REASON',
+      'list keys with labels|10 keys|p11-kit|no baseline',
+      'HMAC-SHA256|16,000 B|Java|no JDK',
+    ],
+  )
+})
+
 test('bench --only refuses an unknown section and lists the known ones', async (t) => {
   for (const name of ['clients', '', 'constructor']) {
     const { code, errors } = await hsmlab('unused', `bench --only kms,${name}`)

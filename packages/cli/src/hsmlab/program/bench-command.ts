@@ -29,6 +29,7 @@ const SECTIONS: Readonly<Record<Section, string>> = {
   idle: 'the processor time of an idle instance',
   pkcs11: 'PKCS#11 calls beside SoftHSM2, at half load and over TCP',
   client: 'hsmlab/client beside the PKCS#11 module, and its import',
+  breadth: 'each family of mechanisms and each client beside a baseline',
   nats: 'signatures over NATS beside embedded mode',
   feed: 'events published to NATS',
   tls: 'TLS handshakes of nginx',
