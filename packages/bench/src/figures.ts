@@ -30,7 +30,9 @@ export type Rate = Readonly<{
   /** Measured behind `p11-kit server`. `ratio` is `embedded` divided by this. */
   softHsm?: TargetRate & Readonly<{ ratio: number }>
   softHsmInProcess?: TargetRate
+  /** Measured through p11-kit's client library. */
   overNats?: TargetRate
+  ownModuleOverNats?: TargetRate & Readonly<{ ratio?: number }>
 }>
 
 /**

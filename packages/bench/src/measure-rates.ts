@@ -2,7 +2,15 @@ import { type Rate, median, sumSetbacks, type TargetRate } from './figures.ts'
 import { type Load, type LoadGenerator, type Mode, NAMES, type Operation, type Target } from './load.ts'
 import { warmUp } from './warm-up.ts'
 
-const TARGETS = ['embedded', 'ownModule', 'temporary', 'softHsm', 'softHsmInProcess', 'overNats'] as const
+const TARGETS = [
+  'embedded',
+  'ownModule',
+  'temporary',
+  'softHsm',
+  'softHsmInProcess',
+  'overNats',
+  'ownModuleOverNats',
+] as const
 type TargetName = (typeof TARGETS)[number]
 
 /** The measured targets. `ownModule` is the embedded instance through our own PKCS#11 module. `temporary` uses that module too. */
@@ -38,7 +46,7 @@ export const QUICK_ROWS: ReadonlyArray<Row> = [
 ]
 
 /** The targets whose code a just-in-time compiler must see before it runs at full speed. */
-const WARMED_UP: ReadonlyArray<TargetName> = ['embedded', 'ownModule', 'temporary', 'overNats']
+const WARMED_UP: ReadonlyArray<TargetName> = ['embedded', 'ownModule', 'temporary', 'overNats', 'ownModuleOverNats']
 
 /** Fewer calls suffice if all three HSMs run each of them, or if OpenSSL takes most of their time. */
 const WARM_UP_CALLS: Partial<Record<Operation, number>> = { rsa: 500, 'token-pair': 500, login: 1000 }
@@ -75,9 +83,8 @@ const measureRow = async (
     // The targets take turns in short rounds, so that changes of the machine's speed affect all of them.
     for (const { target, loads } of measured) loads.push(await run(target))
   }
-  const { embedded, ownModule, temporary, softHsm, softHsmInProcess, overNats }: LoadsByTarget = Object.fromEntries(
-    measured.map(({ name, loads }) => [name, loads]),
-  )
+  const { embedded, ownModule, temporary, softHsm, softHsmInProcess, overNats, ownModuleOverNats }: LoadsByTarget =
+    Object.fromEntries(measured.map(({ name, loads }) => [name, loads]))
   const compared = (loads: ReadonlyArray<Load>) => softHsm && { ratio: median(ratios(loads, softHsm)) }
   return {
     operation,
@@ -89,6 +96,7 @@ const measureRow = async (
     ...(softHsm && { softHsm: { ...middle(softHsm), ratio: median(ratios(embedded ?? [], softHsm)) } }),
     ...(softHsmInProcess && { softHsmInProcess: middle(softHsmInProcess) }),
     ...(overNats && { overNats: middle(overNats) }),
+    ...(ownModuleOverNats && { ownModuleOverNats: { ...middle(ownModuleOverNats), ...compared(ownModuleOverNats) } }),
   }
 }
 

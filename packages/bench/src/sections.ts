@@ -147,7 +147,9 @@ const pkcs11: Measure = async (context) => {
   const module = pkcs11Module()
   const ownModule = module === undefined ? undefined : { ...embedded, module }
   const temporary = stopAtEnd(module === undefined ? undefined : { ...(await startTemporary()), module })
-  const targets = { embedded, ownModule, temporary, softHsm, softHsmInProcess: softHsm?.inProcess, overNats }
+  const ownModuleOverNats = module === undefined ? undefined : overNats && { ...overNats, module }
+  const softHsmInProcess = softHsm?.inProcess
+  const targets = { embedded, ownModule, temporary, softHsm, softHsmInProcess, overNats, ownModuleOverNats }
   const rates = await measureRates(load, targets, rounds, say)
   await temporary?.stop()
   await overNats?.stop()

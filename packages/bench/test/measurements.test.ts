@@ -29,6 +29,7 @@ test('each row warms up every instance with its own operation, and does not coun
     ownModule: { pin: 'own', module: 'own.so' },
     temporary: { pin: 'temporary', module: 'own.so' },
     overNats: { pin: 'nats' },
+    ownModuleOverNats: { pin: 'own over nats', module: 'own.so' },
     softHsm: undefined,
     softHsmInProcess: undefined,
   }
@@ -38,10 +39,14 @@ test('each row warms up every instance with its own operation, and does not coun
   ] as const
   const rates = await measureRates(load, targets, { rounds: 1, millis: 1, rows }, () => undefined)
   t.deepEqual(
-    rates.map((rate) => [rate.embedded, rate.ownModule, rate.temporary, rate.overNats].map((each) => each?.perSecond)),
+    rates.map((rate) =>
+      [rate.embedded, rate.ownModule, rate.temporary, rate.overNats, rate.ownModuleOverNats].map(
+        (each) => each?.perSecond,
+      ),
+    ),
     [
-      [100, 100, 100, 100],
-      [undefined, 100, 100, undefined],
+      [100, 100, 100, 100, 100],
+      [undefined, 100, 100, undefined, 100],
     ],
   )
 })

@@ -63,7 +63,7 @@ const differenceText = (micros: number, baselineMicros: number): string => {
 
 /** Ratios compare with SoftHSM2. */
 const HEADER =
-  'CALLS PER SECOND|FROM|EMBEDDED|P50 µs|P99 µs|SOFTHSM2|P50 µs|RATIO|OWN MODULE|P50 µs|RATIO|TEMPORARY|RATIO|SOFTHSM2 IN PROCESS|OVER NATS'.split(
+  'CALLS PER SECOND|FROM|EMBEDDED|P50 µs|P99 µs|SOFTHSM2|P50 µs|RATIO|OWN MODULE|P50 µs|RATIO|TEMPORARY|RATIO|SOFTHSM2 IN PROCESS|OVER NATS|OWN MODULE OVER NATS|RATIO'.split(
     '|',
   )
 
@@ -87,6 +87,8 @@ const row = (rate: Rate): ReadonlyArray<string> => {
     ratioOf(temporary),
     rateOf(softHsmInProcess),
     rateOf(overNats),
+    rateOf(rate.ownModuleOverNats),
+    ratioOf(rate.ownModuleOverNats),
   ]
 }
 
@@ -98,6 +100,7 @@ const setbacksRow = (rates: ReadonlyArray<Rate>): Row => {
     rate.softHsm,
     rate.softHsmInProcess,
     rate.overNats,
+    rate.ownModuleOverNats,
   ])
   return ['All calls of the table above', setbacksText(sumSetbacks(targets.filter((target) => target !== undefined)))]
 }

@@ -115,13 +115,14 @@ test('each ratio of a PKCS#11 row divides two printed rates', (t) => {
     embedded: rate(10.4),
     ownModule: { ...rate(30), ratio: OF_THE_ROUNDS },
     temporary: rate(50),
+    ownModuleOverNats: { ...rate(5), ratio: OF_THE_ROUNDS },
     softHsm: { ...rate(19.6), ratio: OF_THE_ROUNDS },
   }
   const cells = (row: Rate) => rowOf('logout and login', { rates: [row] })?.split(/ {2,}/)
-  t.is(cells(login)?.join('|'), '1 thread|10|1|2|20|1|0.50|30|1|1.50|50|2.50|-|-')
-  t.is(rowOf('All calls of the table above', { rates: [login] }), '8 retried, 4 failed')
+  t.is(cells(login)?.join('|'), '1 thread|10|1|2|20|1|0.50|30|1|1.50|50|2.50|-|-|5|0.25')
+  t.is(rowOf('All calls of the table above', { rates: [login] }), '10 retried, 5 failed')
   const stalled = { ...login, softHsm: { ...rate(0.2), ratio: OF_THE_ROUNDS } }
-  t.is(cells(stalled)?.join('|'), '1 thread|10|1|2|0|1|-|30|1|-|50|-|-|-')
+  t.is(cells(stalled)?.join('|'), '1 thread|10|1|2|0|1|-|30|1|-|50|-|-|-|5|-')
 })
 
 test('the ratios over NATS divide the printed figures', (t) => {
