@@ -39,13 +39,14 @@ export const lossNotes = (logs: Logs, { moves, isSelected }: EventReader): Reado
 
 /** Like `listEvents`, on logs that are already open. */
 export const listEventsIn = async (
-  logs: Logs,
+  opened: Logs,
   filter: EventFilter,
   sink: EventOutput,
   firstTailRecords?: number,
 ): AsyncResult<ReadonlyArray<BrokenLog>> => {
   const output = lastEvents(sink, filter.last)
-  const reader = await eventReader(logs, filter, output, { tails: await findTails(logs, filter, firstTailRecords) })
+  const { logs, tails } = await findTails(opened, filter, firstTailRecords)
+  const reader = await eventReader(logs, filter, output, { tails })
   if (E.isLeft(reader))
     return reader.left.code === 'InvalidArgument'
       ? reader

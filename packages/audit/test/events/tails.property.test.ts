@@ -6,14 +6,14 @@ import { auditOf, blankHsm, decodeHsmFact, evolveHsm, firstAuditCursor, followLo
 import { listEventsIn } from '../../src/events/list-events.ts'
 import type { EventFilter } from '../../src/events/selection.ts'
 import type { Logs, LogSource } from '../../src/logs/log-source.ts'
-import { collector } from '../support/listing.ts'
+import { collector, listing } from '../support/listing.ts'
 import { CLUSTER, FIRST, memoryLog, SECOND } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
 import * as S from '../support/script.ts'
 
 const FIRST_TAIL = 2
 
-const endOf = (payloads: ReadonlyArray<Uint8Array>): LogSource['end'] => {
+const endOf = (payloads: ReadonlyArray<Uint8Array>): NonNullable<LogSource['end']> => {
   const [state, logins] = [blankHsm(), { users: new Map<number, string>(), ownSessions: new Set<number>() }]
   let cursor = firstAuditCursor
   for (const fact of payloads.map((payload) => right(decodeHsmFact(payload)))) {
@@ -33,16 +33,28 @@ const endOf = (payloads: ReadonlyArray<Uint8Array>): LogSource['end'] => {
     })
 }
 
-/** The logs of a running instance, whose HSM `stopped` is off. `counts.read` is the number of records that were read from the HSMs. */
+/**
+ * The logs of a running instance, whose HSM `stopped` is off. `counts.read` is the number of records that were read from the HSMs.
+ * `counts.tried` are those of reads that did not begin at a log's start, and `counts.ends` the requests for the end of a log.
+ */
 const runningLogs = (script: S.Script, stopped?: string) => {
-  const counts = { read: 0 }
+  const counts = { read: 0, tried: 0, ends: 0 }
   const sources = [...S.payloadsOf(script)].map(([log, payloads]): LogSource => {
     const source = memoryLog(log, payloads)
     if (!log.startsWith('hsm-')) return { ...source, length: payloads.length }
-    const read: LogSource['read'] = (length, visit, ...rest) =>
-      source.read(length, (...record) => ++counts.read > 0 && visit(...record), ...rest)
-    const end = endOf(payloads)
-    return log === stopped || end === undefined
+    const read: LogSource['read'] = (length, visit, from = 0, pace) => {
+      const count = (): boolean => {
+        counts.read += 1
+        if (from > 0) counts.tried += 1
+        return true
+      }
+      return source.read(length, (...record) => count() && visit(...record), from, pace)
+    }
+    const end = (): ReturnType<ReturnType<typeof endOf>> => {
+      counts.ends += 1
+      return endOf(payloads)()
+    }
+    return log === stopped
       ? { ...source, read, witnessedLength: payloads.length }
       : { ...source, read, end, length: payloads.length }
   })
@@ -168,13 +180,13 @@ const selections = fc.constantFrom<EventFilter>(
   { logs: ['key-uses'] },
 )
 
-test('a listing from the end equals the end of the whole listing', async (t) => {
+test('a listing from the end equals the end of the whole listing, and reads no more records', async (t) => {
   let shortReads = 0
   await fc.assert(
     fc.asyncProperty(
       acts,
       selections,
-      fc.option(fc.nat(4), { nil: undefined }),
+      fc.option(fc.oneof(fc.nat(4), fc.nat(4), fc.nat(500)), { nil: undefined }),
       fc.option(fc.nat(12), { nil: undefined }),
       fc.constantFrom(undefined, undefined, SECOND),
       async (all, selection, last, back, stopped) => {
@@ -186,6 +198,7 @@ test('a listing from the end equals the end of the whole listing', async (t) => 
         )
         const actual = await listed(tail.logs, { ...selection, last, from }, FIRST_TAIL)
         t.deepEqual(actual, expected.slice(Math.max(0, expected.length - (last ?? Infinity))))
+        t.true(tail.counts.read <= whole.counts.read, `${tail.counts.read} of ${whole.counts.read} records were read`)
         if (actual.length > 0 && tail.counts.read < whole.counts.read) shortReads += 1
       },
     ),
@@ -231,4 +244,45 @@ test('a new key from an HSM with a short log does not make the long log of anoth
     ['KeyGenerated', 'KeyInserted'],
   )
   t.true(counts.read < 100, `${counts.read} records were read`)
+})
+
+test('a listing that needs old records tries only short tails, and reads each record once', async (t) => {
+  const renamed = S.record(1, 'renamed', {}, 2)
+  const busy = [...envelopes(2000), ...Array.from({ length: 3000 }, () => S.hsm('ChannelOpened', {}, SECOND))]
+  // The change needs the first record of its log.
+  const script = [...busy, S.hsm('KeyChanged', { what: 'attributes', record: renamed })]
+  const cases: ReadonlyArray<EventFilter> = [
+    { last: 1 },
+    { last: 500 },
+    { last: 100_000 },
+    { last: 10, types: ['KeyGenerated'] },
+    { last: 10, hasRoutine: true, to: S.pointAt(100) },
+  ]
+  for (const { last = 0, ...selection } of cases) {
+    const [whole, tail] = [runningLogs(script), runningLogs(script)]
+    const expected = (await listed(whole.logs, selection, Infinity)).slice(-last)
+    t.deepEqual(await listed(tail.logs, { ...selection, last }, FIRST_TAIL), expected)
+    const { read, tried, ends } = tail.counts
+    t.true(read <= whole.counts.read && tried <= read / 16 && ends <= 2, JSON.stringify({ last, ...tail.counts }))
+  }
+})
+
+test('damage before a kept tail is reported as in a whole listing', async (t) => {
+  const { logs } = runningLogs(envelopes(1000))
+  const damage = { code: 'LogDamaged', message: 'The log is damaged at record 50.' }
+  const sources = logs.sources.map((source): LogSource => {
+    const read: LogSource['read'] = async (length = Infinity, visit, from = 0, pace) => {
+      const isHit = from <= 50 && length > 50
+      const result = await source.read(isHit ? 50 : length, visit, from, pace)
+      return isHit ? E.left(damage) : result
+    }
+    return source.log === FIRST ? { ...source, read } : source
+  })
+  const types = ['KeyGenerated', 'KeyWrapped']
+  const [whole, tail] = [
+    await listing({ ...logs, sources }, { types }),
+    await listing({ ...logs, sources }, { types, last: 900 }),
+  ]
+  t.like(right(tail.result), [damage])
+  t.deepEqual([tail.texts, tail.notes], [whole.texts, whole.notes])
 })
