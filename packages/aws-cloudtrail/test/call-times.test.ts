@@ -7,7 +7,7 @@ import { eventWriter } from '../src/events/event-writer.ts'
 
 test('a batch has the time of each call instead of the time of its write, and stays valid gzip', async (t) => {
   const batches: Uint8Array[] = []
-  const compression = { gzip: async (bytes: Uint8Array) => gzipSync(bytes), gunzip: async (bytes: Uint8Array) => bytes }
+  const compression = { gzip: async (bytes: Uint8Array) => gzipSync(bytes), gunzipEach: async () => [] }
   const writer = eventWriter(
     { clock: virtualClock(), logger: memoryLogger(), compression },
     {

@@ -15,7 +15,7 @@ const setUp = (isLow = false) => {
     {
       clock,
       logger: memoryLogger(),
-      compression: { gzip: async (bytes) => bytes, gunzip: async (bytes) => bytes },
+      compression: { gzip: async (bytes) => bytes, gunzipEach: async (members) => members },
     },
     {
       submit: async (decide) => {

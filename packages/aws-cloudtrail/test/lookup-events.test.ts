@@ -6,7 +6,7 @@ const SECOND = 1_000_000
 const DAY = 86_400 * SECOND
 
 type LookupResponse = Readonly<{
-  Events: ReadonlyArray<Readonly<{ EventName: string; EventTime: number; Username: string }>>
+  Events: ReadonlyArray<Readonly<{ EventName: string; EventTime: number; Username: string; CloudTrailEvent: string }>>
   NextToken?: string
 }>
 
@@ -119,4 +119,26 @@ test('events survive a restart', async (t) => {
   await close()
   await open(false)
   t.is((await names()).length, 5)
+})
+
+test('a search through many batches unpacks them in few calls, and finds each event once', async (t) => {
+  const lab = world()
+  await lab.open(true)
+  t.teardown(lab.close)
+  const requestIds = Array.from({ length: 700 }, (_, index) => `r${index}`)
+  for (const requestId of requestIds) await lab.record('OpenSafe', { requestId })
+  const before = lab.unpackCalls()
+  t.deepEqual(await lab.ask('LookupEvents', attribute('ReadOnly', 'true')), { Events: [] })
+  t.true(lab.unpackCalls() - before < 12, `${lab.unpackCalls() - before} calls`)
+
+  const found: string[] = []
+  let NextToken: string | undefined
+  do {
+    const page = (await lab.ask('LookupEvents', { NextToken })) as LookupResponse
+    found.push(
+      ...page.Events.map(({ CloudTrailEvent }) => (JSON.parse(CloudTrailEvent) as { requestID: string }).requestID),
+    )
+    NextToken = page.NextToken
+  } while (NextToken !== undefined)
+  t.deepEqual(found, requestIds.toReversed())
 })

@@ -63,7 +63,7 @@ export const world = ({ isRealTime = false, strict = false, intercept }: Options
   const disks = { disk: memoryDisk(), eventDisk: memoryDisk() }
   const bucket = new Map<string, Put>()
   let refusal: AwsError | undefined
-  let aheadMicros = 0
+  let [aheadMicros, unpackCalls] = [0, 0]
   let close = async (): Promise<void> => undefined
   let running: RunningCloudTrail | undefined
 
@@ -90,7 +90,13 @@ export const world = ({ isRealTime = false, strict = false, intercept }: Options
         random,
         logger: memoryLogger(),
         engine,
-        compression: { gzip: async (bytes) => bytes, gunzip: async (bytes) => bytes },
+        compression: {
+          gzip: async (bytes) => bytes,
+          gunzipEach: async (members) => {
+            unpackCalls += 1
+            return members
+          },
+        },
         storageOf: () => ({ disk: disks.eventDisk, create }),
         rootKey: new Uint8Array(32),
         isRealTime,
@@ -130,6 +136,7 @@ export const world = ({ isRealTime = false, strict = false, intercept }: Options
     close: () => close(),
     record,
     trail,
+    unpackCalls: () => unpackCalls,
     refuse: (error: AwsError | undefined) => void (refusal = error),
     forward: (micros: number) => void (aheadMicros += micros),
     /** Calls a CloudTrail operation. Returns the output, or the error code. */

@@ -26,7 +26,21 @@ export interface EventReader {
 }
 
 /** The initial and the maximum number of batches in one read. */
-const RUN = { first: 4, most: 32 }
+const RUN = { first: 4, most: 256 }
+/** Batches are unpacked together until they have this many compressed bytes, which are about 2 MB of text. */
+const GROUP_BYTES = 128 * 1024
+
+type PackedBatch = Readonly<{ position: number; lines: Uint8Array }>
+
+function* groupsOf(batches: ReadonlyArray<PackedBatch>): Generator<ReadonlyArray<PackedBatch>> {
+  let [from, bytes] = [0, 0]
+  for (const [at, { lines }] of batches.entries()) {
+    bytes += lines.length
+    if (bytes < GROUP_BYTES && at < batches.length - 1) continue
+    yield batches.slice(from, at + 1)
+    ;[from, bytes] = [at + 1, 0]
+  }
+}
 
 export const eventReader = (
   { compression }: HasCompression,
@@ -41,13 +55,25 @@ export const eventReader = (
     return E.isLeft(read) ? read : E.right(found)
   }
 
-  const batches = async (from: number, to: number): ReadResult<ReadonlyArray<ReadBatch>> => {
+  /** Visits the batches from `from` to `to`. Resolves to false if `visit` has ended the read. */
+  const visitRun = async (
+    from: number,
+    to: number,
+    order: 'oldest first' | 'newest first',
+    visit: (batch: ReadBatch) => boolean,
+  ): ReadResult<boolean> => {
     const read = await payloads(from, to)
     if (E.isLeft(read)) return read
-    const texts = await Promise.all(
-      read.right.map(linesOfBatch).map(async (lines) => (lines.length === 0 ? lines : compression.gunzip(lines))),
-    )
-    return E.right(texts.map((bytes, at) => ({ position: from + at, text: utf8Text(bytes) ?? '' })))
+    const run = read.right.map((payload, at) => ({ position: from + at, lines: linesOfBatch(payload) }))
+    for (const group of groupsOf(order === 'oldest first' ? run : run.toReversed())) {
+      const unpacked = await compression.gunzipEach(group.map(({ lines }) => lines))
+      for (const [at, { position }] of group.entries()) {
+        const bytes = unpacked[at]
+        invariant(bytes !== undefined, 'each batch is unpacked')
+        if (!visit({ position, text: utf8Text(bytes) ?? '' })) return E.right(false)
+      }
+    }
+    return E.right(true)
   }
 
   const timeAt = async (position: number): ReadResult<number> => {
@@ -74,17 +100,19 @@ export const eventReader = (
     backwards: async (before, visit) => {
       let count = RUN.first
       for (let to = Math.min(before, end()); to > 0; to -= count, count = Math.min(RUN.most, count * 2)) {
-        const read = await batches(Math.max(0, to - count), to)
-        if (E.isLeft(read)) return read
-        for (const batch of read.right.toReversed()) if (!visit(batch)) return E.right(undefined)
+        const goesOn = await visitRun(Math.max(0, to - count), to, 'newest first', visit)
+        if (E.isLeft(goesOn)) return goesOn
+        if (!goesOn.right) break
       }
       return E.right(undefined)
     },
     forwards: async (first, visit) => {
-      for (let from = first; from < end(); from += RUN.first) {
-        const read = await batches(from, Math.min(end(), from + RUN.first))
-        if (E.isLeft(read)) return read
-        for (const batch of read.right) if (!visit(batch)) return E.right(undefined)
+      for (let from = first, count = RUN.first; from < end(); count = Math.min(RUN.most, count * 2)) {
+        const to = Math.min(end(), from + count)
+        const goesOn = await visitRun(from, to, 'oldest first', visit)
+        if (E.isLeft(goesOn)) return goesOn
+        if (!goesOn.right) break
+        from = to
       }
       return E.right(undefined)
     },

@@ -40,7 +40,8 @@ const VALUES: Readonly<Record<LookupAttribute['AttributeKey'], (record: TrailRec
 /** A substring that the line of every record with this attribute contains, if there is such a substring. */
 const substringOf = ({ AttributeKey: key, AttributeValue: value }: LookupAttribute): string | undefined => {
   const text = JSON.stringify(value)
-  if (key === 'ReadOnly' || key === 'ResourceType') return undefined
+  if (key === 'ResourceType') return undefined
+  if (key === 'ReadOnly') return `"readOnly":${value}`
   if (key === 'EventName' && operationLoggedAs(value) !== undefined) return '"s3.amazonaws.com"'
   // A name may be the end of an ARN.
   return key === 'Username' || key === 'ResourceName' ? text.slice(1) : text
@@ -49,6 +50,7 @@ const substringOf = ({ AttributeKey: key, AttributeValue: value }: LookupAttribu
 /** Substrings that the line of every matching record contains. They let the search skip most lines without parsing them. */
 const substringsOf = ({ accountRegion }: Caller, attribute: LookupAttribute | undefined): ReadonlyArray<string> => [
   ...[(attribute && substringOf(attribute)) ?? []].flat(),
+  '"managementEvent":true',
   `"recipientAccountId":"${accountRegion.account}"`,
   `"awsRegion":"${accountRegion.region}"`,
 ]
