@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import * as TE from 'fp-ts/lib/TaskEither.js'
 import type { Level } from 'level'
@@ -7,8 +8,11 @@ import { storeFailure } from './failure.ts'
 
 export type Database = Level<Uint8Array, Uint8Array>
 
-const RUN_LENGTH_MAX = 2000
-const RUN_BYTES_MAX = 1 << 20
+/** A reader verifies and decodes a run in one step, which must take only a few milliseconds. */
+const RUN_LENGTH_MAX = 500
+const RUN_BYTES_MAX = 1 << 18
+/** A large batch, such as the restore of an HSM, gives other work a turn after this many operations. */
+const OPERATIONS_PER_TURN = 1000
 
 /** LevelDB returns Node's Buffers, whose `slice` does not copy. Users of the port expect plain byte arrays. */
 export const plain = (bytes: Uint8Array): Uint8Array => new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength)
@@ -42,7 +46,8 @@ const iterate = async (
 /** A chained batch is atomic too. With an array, Node 20 allocates 800 bytes of long-lived garbage for each operation. */
 const writeBatch = async (database: Database, operations: Parameters<KeyValueStore['batch']>[0]): Promise<void> => {
   const batch = database.batch()
-  for (const operation of operations) {
+  for (const [index, operation] of operations.entries()) {
+    if (index > 0 && index % OPERATIONS_PER_TURN === 0) await nextTurn()
     if (operation.type === 'put') batch.put(operation.key, operation.value)
     else batch.del(operation.key)
   }

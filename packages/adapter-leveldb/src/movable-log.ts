@@ -15,16 +15,22 @@ export type MakeRoom = (bytes: number) => Result<void>
 /** The open store. It gets a LevelDB when its log moves. */
 type Handle = { isOpen: boolean; level?: KeyValueStore }
 
-/** A long read gives other work a turn after this many entries. */
+/** A long read gives other work a turn after this many entries or bytes. */
 const RUN_ENTRIES = 1000
+const RUN_BYTES = 1 << 19
 
 const visitInRuns = async (
   entries: ReadonlyArray<StoreEntry>,
   visit: (run: ReadonlyArray<StoreEntry>) => boolean | void,
 ): Promise<void> => {
-  for (let at = 0; at < entries.length; at += RUN_ENTRIES) {
-    if (at > 0) await nextTurn()
-    if (visit(entries.slice(at, at + RUN_ENTRIES)) === false) return
+  let [from, bytes] = [0, 0]
+  for (const [at, { value }] of entries.entries()) {
+    bytes += value.length
+    if (at + 1 < entries.length && at + 1 - from < RUN_ENTRIES && bytes < RUN_BYTES) continue
+    if (from > 0) await nextTurn()
+    if (visit(entries.slice(from, at + 1)) === false) return
+    from = at + 1
+    bytes = 0
   }
 }
 

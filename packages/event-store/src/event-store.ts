@@ -54,6 +54,11 @@ export interface EventStore {
    * synced batch (group commit).
    */
   readonly append: (expected: number, payloads: ReadonlyArray<Uint8Array>) => Either<AppendRefusal, AppendReceipt>
+  /**
+   * Writes all appends that arrive during `work` in one atomic batch, so that a large change can be appended in slices. None of them is
+   * durable before `work` ends. If it returns false or throws, none is written, and the store stops as after a failed write.
+   */
+  readonly writeTogether: (work: () => Promise<boolean>) => Promise<void>
   /** Resolves when the first `revision` records are on disk. They must already have been appended. */
   readonly whenDurable: (revision: number) => TaskEither<StoreStopped, void>
   /** Durable records `from` (inclusive) to `to` (exclusive), each verified before `visit` sees it. */

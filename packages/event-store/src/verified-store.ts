@@ -104,6 +104,7 @@ export const verifiedStore = (context: LogContext, store: KeyValueStore, verifie
     speculativeHead: writer.speculativeHead,
     durableHead: writer.durableHead,
     append: writer.append,
+    writeTogether: writer.writeTogether,
     whenDurable: writer.whenDurable,
     read: (from, to, visit) =>
       whileHealthy(async () => {

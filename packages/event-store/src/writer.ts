@@ -17,6 +17,9 @@
  * - Failed: a write has failed. It does not retry, because LevelDB would acknowledge later writes and then lose them. The appends of the
  *   failed batch get the outcome `unknown`, and later ones `not-written`. The owner must open the log again to learn what it contains.
  *
+ * A very large change is appended in slices, inside `writeTogether`. Those appends are held outside the queue, and enter it as one job at
+ * the end. If the writer stops before that, none of them is written.
+ *
  * Snapshots add no record. They pass through the same queue, so they reach the disk after the records that they cover.
  */
 
@@ -24,7 +27,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { invariant, type Tagged } from '@hsmlab/event-sourcing'
 import type { KeyValueStore, Nvram, StoreFailure, StoreOperation, Unsubscribe } from '@hsmlab/ports'
-import type { AppendReceipt, CommittedRun } from './event-store.ts'
+import type { AppendReceipt, CommittedRun, EventStore } from './event-store.ts'
 import type { AppendRefusal, StoreStopped } from './failure.ts'
 import { HEAD_KEY, recordKey } from './layout.ts'
 import { listenersOf } from './listeners.ts'
@@ -63,6 +66,7 @@ export interface Writer {
   readonly speculativeHead: () => Head
   readonly durableHead: () => Head
   readonly append: (expected: number, payloads: ReadonlyArray<Uint8Array>) => E.Either<AppendRefusal, AppendReceipt>
+  readonly writeTogether: EventStore['writeTogether']
   readonly whenDurable: (revision: number) => TaskEither<StoreStopped, void>
   readonly write: (operations: ReadonlyArray<StoreOperation>) => TaskEither<StoreStopped, void>
   /** The failure for appends that were not written, once the writer has stopped. */
@@ -86,6 +90,8 @@ export const startWriter = (context: WriterOptions): Writer => {
   let writingUpTo = context.head.revision
   let stop: Stop | undefined
   let queueRun: Promise<void> | undefined
+  /** The appends of `writeTogether`, which begin at revision `from`. They stay here if the writer stops. */
+  let held: Readonly<{ from: number; jobs: Array<AppendJob> }> | undefined
 
   const refusalAt = ({ reason, unknownUpTo }: Stop, revision: number): StoreStopped => ({
     _tag: 'StoreStopped',
@@ -165,13 +171,37 @@ export const startWriter = (context: WriterOptions): Writer => {
     queueRun ??= runQueue()
   }
 
+  const enqueueAppend = (job: AppendJob): void => {
+    pendingBytes += job.bytes
+    if (job.records.length > 0) enqueue(job)
+  }
+
+  const writeTogether: Writer['writeTogether'] = async (work) => {
+    if (stop !== undefined) return void (await work())
+    invariant(held === undefined, 'one change at a time is appended in slices')
+    const jobs: Array<AppendJob> = []
+    held = { from: speculative.revision, jobs }
+    let isComplete = false
+    try {
+      isComplete = await work()
+    } finally {
+      // Earlier appends are not part of the abandoned change.
+      if (!isComplete) await queueRun
+      if (!isComplete && stop === undefined) failStop({ _tag: 'StoreUnavailable', reason: 'a change was abandoned' })
+    }
+    if (stop !== undefined) return
+    held = undefined
+    const bytes = jobs.reduce((sum, job) => sum + job.bytes, 0)
+    enqueueAppend({ _tag: 'append', records: jobs.flatMap((job) => job.records), head: speculative, bytes })
+  }
+
   const whenDurable =
     (revision: number): TaskEither<StoreStopped, void> =>
     () => {
       invariant(revision <= speculative.revision, 'a caller waits only for records that were appended')
       if (revision <= durable.revision) return Promise.resolve(E.right(undefined))
       const why = stop
-      if (why !== undefined && why.reason._tag !== 'StoreClosed') {
+      if (why !== undefined && (why.reason._tag !== 'StoreClosed' || revision > (held?.from ?? Infinity))) {
         return Promise.resolve(E.left(refusalAt(why, revision)))
       }
       return new Promise((settle) => waiters.push({ revision, settle }))
@@ -197,8 +227,9 @@ export const startWriter = (context: WriterOptions): Writer => {
       records.push(encoded.record)
     }
     speculative = head
-    pendingBytes += bytes
-    if (records.length > 0) enqueue({ _tag: 'append', records, head, bytes })
+    const job: AppendJob = { _tag: 'append', records, head, bytes }
+    if (held === undefined) enqueueAppend(job)
+    else held.jobs.push(job)
     const settled = whenDurable(head.revision)
     const whenHeadDurable: AppendReceipt['durable'] = async () => {
       const result = await settled()
@@ -211,6 +242,7 @@ export const startWriter = (context: WriterOptions): Writer => {
     speculativeHead: () => speculative,
     durableHead: () => durable,
     append,
+    writeTogether,
     whenDurable,
     write: (operations) => () =>
       stop === undefined
@@ -222,6 +254,8 @@ export const startWriter = (context: WriterOptions): Writer => {
     drain: async () => {
       stop ??= { reason: { _tag: 'StoreClosed' }, unknownUpTo: durable.revision }
       await queueRun
+      // Only held appends can still have waiters.
+      for (const { settle } of waiters.splice(0)) settle(E.left(refusal(stop)))
     },
   }
 }

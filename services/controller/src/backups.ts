@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { fromBase64, toBase64, type Tagged } from '@hsmlab/event-sourcing'
 import type { Backup, TakenBackup } from '@hsmlab/domain/cluster'
 import type { BackupId, CommandId, HsmId, AvailabilityZone } from '@hsmlab/domain'
-import { storeReason } from '@hsmlab/ports'
+import { sha256InSlices, storeReason } from '@hsmlab/ports'
 import { BACKUP_CHUNK_SIZE_MAX, BACKUP_SIZE_MAX } from '@hsmlab/protocol'
 import type { ControlFailure } from '@hsmlab/control-channel'
 import type { ControllerEnv } from './controller-env.ts'
@@ -19,7 +19,7 @@ export type BackupFailure =
 
 export type StoredBackup = Pick<Backup, 'backupId' | 'size' | 'digest'>
 
-type Carrier = Pick<ControllerEnv, 'engine'> & Readonly<{ hsmNodes: HsmNodes; vault: Vault }>
+type Carrier = Pick<ControllerEnv, 'clock' | 'engine'> & Readonly<{ hsmNodes: HsmNodes; vault: Vault }>
 type Outcome<A> = Promise<E.Either<BackupFailure, A>>
 
 const fetchBytes = async (
@@ -54,7 +54,7 @@ export const takeBackup = async (carrier: Carrier, source: Source, backupId: Bac
   if (!Number.isSafeInteger(size) || size < 1 || size > BACKUP_SIZE_MAX) return failed
   const bytes = await fetchBytes(carrier, source, backupId, size)
   if (E.isLeft(bytes)) return bytes
-  if (toBase64(carrier.engine.sha256(bytes.right)) !== digest) return failed
+  if (toBase64(await sha256InSlices(carrier, bytes.right)) !== digest) return failed
   const kept = await carrier.vault.put(backupId, bytes.right)()
   return E.isLeft(kept) ? kept : E.right({ backupId, hsmId, size, digest, position, counts })
 }

@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
-import { concatBytes } from '@noble/hashes/utils.js'
 import { type Tagged, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
-import type { Primitives } from '@hsmlab/crypto'
+import type { CryptoEngine } from '@hsmlab/crypto'
 import type { BackupDigest } from '@hsmlab/domain/cluster'
 import type { BackupId } from '@hsmlab/domain'
 import { mayPass } from '@hsmlab/event-store'
@@ -30,6 +29,8 @@ export interface Vault {
   readonly damaged: ReadonlySet<BackupId>
   readonly close: () => Promise<void>
 }
+
+type Hashes = Pick<CryptoEngine, 'startHash'>
 
 /** The size of one stored piece of a backup. It keeps write batches small. */
 const PIECE_BYTES = 262_144
@@ -65,30 +66,45 @@ const removePieces = async (
   return await store.batch(strays.map((key) => ({ type: 'del', key })))()
 }
 
-const readBackup = async (
+/** Hashes a backup piece by piece, and passes each piece to `visit`. No step handles the whole backup. */
+const checkBackup = async (
   store: KeyValueStore,
-  primitives: Pick<Primitives, 'sha256'>,
+  hashes: Hashes,
   { backupId, size, digest }: BackupDigest,
-): Promise<E.Either<VaultFailure, Uint8Array>> => {
-  const pieces: Uint8Array[] = []
+  visit?: (piece: Uint8Array, offset: number) => void,
+): Promise<E.Either<VaultFailure, void>> => {
+  const hash = hashes.startHash('SHA-256')
+  let length = 0
   const read = await store.iterate(piecesOf(backupId), (entries) => {
-    for (const { value } of entries) pieces.push(value.slice())
+    for (const { value } of entries) {
+      hash.update(value)
+      if (length + value.length <= size) visit?.(value, length)
+      length += value.length
+    }
   })()
   if (E.isLeft(read)) return read
-  const bytes = concatBytes(...pieces)
-  const isWhole = bytes.length === size && toBase64(primitives.sha256(bytes)) === digest
-  return isWhole ? E.right(bytes) : E.left({ _tag: 'BackupDamaged', backupId })
+  return length === size && toBase64(hash.digest()) === digest ? read : E.left({ _tag: 'BackupDamaged', backupId })
+}
+
+const readBackup = async (
+  store: KeyValueStore,
+  hashes: Hashes,
+  backup: BackupDigest,
+): Promise<E.Either<VaultFailure, Uint8Array>> => {
+  const bytes = new Uint8Array(backup.size)
+  const checked = await checkBackup(store, hashes, backup, (piece, offset) => bytes.set(piece, offset))
+  return E.isLeft(checked) ? checked : E.right(bytes)
 }
 
 /** The backups that are missing or altered in a vault's store. Changes nothing, and fails if the store is unavailable. */
 export const damagedBackups = async (
   store: KeyValueStore,
-  primitives: Pick<Primitives, 'sha256'>,
+  hashes: Hashes,
   backups: ReadonlyArray<BackupDigest>,
 ): Promise<E.Either<VaultFailure, ReadonlyArray<BackupId>>> => {
   const damaged: BackupId[] = []
   for (const backup of backups) {
-    const read = await readBackup(store, primitives, backup)
+    const read = await checkBackup(store, hashes, backup)
     if (E.isLeft(read) && mayPass(read.left)) return read
     if (E.isLeft(read)) damaged.push(backup.backupId)
   }
@@ -111,7 +127,7 @@ export const vaultProblem = ({ _tag: code }: VaultFailure): Problem => ({
 export const openVault =
   (
     disk: Disk,
-    primitives: Pick<Primitives, 'sha256'>,
+    hashes: Hashes,
     kept: Pick<ReadonlySet<BackupId>, 'has'>,
     ready: ReadonlyArray<BackupDigest> = [],
   ): TaskEither<StoreFailure, Vault> =>
@@ -170,7 +186,7 @@ export const openVault =
 
     const damaged = new Set<BackupId>()
     for (const backup of ready) {
-      const read = await readBackup(opened.right, primitives, backup)
+      const read = await checkBackup(opened.right, hashes, backup)
       if (E.isLeft(read) && read.left._tag === 'BackupDamaged') damaged.add(backup.backupId)
     }
 
@@ -179,10 +195,10 @@ export const openVault =
       put: (backupId, bytes) => () => write(bytes.length, (open) => put(open, backupId, bytes)),
       checkWritable: async () => (refused === undefined ? E.right(undefined) : write(refused.size, probe)),
       isFull: () => refused?.failure._tag === 'StoreFull',
-      get: (backup) => () => withStore((open) => readBackup(open, primitives, backup)),
+      get: (backup) => () => withStore((open) => readBackup(open, hashes, backup)),
       // A failed check leaves the store open, because a backup may be in progress.
       verify: (backups) => async () =>
-        E.flatten(await withStore(async (open) => E.right(await damagedBackups(open, primitives, backups)))),
+        E.flatten(await withStore(async (open) => E.right(await damagedBackups(open, hashes, backups)))),
       remove: (backupId) => () => withStore((open) => removePieces(open, piecesOf(backupId), () => true)),
       close: async () => void (await store?.close()()),
     })

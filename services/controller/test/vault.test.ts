@@ -9,7 +9,7 @@ import { memoryDisk } from '@hsmlab/ports/memory'
 import { openVault } from '../src/vault.ts'
 import { right } from './lab.ts'
 
-const primitives = { sha256: (bytes: Uint8Array) => new Uint8Array(createHash('sha256').update(bytes).digest()) }
+const primitives = { startHash: () => createHash('sha256') }
 
 const backupOf = (letter: string, size: number) => {
   const bytes = new Uint8Array(size).fill(letter.charCodeAt(0))
@@ -17,7 +17,7 @@ const backupOf = (letter: string, size: number) => {
     backupId: `backup-${letter.repeat(11)}` as BackupId,
     bytes,
     size,
-    digest: toBase64(primitives.sha256(bytes)),
+    digest: toBase64(primitives.startHash().update(bytes).digest()),
   }
 }
 

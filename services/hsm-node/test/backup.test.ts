@@ -5,7 +5,7 @@ import { quickEngine } from '@hsmlab/crypto/testing'
 import type { BackupId, ClusterId, HsmId, Username } from '@hsmlab/domain'
 import { blankHsm, evolveHsm } from '@hsmlab/domain/hsm'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { seededRandom } from '@hsmlab/ports/memory'
+import { seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import { type BackupContent, type BackupLabel, readBackup, writeBackup } from '../src/backup/backup.ts'
 import { restoreEvents } from '../src/backup/content.ts'
 import { sealerUnder } from '../src/keys/sealer.ts'
@@ -17,6 +17,7 @@ const random = seededRandom('backup')
 const makerOf = (byte: number) => ({
   engine,
   random,
+  clock: virtualClock(),
   backupAuthorities: { manufacturerKey: new Uint8Array(32).fill(byte), awsKey: new Uint8Array(32).fill(9) },
 })
 const maker = makerOf(1)
@@ -37,16 +38,17 @@ const content: BackupContent = {
     { username: 'alice' as Username, role: 'crypto-user', verifier: toBase64(utf8Bytes('verifier')), failures: 0 },
   ],
   keys: [],
+  certificates: [],
   tombstones: [],
 }
-const backup = writeBackup(maker, label, content)
+const backup = await writeBackup(maker, label, content)
 
-test('an HSM of the same manufacturer can read a backup', (t) => {
-  t.deepEqual(readBackup(maker, backup), { label, content })
+test('an HSM of the same manufacturer can read a backup', async (t) => {
+  t.deepEqual(await readBackup(maker, backup), { label, content })
 })
 
-test('an HSM of another manufacturer cannot read a backup', (t) => {
-  t.is(readBackup(makerOf(2), backup), undefined)
+test('an HSM of another manufacturer cannot read a backup', async (t) => {
+  t.is(await readBackup(makerOf(2), backup), undefined)
 })
 
 test('a backup contains none of its content in plaintext', (t) => {
@@ -57,18 +59,18 @@ test('a backup contains none of its content in plaintext', (t) => {
   }
 })
 
-testProp('a backup with any changed bit is refused', [fc.nat({ max: backup.length * 8 - 1 })], (t, bit) => {
+testProp('a backup with any changed bit is refused', [fc.nat({ max: backup.length * 8 - 1 })], async (t, bit) => {
   const altered = Uint8Array.from(backup)
   altered[bit >> 3] = (altered[bit >> 3] ?? 0) ^ (1 << (bit & 7))
-  t.is(readBackup(maker, altered), undefined)
+  t.is(await readBackup(maker, altered), undefined)
 })
 
-testProp('a truncated backup is refused', [fc.nat({ max: backup.length - 1 })], (t, length) => {
-  t.is(readBackup(maker, backup.slice(0, length)), undefined)
+testProp('a truncated backup is refused', [fc.nat({ max: backup.length - 1 })], async (t, length) => {
+  t.is(await readBackup(maker, backup.slice(0, length)), undefined)
 })
 
-testProp('random bytes are refused as a backup', [fc.uint8Array({ maxLength: 300 })], (t, bytes) => {
-  t.is(readBackup(maker, bytes), undefined)
+testProp('random bytes are refused as a backup', [fc.uint8Array({ maxLength: 300 })], async (t, bytes) => {
+  t.is(await readBackup(maker, bytes), undefined)
 })
 
 test('an HSM with content refuses other content, and a damaged backup changes nothing', async (t) => {
@@ -95,7 +97,7 @@ test('a backup includes certificates and keys of every origin', async (t) => {
   const certificate = { CKA_SUBJECT: toBase64(utf8Bytes('CN=web')), CKA_VALUE: toBase64(utf8Bytes('DER')) }
   const stored = right(await settled(application.createCertificate(certificate)))
   const { backup: taken } = right(await settled(cluster.hsms[0]!.takeBackup('backup-ccccccccccc' as BackupId)))
-  const opened = readBackup(cluster.envOf(0), taken)
+  const opened = await readBackup(cluster.envOf(0), taken)
   if (opened === undefined) return t.fail('it cannot be opened')
   const sealer = sealerUnder(engine, random, new Uint8Array(32))
   const restored = blankHsm()

@@ -70,11 +70,11 @@ export const runningHsmLogs = (running: NodeGetter): LogOwner => {
     liveState: async (log) => {
       const hsm = hsmOf(log)
       if (hsm === undefined) return switchedOff(log)
-      const live = await hsm.canonicalState()
+      const live = await hsm.canonicalStateParts()
       // The log has stopped after a failed write.
       if (E.isLeft(live)) return switchedOff(log)
-      const { revision, state } = live.right
-      return E.right({ length: revision, state })
+      const { revision, parts } = live.right
+      return E.right({ length: revision, state: parts })
     },
   }
 }

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { allClusters, canonicalControlPlane, type Cluster, hsmsOf, isClone, stateOf } from '@hsmlab/domain/cluster'
 import type { Controller } from '@hsmlab/controller'
-import type { Primitives } from '@hsmlab/crypto'
+import type { CryptoEngine } from '@hsmlab/crypto'
 import { backupTooLargeText, DELETED_KEYS_HINT } from '@hsmlab/protocol'
 import { type ClusterSummary, CONTROLLER_METHODS, failingApi, type LogProblem } from '@hsmlab/protocol/local'
 import { dueWorkHandlers } from './clock/due-work-handlers.ts'
@@ -41,7 +41,7 @@ export const controllerLog = (controller: Controller): LogOwner => ({
 /** The API of a controller in this process. `loseFeed` rejects if the feed cannot be deleted. */
 export const localController = (
   controller: Controller,
-  engine: Pick<Primitives, 'sha256'>,
+  engine: Pick<CryptoEngine, 'startHash'>,
   loseFeed: () => Promise<void>,
 ): ControllerHandle => ({
   ...logHandlers(controllerLog(controller), engine),

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
-import type { DeviceStorage, StoreFailure } from '@hsmlab/ports'
+import type { Clock, DeviceStorage, StoreFailure } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
 import type { Fault, FaultState } from '@hsmlab/protocol/local'
 import { type HsmEnv, type HsmNode, type HsmNodeOptions, startHsmNode, readDeviceKeys } from '@hsmlab/hsm-node'
@@ -29,6 +29,8 @@ export type FileHarm =
 /** Injects faults into the hsm-node and its files. */
 export type HsmNodeFaults = Readonly<{
   set: (state: FaultState) => void
+  /** The clock without injected faults. The state of a paused HSM can still be read. */
+  clock: Clock
   /** The files without injected faults. */
   storage: DeviceStorage
   /** Damages the files of a stopped HSM. Left: a log in memory cannot be written to files. Rejects if there are none. */
@@ -121,7 +123,7 @@ export const localHsmNode = async (
   return {
     availabilityZone: options.availabilityZone,
     ...hsmHandlers(() => hsmNode),
-    ...logHandlers({ ...running, logs }, env.engine),
+    ...logHandlers({ ...running, logs }, env.engine, faults.clock),
     ...stored,
     ...faultHandlers(faults.set),
     harmHsm: async ({ fault }) =>

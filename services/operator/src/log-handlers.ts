@@ -1,12 +1,37 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import type { Primitives } from '@hsmlab/crypto'
+import type { CryptoEngine } from '@hsmlab/crypto'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { type Clock, sleep } from '@hsmlab/ports'
 import { type LogMethods, type ServiceApi, STATE_EVENT_BYTES_MAX } from '@hsmlab/protocol/local'
-import type { LogOwner } from './services.ts'
+import type { LiveState, LogOwner } from './services.ts'
 
-/** Implements the log methods for a service in this process. */
-export const logHandlers = (owner: LogOwner, { sha256 }: Pick<Primitives, 'sha256'>): ServiceApi<LogMethods> => ({
+/** Encoding this many characters of a state takes a few milliseconds. */
+const STATE_SLICE_LENGTH = 100_000
+
+/** The bytes of a state, in pieces that each fit into one event. */
+const piecesOf = function* (state: LiveState['state']): Generator<Uint8Array> {
+  const split = function* (text: string): Generator<Uint8Array> {
+    const bytes = utf8Bytes(text)
+    for (let at = 0; at < bytes.length; at += STATE_EVENT_BYTES_MAX)
+      yield bytes.subarray(at, at + STATE_EVENT_BYTES_MAX)
+  }
+  let slice = ''
+  for (const part of typeof state === 'string' ? [state] : state) {
+    slice += part
+    if (slice.length < STATE_SLICE_LENGTH) continue
+    yield* split(slice)
+    slice = ''
+  }
+  yield* split(slice)
+}
+
+/** Implements the log methods for a service in this process. With a `clock`, other work runs between the pieces of a state. */
+export const logHandlers = (
+  owner: LogOwner,
+  { startHash }: Pick<CryptoEngine, 'startHash'>,
+  clock?: Clock,
+): ServiceApi<LogMethods> => ({
   logs: async ({ cut = false }) => E.right({ logs: await owner.logs({ cut }) }),
   streamLog: async ({ log, from, to }, { emit }) => {
     const length = await owner.readLog(log, from, to, (first, records) =>
@@ -17,10 +42,13 @@ export const logHandlers = (owner: LogOwner, { sha256 }: Pick<Primitives, 'sha25
   liveState: async ({ log }, { emit }) => {
     const live = await owner.liveState(log)
     if (E.isLeft(live)) return live
-    const bytes = utf8Bytes(live.right.state)
-    for (let at = 0; at < bytes.length; at += STATE_EVENT_BYTES_MAX) {
-      if (!(await emit({ bytes: toBase64(bytes.subarray(at, at + STATE_EVENT_BYTES_MAX)) }))) break
+    const hash = startHash('SHA-256')
+    let isWanted = true
+    for (const piece of piecesOf(live.right.state)) {
+      hash.update(piece)
+      isWanted &&= await emit({ bytes: toBase64(piece) })
+      if (clock !== undefined) await sleep(clock, 0)
     }
-    return E.right({ length: live.right.length, digest: bytesToHex(sha256(bytes)) })
+    return E.right({ length: live.right.length, digest: bytesToHex(hash.digest()) })
   },
 })

@@ -70,8 +70,8 @@ export type VolumeDisks = ServiceApi<VolumeMethods>
 /** Receives a batch of records that starts at position `from`. Returns false to stop reading. */
 export type VisitLog = (from: number, records: ReadonlyArray<Uint8Array>) => Promise<boolean>
 
-/** A canonical state, and the length of the log at that state. */
-export type LiveState = Readonly<{ length: number; state: string }>
+/** A canonical state, and the length of the log at that state. A large state comes in parts, which are encoded on demand. */
+export type LiveState = Readonly<{ length: number; state: string | Iterable<string> }>
 
 /** The logs of a service in this process. `logHandlers` implements the log methods with it. */
 export interface LogOwner {

@@ -6,7 +6,7 @@ import { opensslAesKey, opensslBlockCipher } from './aes-key.ts'
 import { opensslMlDsa } from './ml-dsa-keys.ts'
 import { workerPool } from './worker-pool.ts'
 import { opensslEc } from './ec-keys.ts'
-import { opensslHash, opensslHmac, opensslStartHash } from './hash.ts'
+import { opensslHash, opensslHmac } from './hash.ts'
 import { opensslPrimitives } from './primitives.ts'
 import { opensslRsa } from './rsa-keys.ts'
 
@@ -47,7 +47,6 @@ export const opensslEngine = ({ workers }: OpensslEngineOptions = {}): OpensslEn
     name: 'openssl',
     randomBytes: systemRandom.bytes,
     hash: opensslHash,
-    startHash: opensslStartHash,
     openAes: opensslAesKey,
     openDes3: (value) => opensslBlockCipher('des-ede3', createSecretKey(value)),
     openMac,

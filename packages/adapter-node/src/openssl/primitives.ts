@@ -1,8 +1,9 @@
 import { createHmac, createSecretKey, hash, hkdfSync, pbkdf2 } from 'node:crypto'
 import { promisify } from 'node:util'
-import type { Primitives } from '@hsmlab/crypto'
+import type { CryptoEngine, Primitives } from '@hsmlab/crypto'
 import { opensslGcm, opensslKeyWrap } from './aes-key.ts'
 import { plain } from './bytes.ts'
+import { opensslStartHash } from './hash.ts'
 import { opensslEd25519, opensslX25519 } from './okp-keys.ts'
 import { turns } from './turns.ts'
 
@@ -28,8 +29,9 @@ const sha256 = (bytes: Uint8Array): Uint8Array => {
 }
 
 /** The primitives, implemented with OpenSSL. */
-export const opensslPrimitives = (): Primitives => ({
+export const opensslPrimitives = (): Primitives & Pick<CryptoEngine, 'startHash'> => ({
   sha256,
+  startHash: opensslStartHash,
   hmacSha256: (key, bytes) => plain(createHmac('sha256', key).update(bytes).digest()),
   hkdfSha256: (inputKey, salt, info, length) => new Uint8Array(hkdfSync('sha256', inputKey, salt, info, length)),
   aesGcm: (key) => {

@@ -52,7 +52,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       storage: faulty.storage(storage),
       envOf: (hsmId: HsmId): HsmEnv => ({ ...hsmEnv, ...answeringProbes(faulty.device(hsmId, engine)) }),
     },
-    { set: faulty.set, storage, harmFiles: (hsmId, harm) => logs.harm(join(hsms, hsmId), harm) },
+    { set: faulty.set, clock, storage, harmFiles: (hsmId, harm) => logs.harm(join(hsms, hsmId), harm) },
   )
   return E.right({
     apis: { hsmNodes: [hsmNode] },

@@ -25,8 +25,8 @@ export const CONTROL_OPERATION = {
   notification: 95,
 } as const
 
-/** Bytes of a backup in one `readBackup` or `writeBackup`: with base64 it fits into a frame. */
-export const BACKUP_CHUNK_SIZE_MAX = 524_288
+/** Bytes of a backup in one `readBackup` or `writeBackup`: with base64 it fits into a frame, and is encoded in a few milliseconds. */
+export const BACKUP_CHUNK_SIZE_MAX = 196_608
 /** The largest backup of one HSM: 16,666 keys of the largest kind and 1,024 users stay below. Deleted keys fill the rest. */
 export const BACKUP_SIZE_MAX = 134_217_728
 

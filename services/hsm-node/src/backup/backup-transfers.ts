@@ -10,11 +10,12 @@ const INCOMING_MAX = 4
 export interface BackupTransfers {
   /** Keeps one backup for download. The controller reads it before it asks for the next one. */
   readonly offer: (hsmId: string, backupId: string, backup: Uint8Array) => void
+  /** Reading the last piece releases the backup. After a failed transfer, the controller takes a new one. */
   readonly read: (backupId: string, offset: number) => E.Either<ControlRefusal, Uint8Array>
   /** Pieces must come in order. A repeated piece changes nothing. */
   readonly write: (hsmId: string, backupId: string, offset: number, piece: Uint8Array) => E.Either<ControlRefusal, void>
-  /** Returns the uploaded bytes and forgets them. */
-  readonly take: (hsmId: string, backupId: string) => Uint8Array | undefined
+  /** Returns the uploaded pieces and forgets them. */
+  readonly take: (hsmId: string, backupId: string) => ReadonlyArray<Uint8Array> | undefined
   /** Forgets the backup of a removed HSM. */
   readonly forget: (hsmId: string) => void
 }
@@ -52,7 +53,9 @@ export const backupTransfers = (): BackupTransfers => {
     read: (backupId, offset) => {
       if (offered?.backupId !== backupId) return refusal('wrongCondition', 'This zone does not hold that backup.')
       if (!isOffset(offset)) return refusal('malformed', 'The offset is outside the backup.')
-      return E.right(offered.backup.subarray(offset, offset + BACKUP_CHUNK_SIZE_MAX))
+      const { backup } = offered
+      if (offset + BACKUP_CHUNK_SIZE_MAX >= backup.length) offered = undefined
+      return E.right(backup.subarray(offset, offset + BACKUP_CHUNK_SIZE_MAX))
     },
     write: (hsmId, backupId, offset, piece) => {
       const transfer = incomingOf(hsmId, backupId)
@@ -68,14 +71,7 @@ export const backupTransfers = (): BackupTransfers => {
     take: (hsmId, backupId) => {
       const transfer = find(hsmId, backupId)
       incoming = incoming.filter((each) => each !== transfer)
-      if (transfer === undefined) return undefined
-      const backup = new Uint8Array(transfer.written)
-      let at = 0
-      for (const piece of transfer.pieces) {
-        backup.set(piece, at)
-        at += piece.length
-      }
-      return backup
+      return transfer?.pieces
     },
     forget: (hsmId) => {
       incoming = incoming.filter((each) => each.hsmId !== hsmId)

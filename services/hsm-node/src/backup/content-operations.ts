@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyMaterial } from '@hsmlab/crypto'
 import { HSM_RETURN, type HsmEvent, type HsmIdentity } from '@hsmlab/domain/hsm'
 import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { sleep } from '@hsmlab/ports'
 import { BACKUP_SIZE_MAX, backupTooLargeText, DELETED_KEYS_HINT } from '@hsmlab/protocol'
 import { readBackup, writeBackup } from './backup.ts'
 import { decodeClusterKey, privateBytesOf, signStaticKey } from '../keys/cluster-key.ts'
@@ -11,6 +12,9 @@ import type { HsmEnv } from '../device/hsm-env.ts'
 import type { HsmLog } from '../log/hsm-log.ts'
 import type { Sealer } from '../keys/sealer.ts'
 
+/** Appending this many keys takes about 5 ms. */
+const RESTORE_SLICE_EVENTS = 128
+
 /** Appends `events` and waits until the whole log is on the disk. Empty `events` only wait. */
 export const commitEvents = async (log: HsmLog, events: ReadonlyArray<HsmEvent>): HsmResult<void> => {
   const committed = await log.commit({ events, reply: E.right(undefined) })
@@ -18,18 +22,23 @@ export const commitEvents = async (log: HsmLog, events: ReadonlyArray<HsmEvent>)
   return refusal(committed.left.hsmReturn === HSM_RETURN.busy ? 'unready' : 'damaged', committed.left.message)
 }
 
+const interrupted = (work: 'backup' | 'restore') =>
+  refusal('damaged', `The HSM was switched off or zeroized during the ${work}.`)
+
 export type ContentOptions = Readonly<{
   log: HsmLog
   identity: HsmIdentity
   sealer: Sealer
   /** True once the HSM has synchronized its keys with its peers. */
   isServing: () => boolean
+  /** True once the HSM has stopped or crashed. */
+  hasEnded: () => boolean
 }>
 
 /** Control operations on the whole content of an HSM: install the cluster certificate, take and restore backups. */
 export const contentOperations = (
   env: HsmEnv,
-  { log, identity, sealer, isServing }: ContentOptions,
+  { log, identity, sealer, isServing, hasEnded }: ContentOptions,
 ): Pick<Hsm, 'installClusterCertificate' | 'takeBackup' | 'restoreBackup'> &
   Readonly<{ isBackupTooLarge: () => boolean }> => {
   const { state } = log
@@ -62,6 +71,8 @@ export const contentOperations = (
   const isBackupTooLarge = (): boolean => state.keys.size >= keysAtRefusal
   const tooLarge = () => refusal('wrongCondition', `${backupTooLargeText(state.tombstones.size)} ${DELETED_KEYS_HINT}`)
 
+  const isGone = (): boolean => hasEnded() || state.phase === 'ZEROIZED'
+
   const takeBackup: Hsm['takeBackup'] = async (backupId) => {
     if (state.phase !== 'ACTIVE' || !isServing()) {
       return refusal('unready', 'The HSM has not caught up with its peers yet.')
@@ -71,25 +82,53 @@ export const contentOperations = (
     if (content === undefined || state.maskingKeyId === undefined) return refusal('damaged', 'The HSM has no content.')
     const position = log.revision()
     const label = { backupId, clusterId, hsmId, maskingKeyId: state.maskingKeyId, position }
-    const backup = writeBackup(env, label, content)
-    keysAtRefusal = backup.length > BACKUP_SIZE_MAX ? state.keys.size : Infinity
-    if (isBackupTooLarge()) return tooLarge()
-    const counts = { keys: content.keys.length, users: content.users.length }
-    // The backup is returned only when all of its content is durable.
+    // The audit takes the state at this event for the backup's content, so no other event may come between the two.
     const stored = await commitEvents(log, [{ type: 'BackupTaken', backupId }])
-    return E.isLeft(stored) ? stored : E.right({ backup, position, counts })
+    if (E.isLeft(stored)) return stored
+    const backup = await writeBackup(env, label, content)
+    if (isGone()) return interrupted('backup')
+    keysAtRefusal = backup.length > BACKUP_SIZE_MAX ? content.keys.length : Infinity
+    if (backup.length > BACKUP_SIZE_MAX) return tooLarge()
+    return E.right({ backup, position, counts: { keys: content.keys.length, users: content.users.length } })
   }
 
-  const restoreBackup: Hsm['restoreBackup'] = async (backup) => {
-    const opened = readBackup(env, backup)
+  /** Returns false if the log refuses a slice. A zeroization ends the restore, and its event must still be written. */
+  const appendInSlices = async (events: Iterable<HsmEvent>): Promise<boolean> => {
+    let slice: HsmEvent[] = []
+    for (const event of events) {
+      if (slice.length === RESTORE_SLICE_EVENTS) {
+        if (log.append(slice)._tag !== 'Taken') return false
+        slice = []
+        await sleep(env.clock, 0)
+        if (state.phase === 'ZEROIZED') return true
+      }
+      slice.push(event)
+    }
+    return log.append(slice)._tag === 'Taken'
+  }
+
+  const restore: Hsm['restoreBackup'] = async (backup) => {
+    const opened = await readBackup(env, backup)
     if (opened === undefined) return refusal('damaged', 'The backup is damaged, or was made by HSMs of another maker.')
     if (state.phase === 'ACTIVE' && state.maskingKeyId === opened.label.maskingKeyId) return commitEvents(log, [])
     if (state.phase !== 'BLANK') return refusal('wrongCondition', 'The HSM has content already.')
     const clusterKey = decodeClusterKey(fromBase64(opened.content.clusterKey))
     const staticSignature = clusterKey === undefined ? undefined : await signedStaticKey(clusterKey)
     if (staticSignature === undefined) return refusal('damaged', "The backup's cluster key cannot be used.")
-    if (state.phase !== 'BLANK') return refusal('unready', 'Another backup is being restored.')
-    return commitEvents(log, restoreEvents(opened, sealer, staticSignature))
+    if (isGone()) return interrupted('restore')
+    // After a crash, the log has either the whole backup or nothing of it.
+    await log.store.writeTogether(() => appendInSlices(restoreEvents(opened, sealer, staticSignature)))
+    const stored = await commitEvents(log, [])
+    return isGone() ? interrupted('restore') : stored
+  }
+
+  let isRestoring = false
+  const restoreBackup: Hsm['restoreBackup'] = (backup) => {
+    if (isRestoring) return Promise.resolve(refusal('unready', 'Another backup is being restored.'))
+    isRestoring = true
+    return restore(backup).finally(() => {
+      isRestoring = false
+    })
   }
 
   return { installClusterCertificate, takeBackup, restoreBackup, isBackupTooLarge }

@@ -5,7 +5,10 @@ import type { BackupContent, OpenedBackup } from './backup.ts'
 import { bySync } from '../keys/insert.ts'
 import { PURPOSE, type Sealer } from '../keys/sealer.ts'
 
-/** The content for a backup, with this HSM's secrets unsealed. Returns `undefined` if the HSM has no content. */
+/**
+ * The content for a backup, with this HSM's secrets unsealed. Records are immutable, so later events do not change the result. Returns
+ * `undefined` if the HSM has no content.
+ */
 export const contentOf = (state: HsmState, sealer: Sealer): BackupContent | undefined => {
   const { sealedMaskingKey, sealedClusterKey, clusterCertificate, trustAnchor } = state
   if (sealedMaskingKey === undefined || sealedClusterKey === undefined) return undefined
@@ -49,12 +52,12 @@ const policyEvents = ({ quorum, mtls }: BackupContent): ReadonlyArray<HsmEvent> 
 ]
 
 /** The events that restore a backup. This HSM seals all secrets again under its own key. */
-export const restoreEvents = (
+export const restoreEvents = function* (
   { label, content }: OpenedBackup,
   sealer: Sealer,
   staticSignature: Base64,
-): ReadonlyArray<HsmEvent> => [
-  {
+): Generator<HsmEvent> {
+  yield {
     type: 'BackupRestoreStarted',
     backupId: label.backupId,
     maskingKeyId: label.maskingKeyId,
@@ -63,18 +66,14 @@ export const restoreEvents = (
     clusterCertificate: content.clusterCertificate,
     trustAnchor: content.trustAnchor,
     staticSignature,
-  },
-  ...content.users.map((user): HsmEvent => ({ type: 'UserRestored', ...resealedUser(sealer, user) })),
-  ...policyEvents(content),
-  ...content.keys.map((record): HsmEvent => ({ type: 'KeyInserted', ...bySync('backup'), record, superseded: [] })),
-  ...(content.certificates ?? []).map((record): HsmEvent => ({
-    type: 'CertificateStored',
-    ...bySync('backup'),
-    record,
-  })),
-  ...content.tombstones.map((tombstone): HsmEvent => ({ type: 'KeyDeleted', ...bySync('backup'), tombstone })),
-  { type: 'BackupRestoreFinished', backupId: label.backupId },
-]
+  }
+  for (const user of content.users) yield { type: 'UserRestored', ...resealedUser(sealer, user) }
+  yield* policyEvents(content)
+  for (const record of content.keys) yield { type: 'KeyInserted', ...bySync('backup'), record, superseded: [] }
+  for (const record of content.certificates ?? []) yield { type: 'CertificateStored', ...bySync('backup'), record }
+  for (const tombstone of content.tombstones) yield { type: 'KeyDeleted', ...bySync('backup'), tombstone }
+  yield { type: 'BackupRestoreFinished', backupId: label.backupId }
+}
 
 /** The unsealed cluster key. `undefined` before the HSM has one, and after zeroization. */
 export const clusterKeyOf = (state: HsmState, sealer: Sealer): KeyMaterial | undefined => {

@@ -44,6 +44,8 @@ export interface Hsm {
    * may then be ahead of the log.
    */
   readonly canonicalState: () => HsmResult<Readonly<{ revision: number; state: string }>>
+  /** Like `canonicalState`, but the text is encoded while the caller iterates. Later events do not change it. */
+  readonly canonicalStateParts: () => HsmResult<Readonly<{ revision: number; parts: Iterable<string> }>>
   /** `undefined` if the log cannot be read or written. */
   readonly logEnd: () => Promise<LogEnd | undefined>
   /** Closes all sessions, waits for pending writes, and closes the log. */

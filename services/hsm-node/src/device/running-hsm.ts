@@ -19,14 +19,7 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import {
-  canonicalHsmState,
-  type HsmIdentity,
-  type HsmPhase,
-  inLimitedWrite,
-  isLocked,
-  rootDigest,
-} from '@hsmlab/domain/hsm'
+import { type HsmIdentity, type HsmPhase, inLimitedWrite, isLocked, rootDigest } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
 import type { LogEnd } from '@hsmlab/protocol/local'
 import { type Base64, fromBase64, mutex, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
@@ -44,6 +37,7 @@ import { type FormerPeer, type Hsm, type HsmResult, refusal } from './hsm.ts'
 import type { HsmCore } from './hsm-core.ts'
 import type { HsmEnv } from './hsm-env.ts'
 import type { HsmLog } from '../log/hsm-log.ts'
+import { stateReaders } from '../log/state-readers.ts'
 import { encodeHsmSnapshot } from '../log/hsm-snapshot.ts'
 import { type LogPublisher, publishLog } from '../log/log-publisher.ts'
 import { maskingKey, type MaskingKey } from '../keys/masking-key.ts'
@@ -90,7 +84,8 @@ const cachedMaskingKey = (
   let masking: MaskingKey | undefined
   const get = (): MaskingKey | undefined => {
     const { sealedMaskingKey, maskingKeyId } = state
-    if (sealedMaskingKey === undefined || maskingKeyId === undefined) return undefined
+    // During a restore, the HSM has the masking key before it has all keys. It must not yet synchronize with a peer.
+    if (state.phase === 'BLANK' || sealedMaskingKey === undefined || maskingKeyId === undefined) return undefined
     if (masking !== undefined) return masking
     const key = sealer.open(PURPOSE.maskingKey, sealedMaskingKey)
     if (key !== undefined) masking = maskingKey(engine, random, maskingKeyId, key)
@@ -205,6 +200,10 @@ class RunningHsm {
 
   isServing(): boolean {
     return this.#serving
+  }
+
+  hasEnded(): boolean {
+    return this.#ended
   }
 
   /** Excludes members of another incarnation, because one of the two HSMs has keys that the restored cluster has discarded. */
@@ -374,14 +373,6 @@ class RunningHsm {
     return E.right(undefined)
   }
 
-  async canonicalState(): ReturnType<Hsm['canonicalState']> {
-    // A busy HSM always has pending writes, so this waits only for the records that the captured state includes.
-    const live = { revision: this.#log.revision(), state: canonicalHsmState(this.#state) }
-    return (await this.#log.settled()) === false
-      ? refusal('damaged', 'The HSM could not write its log.')
-      : E.right(live)
-  }
-
   async logEnd(): ReturnType<Hsm['logEnd']> {
     // A reader ignores the labels of the keys that change before `length`, so the labels may be older than the rest.
     const labels = [...this.#state.keys.values()].map(({ handle, mutable }): LogEnd['labels'][number] => [
@@ -424,6 +415,7 @@ export const runHsm = (env: HsmEnv, options: RunningHsmOptions): Hsm => {
     identity,
     sealer,
     isServing: () => hsm.isServing(),
+    hasEnded: () => hsm.hasEnded(),
   })
   return {
     hsmId: identity.hsmId,
@@ -439,7 +431,7 @@ export const runHsm = (env: HsmEnv, options: RunningHsmOptions): Hsm => {
     quorumTokens: () => tokensHeld(hsm.core),
     loginState: ({ username, role, password }) =>
       loginState(hsm.core, log.state.users.get(username as Username), role, password),
-    canonicalState: () => hsm.canonicalState(),
+    ...stateReaders(log),
     logEnd: () => hsm.logEnd(),
     stop: () => hsm.stop(),
     crash: () => hsm.crash(),

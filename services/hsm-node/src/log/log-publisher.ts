@@ -21,6 +21,8 @@ import type { AuditProgress } from './hsm-snapshot.ts'
 
 /** The maximum number of runs waiting for the feed. Further records are published at the next check of the feed. */
 const WAITING_RUNS_MAX = 256
+/** The size of a run that is read from the disk, as after a restore. The audit sink verifies and decodes each run in one step. */
+const STORED_RUN_BYTES_MAX = 200_000
 /** The time between two checks that the feed has the whole log, in milliseconds. */
 const LOOK_MILLIS = 5000
 /** Records wait this long for further records, so that they share one signature, one verification and one write of the audit sink. */
@@ -82,7 +84,7 @@ export const publishLog = (env: HsmEnv, options: LogPublisherOptions): LogPublis
     let size = 0
     const read = await store.read(start, head.revision, (_position, record) => {
       size += record.length
-      if (records.length >= RUN_RECORDS_MAX || (size > RUN_BYTES_MAX && records.length > 0)) return false
+      if (records.length >= RUN_RECORDS_MAX || (size > STORED_RUN_BYTES_MAX && records.length > 0)) return false
       records.push(record.slice())
       return true
     })()

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { X25519KeyPair } from '@hsmlab/crypto'
 import { type AvailabilityZone, type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
-import type { DeviceStorage } from '@hsmlab/ports'
+import { type DeviceStorage, joinInSlices, sha256InSlices } from '@hsmlab/ports'
 import type { ControlRefusal, HsmDescription } from '@hsmlab/protocol'
 import { type ControlHandlers, serveControl } from '@hsmlab/control-channel'
 import { backupTransfers } from '../backup/backup-transfers.ts'
@@ -43,10 +43,9 @@ const nothing = <A>(answer: E.Either<ControlRefusal, A>): E.Either<ControlRefusa
 
 /** Opens every HSM in the storage and serves the controller. */
 export const startHsmNode = async (env: HsmEnv, options: HsmNodeOptions): Promise<HsmNode> => {
-  const { engine } = env
   const slots = hsmSlots(env, options, (notification) => control.notify(notification))
   const transfers = backupTransfers()
-  const digestOf = (backup: Uint8Array) => toBase64(engine.sha256(backup))
+  const digestOf = async (backup: Uint8Array) => toBase64(await sha256InSlices(env, backup))
   const answersPoll = ({ hsmId }: HsmDescription): boolean => options.envOf?.(hsmId).answersPoll?.() ?? true
 
   const zeroizeHsm = async (hsmId: HsmId): HsmResult<void> => {
@@ -69,7 +68,7 @@ export const startHsmNode = async (env: HsmEnv, options: HsmNodeOptions): Promis
         if (E.isLeft(taken)) return taken
         const { backup, ...facts } = taken.right
         transfers.offer(hsmId, backupId, backup)
-        return E.right({ backupId, size: backup.length, digest: digestOf(backup), ...facts })
+        return E.right({ backupId, size: backup.length, digest: await digestOf(backup), ...facts })
       }),
     readBackup: async ({ backupId, offset }) =>
       E.map((piece: Uint8Array) => ({ bytes: toBase64(piece) }))(transfers.read(backupId, offset)),
@@ -77,9 +76,10 @@ export const startHsmNode = async (env: HsmEnv, options: HsmNodeOptions): Promis
       nothing(transfers.write(hsmId, backupId, offset, fromBase64(bytes))),
     restoreBackup: ({ hsmId, backupId, size, digest }) =>
       slots.use(hsmId, async (hsm) => {
-        const backup = transfers.take(hsmId, backupId)
-        if (backup === undefined) return refusal('unready', 'The backup was not written to this zone.')
-        if (backup.length !== size || digestOf(backup) !== digest) {
+        const pieces = transfers.take(hsmId, backupId)
+        if (pieces === undefined) return refusal('unready', 'The backup was not written to this zone.')
+        const backup = await joinInSlices(env.clock, pieces)
+        if (backup.length !== size || (await digestOf(backup)) !== digest) {
           return refusal('damaged', 'The backup was altered on its way.')
         }
         return nothing(await hsm.restoreBackup(backup))
