@@ -108,6 +108,7 @@ test('a label stays text in the report and in its CSV file', async (t) => {
       summary: activity,
       custodyOf: await custodyIn(story(label), activity.index, activity.keys),
       records: [],
+      ranges: new Map(),
       verified: {
         sound: true,
         hsms: [],

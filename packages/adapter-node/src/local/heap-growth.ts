@@ -20,3 +20,20 @@ export const adaptHeapGrowth = (chunkSize: number): void => {
   largeChunks += 1
   if (largeChunks === LARGE_CHUNKS_MIN) setFlagsFromString(`--heap-growing-percent=${GROWTH_PERCENT}`)
 }
+
+/** Below this number of records, the heap is small anyway. A process that changes V8's flags cannot save its compiled code. */
+const LONG_HISTORY_RECORDS = 5000
+const TIGHT_GROWTH_PERCENT = 30
+
+let isTight = false
+
+/**
+ * For a command that holds a long history in memory. V8 would let the heap grow to four times the live objects, and the young generation
+ * to 64 MiB. Once `records` is large, both grow less for the rest of the process's life, which costs more collections.
+ */
+export const limitHeapGrowth = (records: number): void => {
+  if (isTight || records < LONG_HISTORY_RECORDS) return
+  isTight = true
+  setFlagsFromString('--semi-space-growth-factor=1')
+  setFlagsFromString(`--heap-growing-percent=${TIGHT_GROWTH_PERCENT}`)
+}

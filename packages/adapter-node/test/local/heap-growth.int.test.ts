@@ -19,3 +19,17 @@ test('only frequent large calls change the heap flag, and V8 knows that flag', a
   const output = await execute(NODE, ['--input-type=module', '--eval', SCRIPT])
   t.deepEqual({ ...output }, { stdout: 'false\nfalse\ntrue\n', stderr: '' })
 })
+
+const HISTORY_SCRIPT = `
+import { cachedDataVersionTag } from 'node:v8'
+import { limitHeapGrowth } from '${MODULE.href}'
+const before = cachedDataVersionTag()
+for (const records of [1000, 100_000]) {
+  limitHeapGrowth(records)
+  console.log(String(cachedDataVersionTag() !== before))
+}`
+
+test('only a long history limits the growth of the heap, and V8 knows those flags', async (t) => {
+  const output = await execute(NODE, ['--input-type=module', '--eval', HISTORY_SCRIPT])
+  t.deepEqual({ ...output }, { stdout: 'false\ntrue\n', stderr: '' })
+})

@@ -41,6 +41,16 @@ const namesOfKey = (whole: WholeKey): KeyNames => {
     : { id: uniqueName(whole), name: labelOf(key) || handleText(key.handle) }
 }
 
+/** Thousands of session keys have the same few details, so equal ones are stored once. */
+const actionsOnKeys = (index: KeyIndex, keys: ReadonlyArray<WholeKey>): ReadonlyArray<Action> => {
+  const texts = new Map<string, string>()
+  const share = (text: string): string => {
+    if (!texts.has(text)) texts.set(text, text)
+    return texts.get(text) ?? text
+  }
+  return keys.flatMap(({ hsm }) => hsmKeyActions(index, hsm, share))
+}
+
 /** Reads the logs of the HSMs, the controller and KMS. This also runs in a browser. */
 export const hsmActivityIn = async (logs: Logs, watch?: WatchHsms): Promise<HsmActivity> => {
   const users = hsmUserActions()
@@ -58,11 +68,12 @@ export const hsmActivityIn = async (logs: Logs, watch?: WatchHsms): Promise<HsmA
     return { kms: whole.kms, hsm: whole.hsm, id, name }
   })
   const names = new Map<string, KeyNames>()
-  for (const { kms, hsm, id, name } of keys) {
-    if (kms !== undefined) names.set(` ${kms.key.arn}`, { id, name })
-    for (const { clusterId, handle } of hsm) names.set(`${clusterId} ${handleText(handle)}`, { id, name })
+  for (const whole of keys) {
+    const keyNames = whole.id === ALL_SESSION_KEYS ? SESSION_KEY_NAMES : { id: whole.id, name: whole.name }
+    if (whole.kms !== undefined) names.set(` ${whole.kms.key.arn}`, keyNames)
+    for (const { clusterId, handle } of whole.hsm) names.set(`${clusterId} ${handleText(handle)}`, keyNames)
   }
-  const onKeys = keys.flatMap(({ hsm }) => hsmKeyActions(index, hsm))
+  const onKeys = actionsOnKeys(index, keys)
   return {
     index: { ...index, broken: withWitnesses(logs, [...index.broken, ...ofDevices.broken]) },
     keys,

@@ -20,6 +20,9 @@ import type { Action } from './action.ts'
 
 type Description = Pick<Action, 'what' | 'detail'> & Partial<Pick<Action, 'kind' | 'isSecondLine' | 'targetUsers'>>
 
+/** Returns an equal text, which other actions may have too. */
+type ShareText = (text: string) => string
+
 const MADE = {
   generate: 'generated',
   import: 'imported',
@@ -119,7 +122,7 @@ const identityOf = ({ event, reference }: HsmKeyStep): string => {
 }
 
 /** The actions on one key. The copies that other HSMs of the cluster receive are references of the action that brought the key. */
-const actionsOn = (index: KeyIndex, copy: HsmKey): ReadonlyArray<Action> => {
+const actionsOn = (index: KeyIndex, copy: HsmKey, share: ShareText): ReadonlyArray<Action> => {
   const { clusterId, handle, steps, made } = copy
   const records: HsmActionRecord[] = []
   const copies = new Map<Reference, Reference[]>()
@@ -143,18 +146,10 @@ const actionsOn = (index: KeyIndex, copy: HsmKey): ReadonlyArray<Action> => {
         atMicros,
       )
     const description = isOriginLost ? FIRST_COPY : describe(event, (each) => keyText(index, clusterId, each), origin)
-    const action = {
-      atMicros,
-      reference,
-      kind: 'change',
-      key,
-      clusterId,
-      by,
-      ...(credentials !== undefined && { credentials }),
-      through,
-      ...description,
-      count: 1,
-    } as const
+    const { kind = 'change', what, detail, ...optional } = description
+    // The members of one literal are stored inside the object. After a spread, they take half as much again.
+    const plain = { atMicros, reference, kind, key, clusterId, by, through, what, detail: share(detail), count: 1 }
+    const action: Action = Object.assign(plain, optional, credentials !== undefined && { credentials })
     const arrivals = event._tag === 'Deleted' ? copies.size : ''
     records.push({ action, identity: `${by} ${identityOf(step)} ${arrivals}`, isStamped: true })
     const targetUsers = initialShares(event)
@@ -172,9 +167,13 @@ const withMore = (action: Action, more: ReadonlyArray<Reference>): Action =>
   more.length === 0 ? action : { ...action, moreReferences: [...new Set([...(action.moreReferences ?? []), ...more])] }
 
 /** The actions in the HSM logs on one key with its copies in other clusters. A record about both halves of a pair is one action. */
-export const hsmKeyActions = (index: KeyIndex, parts: ReadonlyArray<HsmKey>): ReadonlyArray<Action> => {
+export const hsmKeyActions = (
+  index: KeyIndex,
+  parts: ReadonlyArray<HsmKey>,
+  share: ShareText = (text) => text,
+): ReadonlyArray<Action> => {
   const actions = new Map<string, Action>()
-  for (const action of parts.flatMap((key) => actionsOn(index, key))) {
+  for (const action of parts.flatMap((key) => actionsOn(index, key, share))) {
     const name = `${action.reference} ${action.what}`
     const ofOtherHalf = actions.get(name)
     actions.set(name, ofOtherHalf === undefined ? action : withMore(ofOtherHalf, action.moreReferences ?? []))

@@ -28,9 +28,10 @@ export const wholeKeys = ({ hsmKeys, kmsKeys, kmsKeyOf }: KeyIndex): ReadonlyArr
   for (const kms of kmsKeys) keys.set(kms.key.arn, { kms, hsm: [] })
   for (const key of [...hsmKeys.filter((each) => !isPublic(each)), ...hsmKeys.filter(isPublic)]) {
     const name = kmsKeyOf(key)?.key.arn ?? key.made?.reference ?? key.identity
-    const whole = keys.get(name) ?? { kms: undefined, hsm: [] }
-    keys.set(name, whole)
-    whole.hsm.push(key)
+    const whole = keys.get(name)
+    // A `push` reserves room for 16 more elements, which adds up for thousands of session keys.
+    if (whole === undefined) keys.set(name, { kms: undefined, hsm: [key] })
+    else whole.hsm.push(key)
   }
   return [...keys.values()]
 }

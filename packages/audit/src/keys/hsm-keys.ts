@@ -21,12 +21,14 @@ type KeyDraft = {
   readonly holders: string[]
   readonly stays: Stay[]
   readonly changes: ReplicaChange[]
-  /** By MAC, which covers all other members. Equal replicas become one object, which saves memory and merges. */
-  readonly entries: Map<string, KeyEntry>
+  /** By MAC, which covers all other members. Equal replicas become one object, which saves memory and merges. A session key has none. */
+  entries: Map<string, KeyEntry> | undefined
   otherHalf?: number
 }
 
-const noteChange = ({ changes, entries }: KeyDraft, { atMicros, hsmId, entry, step }: ReplicaChange): void => {
+const noteChange = (key: KeyDraft, { atMicros, hsmId, entry, step }: ReplicaChange): void => {
+  const { changes } = key
+  const entries = (key.entries ??= new Map<string, KeyEntry>())
   if (entry !== undefined && !entries.has(entry.mac)) entries.set(entry.mac, entry)
   // The changes of one HSM keep their order, even if a clock went back.
   const previous = changes.findLast((each) => each.hsmId !== hsmId || each.entry !== undefined)
@@ -151,7 +153,7 @@ export const hsmKeysIn = async (
   const keyAt = (clusterId: string, handle: number): KeyDraft => {
     const known = byCluster.get(clusterId)?.get(handle)
     if (known !== undefined) return known
-    const key: KeyDraft = { clusterId, handle, steps: [], holders: [], stays: [], changes: [], entries: new Map() }
+    const key: KeyDraft = { clusterId, handle, steps: [], holders: [], stays: [], changes: [], entries: undefined }
     byCluster.set(clusterId, (byCluster.get(clusterId) ?? new Map<number, KeyDraft>()).set(handle, key))
     keys.push(key)
     return key

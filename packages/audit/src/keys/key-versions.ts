@@ -35,8 +35,18 @@ const isSame = (one: KeyRecord | undefined, other: KeyRecord | undefined): boole
 const isCopy = ({ step }: ReplicaChange): boolean =>
   step?.event._tag === 'Restored' || step?.event._tag === 'Replicated'
 
+/** A session key has no entries. All of them share this result. */
+const NO_VERSIONS: KeyVersions = {
+  versions: [],
+  record: undefined,
+  deletedAtMicros: undefined,
+  staleShares: [],
+  arrivals: new Map(),
+}
+
 /** Unless `hasAllHsms`, the entry of a lost HSM counts until all are lost, because an HSM with an unreadable log may have it too. */
 export const keyVersions = (changes: ReadonlyArray<ReplicaChange>, hasAllHsms: boolean): KeyVersions => {
+  if (changes.length === 0) return NO_VERSIONS
   const entries = new Map<string, KeyEntry>()
   const holders = new Set<string>()
   const versions: KeyVersion[] = []

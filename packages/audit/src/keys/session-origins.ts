@@ -6,17 +6,22 @@
  * There can be thousands of wraps before each of thousands of unwraps, so neither function lists the candidates of each key.
  */
 
-import type { HsmKey } from './hsm-key.ts'
+import type { HsmKey, HsmKeyStep } from './hsm-key.ts'
 import type { KeyIndex } from './key-index.ts'
 import type { Material } from './material.ts'
 
 type Transfer = Readonly<{ atMicros: number; material: Material; wrapping: Material; isWrap: boolean }>
 
+const isTransfer = ({ event }: HsmKeyStep): boolean =>
+  event._tag === 'Wrapped' || (event._tag === 'Made' && event.how === 'unwrap')
+
 /** The wraps of session keys and the unwraps of values that were not recognized, oldest first. */
-const transfersIn = ({ hsmKeys, hsmKey, materialOf }: KeyIndex): ReadonlyArray<Transfer> => {
+const findTransfers = ({ hsmKeys, hsmKey, materialOf }: KeyIndex): ReadonlyArray<Transfer> => {
   const transfers: Transfer[] = []
   for (const material of new Set(hsmKeys.map(materialOf))) {
-    const steps = material.flatMap((key) => key.steps.map((step) => ({ key, ...step })))
+    const steps = material.flatMap((key) =>
+      key.steps.filter(isTransfer).map(({ event, atMicros }) => ({ key, event, atMicros })),
+    )
     let wasWrapped = false
     for (const { key, event, atMicros } of steps.sort((a, b) => a.atMicros - b.atMicros)) {
       const add = (handle: number | undefined, isWrap: boolean): HsmKey | undefined => {
@@ -26,12 +31,21 @@ const transfersIn = ({ hsmKeys, hsmKey, materialOf }: KeyIndex): ReadonlyArray<T
       }
       if (event._tag === 'Wrapped' && key.record === undefined) add(event.under, true)
       wasWrapped ||= event._tag === 'Wrapped'
-      if (event._tag !== 'Made' || event.how !== 'unwrap' || wasWrapped) continue
+      if (event._tag !== 'Made' || wasWrapped) continue
       const unwrapping = add(event.through, false)
       add(unwrapping?.otherHalf, false)
     }
   }
   return transfers.sort((a, b) => a.atMicros - b.atMicros || Number(b.isWrap) - Number(a.isWrap))
+}
+
+/** A report asks for the transfers of one index five times. */
+const knownTransfers = new WeakMap<KeyIndex['materialOf'], ReadonlyArray<Transfer>>()
+
+const transfersIn = (index: KeyIndex): ReadonlyArray<Transfer> => {
+  const transfers = knownTransfers.get(index.materialOf) ?? findTransfers(index)
+  knownTransfers.set(index.materialOf, transfers)
+  return transfers
 }
 
 /** Returns a function that gives the wraps from which a value may have been unwrapped. It gives each wrap only once over all calls. */

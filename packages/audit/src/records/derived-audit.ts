@@ -10,7 +10,7 @@ import {
 } from '@hsmlab/domain/hsm'
 import type { Problem } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
-import type { CheckedAudit } from './kept-audit.ts'
+import type { AuditResults } from './kept-audit.ts'
 
 type Chain = {
   wraps: number
@@ -41,7 +41,7 @@ export const derivedAudit = ({
   heads,
   checkpoints,
   askedAtMicros = Infinity,
-}: CheckedAudit): DerivedAudit => {
+}: AuditResults): DerivedAudit => {
   const chains = new Map<string, Chain>()
   const startChain = (hsmId: string): Chain => {
     const { records: collected = 0, signedUpTo = 0 } = verdicts.find((each) => each.hsmId === hsmId) ?? {}

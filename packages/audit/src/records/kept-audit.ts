@@ -9,6 +9,7 @@ import type { Progress } from '../logs/progress.ts'
 import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { isAway } from '../problem.ts'
 import { checkpointSizes } from './checkpoint-sizes.ts'
+import { shareStrings } from './share-strings.ts'
 import { type KeptAudit, storedAudit } from './stored-audit.ts'
 import { type AuditVerdict, auditVerdicts } from './verdicts.ts'
 
@@ -28,8 +29,9 @@ export const collectAudit = async (
   progress?: Progress,
 ): AsyncResult<ReadonlyArray<ChainedAuditRecord>> => {
   const records: ChainedAuditRecord[] = []
+  const share = shareStrings()
   const answer = await control.call('audit', { ...selection, follow: false }, (event) => {
-    records.push(...event.records)
+    records.push(...event.records.map(share))
     progress?.('audit', records.length, undefined)
   })
   return E.isLeft(answer) ? answer : E.right(records)
@@ -56,15 +58,30 @@ export const keptAudit = (instance: InstanceAddress, progress?: Progress): Async
     (dataDirectory) => storedAudit(dataDirectory, progress),
   )
 
+/** The results for the audit log. The checks of the other evidence need only these, so a caller can release the records. */
+export type AuditResults = Omit<KeptAudit, 'records'> &
+  Readonly<{
+    verdicts: ReadonlyArray<AuditVerdict>
+    /** The sequence number after the highest one of each HSM. */
+    ends: ReadonlyMap<string, number>
+    /** The time of the newest record, or 0. */
+    lastMicros: number
+    checkpoints?: ReadonlyMap<string, number>
+  }>
+
 /** The audit log, with the result for the records of each HSM. */
-export type CheckedAudit = KeptAudit &
-  Readonly<{ verdicts: ReadonlyArray<AuditVerdict>; checkpoints?: ReadonlyMap<string, number> }>
+export type CheckedAudit = KeptAudit & AuditResults
 
 /** Verifies all hash chains and signatures. This is costly, so a command does it once. */
-export const withVerdicts = (kept: KeptAudit): CheckedAudit => ({
-  ...kept,
-  verdicts: auditVerdicts(kept, HASHES.primitives),
-})
+export const withVerdicts = (kept: KeptAudit): CheckedAudit => {
+  const ends = new Map<string, number>()
+  let lastMicros = 0
+  for (const { record } of kept.records) {
+    ends.set(record.hsmId, Math.max(ends.get(record.hsmId) ?? 0, record.sequence + 1))
+    lastMicros = Math.max(lastMicros, record.timeMicros)
+  }
+  return { ...kept, ends, lastMicros, verdicts: auditVerdicts(kept, HASHES.primitives) }
+}
 
 /** Like `keptAudit`, with the verdicts, and the sizes of the checkpoints that were stored before. */
 export const checkedAudit = async (instance: InstanceAddress, progress?: Progress): AsyncResult<CheckedAudit> => {

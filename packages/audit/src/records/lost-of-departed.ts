@@ -4,13 +4,13 @@ import { auditOf, decodeHsmFact, firstAuditCursor } from '@hsmlab/domain/hsm'
 import type { AuditGap } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
 import { departuresIn } from '../replay/departures.ts'
-import type { KeptAudit } from './stored-audit.ts'
+import type { AuditResults } from './kept-audit.ts'
 
 /**
  * Finds the records that an audit log repair removed for HSMs that had already left their cluster and could not resend them. If all records
  * and signatures of an HSM are gone, its own event log on disk is the only evidence that they existed.
  */
-export const lostOfDeparted = async (logs: Logs, { records, repairs }: KeptAudit): Promise<ReadonlyArray<AuditGap>> => {
+export const lostOfDeparted = async (logs: Logs, { ends, repairs }: AuditResults): Promise<ReadonlyArray<AuditGap>> => {
   const repairedAt = repairs.at(-1)?.atMicros
   if (repairedAt === undefined) return []
   const departures = await departuresIn(logs)
@@ -25,10 +25,7 @@ export const lostOfDeparted = async (logs: Logs, { records, repairs }: KeptAudit
       cursor = auditOf(cursor, fact.right).cursor
       return true
     }))
-    const from = records.reduce(
-      (end, { record }) => (record.hsmId === hsmId ? Math.max(end, record.sequence + 1) : end),
-      0,
-    )
+    const from = ends.get(hsmId) ?? 0
     if (from < cursor.sequence) lost.push({ hsmId, from, to: cursor.sequence - 1 })
   }
   return lost

@@ -17,6 +17,7 @@ import { noHistory } from '../logs/no-history.ts'
 import { unlessBackup } from '../logs/original-paths.ts'
 import type { Progress } from '../logs/progress.ts'
 import { storedSink } from '../logs/stored-sink.ts'
+import { shareStrings } from './share-strings.ts'
 
 /** The audit records of all HSMs in the order in which they arrived, the heads that HSMs signed, and past repairs. */
 export type KeptAudit = Readonly<{
@@ -58,6 +59,7 @@ export const storedAudit = async (dataDirectory: string, progress?: Progress): A
   const heads: SignedAuditHead[] = []
   const forked: HsmId[] = []
   const repairs: AuditRepair[] = []
+  const share = shareStrings()
   let unreadable: number | undefined
   const { log, owner } = sink.right
   const inspected = await inspectLog(log, {
@@ -67,7 +69,7 @@ export const storedAudit = async (dataDirectory: string, progress?: Progress): A
       record: (position, record) => {
         const event = decodeAuditSinkEvent(payloadOf(record))
         if (E.isLeft(event)) unreadable ??= position
-        else if (event.right.type === 'LogTaken') records.push(...event.right.audit)
+        else if (event.right.type === 'LogTaken') records.push(...event.right.audit.map(share))
         else if (event.right.type === 'AuditHeadSigned') heads.push(event.right)
         else if (event.right.type === 'RecordsKept') kept.push(...event.right.audit)
         else if (event.right.type === 'LogForked') forked.push(event.right.hsmId)

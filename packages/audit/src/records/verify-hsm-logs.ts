@@ -12,7 +12,7 @@ import { type BrokenLog, departuresIn } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { removedClonesIn } from '../replay/restore-clones.ts'
 import { type DerivedAudit, derivedAudit } from './derived-audit.ts'
-import type { CheckedAudit } from './kept-audit.ts'
+import type { AuditResults } from './kept-audit.ts'
 
 /** The result for an HSM's own log, from which replay and the histories are read. */
 export type HsmLogVerdict = Readonly<{
@@ -39,7 +39,7 @@ const damaged = (message: string): Problem => ({ code: 'LogDamaged', message })
 /** The result of one pass over the logs of all HSMs. */
 export type HsmPass = Readonly<{ derived: DerivedAudit; broken: ReadonlyArray<BrokenLog> }>
 
-const readHsmLogs = async ({ sources }: Logs, audit: CheckedAudit): Promise<HsmPass> => {
+const readHsmLogs = async ({ sources }: Logs, audit: AuditResults): Promise<HsmPass> => {
   const derived = derivedAudit(audit)
   const broken: BrokenLog[] = []
   for (const source of sources.filter(({ log }) => HsmIdCodec.is(log))) {
@@ -65,7 +65,7 @@ const explainsLoss = (hsmId: HsmId, degradation: string | undefined, { code }: P
 const identityProblem = (
   hsmId: HsmId,
   { hsms, isComplete }: RecordedHsms,
-  { heads }: CheckedAudit,
+  { heads }: AuditResults,
 ): Problem | undefined => {
   if (isComplete && !hsms.has(hsmId))
     return damaged(
@@ -80,7 +80,7 @@ const identityProblem = (
 /** Verifies the log of each HSM that is within reach. `audit` must have been read before the cut of `logs`. */
 export const verifyHsmLogs = async (
   logs: Logs,
-  audit: CheckedAudit,
+  audit: AuditResults,
   pass?: HsmPass,
 ): Promise<ReadonlyArray<HsmLogVerdict>> => {
   const { derived, broken } = pass ?? (await readHsmLogs(logs, audit))

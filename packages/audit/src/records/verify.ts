@@ -19,7 +19,7 @@ import { timeMovesIn } from '../replay/moment.ts'
 import { regionClock } from '../replay/when.ts'
 import { evidenceItems, worstState } from './evidence-items.ts'
 import { areRecovered } from './host-losses.ts'
-import { type CheckedAudit, checkedAudit } from './kept-audit.ts'
+import { type AuditResults, checkedAudit } from './kept-audit.ts'
 import { lossesInRegion } from './loss-text.ts'
 import { lostOfDeparted } from './lost-of-departed.ts'
 import type { AuditVerdict } from './verdicts.ts'
@@ -58,7 +58,7 @@ export type AuditReport = RegionVerdicts &
     blocks?: FilesVerdict | undefined
   }>
 
-const NO_AUDIT: CheckedAudit = { records: [], heads: [], forked: [], repairs: [], verdicts: [] }
+const NO_AUDIT: AuditResults = { heads: [], forked: [], repairs: [], verdicts: [], ends: new Map(), lastMicros: 0 }
 
 const backupsOf = async ({ verifyBackups }: Logs): Promise<AuditReport['backups']> => {
   const checked = (await verifyBackups?.()) ?? E.left({ message: 'Only the logs are available.' })
@@ -72,15 +72,14 @@ const backupsOf = async ({ verifyBackups }: Logs): Promise<AuditReport['backups'
  */
 export const verifyEvidence = async (
   logs: Logs,
-  audit: E.Either<Problem, CheckedAudit>,
+  audit: E.Either<Problem, AuditResults>,
   { pass, ...files }: Pick<AuditReport, 'objects' | 'blocks'> & Readonly<{ pass?: HsmPass }> = {},
 ): AsyncResult<AuditReport> => {
   const { hostLosses = E.right([]), readFromFolder } = logs
   if (E.isLeft(hostLosses)) return hostLosses
   const kept = E.isRight(audit) ? audit.right : NO_AUDIT
   const clock = regionClock(await timeMovesIn(logs))
-  const activeMicros = kept.records.reduce((latest, { record }) => Math.max(latest, record.timeMicros), 0)
-  const { verdicts: region, logRepairs } = await verifyRegion(logs, clock, activeMicros)
+  const { verdicts: region, logRepairs } = await verifyRegion(logs, clock, kept.lastMicros)
   const unreached = logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : [{ log, ...absent }]))
   if (E.isLeft(audit) && !isDamage(audit.left)) unreached.push({ log: SINK_LOG, ...audit.left })
   const losses = lossesInRegion({ auditRepairs: kept.repairs, hostLosses: hostLosses.right }, clock)

@@ -5,7 +5,7 @@ import { type Action, referencesOf } from '../actions/action.ts'
 import { labelOf } from '../keys/hsm-key.ts'
 import { referenceTo } from '../keys/reference.ts'
 import { csvHead, csvLine } from './csv.ts'
-import type { AuditPeriod } from './period.ts'
+import type { AuditPeriod, TimedRecord } from './period.ts'
 
 const COLUMNS = [
   'time (UTC)',
@@ -25,7 +25,7 @@ const COLUMNS = [
 
 /** `share`: the action of a record about a share. The record itself names neither the key nor the other user, nor whether the share ended. */
 const cellsOf = (
-  { record, atMicros, by = '', about = '' }: AuditPeriod['records'][number],
+  { record, atMicros, by = '', about = '' }: TimedRecord,
   { activity: { index } }: AuditPeriod,
   share: Action | undefined,
 ): ReadonlyArray<string | number> => {

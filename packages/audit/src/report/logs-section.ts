@@ -55,14 +55,14 @@ export const logsVerdict = (period: AuditPeriod): Markup => {
   </section>`
 }
 
-const logRow = ({ records, verified }: AuditPeriod, { name: hsmId, published }: CheckpointResult): Markup => {
-  const own = records.flatMap(({ record }) => (record.hsmId === hsmId ? record.sequence : [])).sort((a, b) => a - b)
+const logRow = ({ ranges, verified }: AuditPeriod, { name: hsmId, published }: CheckpointResult): Markup => {
+  const own = ranges.get(hsmId)
   const problems = hsmProblems(verified, hsmId)
   const details = problems.map(({ text }) => html`<br />${text}`)
   const state = hsmStateText(verified, hsmId)
   return html`<tr>
     <td class="short">${hsmId}</td>
-    <td data-label="Records">${own.length === 0 ? 'none' : `${own.length}: ${own[0]} to ${own.at(-1)}`}</td>
+    <td data-label="Records">${own === undefined ? 'none' : `${own.count}: ${own.first} to ${own.last}`}</td>
     <td class="${problems.length === 0 ? 'held' : 'broken'}">${state}${details}</td>
     <td data-label="Checkpoint">
       ${E.isRight(published) ? countText(published.right.records, 'record') : published.left.message}

@@ -20,10 +20,15 @@ import { type Checkpoints, checkpointAudit } from '../provable/signer.ts'
 import { type AttributedRecord, attributedRecords } from '../records/attributed-records.ts'
 import { derivedAudit } from '../records/derived-audit.ts'
 import { evidenceItems } from '../records/evidence-items.ts'
-import type { CheckedAudit } from '../records/kept-audit.ts'
+import type { AuditResults } from '../records/kept-audit.ts'
 import { type AuditReport, verifyEvidence } from '../records/verify.ts'
 import { faultHistoryIn } from '../replay/fault-history.ts'
 import { isWithin, type Period, type RegionClock, regionClock, regionNow } from '../replay/when.ts'
+import { packRecords } from './packed-records.ts'
+
+export type TimedRecord = AttributedRecord & Readonly<{ atMicros: number }>
+
+type RecordRange = Readonly<{ count: number; first: number; last: number }>
 
 /** The content of an audit report. Times are microseconds since 1970, on the Region's clock. */
 export type AuditPeriod = Checkpoints &
@@ -37,8 +42,10 @@ export type AuditPeriod = Checkpoints &
     /** The actions for the page, in which session keys are counted. */
     summary: Activity
     custodyOf: (key: WholeKey) => Custody
-    /** The audit records of the HSMs. */
-    records: ReadonlyArray<AttributedRecord & Readonly<{ atMicros: number }>>
+    /** The audit records of the HSMs, oldest first. Each iteration unpacks them again. */
+    records: Iterable<TimedRecord>
+    /** The number of those records for each HSM, with their lowest and highest sequence number. */
+    ranges: ReadonlyMap<string, RecordRange>
     /** The result of `hsmlab audit verify` for the whole logs. */
     verified: AuditReport
     /** The operator's log, on the machine's clock. Right `undefined`: the data folder has none. */
@@ -57,7 +64,7 @@ const readPeriod = async (
   instance: InstanceAddress,
   logs: Logs,
   control: ControlClient | undefined,
-  audit: CheckedAudit,
+  audit: AuditResults,
   period: Period,
 ): AsyncResult<Pick<AuditPeriod, 'activity' | 'custodyOf' | 'verified' | 'findings' | 'faultHistory'>> => {
   const [derived, users, cutMicros] = [derivedAudit(audit), hsmUsers(), Date.now() * 1000]
@@ -88,6 +95,33 @@ const withEvidence = async (instance: InstanceAddress, problem: Problem): Promis
   return { ...problem, message: ['No report was written.', ...texts].join('\n') }
 }
 
+/** Signs the checkpoints, and packs the records. The chained records are garbage when this function returns. */
+const readAudit = async (instance: InstanceAddress, progress?: Progress) => {
+  const signed = await checkpointAudit(instance, progress)
+  if (E.isLeft(signed)) return signed
+  const {
+    audit: { records, ...audit },
+    ...checkpoints
+  } = signed.right
+  return E.right({ audit, checkpoints, packed: packRecords(attributedRecords(records)) })
+}
+
+const surveyRecords = (records: Iterable<TimedRecord>) => {
+  const ranges = new Map<string, RecordRange>()
+  let oldestMicros: number | undefined
+  let newestMicros = 0
+  for (const {
+    record: { hsmId, sequence },
+    atMicros,
+  } of records) {
+    const { count = 0, first = sequence, last = sequence } = ranges.get(hsmId) ?? {}
+    ranges.set(hsmId, { count: count + 1, first: Math.min(first, sequence), last: Math.max(last, sequence) })
+    oldestMicros ??= atMicros
+    newestMicros = atMicros
+  }
+  return { ranges, oldestMicros, newestMicros }
+}
+
 /** Reads a period, by default from the first record until now. Also signs a checkpoint of each HSM's log. */
 export const auditPeriod = async (
   instance: InstanceAddress,
@@ -95,9 +129,9 @@ export const auditPeriod = async (
   progress?: Progress,
 ): AsyncResult<AuditPeriod> => {
   const cutMicros = Date.now() * 1000
-  const signed = await checkpointAudit(instance, progress)
+  const signed = await readAudit(instance, progress)
   if (E.isLeft(signed)) return E.left(await withEvidence(instance, signed.left))
-  const { audit, ...checkpoints } = signed.right
+  const { audit, checkpoints, packed } = signed.right
   const read = await withAllLogs(instance, (logs, control) =>
     readPeriod(instance, withProgress(logs, progress), control, audit, period),
   )
@@ -105,16 +139,22 @@ export const auditPeriod = async (
   const { activity } = read.right
   const { span, actions, index } = activity
   const clock = regionClock(index.moves)
-  const records = attributedRecords(audit.records)
-    .map(({ record, by, about }) => ({ record, by, about, atMicros: clock.fromMachine(record.timeMicros) }))
-    .filter(({ atMicros }) => isWithin(span, atMicros))
+  const records = {
+    *[Symbol.iterator]() {
+      for (const { record, by, about } of packed) {
+        const atMicros = clock.fromMachine(record.timeMicros)
+        if (isWithin(span, atMicros)) yield { record, by, about, atMicros }
+      }
+    },
+  }
+  const { ranges, oldestMicros, newestMicros } = surveyRecords(records)
   // Records that were written while the logs were read are not in the report, so its period must not include them.
   const lastMicros = actions.reduce(
     (end, { atMicros, isMinute, lastMicros = atMicros }) => Math.max(end, isMinute ? atMicros : lastMicros),
-    records.at(-1)?.atMicros ?? 0,
+    newestMicros,
   )
   const { toMicros = Math.max(clock.fromMachine(cutMicros), lastMicros + 1) } = span
-  const { fromMicros = Math.min(records[0]?.atMicros ?? toMicros, actions[0]?.atMicros ?? toMicros) } = span
+  const { fromMicros = Math.min(oldestMicros ?? toMicros, actions[0]?.atMicros ?? toMicros) } = span
   const summary = {
     ...activity,
     actions: countSessionKeys(index, actions),
@@ -126,6 +166,7 @@ export const auditPeriod = async (
     madeAtMicros: clock.nowMicros,
     clock,
     records,
+    ranges,
     summary,
     ...read.right,
     ...checkpoints,

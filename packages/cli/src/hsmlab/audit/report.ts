@@ -1,6 +1,12 @@
 import { basename } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { checkOutputs, type InstanceAddress, type Output, writeOutput } from '@hsmlab/adapter-node/local'
+import {
+  checkOutputs,
+  type InstanceAddress,
+  limitHeapGrowth,
+  type Output,
+  writeOutput,
+} from '@hsmlab/adapter-node/local'
 import {
   actionsCsv,
   auditCsv,
@@ -119,9 +125,13 @@ export const auditReport = async (
   const replaceable = unwritten(await checkOutputs(named))
   if (E.isLeft(replaceable)) return replaceable
   if (options.key !== undefined) return keyReport(instance, options.key, options, progress)
-  const period = await auditPeriod(instance, options, progress)
+  const period = await auditPeriod(instance, options, (log, records, total) => {
+    limitHeapGrowth(records)
+    progress?.(log, records, total)
+  })
   if (E.isLeft(period)) return period
-  const { records, logs, verified, activity, summary, fromMicros, toMicros } = period.right
+  const { ranges, logs, verified, activity, summary, fromMicros, toMicros } = period.right
+  const records = ranges.values().reduce((sum, { count }) => sum + count, 0)
   const from = boundText(fromMicros, false, options.from !== undefined)
   const page = options.out ?? `audit-${from}-to-${boundText(toMicros, true, options.to !== undefined)}.html`
   const outputs = periodOutputs(page)
@@ -145,7 +155,7 @@ export const auditReport = async (
   const text = [
     `Wrote ${page}: ${counts.join(', ')}`,
     `Wrote ${allCsv}: ${countText(actions.length, 'line')}`,
-    `Wrote ${csv}: ${countText(records.length, 'record')} of the HSMs`,
+    `Wrote ${csv}: ${countText(records, 'record')} of the HSMs`,
     `Wrote ${usesCsv}: ${countText(uses.length, 'record')} of KMS and PKCS#11`,
     ...clockNotes(activity),
     ...resetNotes(activity),
@@ -161,7 +171,7 @@ export const auditReport = async (
     csv,
     usesCsv,
     actionsCsv: allCsv,
-    records: records.length,
+    records,
     refusals,
     uses: uses.length,
     actions: actions.length,
