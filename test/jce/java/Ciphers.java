@@ -73,7 +73,7 @@ class Ciphers extends Checks {
     for (String mode : modes) {
       String name = key.getAlgorithm() + "/" + mode;
       boolean isWhole = mode.endsWith("NoPadding") && !mode.startsWith("CTR");
-      if (name.startsWith("AES")) check(name + " in time", () -> holdsNothingBack(name, key, mode.endsWith("NoPadding") ? 2048 : 2064));
+      if (name.startsWith("AES")) check(name + " in time", () -> holdsNothingBack(name, key, 2048));
       for (int length : isWhole ? new int[] {0, 16, 70_000} : new int[] {0, 1, 16, 2048, 70_001}) {
         check(name + " with " + length + " bytes", () -> compare(name, key, length));
       }

@@ -19,6 +19,7 @@ import java.security.SecureRandom;
 import java.security.interfaces.RSAKey;
 import java.security.spec.AlgorithmParameterSpec;
 import java.util.Arrays;
+import java.util.Set;
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.CipherInputStream;
@@ -34,6 +35,8 @@ final class HsmCipher extends CipherSpi {
   private static final int GCM_BYTES_MAX = 16_000;
   /** CipherInputStream passes its input in pieces of this size, unless its source has no more at the moment. */
   private static final int STREAM_PIECE = 512;
+  private static final Set<String> READERS = Set.of(HsmCipher.class.getName(), Cipher.class.getName(), CipherInputStream.class.getName(),
+      "java.io.InputStream", "java.io.FilterInputStream", "java.io.BufferedInputStream", "java.nio.file.Files");
 
   private final Hsm hsm;
   private final CipherScheme scheme;
@@ -127,21 +130,19 @@ final class HsmCipher extends CipherSpi {
     parameters.addAad(bytes, from, length);
   }
 
-  private static boolean isCalledByStream() {
-    return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-        .dropWhile(name -> name.equals(HsmCipher.class.getName()) || name.equals(Cipher.class.getName()))
-        .findFirst().filter(CipherInputStream.class.getName()::equals).isPresent());
+  /** Whether a CipherInputStream is calling, on behalf of a method that returns nothing before the end of the stream. */
+  private static boolean isReadToEnd() {
+    return StackWalker.getInstance().walk(frames -> frames.takeWhile(frame -> READERS.contains(frame.getClassName()))
+        .anyMatch(frame -> frame.getMethodName().equals("readAllBytes") || frame.getMethodName().equals("copy")));
   }
 
   /**
-   * Whether an update only collects its input. The pieces of a CipherInputStream are collected until they fill a call to the HSMs. Other
-   * callers may rely on getting each block at once, and so may an interactive protocol, which cannot use padding. The first piece is
-   * always sent, so that the first read reports an unusable key.
+   * Whether an update only collects its input, until that fills a call to the HSMs. Only a stream that is read to its end can wait: any
+   * other reader may need its bytes before the source has more. The first piece is always sent, to report an unusable key at once.
    */
   private boolean collects(int length) {
     if (blocks == null) return true;
-    return length == STREAM_PIECE && scheme.pads() && hasSentPart && data.size() + 2 * length <= Blocks.PART
-        && (data.size() > 0 || isCalledByStream());
+    return length == STREAM_PIECE && hasSentPart && data.size() + 2 * length <= Blocks.PART && (data.size() > 0 || isReadToEnd());
   }
 
   private byte[] withCollected(byte[] more) {
