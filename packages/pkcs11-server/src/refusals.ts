@@ -42,7 +42,7 @@ export const unknownHandle = (code: Parameters<typeof refuse>[0], what: string):
     rejectionFor(
       'unknown-handle',
       code,
-      `The program has no ${what} with this handle. Handles end with a logout, and those of session keys with their session.`,
+      `The program has no ${what} with this handle. Handles end with their key's deletion or a logout, and those of session keys with their session.`,
       'Find it again with C_FindObjects.',
     ),
   )

@@ -32,7 +32,7 @@ const warningsOf = ({ backup, effects, hsmsDisagree, unchecked }: BackupComparis
   const cause = hsmsDisagree
     ? `The HSMs disagree, and the backup has only the state of ${backup.hsmId}.`
     : 'The cluster has changed during the backup.'
-  const differences = changes.length === 0 ? '' : ` It differs from the cluster in:\n${changesTable(changes)}`
+  const differences = changes.length === 0 ? '' : ` The backup differs from the cluster in:\n${changesTable(changes)}`
   return [
     ...(hsmsDisagree || changes.length > 0 ? [`${cause}${differences}`] : []),
     ...unchecked.map((text) => `The backup could not be compared with all HSMs. ${text}`),
