@@ -108,7 +108,8 @@ test('a log that is longer than one message reaches the feed and a reader whole,
     )
     return [run?.records.length, run?.head.length]
   }
-  t.deepEqual(await runFrom(0), [revision - 1, revision - 1])
+  t.deepEqual(await runFrom(0), [revision - 2, revision - 2])
+  t.deepEqual(await runFrom(revision - 2), [1, revision - 1])
   t.deepEqual(await runFrom(revision - 1), [1, revision])
   await cluster.close()
 })
