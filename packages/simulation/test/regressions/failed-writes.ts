@@ -22,9 +22,9 @@ const failedWrite = (title: string, type: 'disk-error' | 'disk-full'): Regressio
   },
   bug: {
     name: 'report-unwritten-state',
-    module: 'hsm-node/src/device/running-hsm.ts',
-    search: '(await this.#log.settled()) === false\n',
-    replacement: '(await this.#log.settled(), false)\n',
+    module: 'hsm-node/src/log/state-readers.ts',
+    search: '(await log.settled()) === false',
+    replacement: '(await log.settled(), false)',
   },
   symptom: /^the HSM reported a state that its log lacks/,
 })
