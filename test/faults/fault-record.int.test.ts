@@ -41,10 +41,10 @@ test('events, replay, the log file and the report tell the same history of fault
 
   const events = await eventsOf(t, instance)
   const history = events.filter(({ log, type }) => log === 'operator' || type === 'KeyGenerated')
-  t.deepEqual(
-    history.slice(1, 6).map(({ type }) => type),
-    ['FaultInjected', 'OutageBegan', 'KeyGenerated', 'FaultEnded', 'OutageEnded'],
-  )
+  const types = history.slice(1, 6).map(({ type }) => type)
+  // A fault is recorded once it has taken effect, and the diagnosis may see that effect first.
+  t.deepEqual(types.slice(0, 2).toSorted(), ['FaultInjected', 'OutageBegan'])
+  t.deepEqual(types.slice(2), ['KeyGenerated', 'FaultEnded', 'OutageEnded'])
   const during = (await instance.hsmlab('replay', '--at', history[3]!.point)).text
   t.regex(during, /Fault f1: kill-az us-east-1b, injected by a command[^]*Outage since .*hsm-node-us-east-1b is down/)
   t.regex((await instance.hsmlab('replay', '--at', history[5]!.point)).text, /Faults and outages: none/)
