@@ -23,9 +23,11 @@ export interface Channel {
 
 export type ChannelEnv = Readonly<{ engine: Primitives; bus: Readonly<{ inProcessChecksum?: Checksum | undefined }> }>
 
+/** A counter above the safe integers is rounded, but stays above them. */
 const readCounter = (frame: Uint8Array): number => {
-  const view = new DataView(frame.buffer, frame.byteOffset, COUNTER_BYTES)
-  return view.getUint32(0) * 2 ** 32 + view.getUint32(4)
+  let counter = 0
+  for (let at = 0; at < COUNTER_BYTES; at += 1) counter = counter * 256 + (frame[at] ?? 0)
+  return counter
 }
 
 /**

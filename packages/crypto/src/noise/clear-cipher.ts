@@ -14,8 +14,11 @@ export const clearCipher = (checksum: Checksum, key: Uint8Array): FrameCipher =>
   const tag = new Uint8Array(TAG_BYTES)
   const view = new DataView(tag.buffer)
   const writeTag = (counter: number, associatedData: Uint8Array, plaintext: Uint8Array): void => {
+    // The associated data is only a channel's id, and a native call would cost more than this loop.
+    let header = direction
+    for (const byte of associatedData) header = (Math.imul(header, 31) + byte) | 0
     view.setFloat64(0, counter)
-    view.setUint32(8, checksum(associatedData, direction))
+    view.setInt32(8, header)
     view.setUint32(12, checksum(plaintext, direction))
   }
   return {
