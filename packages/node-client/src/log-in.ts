@@ -8,6 +8,7 @@ import { connectionOn } from './connection.ts'
 import { keyOperations } from './key-operations.ts'
 import type { ConnectOptions } from './options.ts'
 import { type InSession, sessionPool } from './session-pool.ts'
+import { timeLimit } from './time-limit.ts'
 
 /** A logged-in connection to the client proxy. Its methods may run concurrently, reject with `HsmError`, and never retry. */
 export type Client = NamedMethods<StoredKey> &
@@ -20,24 +21,6 @@ export type Client = NamedMethods<StoredKey> &
 const TIMEOUT_MILLIS = 30_000
 /** The first cluster of the program's settings. */
 const SLOT = 1
-
-/** Rejects after `millis`. `work` goes on, and can call `check` to end once its caller has given up. */
-const inTime = <A>(millis: number, work: (check: () => void) => Promise<A>): Promise<A> =>
-  new Promise((resolve, reject) => {
-    let late: HsmError | undefined
-    const timer = setTimeout(() => {
-      const cause = `The client proxy has not answered within ${millis} ms. It may be paused or overloaded`
-      reject(
-        (late = new HsmError('CKR_DEVICE_ERROR', `${cause}, and the call may still take effect. See: hsmlab status`)),
-      )
-    }, millis)
-    const check = (): void => {
-      if (late !== undefined) throw late
-    }
-    void work(check)
-      .then(resolve, reject)
-      .finally(() => clearTimeout(timer))
-  })
 
 /** An error arises in the handler of a socket or a timer. This gives it the stack of the function that awaits it. */
 export const withCallerStack = <Args extends ReadonlyArray<unknown>, A>(
@@ -64,7 +47,8 @@ export const logIn = async (
   const { call, valueOf, close } = connection
   const open = async (): Promise<number> =>
     valueOf(await call('C_OpenSession', [SLOT, CKF.CKF_SERIAL_SESSION | CKF.CKF_RW_SESSION]))
-  const mainSession = await inTime(timeout, async () => {
+  const inTime = timeLimit(timeout)
+  const mainSession = await inTime(async () => {
     valueOf(await connection.initialize())
     const session = await open()
     valueOf(await call('C_Login', [session, CKU.CKU_USER, Buffer.from(`${username}:${password}`)]))
@@ -83,9 +67,9 @@ export const logIn = async (
   }
   const pooled = sessionPool(openLoggedIn)
   const inSession: InSession = (work) =>
-    inTime(timeout, (check) =>
+    inTime((begin) =>
       pooled((session, discard) => {
-        check()
+        begin()
         return work(session, discard)
       }),
     )
