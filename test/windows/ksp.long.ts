@@ -211,13 +211,14 @@ test.serial(
     const address = ownAddress()
     // The client has been configured without an address, and uses the pipe at first.
     await home.up('--listen', address, '--allow-rule', 'client-address')
+    await writeFile(join(cwd, 'ca.crt'), await readFile(join(home.data, 'customerCA.crt')))
+    await type(`"${programs}\\bin\\configure-ksp" --hsm-ca-cert ca.crt`)
     const overPipe = machine.startDotnet({ HSMLAB_DATA: wine.path(home.data) })
     t.is(await overPipe('create', 'installed', 'ECDSA_P256'), 'installed: ECDSA_P256 256; Signing; None')
     await loseZone(t, home, 'us-east-1c')
     await signs(t, machine, overPipe, ['installed'])
 
-    await writeFile(join(cwd, 'ca.crt'), await readFile(join(home.data, 'customerCA.crt')))
-    await type(`"${programs}\\bin\\configure-ksp" -a ${address} --hsm-ca-cert ca.crt`)
+    await type(`"${programs}\\bin\\configure-ksp" -a ${address}`)
     const overTcp = machine.startDotnet({})
     await overTcp('open', 'installed')
     await signs(t, machine, overTcp, ['installed'])

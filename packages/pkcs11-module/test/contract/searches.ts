@@ -59,6 +59,11 @@ export const searchesContract = (build: Build): void => {
 
   testInHouse('an active search reports a lost connection, login or session', async (t, scene) => {
     const { house, program, session } = scene
+    // A relay can delay the notice of a loss. It has arrived once a later call has its response.
+    const lose = async (what: 'login' | 'sessions'): Promise<void> => {
+      await house.lose(what)
+      await program.done('token')
+    }
     await program.done('pair', session, 'token')
     await program.done('search', session)
     await house.stop()
@@ -66,11 +71,11 @@ export const searchesContract = (build: Build): void => {
     await house.start()
     t.deepEqual(await continueSearch(scene), [NO_SEARCH, NO_SEARCH])
     await program.done('search', session)
-    await house.lose('login')
+    await lose('login')
     t.deepEqual(await continueSearch(scene), ['CKR_USER_NOT_LOGGED_IN', 'CKR_OK'])
     await program.done('login', session, PIN)
     await program.done('search', session)
-    await house.lose('sessions')
+    await lose('sessions')
     t.deepEqual(await continueSearch(scene), ['CKR_SESSION_HANDLE_INVALID', 'CKR_SESSION_HANDLE_INVALID'])
   })
 
