@@ -1,8 +1,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { build } from 'esbuild'
-import { buildCluster, drive, newWorld, writeImage } from '../../packages/simulation/dist/src/cluster/index.js'
-import { ground } from '../../packages/simulation/dist/src/ground.js'
+import { buildCluster, drive, newWorld, writeImage } from '../../packages/simulation/src/cluster/index.ts'
+import { ground } from '../../packages/simulation/src/ground.ts'
 import { forBrowsers } from './bundle.mjs'
 import { root } from './sources.mjs'
 

@@ -14,7 +14,7 @@ const succeeds = (program, ...args) => {
 
 for (;;) {
   const state = stateOf(sources())
-  const isBuilt = succeeds(process.execPath, 'scripts/build/build.mjs', '--tests')
+  const isBuilt = succeeds(process.execPath, 'scripts/build/build.mjs')
   if (isBuilt && process.argv.length > 2) succeeds(...process.argv.slice(2))
   console.error(`hsmlab: ${isBuilt ? 'built' : 'the build failed'}; waiting for changes`)
   while (stateOf(sources()) === state) await setTimeout(POLL_MILLIS)

@@ -1,7 +1,7 @@
 import { join, relative } from 'node:path'
 import { SyntaxKind } from 'typescript/ast'
 import { API } from 'typescript/sync'
-import { root, workspacesIn } from '../build/sources.mjs'
+import { root } from '../build/sources.mjs'
 
 /**
  * Fails if a statement in `src` discards an `Either`, and with it a possible failure. Write `void (await call())` with a comment
@@ -25,21 +25,21 @@ const canFail = (type) =>
   type !== undefined && (type.isUnionType() ? type.getTypes().some(canFail) : type.getSymbol()?.name === 'Left')
 
 const findingsIn = ({ parsedCommandLine, program, checker }) =>
-  parsedCommandLine.fileNames.flatMap((path) => {
-    const file = program.getSourceFile(path)
-    const calls = discardedIn(file)
-    const types = calls.length === 0 ? [] : checker.getTypeAtLocation(calls)
-    return calls
-      .filter((_, index) => canFail(types[index]))
-      .map((call) => {
-        const line = file.text.slice(0, call.getStart()).split('\n').length
-        return `${relative(root, path)}:${line}: the Either is not used: ${call.getText().split('\n')[0]}`
-      })
-  })
+  parsedCommandLine.fileNames
+    .filter((path) => relative(root, path).includes('/src/'))
+    .flatMap((path) => {
+      const file = program.getSourceFile(path)
+      const calls = discardedIn(file)
+      const types = calls.length === 0 ? [] : checker.getTypeAtLocation(calls)
+      return calls
+        .filter((_, index) => canFail(types[index]))
+        .map((call) => {
+          const line = file.text.slice(0, call.getStart()).split('\n').length
+          return `${relative(root, path)}:${line}: the Either is not used: ${call.getText().split('\n')[0]}`
+        })
+    })
 
-const openProjects = ['packages', 'services'].flatMap((group) =>
-  workspacesIn(group).map((name) => join(root, group, name, 'tsconfig.json')),
-)
+const openProjects = ['tsconfig.json', 'packages/console/tsconfig.json'].map((path) => join(root, path))
 const api = new API({ cwd: root })
 const findings = api.createSnapshot({ openProjects }).getProjects().flatMap(findingsIn)
 api.close()

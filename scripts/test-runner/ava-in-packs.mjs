@@ -1,7 +1,8 @@
+import { pathToFileURL } from 'node:url'
 import ava from 'ava'
 
 /**
- * Replaces ava inside a pack, which runs the tests of several files in one process (scripts/test-runner/bundle-tests.mjs).
+ * Replaces ava inside a pack, which runs the tests of several files in one process (pack.mjs).
  *
  * Tests and hooks run as with `ava --serial`, file by file, and each title is prefixed with its file's path. ava's own hooks would apply
  * to the whole pack. So the `before` hooks of a file run with its first test, and its `after` hooks with its last, and a file has stopped
@@ -98,7 +99,7 @@ const runTest = async (t, file, { run, args }) => {
   }
   if (!file.isPrepared) throw new Error('A `before` hook of this file has failed.')
   t.context = typeof file.context === 'object' && file.context !== null ? { ...file.context } : file.context
-  // ava would store the snapshot beside the pack's bundle, which each run writes to a new folder.
+  // ava would store the snapshots of all packs in one file.
   t.snapshot = unsupported('t.snapshot')
   await prepare(t, file.beforeEach)
   return run(t, ...args)
@@ -111,13 +112,12 @@ const close = (t, file) => {
   return runHooks(t, file.isPrepared ? file.after : [], file.afterAlways)
 }
 
-/** `files`: the path of each file, and a function that imports it. */
-export const runPack = async (files) => {
+export const runPack = async (sources) => {
   // ava accepts no tests after it has started, so all files are imported first.
-  for (const [source, load] of files) {
+  for (const source of sources) {
     open.add((loading = { source, context: {}, ...Object.fromEntries(LISTS.map((list) => [list, []])) }))
     console.error(`== ${source}`)
-    await load().catch((error) =>
+    await import(pathToFileURL(source).href).catch((error) =>
       declare('serial', {
         modifier: 'only',
         title: 'the file can be imported',

@@ -50,7 +50,7 @@ const printPackages = () => {
   }
 }
 
-for (const folder of [OUT, join(root, 'dist/tests')]) rmSync(folder, { recursive: true, force: true })
+rmSync(OUT, { recursive: true, force: true })
 mkdirSync(MAPPED, { recursive: true })
 process.exitCode = await measure()
 const report = ['report', '--temp-directory', MAPPED, '--reports-dir', OUT, '-r', 'html', '-r', 'json-summary']

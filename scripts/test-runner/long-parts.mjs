@@ -2,7 +2,7 @@
 /** @import { Result, TestFile } from './types.d.ts' */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { root, sourcesIn } from '../build/sources.mjs'
+import { ownerOf, root, sourcesIn } from '../build/sources.mjs'
 import { SOURCES, TEST_FILES } from './test-files.mjs'
 
 /** The long parts: `.long.ts` files, scenarios, and the searches of the simulation. */
@@ -38,7 +38,7 @@ const part = (id, source, more) => {
 export const LONG_PARTS = [
   ...SOURCES.filter((source) => source.endsWith('.long.ts')).map((source) => {
     const group = read(source).includes('/support/compose/') ? 'docker' : undefined
-    return part(`${source.split('/')[1]}/${basename(source, '.long.ts')}`, source, { group })
+    return part(`${basename(ownerOf(source))}/${basename(source, '.long.ts')}`, source, { group })
   }),
   ...sourcesIn('chaos').flatMap((source) => {
     const args = [HSMLAB, 'chaos', 'run', source, '--fresh', '--seed', '1', '--report', `${OUTPUT}/reports`]
@@ -56,7 +56,7 @@ export const LONG_PARTS = [
   }),
   part('simulation/planted-bugs', 'packages/simulation/', {
     usualSeconds: Number(FINDS) * SECONDS_PER_FIND,
-    args: ['packages/simulation/dist/test/mutants/averages.js', FINDS],
+    args: ['packages/simulation/test/mutants/averages.ts', FINDS],
     findings: (stdout) => [`average seeds until a planted bug is noticed: ${stdout.trim().replaceAll('\n', ', ')}`],
   }),
   part('properties/new-seed', 'test/', {

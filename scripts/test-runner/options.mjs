@@ -3,9 +3,9 @@
 import { execFileSync } from 'node:child_process'
 import { relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { root } from '../build/sources.mjs'
+import { ownerOf, root } from '../build/sources.mjs'
 import { isNamed, LONG_PARTS, OUTPUT } from './long-parts.mjs'
-import { jobsFor, ownerOf, TEST_FILES } from './test-files.mjs'
+import { jobsFor, TEST_FILES } from './test-files.mjs'
 import { CASES_IN_CI, LONG_IN_CI } from './test-tiers.mjs'
 
 /** Reads the runner's arguments, and selects the files. */

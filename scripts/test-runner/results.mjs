@@ -2,9 +2,8 @@
 /** @import { Result, Settings, TestFile } from './types.d.ts' */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { root, sourcesIn, stateOf } from '../build/sources.mjs'
+import { ownerOf, root, sourcesIn, stateOf } from '../build/sources.mjs'
 import { OUTPUT } from './long-parts.mjs'
-import { ownerOf } from './test-files.mjs'
 
 /** Stores the last result of each file for `--resume`, with the state of the sources at the start of its run. */
 

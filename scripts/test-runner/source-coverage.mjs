@@ -1,19 +1,20 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { stripTypeScriptTypes } from 'node:module'
 import { dirname, join, relative, resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { decodedMappings, TraceMap } from '@jridgewell/trace-mapping'
 
 /**
- * Maps V8's coverage of bundles to the TypeScript sources, for c8. c8 cannot do this itself: a source file is in many bundles, and
+ * Merges V8's coverage of bundles with that of the sources which tests import, for c8. c8 cannot do this itself: a source file is in many bundles, and
  * c8 counts the functions that one bundle omits as covered.
  */
 
-const SOURCE = /^(packages|services)\/[^/]+\/src\/.*\.tsx?$/
-const BUNDLES = ['packages/cli/dist/bundle', 'dist/tests']
+const SOURCE = /\/src\/.*\.tsx?$/
+const BUNDLES = 'packages/cli/dist/bundle'
 
 const filesUnder = (folder) => readdirSync(folder, { recursive: true }).map((path) => join(folder, path))
 
-/** For each script below `root` that has a source map: 1 at the offset of each character that any process executed. */
+/** For each of our sources, and each bundle with a source map: 1 at the offset of each character that any process executed. */
 const executedOffsets = (root, rawFolder) => {
   const scripts = new Map()
   const prefix = `${pathToFileURL(root).href}/`
@@ -25,7 +26,8 @@ const executedOffsets = (root, rawFolder) => {
       if (!url.startsWith(prefix) || url.includes('/node_modules/')) continue
       const path = fileURLToPath(url)
       if (!scripts.has(path)) {
-        scripts.set(path, existsSync(`${path}.map`) ? new Uint8Array(readFileSync(path, 'utf8').length) : undefined)
+        const isMapped = SOURCE.test(path) || existsSync(`${path}.map`)
+        scripts.set(path, isMapped ? new Uint8Array(readFileSync(path, 'utf8').length) : undefined)
       }
       const total = scripts.get(path)
       if (total === undefined) continue
@@ -43,16 +45,27 @@ const executedOffsets = (root, rawFolder) => {
 /** The offset at which each line starts, and one past the end of the text. */
 const lineStarts = (text) => [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1), text.length + 1]
 
+/** As Node runs it: with spaces in place of the types. */
+const codeOf = (path) => stripTypeScriptTypes(readFileSync(path, 'utf8'))
+
 /** For each source file, a sparse array by line: whether code of that line was executed. Lines without code have no entry. */
 const executedLines = (root, scripts) => {
-  const bundles = BUNDLES.flatMap((folder) => filesUnder(join(root, folder))).filter((path) => path.endsWith('.js'))
+  const bundles = filesUnder(join(root, BUNDLES)).filter((path) => path.endsWith('.js'))
   const sources = new Map()
+  for (const [path, executed] of scripts) {
+    if (!SOURCE.test(path)) continue
+    const code = codeOf(path)
+    const [starts, lines] = [lineStarts(code), sources.getOrInsert(relative(root, path), [])]
+    for (const [line, text] of code.split('\n').entries()) {
+      if (/^\s*[^\s/*]/.test(text)) lines[line] = executed[starts[line] + text.search(/\S/)] === 1
+    }
+  }
   for (const path of new Set([...scripts.keys(), ...bundles])) {
     if (!existsSync(`${path}.map`)) continue
     const map = new TraceMap(readFileSync(`${path}.map`, 'utf8'))
     const linesBySource = map.sources.map((name) => {
       const source = relative(root, resolve(dirname(path), name))
-      if (SOURCE.test(source) && !sources.has(source)) sources.set(source, [])
+      if (SOURCE.test(source) && !source.includes('node_modules/') && !sources.has(source)) sources.set(source, [])
       return sources.get(source)
     })
     if (linesBySource.every((lines) => lines === undefined)) continue
@@ -81,10 +94,7 @@ const missedRanges = (lines, starts) => {
 }
 
 /** A source that is in no bundle has only types and re-exports, or runs only in a browser. */
-const hasCode = (root, source) => {
-  const compiled = join(root, source.replace('/src/', '/dist/src/').replace(/\.tsx?$/, '.js'))
-  return !existsSync(compiled) || /=>|\bfunction\b/.test(readFileSync(compiled, 'utf8'))
-}
+const hasCode = (root, source) => source.endsWith('.tsx') || /=>|\bfunction\b/.test(codeOf(join(root, source)))
 
 /** Reads the files that NODE_V8_COVERAGE wrote to `rawFolder`. Returns coverage in the same format, with the sources as its scripts. */
 export const sourceCoverage = (root, rawFolder, sources) => {

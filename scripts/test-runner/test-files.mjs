@@ -1,7 +1,7 @@
 // @ts-check
 /** @import { Job, TestFile } from './types.d.ts' */
 import { basename } from 'node:path'
-import { sources } from '../build/sources.mjs'
+import { ownerOf, sources } from '../build/sources.mjs'
 import { MAIN_END_TO_END, SLOW_PACKAGE_TESTS } from './test-tiers.mjs'
 
 /** Lists the `.test.ts` files, and groups files into jobs. */
@@ -17,9 +17,6 @@ export const TEST_FILES = SOURCES.filter((path) => path.endsWith('.test.ts')).ma
   const tier = !isSlow || MAIN_END_TO_END.includes(source) ? 'quick' : 'rest'
   return { id: source, source, tier, usualSeconds: isSlow ? 30 : 1 }
 })
-
-/** The package of a file, or its subject. @param {string} source */
-export const ownerOf = (source) => source.split('/').slice(0, -1).slice(0, 2).join('/')
 
 /** @param {Job} job */
 const secondsOf = ({ files }) => files.reduce((sum, { usualSeconds }) => sum + usualSeconds, 0)

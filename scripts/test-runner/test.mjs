@@ -1,13 +1,13 @@
 // @ts-check
 /** @import { Figure, Job, Result } from './types.d.ts' */
 import { randomInt } from 'node:crypto'
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '../build/sources.mjs'
 import { OUTPUT, recordSeconds } from './long-parts.mjs'
 import { ALL_FILES, exit, readOptions } from './options.mjs'
 import { earlierPassOf, storedFor, storeResult } from './results.mjs'
-import { AVA, BUNDLES, runJob } from './run-job.mjs'
+import { AVA, runJob } from './run-job.mjs'
 import { SEED, SEED_MAX } from './seed.mjs'
 import { CAN_SUPERVISE, supervise } from './supervise.mjs'
 import { jobsFor } from './test-files.mjs'
@@ -39,9 +39,8 @@ const jobs = jobsFor(files)
 const results = /** @type {Result[]} */ ([])
 let [buildSeconds, finishedCount] = [0, 0]
 
-/** @param {string[]} args */
-const build = async (...args) => {
-  const { isGood } = await supervise([process.execPath, ...args], {
+const build = async () => {
+  const { isGood } = await supervise([process.execPath, 'scripts/build/build.mjs'], {
     onLine: (line) => console.error(line),
     onTime: (_, processorSeconds) => (buildSeconds += processorSeconds),
   })
@@ -112,13 +111,8 @@ if (!CAN_SUPERVISE && files.some(({ tier }) => tier === 'long')) exit(2, 'The lo
 console.log(`Files to run: ${files.length}, with HSMLAB_SEED=${settings.seed}. Their output is in ${OUTPUT}/.`)
 for (const file of files) storeResult(file, settings)
 const needsPrograms = files.some(({ tier, source }) => tier === 'long' || /^test\/|\.int\.test/.test(source))
-if (needsPrograms && !options['no-build']) await build('scripts/build/build.mjs')
-// `npm run coverage` reads the source maps of the bundles afterwards.
-if (!process.env.NODE_V8_COVERAGE) process.on('exit', () => rmSync(join(root, BUNDLES), { recursive: true }))
+if (needsPrograms && !options['no-build']) await build()
 process.on('SIGINT', () => exit(130, '\nInterrupted. Continue with --resume.'))
-mkdirSync(join(root, BUNDLES), { recursive: true })
-writeFileSync(join(root, BUNDLES, 'jobs.json'), JSON.stringify(jobs.filter(({ files: [{ tier }] }) => tier !== 'long')))
-await build('scripts/test-runner/bundle-tests.mjs', BUNDLES)
 await runQueue()
 
 const [failures, reasons] = [results.filter(({ failed }) => failed > 0), results.flatMap(({ leftOut }) => leftOut)]

@@ -46,7 +46,7 @@ test('installing from git shows progress on the terminal, and the manual explain
   const { status, text } = await run(toolOf(t, 'script'), typed, { cwd, env, millisMax: 1_800_000 })
   const screen = stripVTControlCharacters(text)
   t.is(status, 0, screen)
-  t.regex(screen, /hsmlab: building from git.*hsmlab: compiling TypeScript.*hsmlab: bundling.*hsmlab: built\./s)
+  t.regex(screen, /hsmlab: building from git.*hsmlab: bundling.*hsmlab: built\./s)
   t.regex(screen, /hsmlab: compiling libhsmlab_pkcs11\.so/)
   t.regex(screen, /is ready.*ACTIVE.*stopped/is)
   // Ignores the registry's deprecation warnings.

@@ -1,11 +1,10 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-
-const findRoot = (folder: string): string =>
-  readdirSync(folder).includes('package-lock.json') ? folder : findRoot(join(folder, '..'))
+import { fileURLToPath } from 'node:url'
+import { WORKSPACES } from '../../scripts/build/sources.mjs'
 
 /** The root folder of the repository. */
-export const root = findRoot(import.meta.dirname)
+export const root = join(import.meta.dirname, '../..')
 
 const NOT_OURS: ReadonlySet<string> = new Set(['node_modules', 'dist', '.turbo', '.git', '.hsmlab'])
 
@@ -19,16 +18,17 @@ export const filesUnder = (folder: string): ReadonlyArray<string> =>
 
 export const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
-const foldersIn = (folder: string): ReadonlyArray<string> =>
-  readdirSync(join(root, folder))
-    .map((name) => join(folder, name))
-    .filter((path) => existsSync(join(root, path, 'package.json')))
+/** The folder of each package and service. */
+export const packages: ReadonlyArray<string> = WORKSPACES
 
 /** The folder of each service. */
-export const services: ReadonlyArray<string> = foldersIn('services')
+export const services: ReadonlyArray<string> = packages.filter((folder) => folder.startsWith('services/'))
 
-/** The folder of each package and service. */
-export const packages: ReadonlyArray<string> = [...foldersIn('packages'), ...services]
+/** The arguments of Node that run one of our TypeScript files, with the compile cache of the tests. */
+export const sourceArguments = (file: URL): ReadonlyArray<string> => [
+  `--import=${import.meta.resolve('../../scripts/test-runner/compile-cache.mjs')}`,
+  fileURLToPath(file),
+]
 
 type Manifest = Readonly<{
   name: string
@@ -50,20 +50,4 @@ export const dependenciesOf = (
   const { dependencies, devDependencies } = manifestOf(folder)
   const source = ours(dependencies)
   return { source, test: [...source, ...ours(devDependencies)] }
-}
-
-/** Folders that the tsconfig.json in `folder` refers to, as paths from the root. */
-export const referencesOf = (folder: string): ReadonlyArray<string> => {
-  const { references = [] } = JSON.parse(read(join(folder, 'tsconfig.json'))) as {
-    references?: ReadonlyArray<Readonly<{ path: string }>>
-  }
-  return references.map(({ path }) => join(folder, path).replace(/\/$/, ''))
-}
-
-/** Our packages that the sources under `folder` import, `@hsmlab/ports/memory` counting as `ports`. */
-export const importsOf = (folder: string): ReadonlyArray<string> => {
-  const imports = filesUnder(folder)
-    .filter((path) => path.endsWith('.ts'))
-    .flatMap((path) => [...read(path).matchAll(/from '(@hsmlab\/[^/']+)/g)].map(([, name = '']) => name))
-  return [...new Set(imports)].flatMap((name) => folderOf.get(name) ?? [])
 }

@@ -51,9 +51,10 @@ const makeRepository = async (t: ExecutionContext, files: Readonly<Record<string
     await cp(join(root, path), join(cwd, path), { recursive: true })
   await symlink(join(root, 'node_modules'), join(cwd, 'node_modules'))
   for (const folder of ['services', 'test']) await mkdir(join(cwd, folder))
+  for (const name of ['one', 'two']) await write(`packages/${name}/package.json`, '{ "type": "module" }')
   for (const [name, script] of Object.entries(PARTS)) await write(`chaos/${name}.yaml`, script)
   const program = `import fs from 'node:fs'
-    import { spawn } from '${pathToFileURL(join(root, 'packages/ports/dist/test/programs.js')).href}'
+    import { spawn } from '${pathToFileURL(join(root, 'packages/ports/test/programs.ts')).href}'
     eval(fs.readFileSync(process.argv[4], 'utf8'))`
   await write('packages/cli/bin/hsmlab.mjs', program)
   await write('scripts/test-runner/long-seconds.json', '{ "chaos/hangs": 100 }')
@@ -177,8 +178,8 @@ test('hooks run in the same order, with the same context and after the same fail
   t.deepEqual(await pending(), [...failures.keys()].slice(1).map(pathOf))
   await write('runs', '')
   for (const failing of failures) {
-    await write('dist/tests/real.test.js', fileWithHooks(failing))
-    t.is((await realAva('dist/tests/real.test.js')).status, failing === 'nothing' ? 0 : 1)
+    await write('real.test.ts', fileWithHooks(failing))
+    t.is((await realAva('real.test.ts')).status, failing === 'nothing' ? 0 : 1)
   }
   t.deepEqual(inPack, runs())
 })

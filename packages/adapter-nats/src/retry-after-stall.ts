@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks'
 import * as E from 'fp-ts/lib/Either.js'
 import { isTransient, type NatsStartFailure } from './start-failure.ts'
 

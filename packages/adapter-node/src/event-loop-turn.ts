@@ -1,3 +1,5 @@
+import { performance } from 'node:perf_hooks'
+
 /** Resolves in the next turn of the event loop, after all pending microtasks have run. */
 export const eventLoopTurn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve))
 

@@ -1,3 +1,4 @@
+export { bundledProgram } from './bundled-program.ts'
 export {
   clearDataFolder,
   isOfContainers,

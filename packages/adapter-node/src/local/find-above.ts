@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /**
- * Finds `file` in the nearest ancestor folder of `moduleUrl`, because the depth of the built code varies. Returns `undefined` if no
+ * Finds `file` in the nearest ancestor folder of `moduleUrl`, because a source and its bundle are at different depths. Returns `undefined` if no
  * ancestor has the file.
  */
 export const findAboveIfAny = (moduleUrl: string, file: string): string | undefined => {

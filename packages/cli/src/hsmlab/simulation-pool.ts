@@ -36,11 +36,14 @@ const runOn = (worker: ChildProcess, question: SeedQuestion): Promise<SeedReport
 
 /** Detached from the terminal, so that Ctrl-C does not stop histories in progress. */
 const startWorker = (): ChildProcess =>
-  fork(new URL('./simulation-worker.js', import.meta.url), {
-    execArgv: NODE_OPTIONS,
-    serialization: 'advanced',
-    detached: true,
-  })
+  fork(
+    new URL(import.meta.url.endsWith('.ts') ? './simulation-worker.ts' : './simulation-worker.js', import.meta.url),
+    {
+      execArgv: NODE_OPTIONS,
+      serialization: 'advanced',
+      detached: true,
+    },
+  )
 
 export const simulationPool = (size: number): SimulationPool => {
   const workers = new Set(Array.from({ length: size }, startWorker))

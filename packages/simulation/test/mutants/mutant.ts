@@ -17,12 +17,10 @@ const planting = ({ name, module, search, replacement }: Mutant): Plugin => ({
   name,
   setup: (bundler) => {
     let isPlanted = false
-    const compiled = module.replace('/src/', '/dist/src/').replace(/\.ts$/, '.js')
-    bundler.onLoad({ filter: new RegExp(`/${compiled.replaceAll('.', '\\.')}$`) }, async ({ path }) => {
-      const source = await readFile(path.replace(compiled, module), 'utf8')
+    bundler.onLoad({ filter: new RegExp(`/${module.replaceAll('.', '\\.')}$`) }, async ({ path }) => {
+      const source = await readFile(path, 'utf8')
       isPlanted ||= source.includes(search)
-      // The file imports its compiled neighbours, so that the bundle has one copy of each.
-      return { contents: source.replaceAll(search, replacement).replaceAll(".ts'", ".js'"), loader: 'ts' }
+      return { contents: source.replaceAll(search, replacement), loader: 'ts' }
     })
     const text = `the planted bug "${name}" fits nowhere any more: ${module} does not hold\n${search}`
     bundler.onEnd(() => ({ errors: isPlanted ? [] : [{ text }] }))
