@@ -19,7 +19,7 @@ const edge = s3Edge({ clock: systemClock, engine, bucketOf: () => undefined })
 const started = async (t: ExecutionContext, command: Program) => {
   const { objects, table } = storage(edge)
   const handler = awsFront({ random: systemRandom, logger: memoryLogger(), access: openAccess }, [table])
-  const server = await serveHttp(handler, { host: '127.0.0.1', port: 0, logger: memoryLogger() })()
+  const server = await serveHttp(handler, { host: '127.0.0.1', port: 0, logger: memoryLogger() })
   if (E.isLeft(server)) throw new Error('no port is free')
   t.teardown(server.right.close)
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-s3-'))

@@ -38,7 +38,7 @@ const server = await serveHttp(awsFront({ random: systemRandom, logger: memoryLo
   host: '127.0.0.1',
   port: 0,
   logger: memoryLogger(),
-})()
+})
 if (E.isLeft(server)) throw new Error('no port is free')
 const { url, port } = server.right
 test.after.always(async () => {

@@ -18,8 +18,8 @@ const countedDisk = (onSync: () => void): Disk => {
     }
   return {
     nvram: { ...nvram, write: counted(nvram.write) },
-    open: (create) => async () => {
-      const store = await open(create)()
+    open: async (create) => {
+      const store = await open(create)
       return E.isLeft(store) ? store : E.right({ ...store.right, batch: counted(store.right.batch) })
     },
   }
@@ -50,7 +50,7 @@ export const countedCluster = async (t: Owner, socket: string): Promise<() => Pr
       return settled(replied)
     }
     return { ...receiver, receive: (chunk) => void (turn = turn.then(answer(chunk.slice()))) }
-  })()
+  })
   if (E.isLeft(listener)) throw new Error(listener.left._tag)
   t.teardown(() => listener.right.close())
   const sum = (member: 'served' | 'position'): number =>

@@ -172,6 +172,6 @@ test('a log that is open in this process is locked', async (t) => {
   await makeLog(directory, 3)
   const log = right(await openLog(directory))
   t.deepEqual(await outcome(directory), { _tag: 'StoreLocked' })
-  right(await log.close()())
+  right(await log.close())
   t.deepEqual(await outcome(directory), { _tag: 'Whole', records: 15 })
 })

@@ -20,8 +20,8 @@ const appendUntilStopped = async (log: EventStore): Promise<StoreStopped> => {
 test.serial('plain LevelDB loses acknowledged writes after a full disk', async (t) => {
   const disk = await oneMebibyte(t)
   if (disk === undefined) return
-  const store = right(await levelDisk(join(disk.path, 'hsm')).open(true)())
-  const put = (n: number) => store.batch([{ type: 'put', key: Uint8Array.of(n >> 8, n), value: new Uint8Array(500) }])()
+  const store = right(await levelDisk(join(disk.path, 'hsm')).open(true))
+  const put = (n: number) => store.batch([{ type: 'put', key: Uint8Array.of(n >> 8, n), value: new Uint8Array(500) }])
   let acknowledged = 0
   while (E.isRight(await put(acknowledged))) {
     acknowledged += 1
@@ -29,10 +29,10 @@ test.serial('plain LevelDB loses acknowledged writes after a full disk', async (
   }
   await disk.clear()
   for (let i = 0; i < 40; i++) right(await put(1000 + i))
-  right(await store.close()())
-  const again = right(await levelDisk(join(disk.path, 'hsm')).open(false)())
-  t.is(right(await again.get(Uint8Array.of(1000 >> 8, 1000 & 255))()), undefined)
-  right(await again.close()())
+  right(await store.close())
+  const again = right(await levelDisk(join(disk.path, 'hsm')).open(false))
+  t.is(right(await again.get(Uint8Array.of(1000 >> 8, 1000 & 255))), undefined)
+  right(await again.close())
 })
 
 test.serial('a log stops on a full disk, and has every acknowledged record when it is reopened', async (t) => {
@@ -50,13 +50,13 @@ test.serial('a log stops on a full disk, and has every acknowledged record when 
   await disk.clear()
   const refused = log.append(log.speculativeHead().revision, [new Uint8Array(1)])
   t.like(E.isLeft(refused) ? refused.left : {}, { _tag: 'StoreStopped', outcome: 'not-written' })
-  right(await log.close()())
+  right(await log.close())
 
   const again = right(await openLog(directory))
   t.true(again.durableHead().revision >= acknowledged)
   await appendBatches(again, 8)
   const records = again.durableHead().revision
-  right(await again.close()())
+  right(await again.close())
   t.deepEqual(await outcome(directory), { _tag: 'Whole', records })
 })
 
@@ -68,7 +68,7 @@ test.serial('opening a log on a full disk fails with an error that names the cau
   await appendBatches(log, 20)
   await disk.fill()
   await appendUntilStopped(log)
-  right(await log.close()())
+  right(await log.close())
   t.deepEqual(await outcome(directory), { _tag: 'StoreFull', reason: 'the disk is full (ENOSPC)' })
   await disk.clear()
   t.is((await outcome(directory))._tag, 'Whole')

@@ -24,7 +24,7 @@ export const openLog = (
   directory: string,
   { create = false, identity = 'hsm-one' } = {},
 ): Promise<E.Either<OpenFailure, EventStore>> =>
-  openEventStore({ disk: levelDisk(directory), primitives }, { create, macKey, identity })()
+  openEventStore({ disk: levelDisk(directory), primitives }, { create, macKey, identity })
 
 export const right = <Result>(result: E.Either<{ readonly _tag: string }, Result>): Result => {
   if (E.isLeft(result)) throw new Error(`unexpected ${JSON.stringify(result.left)}`)
@@ -50,14 +50,14 @@ export const appendBatches = async (log: EventStore, batches: number): Promise<v
 export const makeLog = async (directory: string, batches: number, identity = 'hsm-one'): Promise<void> => {
   const log = right(await openLog(directory, { create: true, identity }))
   await appendBatches(log, batches)
-  right(await log.close()())
+  right(await log.close())
 }
 
 /** Adds batches to the closed log in `directory`. On opening, LevelDB converts its write-ahead log to a table file. */
 export const growLog = async (directory: string, batches: number): Promise<void> => {
   const log = right(await openLog(directory))
   await appendBatches(log, batches)
-  right(await log.close()())
+  right(await log.close())
 }
 
 /** The largest file of the database whose name ends in `suffix`. */
@@ -99,9 +99,9 @@ export const outcome = async (directory: string, options: { create?: boolean; id
   let altered: number | undefined
   const read = await log.read(0, Infinity, (position, record) => {
     if (new TextDecoder().decode(payloadOf(record)) !== textAt(position)) altered = position
-  })()
-  const scrubbed = await log.scrub()()
-  right(await log.close()())
+  })
+  const scrubbed = await log.scrub()
+  right(await log.close())
   if (altered !== undefined) return { _tag: 'ServedAltered', altered }
   if (E.isLeft(read)) return read.left
   if (E.isLeft(scrubbed)) return scrubbed.left

@@ -119,12 +119,12 @@ const saveSnapshots = async ({ data }: Home): Promise<ReadonlyArray<string>> => 
   for (const { disk, identity, macKey, fold } of logs) {
     const folded = fold && startFold(fold)
     const options = { identity, macKey, create: false, ...(folded && { replay: folded.replay }) }
-    const store = right(await openEventStore({ disk, primitives }, options)())
+    const store = right(await openEventStore({ disk, primitives }, options))
     const { state, at = 0 } = folded === undefined ? { state: undefined } : right(folded.result())
     const text = fold?.snapshots?.stringify(state) ?? (identity === 'key-uses' ? '[]' : 'null')
     const snapshot = `{"version":${fold?.snapshots?.version ?? 1},"at":${at},"causes":[],"state":${text}}`
-    right(await store.saveSnapshot(store.durableHead().revision, Buffer.from(snapshot))())
-    right(await store.close()())
+    right(await store.saveSnapshot(store.durableHead().revision, Buffer.from(snapshot)))
+    right(await store.close())
   }
   await primitives.close()
   return logs.map(({ identity }) => identity)

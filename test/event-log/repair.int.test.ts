@@ -38,7 +38,7 @@ const copyOfIntact = async (t: ExecutionContext): Promise<Home> => {
 
 const flipBit = async ({ data }: Home, log: string, position: number): Promise<void> => {
   // Opening moves the records into a table file, from which LevelDB returns them even if they are corrupted.
-  right(await right(await levelDisk(join(data, log)).open(false)()).close()())
+  right(await right(await levelDisk(join(data, log)).open(false)).close())
   await alterRecord(join(data, log), position)
 }
 

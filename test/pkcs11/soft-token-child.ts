@@ -19,5 +19,5 @@ const cluster = softCluster({
 })
 const cryptoki = openCryptoki({ engine, random: systemRandom, logger })
 const open = () => cryptoki.openConnection({ clients: [cluster], settings: { ...DEFAULT_SETTINGS, ...settings } })
-const listening = await serveUnixSocket(path, servePkcs11(open, logger))()
+const listening = await serveUnixSocket(path, servePkcs11(open, logger))
 process.stdout.write(`${listening._tag}\n`)

@@ -30,13 +30,13 @@ export const networkBus = (
     ...bus,
     send: (...args) => void (isOnline() && bus.send(...args)),
     listen: (at, receive) => bus.listen(at, (message) => void (isOnline() && receive(message))),
-    request: (...args) => (isOnline() ? bus.request(...args) : async () => E.left({ _tag: 'NoResponder' })),
+    request: (...args) => (isOnline() ? bus.request(...args) : Promise.resolve(E.left({ _tag: 'NoResponder' }))),
     serve: (at, answer) =>
       bus.serve(at, async (message) => {
         const reply = await (isOnline() ? answer(message) : never())
         return isOnline() ? reply : never()
       }),
-    publish: (...args) => (isOnline() ? bus.publish(...args) : unavailable),
+    publish: (...args) => (isOnline() ? bus.publish(...args) : unavailable()),
     follow: (stream, from, receive) =>
       bus.follow(stream, from, async (entry) => (isOnline() ? receive(entry) : undefined)),
     probeServers: async () => {

@@ -29,7 +29,7 @@ const openStore = async (data: string, create: boolean) => {
   }>
   const macKey = new Uint8Array(Buffer.from(keys.logMacKey, 'base64'))
   const env = { disk: levelDisk(join(data, 'audit')), primitives }
-  return right(await openEventStore(env, { create, macKey, identity: AUDIT_LOG_IDENTITY })())
+  return right(await openEventStore(env, { create, macKey, identity: AUDIT_LOG_IDENTITY }))
 }
 
 /**
@@ -46,9 +46,9 @@ export const rewriteAudit = async (
   right(
     await store.read(0, Infinity, (_position, record) => {
       events.push(JSON.parse(new TextDecoder().decode(payloadOf(record))) as StoredEvent)
-    })(),
+    }),
   )
-  right(await store.close()())
+  right(await store.close())
   await rm(join(data, 'audit'), { recursive: true })
   await rm(join(data, 'heads', 'audit'), { force: true })
 
@@ -70,5 +70,5 @@ export const rewriteAudit = async (
     ),
   )
   right(await appended.durable())
-  right(await fresh.close()())
+  right(await fresh.close())
 }

@@ -1,6 +1,6 @@
 import { closeSync, constants, mkdirSync, openSync, readdirSync, readFileSync, writeSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import * as TE from 'fp-ts/lib/TaskEither.js'
+import * as E from 'fp-ts/lib/Either.js'
 import type { Nvram } from '@hsmlab/ports'
 import { intactHeadCell } from './head-file.ts'
 import type { LogStorage } from './level-log-storage.ts'
@@ -77,17 +77,16 @@ export const withHeadCopy = (storage: LogStorage, directory: string, isOnDisk = 
   }
   const nvram: Nvram = {
     read: disk.nvram.read,
-    write: (cell) => TE.map(() => writeCopy(cell))(disk.nvram.write(cell)),
+    write: async (cell) => E.map(() => writeCopy(cell))(await disk.nvram.write(cell)),
     readCopy: () => copiedHeadCell(directory),
   }
-  const copyNewHead = async (): Promise<void> => {
+  const finish: typeof replacement.finish = async () => {
+    const finished = await replacement.finish()
+    if (E.isLeft(finished)) return finished
     repair = undefined
     const cell = await intactHeadCell(join(directory, 'head'))
     if (cell !== undefined) writeCopy(cell)
+    return finished
   }
-  return {
-    ...storage,
-    disk: { open: disk.open, nvram },
-    replacement: { ...replacement, finish: () => TE.chainTaskK(() => copyNewHead)(replacement.finish()) },
-  }
+  return { ...storage, disk: { open: disk.open, nvram }, replacement: { ...replacement, finish } }
 }

@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto'
 import { constants, type FileHandle, mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import * as TE from 'fp-ts/lib/TaskEither.js'
 import { handOverFile, needsSync, system, withFile } from '@hsmlab/adapter-node/system'
-import { mutex } from '@hsmlab/event-sourcing'
+import { mutex, tryAsync } from '@hsmlab/event-sourcing'
 import type { Nvram, StoreFailure } from '@hsmlab/ports'
 import { storeFailure } from './failure.ts'
 
@@ -126,10 +125,10 @@ export const headFile = (path: string): HeadFile => {
   const inTurn = mutex()
 
   return {
-    read: () => TE.tryCatch(() => inTurn(read), headFailure),
+    read: () => tryAsync(() => inTurn(read), headFailure),
     write: (cell) => {
       const copy = Uint8Array.from(cell)
-      return TE.tryCatch(() => inTurn(() => write(copy)), headFailure)
+      return tryAsync(() => inTurn(() => write(copy)), headFailure)
     },
     hold: () => {
       held = true

@@ -25,16 +25,16 @@ export const writeImage = async (
   image: LogImage,
   disk: Disk,
 ): Promise<E.Either<StoreFailure, KeyValueStore | undefined>> => {
-  const cell = image.cell === undefined ? E.right(undefined) : await disk.nvram.write(image.cell)()
+  const cell = image.cell === undefined ? E.right(undefined) : await disk.nvram.write(image.cell)
   if (E.isLeft(cell)) return cell
   if (image.entries === undefined) return E.right(undefined)
-  const store = await disk.open(true)()
+  const store = await disk.open(true)
   if (E.isLeft(store)) return store
   for (const batch of batchesOf(image)) {
-    const written = await store.right.batch(batch)()
+    const written = await store.right.batch(batch)
     if (E.isRight(written)) continue
     // The caller gets the first failure, even if closing fails too.
-    void (await store.right.close()())
+    void (await store.right.close())
     return written
   }
   return store
@@ -58,14 +58,14 @@ export const readImage = async (directory: string, disk: Disk, bytesMax: number)
   if (cell === undefined && existsSync(join(directory, 'head'))) return undefined
   if ((await isBeingReplaced(directory)) || !(await isIntactAndSmall(join(directory, 'log'), bytesMax)))
     return undefined
-  const store = await disk.open(false)()
+  const store = await disk.open(false)
   if (E.isLeft(store)) return undefined
   const image: LogImage = { ...emptyImage(), cell }
   applyBatch(image, [])
   const read = await store.right.iterate(ALL_KEYS, (run) => {
     for (const entry of run) applyBatch(image, [{ type: 'put', ...entry }])
     return image.bytes <= bytesMax
-  })()
-  const closed = await store.right.close()()
+  })
+  const closed = await store.right.close()
   return E.isRight(read) && E.isRight(closed) && image.bytes <= bytesMax ? image : undefined
 }

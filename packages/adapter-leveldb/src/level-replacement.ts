@@ -1,9 +1,9 @@
 import { mkdir, readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import * as TE from 'fp-ts/lib/TaskEither.js'
 import { Level } from 'level'
 import { system } from '@hsmlab/adapter-node/system'
+import { tryAsync } from '@hsmlab/event-sourcing'
 import type { DiskReplacement } from '@hsmlab/ports'
 import { checkFolder, namesIn } from './check-folder.ts'
 import { exists } from './exists.ts'
@@ -55,13 +55,13 @@ export const levelReplacement = (directory: string): DiskReplacement => {
 
   return {
     begin: () =>
-      TE.tryCatch(async () => {
+      tryAsync(async () => {
         await rm(join(root, NEW), { recursive: true, force: true })
         time = new Date().toISOString().replaceAll(':', '-')
         return { disk: levelDisk(join(root, NEW)), keptIn: join(root, `${DAMAGED}${time}`) }
       }, storeFailure),
     salvage: () =>
-      TE.tryCatch(
+      tryAsync(
         async () => ({
           files: await levelRemains(join(root, 'log')),
           isCellNewest: (await intactHeadCell(join(root, 'head'))) !== undefined,
@@ -69,12 +69,12 @@ export const levelReplacement = (directory: string): DiskReplacement => {
         storeFailure,
       ),
     finish: () =>
-      TE.tryCatch(async () => {
+      tryAsync(async () => {
         await system.files.rename(join(root, NEW), join(root, `${READY}${time}`))
         await system.files.sync(root)
         await recover()
       }, storeFailure),
-    recover: () => TE.tryCatch(recover, storeFailure),
+    recover: () => tryAsync(recover, storeFailure),
   }
 }
 
@@ -92,11 +92,11 @@ export const newestDamagedFolder = async (directory: string): Promise<string> =>
 
 /** Whether the store of `levelDisk(directory)` exists, but cannot be opened or read completely. */
 export const isLevelDamaged = async (directory: string): Promise<boolean> => {
-  const store = await levelDisk(directory).open(false)()
+  const store = await levelDisk(directory).open(false)
   const all = { from: Uint8Array.of(), to: Uint8Array.of(0xff) }
-  const read = E.isLeft(store) ? store : await store.right.iterate(all, () => undefined)()
+  const read = E.isLeft(store) ? store : await store.right.iterate(all, () => undefined)
   // Nothing was written, so a failed close does not affect the result.
-  if (E.isRight(store)) void (await store.right.close()())
+  if (E.isRight(store)) void (await store.right.close())
   return E.isLeft(read) && read.left._tag === 'StoreDamaged'
 }
 

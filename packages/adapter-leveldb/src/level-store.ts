@@ -1,8 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import * as E from 'fp-ts/lib/Either.js'
-import * as TE from 'fp-ts/lib/TaskEither.js'
 import type { Level } from 'level'
 import { needsSync } from '@hsmlab/adapter-node/system'
+import { tryAsync } from '@hsmlab/event-sourcing'
 import type { KeyRange, KeyValueStore, StoreEntry } from '@hsmlab/ports'
 import { storeFailure } from './failure.ts'
 
@@ -56,18 +55,15 @@ const writeBatch = async (database: Database, operations: Parameters<KeyValueSto
 
 /** Wraps an open LevelDB as a `KeyValueStore`. `close` also calls `release`. */
 export const levelStore = (database: Database, release: () => Promise<void>): KeyValueStore => ({
-  batch: (operations) => TE.tryCatch(() => writeBatch(database, operations), storeFailure),
-  get: (key) => async () => {
-    try {
+  batch: (operations) => tryAsync(() => writeBatch(database, operations), storeFailure),
+  get: (key) =>
+    tryAsync(async () => {
       const value: Uint8Array | undefined = await database.get(key)
-      return E.right(value && plain(value))
-    } catch (error) {
-      return E.left(storeFailure(error))
-    }
-  },
-  iterate: (range, visit) => TE.tryCatch(() => iterate(database, range, visit), storeFailure),
+      return value && plain(value)
+    }, storeFailure),
+  iterate: (range, visit) => tryAsync(() => iterate(database, range, visit), storeFailure),
   close: () =>
-    TE.tryCatch(async () => {
+    tryAsync(async () => {
       try {
         await database.close()
       } finally {

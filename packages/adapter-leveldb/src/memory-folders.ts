@@ -1,7 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join, relative, resolve, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { DeviceStorage, DiskReplacement, DiskSpace, StoreFailure } from '@hsmlab/ports'
 import { diskSpace } from './disk-space.ts'
 import { storeFailure } from './failure.ts'
@@ -53,19 +52,18 @@ const copyOf = (image: LogImage | undefined): LogImage | undefined => image && c
 const replacementOf = (log: MovableLog, directory: string): DiskReplacement => {
   const { begin, salvage, finish, recover } = levelReplacement(directory)
   const withFiles =
-    <A>(work: () => TaskEither<StoreFailure, A>) =>
-    (): TaskEither<StoreFailure, A> =>
-    async () => {
+    <A>(work: () => Promise<E.Either<StoreFailure, A>>) =>
+    async (): Promise<E.Either<StoreFailure, A>> => {
       const moved = await log.moveToDisk()
-      return E.isLeft(moved) ? moved : work()()
+      return E.isLeft(moved) ? moved : work()
     }
   return {
     begin: withFiles(begin),
     salvage: withFiles(salvage),
     finish,
-    recover: () => async () => {
+    recover: async () => {
       await log.idle()
-      return log.image() === undefined ? recover()() : E.right(undefined)
+      return log.image() === undefined ? recover() : E.right(undefined)
     },
   }
 }

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import * as TE from 'fp-ts/lib/TaskEither.js'
+import { tryAsync } from '@hsmlab/event-sourcing'
 import type { Disk, KeyValueStore, StoreEntry, StoreFailure, StoreOperation } from '@hsmlab/ports'
 import { storeFailure } from './failure.ts'
 import { readImage, removeLogFiles, writeImage } from './image-files.ts'
@@ -105,7 +105,7 @@ export class MovableLog {
       if (E.isLeft(store)) return removeLogFiles(this.#directory).then(() => store)
       this.#image = undefined
       if (store.right === undefined) return E.right(undefined)
-      if (this.#handle === undefined) return store.right.close()()
+      if (this.#handle === undefined) return store.right.close()
       this.#handle.level = store.right
       return E.right(undefined)
     })
@@ -133,14 +133,12 @@ export class MovableLog {
     return moved
   }
 
-  #either<A>(
+  async #either<A>(
     inMemory: (image: LogImage) => E.Either<StoreFailure, A> | Result<A>,
-    onDisk: () => TE.TaskEither<StoreFailure, A>,
-  ): TE.TaskEither<StoreFailure, A> {
-    return async () => {
-      while (this.#moving !== undefined) await this.#moving
-      return this.#image === undefined ? onDisk()() : inMemory(this.#image)
-    }
+    onDisk: () => Result<A>,
+  ): Result<A> {
+    while (this.#moving !== undefined) await this.#moving
+    return this.#image === undefined ? onDisk() : inMemory(this.#image)
   }
 
   #open(image: LogImage, create: boolean): E.Either<StoreFailure, KeyValueStore> {
@@ -152,11 +150,11 @@ export class MovableLog {
     const closed = E.left({ _tag: 'StoreUnavailable' } as const)
     const call = <A>(
       inMemory: (image: LogImage) => A | Promise<A>,
-      onDisk: (store: KeyValueStore) => TE.TaskEither<StoreFailure, A>,
-    ): TE.TaskEither<StoreFailure, A> =>
+      onDisk: (store: KeyValueStore) => Result<A>,
+    ): Result<A> =>
       this.#either(
-        (live) => (handle.isOpen ? TE.tryCatch(async () => inMemory(live), storeFailure)() : closed),
-        () => (handle.level === undefined ? TE.fromEither(closed) : onDisk(handle.level)),
+        (live) => (handle.isOpen ? tryAsync(async () => inMemory(live), storeFailure) : closed),
+        async () => (handle.level === undefined ? closed : onDisk(handle.level)),
       )
     const write = (operations: ReadonlyArray<StoreOperation>) =>
       call(
@@ -164,9 +162,9 @@ export class MovableLog {
         (store) => store.batch(operations),
       )
     return E.right({
-      batch: (operations) => async () => {
+      batch: async (operations) => {
         const room = this.#image === undefined ? E.right(undefined) : await this.#makeRoom(growthOf(operations))
-        return E.isLeft(room) ? room : write(operations)()
+        return E.isLeft(room) ? room : write(operations)
       },
       get: (key) =>
         call(
@@ -184,7 +182,7 @@ export class MovableLog {
             if (handle.isOpen) this.#handle = undefined
             return E.right(void (handle.isOpen = false))
           },
-          () => handle.level?.close() ?? TE.right(undefined),
+          async () => handle.level?.close() ?? E.right(undefined),
         ),
     })
   }

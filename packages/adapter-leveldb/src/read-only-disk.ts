@@ -2,7 +2,7 @@ import { readFile, stat } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import * as TE from 'fp-ts/lib/TaskEither.js'
+import { tryAsync } from '@hsmlab/event-sourcing'
 import type { Disk, KeyValueStore, StoreEntry, StoreFailure } from '@hsmlab/ports'
 import { namesIn } from './check-folder.ts'
 import { storeFailure } from './failure.ts'
@@ -18,7 +18,7 @@ type Pace = () => Promise<boolean>
 const RUN_LENGTH_MAX = 500
 const RUN_BYTES_MAX = 1 << 20
 
-const refuseWrite = (): TE.TaskEither<StoreFailure, never> => TE.left({ _tag: 'StoreUnavailable' })
+const refuseWrite = async (): Promise<E.Either<StoreFailure, never>> => E.left({ _tag: 'StoreUnavailable' })
 
 const readFailure = (cause: unknown): StoreFailure =>
   cause instanceof RangeError ? { _tag: 'StoreDamaged', cause } : storeFailure(cause)
@@ -26,12 +26,12 @@ const readFailure = (cause: unknown): StoreFailure =>
 const storeOf = (read: LevelReader, pace: Pace | undefined): KeyValueStore => ({
   batch: refuseWrite,
   get: (key) =>
-    TE.tryCatch(async () => {
+    tryAsync(async () => {
       const [entry] = read(key, Uint8Array.of(...key, 0))
       return entry && plain(entry.value)
     }, readFailure),
   iterate: ({ from, to, reverse = false, limit = Infinity }, visit) =>
-    TE.tryCatch(async () => {
+    tryAsync(async () => {
       const run: StoreEntry[] = []
       let [count, bytes] = [0, 0]
       for (const { key, value } of reverse ? [...read(from, to)].reverse() : read(from, to)) {
@@ -45,7 +45,7 @@ const storeOf = (read: LevelReader, pace: Pace | undefined): KeyValueStore => ({
       }
       if (run.length > 0) visit(run)
     }, readFailure),
-  close: () => TE.right(undefined),
+  close: async () => E.right(undefined),
 })
 
 /** Whether Linux lists a lock on the file. Trying to take the lock would disturb the log's owner and other readers. */
@@ -71,7 +71,7 @@ export const readOnlyDisk = (directory: string, pace?: Pace, mayBeOpen = false):
   const head = headFile(resolve(directory, 'head'))
   const look = async () => ({
     copy: copiedHeadCell(directory),
-    cell: await head.read()(),
+    cell: await head.read(),
     names: await namesIn(location),
   })
   let opened: Awaited<ReturnType<typeof look>> | undefined
@@ -81,7 +81,7 @@ export const readOnlyDisk = (directory: string, pace?: Pace, mayBeOpen = false):
     const { names } = opened
     if (!names.some((name) => name === 'CURRENT' || isTable(name) || isWriteAheadLog(name)))
       return E.left({ _tag: 'StoreMissing' })
-    const reader = await TE.tryCatch(() => levelReader(location, names), readFailure)()
+    const reader = await tryAsync(() => levelReader(location, names), readFailure)
     if (
       JSON.stringify(opened) !== JSON.stringify(await look()) ||
       (!mayBeOpen && (await isLocked(join(location, 'LOCK'))))
@@ -91,9 +91,9 @@ export const readOnlyDisk = (directory: string, pace?: Pace, mayBeOpen = false):
   }
 
   return {
-    open: () => () => open().catch((cause: unknown) => E.left(storeFailure(cause))),
+    open: () => open().catch((cause: unknown) => E.left(storeFailure(cause))),
     nvram: {
-      read: () => (opened === undefined ? head.read() : TE.fromEither(opened.cell)),
+      read: async () => (opened === undefined ? head.read() : opened.cell),
       readCopy: () => (opened === undefined ? copiedHeadCell(directory) : opened.copy),
       write: refuseWrite,
     },

@@ -11,22 +11,22 @@ const value = new Uint8Array(500).fill(1)
 /** Creates a closed log with ten records. */
 const closedLog = async (t: ExecutionContext): Promise<string> => {
   const directory = await temporaryDirectory(t)
-  const opened = await levelDisk(directory).open(true)()
+  const opened = await levelDisk(directory).open(true)
   if (E.isLeft(opened)) throw new Error(opened.left._tag)
-  for (let i = 1; i <= 10; i += 1) await opened.right.batch([{ type: 'put', key: Uint8Array.of(i), value }])()
-  await opened.right.close()()
+  for (let i = 1; i <= 10; i += 1) await opened.right.batch([{ type: 'put', key: Uint8Array.of(i), value }])
+  await opened.right.close()
   return directory
 }
 
 /** Returns the number of intact records, or the reason why the store does not open. */
 const found = async (directory: string): Promise<number | string> => {
-  const opened = await levelDisk(directory).open(false)()
+  const opened = await levelDisk(directory).open(false)
   if (E.isLeft(opened)) return opened.left._tag
   let sound = 0
   await opened.right.iterate(ALL, (entries) => {
     sound += entries.filter((entry) => Buffer.compare(entry.value, value) === 0).length
-  })()
-  await opened.right.close()()
+  })
+  await opened.right.close()
   return sound
 }
 
@@ -47,7 +47,7 @@ test('a flipped bit loses or alters records', async (t) => {
 test('a lost log is reported as missing, and the files beside it are kept', async (t) => {
   const directory = await closedLog(t)
   const { nvram } = levelDisk(directory)
-  await nvram.write(Uint8Array.of(1))()
+  await nvram.write(Uint8Array.of(1))
   await harmLevelLog(directory, { type: 'lose' })
   t.is(await found(directory), 'StoreMissing')
   t.deepEqual(await readdir(directory), ['head'])

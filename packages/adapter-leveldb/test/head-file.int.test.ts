@@ -10,8 +10,8 @@ const SLOT_BYTES = 4096
 const written = async (t: Parameters<typeof temporaryDirectory>[0], ...values: ReadonlyArray<number>) => {
   const path = join(await temporaryDirectory(t), 'head')
   const head = headFile(path)
-  for (const value of values) await head.write(cellOf(value))()
-  return { path, head, read: async () => await headFile(path).read()() }
+  for (const value of values) await head.write(cellOf(value))
+  return { path, head, read: async () => await headFile(path).read() }
 }
 
 /** Simulates a power loss during a write to the slot at `slot`: only its first `kept` bytes are new. */
@@ -38,7 +38,7 @@ test('the write after a torn write replaces the torn slot', async (t) => {
   const { path, read } = await written(t, 1, 2)
   await tear(path, 1, 50)
   const head = headFile(path)
-  await head.write(cellOf(3))()
+  await head.write(cellOf(3))
   t.deepEqual(await read(), { _tag: 'Right', right: cellOf(3) })
   await tear(path, 1, 50)
   t.deepEqual(await read(), { _tag: 'Right', right: cellOf(1) })
@@ -56,13 +56,13 @@ test('a file with two damaged slots is reported as damaged, not as empty', async
   await tear(path, 1, 20)
   const result = await read()
   t.is(result._tag === 'Left' ? result.left._tag : undefined, 'StoreDamaged')
-  const again = await head.write(cellOf(3))()
+  const again = await head.write(cellOf(3))
   t.is(again._tag === 'Left' ? again.left._tag : undefined, 'StoreDamaged')
 })
 
 test('concurrent writes are applied in call order', async (t) => {
   const { head, read } = await written(t)
-  await Promise.all([1, 2, 3, 4, 5].map((value) => head.write(cellOf(value))()))
+  await Promise.all([1, 2, 3, 4, 5].map((value) => head.write(cellOf(value))))
   t.deepEqual(await read(), { _tag: 'Right', right: cellOf(5) })
 })
 
@@ -76,7 +76,7 @@ test('the file is private to its owner and never grows beyond two pages', async 
 test('a cell of the maximum length fits, and a longer cell is refused without changing the file', async (t) => {
   const { head, read } = await written(t, 1)
   const longest = new Uint8Array(CELL_BYTES_MAX).fill(7)
-  t.deepEqual(await head.write(longest)(), { _tag: 'Right', right: undefined })
-  t.is((await head.write(new Uint8Array(CELL_BYTES_MAX + 1))())._tag, 'Left')
+  t.deepEqual(await head.write(longest), { _tag: 'Right', right: undefined })
+  t.is((await head.write(new Uint8Array(CELL_BYTES_MAX + 1)))._tag, 'Left')
   t.deepEqual(await read(), { _tag: 'Right', right: longest })
 })

@@ -14,17 +14,17 @@ const right = <Result>(result: E.Either<{ readonly _tag: string }, Result>): Res
 const KEY = Uint8Array.of(1)
 
 const write = async (disk: Disk, value: number): Promise<void> => {
-  const store = right(await disk.open(true)())
-  right(await store.batch([{ type: 'put', key: KEY, value: Uint8Array.of(value) }])())
-  right(await disk.nvram.write(Uint8Array.of(value))())
-  right(await store.close()())
+  const store = right(await disk.open(true))
+  right(await store.batch([{ type: 'put', key: KEY, value: Uint8Array.of(value) }]))
+  right(await disk.nvram.write(Uint8Array.of(value)))
+  right(await store.close())
 }
 
 const read = async (disk: Disk): Promise<ReadonlyArray<number | undefined>> => {
-  const store = right(await disk.open(false)())
-  const value = right(await store.get(KEY)())
-  right(await store.close()())
-  return [value?.[0], right(await disk.nvram.read()())?.[0]]
+  const store = right(await disk.open(false))
+  const value = right(await store.get(KEY))
+  right(await store.close())
+  return [value?.[0], right(await disk.nvram.read())?.[0]]
 }
 
 const keptIn = (directory: string): string =>
@@ -34,10 +34,10 @@ test('the new log replaces the damaged log, which is preserved', async (t) => {
   const directory = await temporaryDirectory(t)
   await write(levelDisk(directory), 1)
   const replacement = levelReplacement(directory)
-  const begun = right(await replacement.begin()())
+  const begun = right(await replacement.begin())
   await write(begun.disk, 2)
   t.deepEqual(await read(levelDisk(directory)), [1, 1], 'until it is finished')
-  right(await replacement.finish()())
+  right(await replacement.finish())
   t.deepEqual(await read(levelDisk(directory)), [2, 2])
   t.is(keptIn(directory), begun.keptIn)
   t.deepEqual(await read(levelDisk(begun.keptIn)), [1, 1])
@@ -47,7 +47,7 @@ test('a replacement that a crash interrupted at any step is completed', async (t
   for (const moved of [[], ['log'], ['log', 'new log'], ['log', 'new log', 'head']]) {
     const directory = await temporaryDirectory(t)
     await write(levelDisk(directory), 1)
-    const begun = right(await levelReplacement(directory).begin()())
+    const begun = right(await levelReplacement(directory).begin())
     await write(begun.disk, 2)
     const [ready, aside] = [
       join(directory, 'ready-2026-01-02T03-04-05.678Z'),
@@ -59,7 +59,7 @@ test('a replacement that a crash interrupted at any step is completed', async (t
       if (part === 'new log') renameSync(join(ready, 'log'), join(directory, 'log'))
       else renameSync(join(directory, part), join(aside, part))
     }
-    right(await levelReplacement(directory).recover()())
+    right(await levelReplacement(directory).recover())
     t.deepEqual(await read(levelDisk(directory)), [2, 2], moved.join())
     t.deepEqual(await read(levelDisk(aside)), [1, 1], moved.join())
   }
@@ -68,9 +68,9 @@ test('a replacement that a crash interrupted at any step is completed', async (t
 test('a replacement that was never committed has no effect', async (t) => {
   const directory = await temporaryDirectory(t)
   await write(levelDisk(directory), 1)
-  await write(right(await levelReplacement(directory).begin()()).disk, 2)
-  right(await levelReplacement(directory).recover()())
+  await write(right(await levelReplacement(directory).begin()).disk, 2)
+  right(await levelReplacement(directory).recover())
   t.deepEqual(await read(levelDisk(directory)), [1, 1])
-  const again = right(await levelReplacement(directory).begin()())
-  t.true(E.isLeft(await again.disk.open(false)()), 'and begins empty')
+  const again = right(await levelReplacement(directory).begin())
+  t.true(E.isLeft(await again.disk.open(false)), 'and begins empty')
 })

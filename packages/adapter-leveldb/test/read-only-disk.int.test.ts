@@ -31,13 +31,13 @@ const database = async (t: ExecutionContext, openings: number, compression = fal
 
 /** One line for each entry, or the name of the failure. */
 const contentOf = async (disk: Disk, range: KeyRange = ALL_KEYS): Promise<string> => {
-  const store = await disk.open(false)()
+  const store = await disk.open(false)
   if (E.isLeft(store)) return store.left._tag
   const lines: string[] = []
   const read = await store.right.iterate(range, (run) => {
     for (const { key, value } of run) lines.push(Buffer.concat([key, Buffer.from('='), value]).toString('latin1'))
-  })()
-  const closed = await store.right.close()()
+  })
+  const closed = await store.right.close()
   return [read, closed].find(E.isLeft)?.left._tag ?? lines.join('\n')
 }
 

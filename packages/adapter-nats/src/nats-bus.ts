@@ -1,7 +1,6 @@
 import { type Bus, MESSAGE_BYTES_MAX } from '@hsmlab/ports'
 import type { NatsConnection } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { type Connection, openConnection } from './connection.ts'
 import { type NatsFeed, noFeed, openFeed } from './feed/nats-feed.ts'
 import { natsDatagrams } from './nats-datagrams.ts'
@@ -41,31 +40,29 @@ export const checkServer = ({ nats }: Connection): E.Either<NatsStartFailure, vo
  * The bus over NATS. It requires servers of version 2.10.23 or newer whose monitoring pages show that JetStream syncs every write. It
  * also starts while JetStream is unavailable. Once started, it reconnects forever.
  */
-export const natsBus =
-  (options: NatsBusOptions): TaskEither<NatsStartFailure, NatsBus> =>
-  () =>
-    retryAfterStall(async () => {
-      const { namespace = NAMESPACE, feed: wantsFeed = true, logger } = options
-      const opened = await openConnection(options)
-      if (E.isLeft(opened)) return opened
+export const natsBus = (options: NatsBusOptions): Promise<E.Either<NatsStartFailure, NatsBus>> =>
+  retryAfterStall(async () => {
+    const { namespace = NAMESPACE, feed: wantsFeed = true, logger } = options
+    const opened = await openConnection(options)
+    if (E.isLeft(opened)) return opened
 
-      const connection = opened.right
-      const checked = checkServer(connection)
-      const feed =
-        E.isRight(checked) && wantsFeed ? await openFeed(connection, options, namespace) : E.map(() => noFeed)(checked)
-      if (E.isLeft(feed)) {
-        await connection.close()
-        return feed
-      }
-      const subjectOf = (at: string): string => `${namespace}.${at}`
-      return E.right({
-        ...natsRequests(connection, logger, subjectOf),
-        ...natsDatagrams(connection, logger, subjectOf),
-        ...feed.right,
-        feedProblems: () => [...feed.right.feedProblems(), ...connection.refusals.problems()],
-        isConnected: connection.isUp,
-        probeServers: () => probeAnyServer(connection, options.servers),
-        flush: () => connection.nats.flush(),
-        close: connection.close,
-      })
+    const connection = opened.right
+    const checked = checkServer(connection)
+    const feed =
+      E.isRight(checked) && wantsFeed ? await openFeed(connection, options, namespace) : E.map(() => noFeed)(checked)
+    if (E.isLeft(feed)) {
+      await connection.close()
+      return feed
+    }
+    const subjectOf = (at: string): string => `${namespace}.${at}`
+    return E.right({
+      ...natsRequests(connection, logger, subjectOf),
+      ...natsDatagrams(connection, logger, subjectOf),
+      ...feed.right,
+      feedProblems: () => [...feed.right.feedProblems(), ...connection.refusals.problems()],
+      isConnected: connection.isUp,
+      probeServers: () => probeAnyServer(connection, options.servers),
+      flush: () => connection.nats.flush(),
+      close: connection.close,
     })
+  })

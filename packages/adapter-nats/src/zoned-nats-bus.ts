@@ -1,6 +1,5 @@
 import type { Datagrams, Requests, Subject, Unsubscribe } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { afterInput } from './after-input.ts'
 import type { Connection } from './connection.ts'
 import { noFeed } from './feed/nats-feed.ts'
@@ -45,123 +44,120 @@ const trafficMeter = (): Readonly<{ count: () => void; isBusy: () => boolean }> 
  * does not respond. So the loss of a server affects only the clients that depend on it. The feed has a separate connection to any of the
  * servers.
  */
-export const zonedNatsBus =
-  (options: ZonedNatsBusOptions): TaskEither<NatsStartFailure, NatsBus> =>
-  async () => {
-    const { namespace = NAMESPACE, feed: wantsFeed = true, logger, servers, zones } = options
-    const subjectOf = (at: string): string => `${namespace}.${at}`
-    const watchers = new Set<() => void>()
-    const connections: ServerConnection[] = []
-    const logReachability = reachabilityLog(logger, () => connections)
-    const changed = (): void => {
-      logReachability()
-      for (const watch of watchers) watch()
-    }
-    const traffic = trafficMeter()
-    const opening = servers.map((server) => connectToServer(options, server, checkServer, changed, traffic.isBusy))
-    connections.push(...opening.map(({ lane }) => lane))
-    const closeConnections = async (): Promise<void> =>
-      void (await Promise.all(connections.map((lane) => lane.close())))
-    const started = await anyOf(opening.map(({ first }) => first))
-    const feed = E.isLeft(started) ? started : wantsFeed ? await natsBus(options)() : E.right(undefined)
-    if (E.isLeft(feed)) {
-      await closeConnections()
-      return feed
-    }
-
-    if (feed.right !== undefined) watchers.add(feed.right.recheckServers)
-
-    const cache = new Map<Connection, Messaging>()
-    const messagingOf = (lane: ServerConnection): Messaging | undefined => {
-      const connection = lane.connection()
-      if (connection === undefined) return undefined
-      const known = cache.get(connection)
-      if (known !== undefined) return known
-      const messaging = {
-        ...natsRequests(connection, logger, subjectOf),
-        ...natsDatagrams(connection, logger, subjectOf),
-      }
-      cache.set(connection, messaging)
-      return messaging
-    }
-
-    const zoneConnections = new Map<Subject, ServerConnection | undefined>()
-    const zoneConnectionOf = (at: Subject): ServerConnection | undefined => {
-      if (!zoneConnections.has(at)) zoneConnections.set(at, connections[zones.indexOf(at.split('.')[1] ?? '')])
-      return zoneConnections.get(at)
-    }
-    const connectionFor = (at: Subject): ServerConnection | undefined => {
-      const own = zoneConnectionOf(at)
-      return own?.isOpen() === true ? own : (connections.find((lane) => lane.isOpen()) ?? own ?? connections[0])
-    }
-
-    /**
-     * Always subscribes at the subject's home server, and also at another server while the home server does not respond. Receivers detect
-     * duplicates.
-     */
-    const subscribe = (at: Subject, join: (messaging: Messaging) => Unsubscribe): Unsubscribe => {
-      const joined = new Map<ServerConnection, Unsubscribe>()
-      const update = (): void => {
-        const wanted = new Set([zoneConnectionOf(at), connectionFor(at)].filter((lane) => lane !== undefined))
-        for (const [lane, leave] of joined) {
-          if (wanted.has(lane)) continue
-          joined.delete(lane)
-          leave()
-        }
-        for (const lane of wanted) {
-          const messaging = joined.has(lane) ? undefined : messagingOf(lane)
-          if (messaging !== undefined) joined.set(lane, join(messaging))
-        }
-      }
-      update()
-      watchers.add(update)
-      return () => {
-        watchers.delete(update)
-        for (const leave of joined.values()) leave()
-      }
-    }
-    const messagingFor = (at: Subject): Messaging | undefined => {
-      const lane = connectionFor(at)
-      return lane === undefined ? undefined : messagingOf(lane)
-    }
-
-    return E.right({
-      ...(feed.right ?? noFeed),
-      request: (to, message, timeoutMillis) => async () =>
-        (await messagingFor(to)?.request(to, message, timeoutMillis)()) ?? E.left({ _tag: 'NoResponder' }),
-      afterInput,
-      send: (to, message) => {
-        traffic.count()
-        messagingFor(to)?.send(to, message)
-      },
-      listen: (at, receive) =>
-        subscribe(at, (messaging) =>
-          messaging.listen(at, (...args) => {
-            traffic.count()
-            receive(...args)
-          }),
-        ),
-      serve: (at, answer) => subscribe(at, (messaging) => messaging.serve(at, answer)),
-      feedProblems: () => [...(feed.right?.feedProblems() ?? []), ...connections.flatMap((lane) => lane.problems())],
-      isConnected: () => connections.some((lane) => lane.isOpen()),
-      probeServers: () =>
-        Promise.all(
-          connections.map(async ({ server, connection }, at) => ({
-            server: serverNameOf(server),
-            isConnected: await answersPing(connection),
-            ...(zones[at] !== undefined && { zone: zones[at] }),
-          })),
-        ),
-      flush: async () => {
-        const open = connections.filter((lane) => lane.isOpen())
-        await Promise.all(open.map(async (lane) => lane.connection()?.nats.flush()))
-      },
-      close: async () => {
-        await closeConnections()
-        await feed.right?.close()
-      },
-    })
+export const zonedNatsBus = async (options: ZonedNatsBusOptions): Promise<E.Either<NatsStartFailure, NatsBus>> => {
+  const { namespace = NAMESPACE, feed: wantsFeed = true, logger, servers, zones } = options
+  const subjectOf = (at: string): string => `${namespace}.${at}`
+  const watchers = new Set<() => void>()
+  const connections: ServerConnection[] = []
+  const logReachability = reachabilityLog(logger, () => connections)
+  const changed = (): void => {
+    logReachability()
+    for (const watch of watchers) watch()
   }
+  const traffic = trafficMeter()
+  const opening = servers.map((server) => connectToServer(options, server, checkServer, changed, traffic.isBusy))
+  connections.push(...opening.map(({ lane }) => lane))
+  const closeConnections = async (): Promise<void> => void (await Promise.all(connections.map((lane) => lane.close())))
+  const started = await anyOf(opening.map(({ first }) => first))
+  const feed = E.isLeft(started) ? started : wantsFeed ? await natsBus(options) : E.right(undefined)
+  if (E.isLeft(feed)) {
+    await closeConnections()
+    return feed
+  }
+
+  if (feed.right !== undefined) watchers.add(feed.right.recheckServers)
+
+  const cache = new Map<Connection, Messaging>()
+  const messagingOf = (lane: ServerConnection): Messaging | undefined => {
+    const connection = lane.connection()
+    if (connection === undefined) return undefined
+    const known = cache.get(connection)
+    if (known !== undefined) return known
+    const messaging = {
+      ...natsRequests(connection, logger, subjectOf),
+      ...natsDatagrams(connection, logger, subjectOf),
+    }
+    cache.set(connection, messaging)
+    return messaging
+  }
+
+  const zoneConnections = new Map<Subject, ServerConnection | undefined>()
+  const zoneConnectionOf = (at: Subject): ServerConnection | undefined => {
+    if (!zoneConnections.has(at)) zoneConnections.set(at, connections[zones.indexOf(at.split('.')[1] ?? '')])
+    return zoneConnections.get(at)
+  }
+  const connectionFor = (at: Subject): ServerConnection | undefined => {
+    const own = zoneConnectionOf(at)
+    return own?.isOpen() === true ? own : (connections.find((lane) => lane.isOpen()) ?? own ?? connections[0])
+  }
+
+  /**
+   * Always subscribes at the subject's home server, and also at another server while the home server does not respond. Receivers detect
+   * duplicates.
+   */
+  const subscribe = (at: Subject, join: (messaging: Messaging) => Unsubscribe): Unsubscribe => {
+    const joined = new Map<ServerConnection, Unsubscribe>()
+    const update = (): void => {
+      const wanted = new Set([zoneConnectionOf(at), connectionFor(at)].filter((lane) => lane !== undefined))
+      for (const [lane, leave] of joined) {
+        if (wanted.has(lane)) continue
+        joined.delete(lane)
+        leave()
+      }
+      for (const lane of wanted) {
+        const messaging = joined.has(lane) ? undefined : messagingOf(lane)
+        if (messaging !== undefined) joined.set(lane, join(messaging))
+      }
+    }
+    update()
+    watchers.add(update)
+    return () => {
+      watchers.delete(update)
+      for (const leave of joined.values()) leave()
+    }
+  }
+  const messagingFor = (at: Subject): Messaging | undefined => {
+    const lane = connectionFor(at)
+    return lane === undefined ? undefined : messagingOf(lane)
+  }
+
+  return E.right({
+    ...(feed.right ?? noFeed),
+    request: async (to, message, timeoutMillis) =>
+      (await messagingFor(to)?.request(to, message, timeoutMillis)) ?? E.left({ _tag: 'NoResponder' }),
+    afterInput,
+    send: (to, message) => {
+      traffic.count()
+      messagingFor(to)?.send(to, message)
+    },
+    listen: (at, receive) =>
+      subscribe(at, (messaging) =>
+        messaging.listen(at, (...args) => {
+          traffic.count()
+          receive(...args)
+        }),
+      ),
+    serve: (at, answer) => subscribe(at, (messaging) => messaging.serve(at, answer)),
+    feedProblems: () => [...(feed.right?.feedProblems() ?? []), ...connections.flatMap((lane) => lane.problems())],
+    isConnected: () => connections.some((lane) => lane.isOpen()),
+    probeServers: () =>
+      Promise.all(
+        connections.map(async ({ server, connection }, at) => ({
+          server: serverNameOf(server),
+          isConnected: await answersPing(connection),
+          ...(zones[at] !== undefined && { zone: zones[at] }),
+        })),
+      ),
+    flush: async () => {
+      const open = connections.filter((lane) => lane.isOpen())
+      await Promise.all(open.map(async (lane) => lane.connection()?.nats.flush()))
+    },
+    close: async () => {
+      await closeConnections()
+      await feed.right?.close()
+    },
+  })
+}
 
 /** Resolves with the first success. Fails with the first failure if all attempts fail or any attempt is refused. */
 const anyOf = (

@@ -33,7 +33,7 @@ const managerFor = async (t: ExecutionContext, server: NatsServer): Promise<JetS
 const startFailureOf = async (server: NatsServer, servers = [server.url]): Promise<string> => {
   const options = { ...optionsFor(server), ...LAB, servers }
   const checked = await checkNats(options, RIGHTS)
-  const opened = E.isLeft(checked) ? checked : await natsBus(options)()
+  const opened = E.isLeft(checked) ? checked : await natsBus(options)
   if (E.isLeft(opened)) return describeStartFailure(opened.left)
   await opened.right.close()
   return 'The bus has started.'

@@ -19,7 +19,7 @@ const zoned = async (t: ExecutionContext, servers: ReadonlyArray<NatsServer>) =>
     logger: memoryLogger(),
     connectWithinMillis: 2000,
     feed: false,
-  })()
+  })
   if (E.isLeft(opened)) throw new Error(describeStartFailure(opened.left))
   t.teardown(opened.right.close)
   return opened.right
@@ -29,7 +29,7 @@ const zoned = async (t: ExecutionContext, servers: ReadonlyArray<NatsServer>) =>
 const answered = async (bus: Bus, to: Subject): Promise<string> => {
   const end = Date.now() + TIMEOUT_MILLIS
   for (;;) {
-    const answer = await bus.request(to, Uint8Array.of(1), 1000)()
+    const answer = await bus.request(to, Uint8Array.of(1), 1000)
     if (E.isRight(answer)) return Buffer.from(answer.right).toString()
     await pause()
     if (Date.now() > end) throw new Error(`nobody answers at ${to}: ${answer.left._tag}`)
@@ -53,7 +53,7 @@ test('the bus reports an error at start if no server is reachable', async (t) =>
     name: 'proxy',
     logger: memoryLogger(),
     connectWithinMillis: 300,
-  })()
+  })
   t.is(tagOf(opened), 'NatsUnreachable')
 })
 
@@ -85,7 +85,7 @@ for (const how of ['killed', 'frozen'] as const) {
 
       if (how === 'killed') await b.kill()
       else b.freeze()
-      t.is(tagOf(await bus.request(at('zone-a', 'hello'), Uint8Array.of(1), 5000)()), 'right', 'nobody else waits')
+      t.is(tagOf(await bus.request(at('zone-a', 'hello'), Uint8Array.of(1), 5000)), 'right', 'nobody else waits')
       t.is(await answered(bus, at('zone-b', 'hello')), 'of b')
       await sendUntilHeard(atC, frames, 'meanwhile', heard)
 

@@ -17,12 +17,12 @@ const right = <A>(either: E.Either<unknown, A>): A => {
 
 const recordsOf = async (count: number): Promise<ReadonlyArray<string>> => {
   const store = right(
-    await openEventStore({ disk: memoryDisk(), ...HASHES }, { create: true, macKey, identity: FIRST })(),
+    await openEventStore({ disk: memoryDisk(), ...HASHES }, { create: true, macKey, identity: FIRST }),
   )
   const payloads = Array.from({ length: count }, (_, i) => Uint8Array.of(i))
   right(await right(store.append(0, payloads)).durable())
   const records: string[] = []
-  right(await store.read(0, count, (_, record) => void records.push(toBase64(record)))())
+  right(await store.read(0, count, (_, record) => void records.push(toBase64(record))))
   return records
 }
 

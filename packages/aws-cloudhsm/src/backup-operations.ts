@@ -11,10 +11,10 @@ const backupIdOf = (input: Readonly<{ BackupId: string }>): BackupId => input.Ba
 const withBackup = (backup: ClusterBackup) => ({ Backup: describeBackup(backup) })
 
 export const deleteBackup: OperationHandler<'DeleteBackup'> = async (controller, accountRegion, input) =>
-  toApiOutcome(await controller.deleteBackup(accountRegion, { backupId: backupIdOf(input) })(), withBackup)
+  toApiOutcome(await controller.deleteBackup(accountRegion, { backupId: backupIdOf(input) }), withBackup)
 
 export const restoreBackup: OperationHandler<'RestoreBackup'> = async (controller, accountRegion, input) =>
-  toApiOutcome(await controller.restoreBackup(accountRegion, { backupId: backupIdOf(input) })(), withBackup)
+  toApiOutcome(await controller.restoreBackup(accountRegion, { backupId: backupIdOf(input) }), withBackup)
 
 export const modifyBackupAttributes: OperationHandler<'ModifyBackupAttributes'> = async (
   controller,
@@ -22,7 +22,7 @@ export const modifyBackupAttributes: OperationHandler<'ModifyBackupAttributes'> 
   input,
 ) => {
   const request = { backupId: backupIdOf(input), neverExpires: input.NeverExpires }
-  return toApiOutcome(await controller.modifyBackupAttributes(accountRegion, request)(), withBackup)
+  return toApiOutcome(await controller.modifyBackupAttributes(accountRegion, request), withBackup)
 }
 
 /** The response has no id of the copy. Clients find the copy with the filter `sourceBackupIds` in the destination Region. */
@@ -33,7 +33,7 @@ export const copyBackupToRegion: OperationHandler<'CopyBackupToRegion'> = async 
     backupId: backupIdOf(input),
     destinationRegion: input.DestinationRegion,
     tags: input.TagList === undefined ? undefined : tags.right,
-  })()
+  })
   return toApiOutcome(copied, ({ takenAt, clusterId, copy }) => ({
     DestinationBackup: {
       CreateTimestamp: takenAt,
@@ -69,7 +69,7 @@ export const putResourcePolicy: OperationHandler<'PutResourcePolicy'> = async (c
   const { arn, backupId } = target.right
   const policy = input.Policy
   if (policy === undefined) return invalid('Policy must be given.')
-  const put = await controller.putResourcePolicy(accountRegion, { backupId, policy })()
+  const put = await controller.putResourcePolicy(accountRegion, { backupId, policy })
   return toApiOutcome(put, () => ({ ResourceArn: arn, Policy: policy }))
 }
 
@@ -81,6 +81,6 @@ export const deleteResourcePolicy: OperationHandler<'DeleteResourcePolicy'> = as
 ) => {
   const target = policyTarget(accountRegion, input)
   if (E.isLeft(target)) return target
-  const deleted = await controller.deleteResourcePolicy(accountRegion, target.right)()
+  const deleted = await controller.deleteResourcePolicy(accountRegion, target.right)
   return toApiOutcome(deleted, (policy) => ({ ResourceArn: target.right.arn, Policy: policy }))
 }

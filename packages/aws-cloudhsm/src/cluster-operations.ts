@@ -26,7 +26,7 @@ export const createCluster: OperationHandler<'CreateCluster'> = async (controlle
     backupRetentionDays: backupRetentionDays.right,
     tags: tags.right,
     source: source === undefined ? undefined : readBackupReference(source),
-  })()
+  })
   return toApiOutcome(created, withCluster(controller))
 }
 
@@ -35,7 +35,7 @@ export const createHsm: OperationHandler<'CreateHsm'> = async (controller, accou
     clusterId: input.ClusterId as ClusterId,
     availabilityZone: input.AvailabilityZone as AvailabilityZone,
     ipAddress: input.IpAddress,
-  })()
+  })
   return toApiOutcome(created, ({ cluster, hsmId }) => {
     const hsm = cluster.hsms[hsmId]
     return { Hsm: hsm === undefined ? undefined : describeHsm(cluster, hsm) }
@@ -47,7 +47,7 @@ export const initializeCluster: OperationHandler<'InitializeCluster'> = async (c
     clusterId: input.ClusterId as ClusterId,
     signedCert: input.SignedCert,
     trustAnchor: input.TrustAnchor,
-  })()
+  })
   return toApiOutcome(initialized, (cluster) => ({ State: stateOf(cluster), StateMessage: INITIALIZING }))
 }
 
@@ -58,13 +58,13 @@ export const deleteHsm: OperationHandler<'DeleteHsm'> = async (controller, accou
   })
   const [which] = named
   if (which === undefined || named.length > 1) return invalid('Specify exactly one of HsmId, EniId and EniIp.')
-  const deleted = await controller.deleteHsm(accountRegion, { clusterId: input.ClusterId as ClusterId, which })()
+  const deleted = await controller.deleteHsm(accountRegion, { clusterId: input.ClusterId as ClusterId, which })
   return toApiOutcome(deleted, ({ hsmId }) => ({ HsmId: hsmId }))
 }
 
 export const deleteCluster: OperationHandler<'DeleteCluster'> = async (controller, accountRegion, input) =>
   toApiOutcome(
-    await controller.deleteCluster(accountRegion, { clusterId: input.ClusterId as ClusterId })(),
+    await controller.deleteCluster(accountRegion, { clusterId: input.ClusterId as ClusterId }),
     withCluster(controller),
   )
 

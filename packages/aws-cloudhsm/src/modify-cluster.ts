@@ -10,7 +10,7 @@ const modifyBackupRetention: OperationHandler<'ModifyCluster'> = async (controll
   if (E.isLeft(days)) return days
   if (days.right === undefined) return invalid('Specify the BackupRetentionPolicy or the HsmType to change.')
   const request = { clusterId: input.ClusterId as ClusterId, backupRetentionDays: days.right }
-  return toApiOutcome(await controller.modifyBackupRetention(accountRegion, request)(), withCluster(controller))
+  return toApiOutcome(await controller.modifyBackupRetention(accountRegion, request), withCluster(controller))
 }
 
 /** AWS does not document changing the HSM type and the retention in one request. One change could fail after the other was applied. */
@@ -21,5 +21,5 @@ export const modifyCluster: OperationHandler<'ModifyCluster'> = async (controlle
     return invalid('Change the HsmType and the BackupRetentionPolicy in two requests.')
   }
   const request = { clusterId: input.ClusterId as ClusterId, hsmType }
-  return toApiOutcome(await controller.changeHsmType(accountRegion, request)(), withCluster(controller))
+  return toApiOutcome(await controller.changeHsmType(accountRegion, request), withCluster(controller))
 }

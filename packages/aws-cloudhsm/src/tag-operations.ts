@@ -15,7 +15,7 @@ export const tagResource: OperationHandler<'TagResource'> = async (controller, a
   const tagged = await controller.tagResource(accountRegion, {
     resourceId: input.ResourceId as ResourceId,
     tags: tags.right,
-  })()
+  })
   return toApiOutcome(tagged, () => ({}))
 }
 
@@ -25,7 +25,7 @@ export const untagResource: OperationHandler<'UntagResource'> = async (controlle
   const untagged = await controller.untagResource(accountRegion, {
     resourceId: input.ResourceId as ResourceId,
     keys: keys.right,
-  })()
+  })
   return toApiOutcome(untagged, () => ({}))
 }
 

@@ -174,10 +174,10 @@ test('damaged data points are dropped without affecting the alarms', async (t) =
   await world.call('PutMetricAlarm', ALARM)
   await order(world, 5)
   await world.restart(async () => {
-    const store = await world.points.disk.open(false)()
+    const store = await world.points.disk.open(false)
     if (E.isLeft(store)) throw new Error(store.left._tag)
-    await store.right.batch([{ type: 'put', key: utf8Bytes('aws 0'), value: utf8Bytes('{"acc') }])()
-    await store.right.close()()
+    await store.right.batch([{ type: 'put', key: utf8Bytes('aws 0'), value: utf8Bytes('{"acc') }])
+    await store.right.close()
   })
   await order(world, 7)
   t.deepEqual([await sums(world, ORDERS), await world.stateOf('lost')], [[7], 'INSUFFICIENT_DATA'])

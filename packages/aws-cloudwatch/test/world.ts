@@ -34,11 +34,11 @@ export const cloudWatchWorld = async (afterReading = async () => {}) => {
       occurred: async () => [],
     },
     historyDisk: {
-      open: (create: boolean) => async () => {
-        const opened = await points.disk.open(create)()
+      open: async (create: boolean) => {
+        const opened = await points.disk.open(create)
         if (E.isLeft(opened)) return opened
-        const batch: typeof opened.right.batch = (operations) => async () =>
-          points.isFull ? E.left({ _tag: 'StoreFull' }) : opened.right.batch(operations)()
+        const batch: typeof opened.right.batch = async (operations) =>
+          points.isFull ? E.left({ _tag: 'StoreFull' }) : opened.right.batch(operations)
         return E.right({ ...opened.right, batch })
       },
       remove: async () => void (points.disk = memoryDisk()),

@@ -40,13 +40,13 @@ const appendEvents = async (data: string, events: number, own: string, other: st
   const macKey = await serviceMacKey(data, EVENTS_LOG)
   if (macKey === undefined) throw new BenchFailure(`the key of ${EVENTS_LOG} cannot be read`)
   const env = { disk: levelDisk(instancePaths(data).regionLog(EVENTS_LOG)), primitives: opensslEngine() }
-  const store = got('opening a log', await openEventStore(env, { macKey, identity: EVENTS_LOG, create: false })())
+  const store = got('opening a log', await openEventStore(env, { macKey, identity: EVENTS_LOG, create: false }))
   for (let done = 0; done < events; done += BATCH_EVENTS) {
     const batch = Array.from({ length: BATCH_EVENTS }, (_, i) => repeated(i % OWN_SHARE === 0 ? own : other))
     const payload = eventFold.facts.encode({ at: Date.now() * 1000, event: { lines: gzipSync(batch.join('\n')) } })
     got('writing a log', await got('writing a log', store.append(store.durableHead().revision, [payload])).durable())
   }
-  got('closing a log', await store.close()())
+  got('closing a log', await store.close())
 }
 
 /** Times `hsmlab audit key` on a running instance whose CloudTrail has `events` copies of two real events. */

@@ -26,7 +26,7 @@ const hsmLogIn = async (folder: string): Promise<() => Promise<EventStore>> => {
     if (E.isLeft(key)) throw new BenchFailure(key.left.message)
     const env = { disk: storage.home(log).disk, primitives: opensslEngine() }
     const owner = { macKey: fromBase64(key.right.macKey), identity: log, create: false }
-    return async () => got('opening a log', await openEventStore(env, owner)())
+    return async () => got('opening a log', await openEventStore(env, owner))
   } finally {
     await instance.stop()
   }

@@ -20,7 +20,7 @@ export const measurePublish = async (access: NatsAccess, millis: number): Promis
     logger: quiet,
     needsFeed: true,
     namespace: `bench-${Date.now()}`,
-  })()
+  })
   if (E.isLeft(bus)) throw new BenchFailure(describeStartFailure(bus.left))
   let from = 0
   const rateOf = async (events: number): Promise<number> => {
@@ -28,7 +28,7 @@ export const measurePublish = async (access: NatsAccess, millis: number): Promis
     const begun = performance.now()
     const first = from
     while (performance.now() - begun < millis) {
-      const published = await bus.right.publish(STREAM, { from, to: from + events - 1, message })()
+      const published = await bus.right.publish(STREAM, { from, to: from + events - 1, message })
       if (E.isLeft(published)) throw new BenchFailure(`the feed took nothing: ${published.left._tag}`)
       from += events
     }

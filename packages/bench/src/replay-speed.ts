@@ -55,7 +55,7 @@ export const appendEvents = async (
     const batch = Array.from({ length: BATCH }, (_, i) => at(payloads, begin + i))
     got('writing a log', await got('writing a log', store.append(store.durableHead().revision, batch)).durable())
   }
-  got('closing a log', await store.close()())
+  got('closing a log', await store.close())
 }
 
 /** Replays a log with every integrity check, in one thread. Resolves to events per second. */
@@ -66,7 +66,7 @@ const fold = async (folder: string): Promise<number> => {
     evolveHsm(state, got('an event', decodeHsmFact(payloadOf(bytes))))
   }
   const begun = performance.now()
-  got('replay', await inspectLog(env, { ...OWNER, replay: { fromSnapshot: () => false, record } })())
+  got('replay', await inspectLog(env, { ...OWNER, replay: { fromSnapshot: () => false, record } }))
   return (EVENTS * 1000) / (performance.now() - begun)
 }
 
@@ -90,7 +90,7 @@ export const replaySpeed = async ({ sessions, mixed, keys }: SampleEvents, folde
   const speedOf = async (name: string, payloads: ReadonlyArray<Uint8Array>): Promise<number> => {
     const log = join(folder, name)
     const env = { disk: levelDisk(log), primitives: opensslEngine() }
-    await appendEvents(got('a new log', await openEventStore(env, { ...OWNER, create: true })()), payloads, EVENTS)
+    await appendEvents(got('a new log', await openEventStore(env, { ...OWNER, create: true })), payloads, EVENTS)
     await fold(log)
     return fold(log)
   }

@@ -123,7 +123,7 @@ export const followClusters = (env: FollowerEnv, controllerKey: Uint8Array): Clu
     )
     const request = MembershipsRequest.encode({ trustAnchorsBut, ...(heldAt !== undefined && { heldAt }) })
     const millis = CONNECT_MILLIS + (heldAt === undefined ? 0 : LONG_POLL_MILLIS)
-    const reply = await bus.request(subject(subjects.memberships), utf8Bytes(JSON.stringify(request)), millis)()
+    const reply = await bus.request(subject(subjects.memberships), utf8Bytes(JSON.stringify(request)), millis)
     const answer = E.isRight(reply) ? readBytes(ClusterMemberships, reply.right) : undefined
     isSilent = answer === undefined
     if (answer === undefined) return

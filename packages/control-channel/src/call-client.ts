@@ -74,7 +74,7 @@ export const callClient = <Methods extends LocalMethods>(
 
   const ask = async (kind: number, ...parts: ReadonlyArray<Uint8Array>): Promise<Uint8Array | Miss> => {
     const message = concatBytes(Uint8Array.of(kind), ...parts)
-    const reply = await bus.request(subject(subjects.calls(service)), message, ATTEMPT_MILLIS)()
+    const reply = await bus.request(subject(subjects.calls(service)), message, ATTEMPT_MILLIS)
     if (E.isLeft(reply) && reply.left._tag !== 'NoResponder') return 'lost'
     absentSince = E.isLeft(reply) ? (absentSince ?? clock.monotonicMillis()) : undefined
     return E.isLeft(reply) ? 'absent' : reply.right

@@ -95,7 +95,7 @@ export const controlClient = (
     if (first === undefined) return undefined
     const message = Uint8Array.of(...controllerId, ...first)
     const to = subject(subjects.controlHandshake(availabilityZone))
-    const reply = await bus.request(to, message, Math.min(timeoutMillis, HANDSHAKE_MILLIS_MAX))()
+    const reply = await bus.request(to, message, Math.min(timeoutMillis, HANDSHAKE_MILLIS_MAX))
     if (E.isLeft(reply) || shake.read(reply.right.subarray(CHANNEL_ID_SIZE)) === undefined) return undefined
     const keys = shake.result()
     if (keys === undefined) return undefined

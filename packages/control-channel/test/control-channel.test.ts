@@ -129,7 +129,7 @@ test('replayed handshakes do not disconnect the controller', async (t) => {
   const client = clientWith()
   await settled(client.request('describeHsmNode', {}, 1000))
   const repeated = heardHandshake()
-  for (let i = 0; i < 20; i++) await settled(bus.request(subject(subjects.controlHandshake(ZONE)), repeated, 1000)())
+  for (let i = 0; i < 20; i++) await settled(bus.request(subject(subjects.controlHandshake(ZONE)), repeated, 1000))
   server.notify({ hsmId: HSM, what: 'failed' })
   await clock.advance(10)
   t.is(heard.length, 1)
@@ -189,7 +189,7 @@ testProp(
     await settled(client.request('describeHsmNode', {}, 1000))
     for (const bytes of garbage) {
       bus.send(subject(subjects.controlFrames(ZONE)), bytes)
-      void bus.request(subject(subjects.controlHandshake(ZONE)), bytes, 100)()
+      void bus.request(subject(subjects.controlHandshake(ZONE)), bytes, 100)
     }
     t.deepEqual(await settled(client.request('describeHsmNode', {}, 1000)), E.right({ hsms: [] }))
     t.deepEqual(zeroized, [])

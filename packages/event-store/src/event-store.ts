@@ -1,6 +1,4 @@
 import type { Either } from 'fp-ts/lib/Either.js'
-import type { Task } from 'fp-ts/lib/Task.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Disk, StoreFailure, Unsubscribe } from '@hsmlab/ports'
 import type { AppendRefusal, ReadFailure, StoreStopped } from './failure.ts'
 import type { Head, LogRecord } from './record.ts'
@@ -12,7 +10,7 @@ export type AppendReceipt = Readonly<{
   from: number
   head: Head
   /** Returns `head` once the batch and then the head file are on disk. It may be called any number of times. */
-  durable: TaskEither<StoreStopped, Head>
+  durable: () => Promise<Either<StoreStopped, Head>>
 }>
 
 /** Receives verified records in order, and returns false to stop. The bytes are a view that is valid only during the call. */
@@ -33,8 +31,8 @@ export type CommittedRun = Readonly<{ from: number; records: ReadonlyArray<LogRe
 export type ScrubPlan = Readonly<{
   /** The number of records to verify before yielding to the event loop. */
   sliceRecords?: number
-  /** The task to await between slices, usually a timer of the caller's clock. */
-  between?: Task<void>
+  /** The pause to await between slices, usually a timer of the caller's clock. */
+  between?: () => Promise<void>
 }>
 
 /**
@@ -60,22 +58,22 @@ export interface EventStore {
    */
   readonly writeTogether: (work: () => Promise<boolean>) => Promise<void>
   /** Resolves when the first `revision` records are on disk. They must already have been appended. */
-  readonly whenDurable: (revision: number) => TaskEither<StoreStopped, void>
+  readonly whenDurable: (revision: number) => Promise<Either<StoreStopped, void>>
   /** Durable records `from` (inclusive) to `to` (exclusive), each verified before `visit` sees it. */
-  readonly read: (from: number, to: number, visit: VisitRecord) => TaskEither<ReadFailure, void>
+  readonly read: (from: number, to: number, visit: VisitRecord) => Promise<Either<ReadFailure, void>>
   /** Replays the durable records from the newest snapshot on. Unlike `read`, it works after a failed write. */
-  readonly replay: (replay: Replay) => TaskEither<ReadFailure, void>
+  readonly replay: (replay: Replay) => Promise<Either<ReadFailure, void>>
   /** Verifies the whole log from its genesis, in slices. Returns the verified head. */
-  readonly scrub: (plan?: ScrubPlan) => TaskEither<ReadFailure, Head>
+  readonly scrub: (plan?: ScrubPlan) => Promise<Either<ReadFailure, Head>>
   /** Stores `state` as the snapshot of the first `revision` durable records. The previous snapshot is kept too. */
-  readonly saveSnapshot: (revision: number, state: Uint8Array) => TaskEither<ReadFailure, void>
+  readonly saveSnapshot: (revision: number, state: Uint8Array) => Promise<Either<ReadFailure, void>>
   readonly onSnapshotRequest?: Disk['onSnapshotRequest']
   /** The newest intact snapshot. */
-  readonly latestSnapshot: () => TaskEither<ReadFailure, Snapshot | undefined>
+  readonly latestSnapshot: () => Promise<Either<ReadFailure, Snapshot | undefined>>
   /** Reports every run of records that becomes durable, in order and without gaps, before its appenders are notified. */
   readonly onCommitted: (listener: (run: CommittedRun) => void) => Unsubscribe
   /** Called once, when a write has failed. The owner must then close this store and reopen it. */
   readonly onStopped: (listener: (reason: StoreFailure) => void) => Unsubscribe
   /** Waits for pending writes, then releases the log. */
-  readonly close: () => TaskEither<StoreFailure, void>
+  readonly close: () => Promise<Either<StoreFailure, void>>
 }

@@ -12,10 +12,10 @@ export const fitsKey = async (env: HasDisk & HasSha256, owner: LogOwner): Promis
   const cell = await readCell(context)
   if (E.isRight(cell)) return cell.right && true
   if (cell.left._tag !== 'HeadFileDamaged' || cell.left.what !== 'mac') return undefined
-  const store = await env.disk.open(false)()
+  const store = await env.disk.open(false)
   if (E.isLeft(store)) return undefined
-  const head = await store.right.get(HEAD_KEY)()
+  const head = await store.right.get(HEAD_KEY)
   // Nothing was written, so a failure to close loses nothing.
-  void (await store.right.close()())
+  void (await store.right.close())
   return E.isLeft(head) ? undefined : head.right && openMark(context.seal, DOMAIN.head, head.right) !== 'mac'
 }

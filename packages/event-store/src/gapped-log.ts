@@ -46,12 +46,12 @@ export const writeGappedLog = async (
     { type: 'put', key: snapshotKey(snapshot.revision), value: sealSnapshot(seal, genesis, snapshot) },
     { type: 'put', key: HEAD_KEY, value: sealMark(seal, DOMAIN.head, mark) },
   ]
-  const opened = await env.disk.open(true)()
+  const opened = await env.disk.open(true)
   if (E.isLeft(opened)) return opened
-  let written: E.Either<StoreFailure, void> = await env.disk.nvram.write(sealMark(seal, DOMAIN.cell, mark))()
+  let written: E.Either<StoreFailure, void> = await env.disk.nvram.write(sealMark(seal, DOMAIN.cell, mark))
   for (let at = 0; at < operations.length && E.isRight(written); at += BATCH_RECORDS) {
-    written = await opened.right.batch(operations.slice(at, at + BATCH_RECORDS))()
+    written = await opened.right.batch(operations.slice(at, at + BATCH_RECORDS))
   }
-  const closed = await opened.right.close()()
+  const closed = await opened.right.close()
   return E.isLeft(written) ? written : closed
 }

@@ -45,7 +45,7 @@ export const keepSnapshots = (
     const taken = await take()
     if (closed || taken === undefined) return
     newest = taken.revision
-    const saved = await store.saveSnapshot(taken.revision, taken.state)()
+    const saved = await store.saveSnapshot(taken.revision, taken.state)
     if (E.isLeft(saved)) failed(saved.left)
   }
 

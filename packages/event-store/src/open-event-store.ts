@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { Disk, KeyValueStore } from '@hsmlab/ports'
 import type { EventStore, Replay } from './event-store.ts'
@@ -35,22 +34,22 @@ export type InspectedLog = Readonly<{
 
 /** Opens the store on disk. It is created only if no log has ever existed there. */
 const openStore = async (disk: Disk, create: boolean, remembered: () => Opening<Mark | undefined>) => {
-  const found = await disk.open(false)()
+  const found = await disk.open(false)
   if (E.isRight(found) || found.left._tag !== 'StoreMissing') return found
   const cell = await remembered()
   if (E.isLeft(cell)) return cell
   if (cell.right !== undefined) return E.left({ _tag: 'LogMissing', remembered: cell.right.revision } as const)
-  return create ? await disk.open(true)() : found
+  return create ? await disk.open(true) : found
 }
 
 /** Increments the stored boot counter, and deletes unusable entries. */
 const recordBoot = async ({ disk, seal }: LogContext, store: KeyValueStore, mark: Mark, strays: Survey['strays']) => {
-  const remembered = await disk.nvram.write(sealMark(seal, DOMAIN.cell, mark))()
+  const remembered = await disk.nvram.write(sealMark(seal, DOMAIN.cell, mark))
   if (E.isLeft(remembered)) return remembered
   return await store.batch([
     ...strays.map((key) => ({ type: 'del', key }) as const),
     { type: 'put', key: HEAD_KEY, value: sealMark(seal, DOMAIN.head, mark) },
-  ])()
+  ])
 }
 
 const openVerified = async (context: LogContext, store: KeyValueStore, options: OpenOptions): Opening<EventStore> => {
@@ -75,36 +74,35 @@ export const contextOf = ({ disk, primitives }: HasDisk & HasSha256, { identity,
  * Opens `identity`'s log and verifies it from its newest intact snapshot (or its genesis) to its head, and against the head file. Nothing
  * is repaired: if the log differs from what its owner acknowledged, the failure names the damage.
  */
-export const openEventStore =
-  (env: HasDisk & HasSha256, options: OpenOptions): TaskEither<OpenFailure, EventStore> =>
-  async () => {
-    const context = contextOf(env, options)
-    const store = await openStore(env.disk, options.create, () => readCell(context))
-    if (E.isLeft(store)) return store
-    const opened = await openVerified(context, store.right, options)
-    // The caller gets the first failure, even if closing fails too.
-    if (E.isLeft(opened)) void (await store.right.close()())
-    return opened
-  }
+export const openEventStore = async (
+  env: HasDisk & HasSha256,
+  options: OpenOptions,
+): Promise<E.Either<OpenFailure, EventStore>> => {
+  const context = contextOf(env, options)
+  const store = await openStore(env.disk, options.create, () => readCell(context))
+  if (E.isLeft(store)) return store
+  const opened = await openVerified(context, store.right, options)
+  // The caller gets the first failure, even if closing fails too.
+  if (E.isLeft(opened)) void (await store.right.close())
+  return opened
+}
 
 /**
  * Verifies a closed log as `openEventStore` does, but leaves the boot counter and damaged snapshots unchanged. It is for tools that replay
  * the history while the owner is not running. With `replaysRolledBack`, a log that has lost its end still fails, but `replay` first receives
  * the remaining records.
  */
-export const inspectLog =
-  (
-    env: HasDisk & HasSha256,
-    options: LogOwner & Readonly<{ replay?: Replay; replaysRolledBack?: boolean }>,
-  ): TaskEither<OpenFailure, InspectedLog> =>
-  async () => {
-    const context = contextOf(env, options)
-    const store = await openStore(env.disk, false, () => readCell(context))
-    if (E.isLeft(store)) return store
-    const verified = await verifyLog(context, store.right, { ...options, create: false })
-    const closed = await store.right.close()()
-    if (E.isLeft(verified)) return verified
-    if (E.isLeft(closed)) return closed
-    const { head, bootCounter } = verified.right
-    return E.right({ head, bootCounter })
-  }
+export const inspectLog = async (
+  env: HasDisk & HasSha256,
+  options: LogOwner & Readonly<{ replay?: Replay; replaysRolledBack?: boolean }>,
+): Promise<E.Either<OpenFailure, InspectedLog>> => {
+  const context = contextOf(env, options)
+  const store = await openStore(env.disk, false, () => readCell(context))
+  if (E.isLeft(store)) return store
+  const verified = await verifyLog(context, store.right, { ...options, create: false })
+  const closed = await store.right.close()
+  if (E.isLeft(verified)) return verified
+  if (E.isLeft(closed)) return closed
+  const { head, bootCounter } = verified.right
+  return E.right({ head, bootCounter })
+}

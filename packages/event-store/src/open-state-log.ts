@@ -46,17 +46,17 @@ const openFolded = async <State, Event>(
   create: boolean,
 ): Promise<E.Either<OpenFailure | RecordUnreadable, OpenLog<State>>> => {
   const { replay, result } = startFold(fold)
-  const store = await openEventStore(env, { identity, macKey, create, replay })()
+  const store = await openEventStore(env, { identity, macKey, create, replay })
   if (E.isLeft(store)) return store
   const folded = result()
   if (E.isRight(folded)) return E.right({ store: store.right, folded: folded.right })
   // The caller gets the first failure, even if closing fails too.
-  void (await store.right.close()())
+  void (await store.right.close())
   return folded
 }
 
 const isSynced = async (store: EventStore, revision: number): Promise<boolean> =>
-  E.isRight(await store.whenDurable(revision)())
+  E.isRight(await store.whenDurable(revision))
 
 /**
  * Opens, verifies and folds a log. The first failed write stops the log, because the disk's content is then unknown. The state rolls back
@@ -68,7 +68,7 @@ export const openStateLog = async <State, Event>(
 ): Promise<E.Either<OpenFailure | RecordUnreadable, StateLog<State, Event>>> => {
   const { clock, logger, space } = env
   const { fold, identity, now, makesRoom, retryMillis = RETRY_MILLIS } = options
-  const recovered = await env.replacement?.recover()()
+  const recovered = await env.replacement?.recover()
   if (recovered !== undefined && E.isLeft(recovered)) return recovered
   const first = await openFolded(env, options, env.create)
   if (E.isLeft(first)) return first
@@ -114,11 +114,11 @@ export const openStateLog = async <State, Event>(
     })
     upkeep.stop()
     const { replay, result } = startFold(fold)
-    const read = await store.replay(replay)()
+    const read = await store.replay(replay)
     const confirmed = result()
     if (E.isRight(read) && E.isRight(confirmed)) [folded, isRolledBack] = [confirmed.right, true]
     // A failed close loses nothing: every acknowledged record is durable.
-    void (await store.close()())
+    void (await store.close())
     // LevelDB writes while it opens.
     if (cause._tag === 'StoreFull') space?.releaseReserve()
     await reopen(0)
@@ -195,7 +195,7 @@ export const openStateLog = async <State, Event>(
       // The last snapshot may have failed.
       await reopening
       // A failed close loses nothing: every acknowledged record is durable.
-      void (await store.close()())
+      void (await store.close())
     },
   })
 }

@@ -17,10 +17,10 @@ export const restoreLog = async (
   if (E.isLeft(salvaged)) return salvaged
   const { records, lost, isLossUnknown, bootCounter } = salvaged.right
   if (lost > 0 || isLossUnknown) return E.right(undefined)
-  const begun = await env.replacement.begin()()
+  const begun = await env.replacement.begin()
   if (E.isLeft(begun)) return begun
   const payloads = records.flatMap((record) => (record.sound ? [record.payload] : []))
   const written = await writeLog({ ...env, disk: begun.right.disk }, owner, payloads, bootCounter)
-  const finished = E.isLeft(written) ? written : await env.replacement.finish()()
+  const finished = E.isLeft(written) ? written : await env.replacement.finish()
   return E.isLeft(finished) ? finished : E.right(begun.right.keptIn)
 }

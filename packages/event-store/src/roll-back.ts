@@ -8,7 +8,7 @@ import type { LogOwner } from './open-event-store.ts'
 
 const lengthOf = async (store: KeyValueStore): Promise<E.Either<StoreFailure, number>> => {
   let length = 0
-  const read = await store.iterate(recordsFrom(0), (entries) => void (length += entries.length))()
+  const read = await store.iterate(recordsFrom(0), (entries) => void (length += entries.length))
   return E.isLeft(read) ? read : E.right(length)
 }
 
@@ -18,7 +18,7 @@ const headAt = async (
   identity: string,
   revision: number,
 ): Promise<E.Either<StoreFailure, Head>> => {
-  const last = revision === 0 ? E.right(undefined) : await store.get(recordKey(revision - 1))()
+  const last = revision === 0 ? E.right(undefined) : await store.get(recordKey(revision - 1))
   if (E.isLeft(last)) return last
   return E.right({
     revision,
@@ -31,11 +31,11 @@ const deletionsAfter = async (
   revision: number,
 ): Promise<E.Either<StoreFailure, ReadonlyArray<StoreOperation>>> => {
   const stale: StoreOperation[] = []
-  const records = await store.iterate(recordsFrom(revision), (entries) => void stale.push(...entries.map(del)))()
+  const records = await store.iterate(recordsFrom(revision), (entries) => void stale.push(...entries.map(del)))
   if (E.isLeft(records)) return records
   const snapshots = await store.iterate(ALL_SNAPSHOTS, (entries) => {
     stale.push(...entries.filter(({ key }) => (revisionOfKey(key) ?? 0) > revision).map(del))
-  })()
+  })
   return E.isLeft(snapshots) ? snapshots : E.right(stale)
 }
 
@@ -59,7 +59,7 @@ const truncate = async (
     identity,
   })
   const deletions = await deletionsAfter(store, revision)
-  return E.isLeft(deletions) ? deletions : store.batch([...deletions.right, { type: 'put', key: HEAD_KEY, value }])()
+  return E.isLeft(deletions) ? deletions : store.batch([...deletions.right, { type: 'put', key: HEAD_KEY, value }])
 }
 
 /**
@@ -72,9 +72,9 @@ export const rollBackStore = async (
   owner: LogOwner,
   records: number,
 ): Promise<E.Either<StoreFailure, void>> => {
-  const opened = await disk.open(false)()
+  const opened = await disk.open(false)
   if (E.isLeft(opened)) return opened
   const written = await truncate(env, opened.right, owner, records)
-  const closed = await opened.right.close()()
+  const closed = await opened.right.close()
   return E.isLeft(written) ? written : closed
 }

@@ -57,7 +57,7 @@ export const LOSS_UNKNOWN = 'The total loss is unknown: without an intact head f
 
 /** Adds the values that the store can still read, such as those of a table that another tool has compressed. */
 const addStoreValues = async ({ disk }: HasDisk, finder: RemainsFinder): Promise<E.Either<StoreFailure, void>> => {
-  const opened = await disk.open(false)()
+  const opened = await disk.open(false)
   if (E.isLeft(opened)) return mayPass(opened.left) ? opened : E.right(undefined)
   const store = opened.right
   // A damaged store may fail part-way. The scan of its files has already found the other records.
@@ -66,10 +66,10 @@ const addStoreValues = async ({ disk }: HasDisk, finder: RemainsFinder): Promise
       const position = positionOfKey(key)
       if (!finder.addRecord(value) && position !== undefined) finder.found().altered.set(position, value)
     }
-  })())
-  const head = await store.get(HEAD_KEY)()
+  }))
+  const head = await store.get(HEAD_KEY)
   if (E.isRight(head) && head.right !== undefined) finder.addHead(head.right)
-  return store.close()()
+  return store.close()
 }
 
 /** Follows the chain backwards, so that a record from a torn write is not mistaken for the record that replaced it. */
@@ -97,7 +97,7 @@ const followChainBackwards = (env: HasSha256, { records, altered }: Remains, len
 export const salvageLog = async (env: SalvageEnv, owner: LogOwner): Promise<E.Either<StoreFailure, SalvagedLog>> => {
   const context = contextOf(env, owner)
   const finder = createRemainsFinder(context)
-  const remains = await env.replacement.salvage()()
+  const remains = await env.replacement.salvage()
   if (E.isLeft(remains)) return remains
   remains.right.files.forEach(finder.scan)
   const read = await addStoreValues(env, finder)

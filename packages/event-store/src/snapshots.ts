@@ -18,7 +18,7 @@ export const newestSnapshot = async (
       .map(({ key, value }) => intactSnapshot(seal, genesis, key, value))
       .find((snapshot) => snapshot !== undefined)
     return newest === undefined
-  })()
+  })
   return E.isLeft(result) ? result : E.right(newest)
 }
 

@@ -92,7 +92,7 @@ export const damagedLog = <State, Event>(
     causes: () => [],
     isDamaged: () => true,
     trouble: () => ({ kind: 'damaged', cause }),
-    store: { durableHead: () => emptyLog(env, identity), read: () => async () => E.left({ _tag: 'StoreDamaged' }) },
+    store: { durableHead: () => emptyLog(env, identity), read: async () => E.left({ _tag: 'StoreDamaged' }) },
     onDurable: never,
     onDamaged: never,
     close: async () => undefined,

@@ -34,12 +34,12 @@ export const survey = async (
     else strays.push(key)
   }
   for (const range of [BEFORE_RECORDS, AFTER_RECORDS]) {
-    const visited = await store.iterate(range, (entries) => entries.forEach(({ key, value }) => sort(key, value)))()
+    const visited = await store.iterate(range, (entries) => entries.forEach(({ key, value }) => sort(key, value)))
     if (E.isLeft(visited)) return visited
   }
   let holdsRecords = false
   const visited = await store.iterate({ ...recordsFrom(0), limit: 1 }, () => {
     holdsRecords = true
-  })()
+  })
   return E.isLeft(visited) ? visited : E.right({ sealedHead, snapshots, strays, holdsRecords })
 }

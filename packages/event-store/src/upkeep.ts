@@ -55,7 +55,7 @@ export const startUpkeep = <State>(
     })
   const scrub = async (): Promise<void> => {
     await pause(SCRUB.afterMillis)
-    const read = await store.scrub({ sliceRecords: SCRUB.sliceRecords, between: () => pause(SCRUB.pauseMillis) })()
+    const read = await store.scrub({ sliceRecords: SCRUB.sliceRecords, between: () => pause(SCRUB.pauseMillis) })
     if (isStopped || E.isRight(read) || read.left._tag === 'StoreStopped' || mayPass(read.left)) return
     trouble = { kind: 'history-damaged', cause: read.left }
     logger.log('error', 'log: its history is damaged', { log, why: read.left._tag })

@@ -69,20 +69,18 @@ export const verifiedStore = (context: LogContext, store: KeyValueStore, verifie
   let closed = false
 
   /** After a failed write the store's content is unknown, so reads are refused too. */
-  const whileHealthy =
-    <Result>(run: () => Reading<Result>) =>
-    async (): Reading<Result> => {
-      const stopped = writer.stopped()
-      return stopped === undefined ? await run() : E.left(stopped)
-    }
+  const whileHealthy = async <Result>(run: () => Reading<Result>): Reading<Result> => {
+    const stopped = writer.stopped()
+    return stopped === undefined ? await run() : E.left(stopped)
+  }
 
   const saveSnapshot = async (revision: number, state: Uint8Array): Reading<void> => {
-    const durable = await writer.whenDurable(revision)()
+    const durable = await writer.whenDurable(revision)
     if (E.isLeft(durable)) return durable
     const head = await headAt(context, store, revision)
     if (E.isLeft(head)) return head
     const next = snapshotOperations(revision, sealSnapshot(seal, genesis, { ...head.right, state }), kept)
-    const written = await writer.write(next.operations)()
+    const written = await writer.write(next.operations)
     if (E.isRight(written)) ({ kept } = next)
     return written
   }
@@ -114,17 +112,17 @@ export const verifiedStore = (context: LogContext, store: KeyValueStore, verifie
         const read = await readFrom(context, store, start, end, visit)
         return E.isLeft(read) ? read : E.right(undefined)
       }),
-    replay: (replay) => () => replayDurable(replay),
+    replay: replayDurable,
     scrub: (plan = {}) => whileHealthy(() => scrub(context, store, writer, plan)),
     saveSnapshot: (revision, state) => whileHealthy(() => saveSnapshot(revision, state)),
     latestSnapshot: () => whileHealthy((): Reading<Snapshot | undefined> => newestSnapshot(store, seal, genesis)),
     onCommitted: writer.onCommitted,
     onStopped: writer.onStopped,
-    close: () => async () => {
+    close: async () => {
       if (closed) return E.right(undefined)
       closed = true
       await writer.drain()
-      return await store.close()()
+      return await store.close()
     },
   }
 }

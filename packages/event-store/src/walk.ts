@@ -36,7 +36,7 @@ export const walk = async (
     }
     return true
   }
-  const walked = await store.iterate(range, visitRun)()
+  const walked = await store.iterate(range, visitRun)
   if (E.isLeft(walked)) return walked
   return what === undefined ? E.right(!satisfied) : damaged(verifier.revision(), what)
 }
@@ -49,7 +49,7 @@ export const headAt = async (
 ): Promise<E.Either<StoreFailure | LogDamaged, Head>> => {
   if (revision === 0) return E.right({ revision, hash: context.genesis })
   const verifier = recordVerifier(context, context.mac, { revision: revision - 1 })
-  const record = await store.get(recordKey(revision - 1))()
+  const record = await store.get(recordKey(revision - 1))
   if (E.isLeft(record)) return record
   if (record.right === undefined) return damaged(revision - 1, 'gap')
   const what = verifier.check(record.right)

@@ -15,7 +15,7 @@ export const writeLog = async (
   payloads: ReadonlyArray<Uint8Array>,
   bootCounter = 0,
 ): Promise<E.Either<OpenFailure | AppendRefusal, void>> => {
-  const created = await openEventStore(env, { ...owner, create: true })()
+  const created = await openEventStore(env, { ...owner, create: true })
   if (E.isLeft(created)) return created
   const store = created.right
   let failure: E.Either<AppendRefusal, never> | undefined
@@ -32,9 +32,9 @@ export const writeLog = async (
     break
   }
   const head = store.durableHead()
-  const closed = await store.close()()
+  const closed = await store.close()
   if (failure !== undefined) return failure
   if (E.isLeft(closed) || bootCounter <= store.bootCounter) return closed
   const mark = { ...head, previousRevision: head.revision, bootCounter, identity: owner.identity }
-  return env.disk.nvram.write(sealMark(contextOf(env, owner).seal, DOMAIN.cell, mark))()
+  return env.disk.nvram.write(sealMark(contextOf(env, owner).seal, DOMAIN.cell, mark))
 }

@@ -17,7 +17,7 @@ test('appended records are read back in order, also after reopening', async (t) 
   t.deepEqual(await texts(log, 1, 2), ['b'])
   t.deepEqual(await texts(log, 2, 9), ['c'])
   t.deepEqual(await texts(log, 3), [])
-  right(await log.close()())
+  right(await log.close())
   const again = await reopen(disk)
   t.deepEqual(await texts(again), ['a', 'b', 'c'])
   t.deepEqual(again.durableHead(), log.durableHead())
@@ -27,7 +27,7 @@ test('a reader may stop early', async (t) => {
   const log = await create(memoryDisk())
   await append(log, 'a', 'b', 'c')
   const seen: Array<number> = []
-  right(await log.read(0, 3, (position) => seen.push(position) < 2)())
+  right(await log.read(0, 3, (position) => seen.push(position) < 2))
   t.deepEqual(seen, [0, 1])
 })
 
@@ -98,7 +98,7 @@ test('a listener receives complete committed runs in order until it unsubscribes
   await append(log, 'a', 'b')
   right(log.append(2, [payload('c')]))
   right(log.append(3, [payload('d'), payload('e')]))
-  right(await log.whenDurable(5)())
+  right(await log.whenDurable(5))
   leave()
   await append(log, 'f')
   t.deepEqual(runs, [
@@ -120,12 +120,12 @@ test('after a failed write, later appends are refused even if the disk recovers'
   failure = undefined
   const refused = { _tag: 'StoreStopped', outcome: 'not-written', reason: full } as const
   t.deepEqual(left(log.append(log.speculativeHead().revision, [payload('later')])), refused)
-  t.deepEqual(left(await log.read(0, 1, () => true)()), refused)
-  t.deepEqual(left(await log.scrub()()), refused)
-  t.deepEqual(left(await log.saveSnapshot(1, payload('state'))()), refused)
+  t.deepEqual(left(await log.read(0, 1, () => true)), refused)
+  t.deepEqual(left(await log.scrub()), refused)
+  t.deepEqual(left(await log.saveSnapshot(1, payload('state'))), refused)
   t.deepEqual(left(await underWay.durable()), { _tag: 'StoreStopped', outcome: 'unknown', reason: full })
   t.deepEqual(reasons, [full])
-  right(await log.close()())
+  right(await log.close())
   t.deepEqual(await texts(await reopen(disk)), ['kept'])
 })
 
@@ -143,7 +143,7 @@ test('appends queued behind a failed write are reported as not written', async (
   await Promise.resolve()
   await Promise.resolve()
   const second = right(log.append(1, [payload('waiting')])).durable()
-  const snapshot = log.saveSnapshot(0, payload('state'))()
+  const snapshot = log.saveSnapshot(0, payload('state'))
   release()
   t.like(left(await first), { outcome: 'unknown' })
   t.like(left(await second), { outcome: 'not-written' })
@@ -158,7 +158,7 @@ test('a failed head file write stops the log, and its batch is present after reo
   failing = true
   const appended = right(log.append(1, [payload('stored, unknown')]))
   t.like(left(await appended.durable()), { outcome: 'unknown' })
-  right(await log.close()())
+  right(await log.close())
   t.deepEqual(await texts(await reopen(disk)), ['kept', 'stored, unknown'])
 })
 
@@ -166,11 +166,11 @@ test('closing waits for pending appends and refuses new ones', async (t) => {
   const disk = memoryDisk()
   const log = await create(disk)
   const appended = right(log.append(0, [payload('a')]))
-  const closing = log.close()()
+  const closing = log.close()
   t.like(left(log.append(1, [payload('b')])), { _tag: 'StoreStopped', reason: { _tag: 'StoreClosed' } })
   right(await closing)
   right(await appended.durable())
-  right(await log.close()())
+  right(await log.close())
   t.deepEqual(await texts(await reopen(disk)), ['a'])
 })
 
@@ -200,7 +200,7 @@ test('appends are refused while too much waits for a slow disk, and accepted aga
   t.like(refusal, { _tag: 'LogBusy', limit: PENDING_BYTES_MAX })
   held = false
   release()
-  right(await log.whenDurable(log.speculativeHead().revision)())
+  right(await log.whenDurable(log.speculativeHead().revision))
   await append(log, 'again')
   t.is(log.durableHead().revision, log.speculativeHead().revision)
 })
@@ -210,7 +210,7 @@ test('the boot counter counts openings', async (t) => {
   for (const expected of [1, 2, 3]) {
     const log = right(await open(disk, { create: expected === 1 }))
     t.is(log.bootCounter, expected)
-    right(await log.close()())
+    right(await log.close())
   }
 })
 
@@ -218,7 +218,7 @@ test('a replay sees each record once, in order, while the log is verified', asyn
   const disk = memoryDisk()
   const log = await create(disk)
   await append(log, 'a', 'b', 'c')
-  right(await log.close()())
+  right(await log.close())
   const seen: Array<number> = []
   const replay = { fromSnapshot: () => true, record: (position: number) => void seen.push(position) }
   right(await open(disk, { replay }))

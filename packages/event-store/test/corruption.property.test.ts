@@ -9,10 +9,10 @@ const EVERYTHING = { from: Uint8Array.of(), to: new Uint8Array(20).fill(0xff) }
 /** A disk that holds exactly `entries`, and `cell` beside them. */
 const diskOf = async (entries: ReadonlyArray<StoreEntry>, cell: Uint8Array): Promise<Disk> => {
   const disk = memoryDisk()
-  const store = right(await disk.open(true)())
-  right(await store.batch(entries.map((entry) => ({ type: 'put', ...entry }) as const))())
-  right(await store.close()())
-  right(await disk.nvram.write(cell)())
+  const store = right(await disk.open(true))
+  right(await store.batch(entries.map((entry) => ({ type: 'put', ...entry }) as const)))
+  right(await store.close())
+  right(await disk.nvram.write(cell))
   return disk
 }
 
@@ -21,13 +21,13 @@ const logBytes = async (batches: ReadonlyArray<ReadonlyArray<string>>, snapshotA
   const disk = memoryDisk()
   const log = await create(disk)
   for (const batch of batches) await append(log, ...batch)
-  if (snapshotAt !== undefined) right(await log.saveSnapshot(snapshotAt, new TextEncoder().encode('state'))())
-  right(await log.close()())
+  if (snapshotAt !== undefined) right(await log.saveSnapshot(snapshotAt, new TextEncoder().encode('state')))
+  right(await log.close())
   const entries: Array<StoreEntry> = []
-  const store = right(await disk.open(false)())
-  right(await store.iterate(EVERYTHING, (run) => void entries.push(...run))())
-  right(await store.close()())
-  return { entries, cell: right(await disk.nvram.read()()) ?? new Uint8Array(0) }
+  const store = right(await disk.open(false))
+  right(await store.iterate(EVERYTHING, (run) => void entries.push(...run)))
+  right(await store.close())
+  return { entries, cell: right(await disk.nvram.read()) ?? new Uint8Array(0) }
 }
 
 const NO_STATE = { fromSnapshot: () => false, record: () => undefined }
@@ -38,8 +38,8 @@ const outcome = async (disk: Disk, fromSnapshot: boolean) => {
   if (E.isLeft(opened)) return { failure: opened.left._tag, served: [], dropped: 0 }
   const log = opened.right
   const served: Array<string> = []
-  const read = await log.read(0, Infinity, (_, record) => void served.push(textOf(record)))()
-  const scrubbed = await log.scrub()()
+  const read = await log.read(0, Infinity, (_, record) => void served.push(textOf(record)))
+  const scrubbed = await log.scrub()
   const failure = E.isLeft(read) ? read.left._tag : E.isLeft(scrubbed) ? scrubbed.left._tag : undefined
   return { failure, served, dropped: log.snapshotsDropped }
 }

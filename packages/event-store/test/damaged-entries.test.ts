@@ -54,7 +54,7 @@ for (const [damage, edit, position, what] of EDITS) {
 
 test('an empty store without a head file becomes a log only on request', async (t) => {
   const disk = memoryDisk()
-  right(await right(await disk.open(true)()).close()())
+  right(await right(await disk.open(true)).close())
   t.deepEqual(left(await open(disk)), { _tag: 'StoreMissing' })
 })
 
@@ -71,7 +71,7 @@ test('a read of a record that was copied to another position fails', async (t) =
   const disk = await diskWith('abc', { 3: 'abc' })
   await editStore(disk, put(recordKey(1), await recordOf('a')))
   const read = (await reopen(disk)).read(1, 2, () => true)
-  t.deepEqual(left(await read()), { _tag: 'LogDamaged', position: 1, what: 'chain' })
+  t.deepEqual(left(await read), { _tag: 'LogDamaged', position: 1, what: 'chain' })
 })
 
 test('an inspection of a rolled-back log fails, and replays the remaining records only on request', async (t) => {
@@ -83,7 +83,7 @@ test('an inspection of a rolled-back log fails, and replays the remaining record
       fromSnapshot: () => false,
       record: (_: number, each: Uint8Array) => void (replayed += textOf(each)),
     }
-    const inspected = await inspectLog({ disk, primitives }, { ...OWNER, replay, replaysRolledBack })()
+    const inspected = await inspectLog({ disk, primitives }, { ...OWNER, replay, replaysRolledBack })
     t.deepEqual(left(inspected), { _tag: 'LogRolledBack', remembered: 3, found: 2 })
     t.is(replayed, replaysRolledBack ? 'ab' : '')
   }
@@ -93,7 +93,7 @@ test('a rolled-back store equals an older copy, and opens with the head file of 
   for (const remaining of ['ab', '']) {
     const disk = await diskWith('abc')
     right(await rollBackStore(disk, env, OWNER, 3 - remaining.length))
-    right(await disk.nvram.write(await cellOf(await diskWith(remaining)))())
+    right(await disk.nvram.write(await cellOf(await diskWith(remaining))))
     t.is((await reopen(disk)).durableHead().revision, remaining.length)
   }
 })

@@ -17,13 +17,13 @@ import { cellOf, diskWith, factText, OWNER, removeRecords, snapshotText, storedV
 type Result = E.Either<unknown, unknown>
 
 const abc = (): Promise<Disk> => diskWith('abc', { 2: 'ab' })
-const inspect = (disk: Disk) => inspectLog({ disk, primitives }, OWNER)()
+const inspect = (disk: Disk) => inspectLog({ disk, primitives }, OWNER)
 
 const REPLACEMENT: DiskReplacement = {
-  begin: () => async () => E.right({ disk: memoryDisk(), keptIn: '/kept' }),
-  salvage: () => async () => E.right({ files: [], isCellNewest: true }),
-  finish: () => async () => E.right(undefined),
-  recover: () => async () => E.right(undefined),
+  begin: async () => E.right({ disk: memoryDisk(), keptIn: '/kept' }),
+  salvage: async () => E.right({ files: [], isCellNewest: true }),
+  finish: async () => E.right(undefined),
+  recover: async () => E.right(undefined),
 }
 
 const USES: ReadonlyArray<readonly [string, (disk: Disk) => Promise<Result>]> = [
@@ -44,11 +44,11 @@ for (const [use, run] of USES) {
 
 test('a log is not created while the head file of a missing store cannot be read, or remembers records', async (t) => {
   const disk = memoryDisk()
-  right(await disk.nvram.write(await cellOf(await abc()))())
+  right(await disk.nvram.write(await cellOf(await abc())))
   const unreadable = failing(disk, (call) => (call === 'readCell' ? IO_ERROR : undefined))
   t.deepEqual(left(await open(unreadable, { create: true })), IO_ERROR)
   t.deepEqual(left(await open(disk, { create: true })), { _tag: 'LogMissing', remembered: 3 })
-  t.deepEqual(left(await disk.open(false)()), { _tag: 'StoreMissing' })
+  t.deepEqual(left(await disk.open(false)), { _tag: 'StoreMissing' })
 })
 
 test('a head file that the disk finds damaged is reported as a damaged head file', async (t) => {
@@ -56,7 +56,7 @@ test('a head file that the disk finds damaged is reported as a damaged head file
   t.deepEqual(left(await open(disk)), { _tag: 'HeadFileDamaged', what: 'malformed' })
 })
 
-const READS: ReadonlyArray<readonly [string, DiskCall, (log: EventStore) => () => Promise<Result>]> = [
+const READS: ReadonlyArray<readonly [string, DiskCall, (log: EventStore) => Promise<Result>]> = [
   ['read', 'iterate', (log) => log.read(0, 3, () => true)],
   ['scrub', 'iterate', (log) => log.scrub()],
   ['replay', 'iterate', (log) => log.replay({ fromSnapshot: () => false, record: () => undefined })],
@@ -69,7 +69,7 @@ for (const [name, call, read] of READS) {
     const log = await reopen(failing(await abc(), (each) => (each === call ? failures.shift() : undefined)))
     for (let passing = 0; failures.length === 0; passing++) {
       failures.push(...Array<undefined>(passing).fill(undefined), IO_ERROR)
-      const result = await read(log)()
+      const result = await read(log)
       t.deepEqual(left(result), failures.length === 0 ? IO_ERROR : 'no failure')
     }
   })
@@ -81,15 +81,15 @@ test('no snapshot is saved of records whose write fails', async (t) => {
   const log = await reopen(failing(disk, (call) => (isBroken && call === 'batch' ? IO_ERROR : undefined)))
   isBroken = true
   right(log.append(3, [payload('d')]))
-  t.like(left(await log.saveSnapshot(4, payload('abcd'))()), { _tag: 'StoreStopped', reason: IO_ERROR })
-  right(await log.close()())
-  t.like(right(await (await reopen(disk)).latestSnapshot()()), { revision: 2 })
+  t.like(left(await log.saveSnapshot(4, payload('abcd'))), { _tag: 'StoreStopped', reason: IO_ERROR })
+  right(await log.close())
+  t.like(right(await (await reopen(disk)).latestSnapshot()), { revision: 2 })
 })
 
 test('a scrub stops when its log is closed, and does not call the unread records intact', async (t) => {
   const log = await reopen(await abc())
-  const between = async () => right(await log.close()())
-  t.like(left(await log.scrub({ sliceRecords: 1, between })()), { _tag: 'StoreStopped' })
+  const between = async () => right(await log.close())
+  t.like(left(await log.scrub({ sliceRecords: 1, between })), { _tag: 'StoreStopped' })
 })
 
 test('closing waits for a slow write, and its record is kept', async (t) => {
@@ -98,7 +98,7 @@ test('closing waits for a slow write, and its record is kept', async (t) => {
   const log = await create(interfering(disk, () => (isSlow ? slow.opened : undefined)))
   isSlow = true
   right(log.append(0, [payload('a')]))
-  const closing = log.close()()
+  const closing = log.close()
   slow.release()
   right(await closing)
   t.deepEqual(await texts(await reopen(disk)), ['a'])
@@ -114,7 +114,7 @@ test('writing a log with a gap fails if any call to its disk fails', async (t) =
   const bytes = await storedValue(damaged, snapshotKey(1))
   await removeRecords(damaged, 0)
   const files = [{ bytes, lengthsAt: () => [bytes.length] }]
-  const replacement = { salvage: () => async () => E.right({ files, isCellNewest: true }) }
+  const replacement = { salvage: async () => E.right({ files, isCellNewest: true }) }
   const { gapped } = right(await salvageState({ disk: damaged, primitives, replacement }, { ...OWNER, fold: textFold }))
   const write = (disk: Disk) => writeGappedLog({ disk, primitives }, OWNER, gapped!)
   for (const { failed, result } of await withEachFailure(memoryDisk, write)) t.deepEqual(left(result), IO_ERROR, failed)
@@ -122,13 +122,13 @@ test('writing a log with a gap fails if any call to its disk fails', async (t) =
 
 for (const step of ['salvage', 'begin', 'finish'] as const) {
   test(`a log does not count as restored if the step ${step} of its replacement fails`, async (t) => {
-    const replacement = { ...REPLACEMENT, [step]: () => async () => E.left(IO_ERROR) }
+    const replacement = { ...REPLACEMENT, [step]: async () => E.left(IO_ERROR) }
     t.deepEqual(left(await restoreLog({ disk: await abc(), primitives, replacement }, OWNER)), IO_ERROR)
   })
 }
 
 test('a log whose files cannot be read is not salvaged as an empty one', async (t) => {
-  const replacement = { salvage: () => async () => E.left(IO_ERROR) }
+  const replacement = { salvage: async () => E.left(IO_ERROR) }
   const salvaged = await salvageState({ disk: await abc(), primitives, replacement }, { ...OWNER, fold: textFold })
   t.deepEqual(left(salvaged), IO_ERROR)
 })

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Disk, KeyValueStore, StoreFailure, StoreOperation } from '@hsmlab/ports'
 
 type Write = Readonly<{ what: 'batch' | 'cell'; operations: ReadonlyArray<StoreOperation> }>
@@ -11,21 +10,21 @@ export type Interference = (write: Write) => StoreFailure | undefined | Promise<
 export const interfering = (disk: Disk, interfere: Interference): Disk => {
   const store = (inner: KeyValueStore): KeyValueStore => ({
     ...inner,
-    batch: (operations) => async () => {
+    batch: async (operations) => {
       const failure = await interfere({ what: 'batch', operations })
-      return failure === undefined ? await inner.batch(operations)() : E.left(failure)
+      return failure === undefined ? await inner.batch(operations) : E.left(failure)
     },
   })
   return {
-    open: (create) => async () => {
-      const opened = await disk.open(create)()
+    open: async (create) => {
+      const opened = await disk.open(create)
       return E.isLeft(opened) ? opened : E.right(store(opened.right))
     },
     nvram: {
       read: disk.nvram.read,
-      write: (cell) => async () => {
+      write: async (cell) => {
         const failure = await interfere({ what: 'cell', operations: [] })
-        return failure === undefined ? await disk.nvram.write(cell)() : E.left(failure)
+        return failure === undefined ? await disk.nvram.write(cell) : E.left(failure)
       },
     },
   }
@@ -37,26 +36,27 @@ export const IO_ERROR: StoreFailure = { _tag: 'StoreUnavailable', cause: 'EIO' }
 
 /** Wraps `disk` so that any call can be failed. A failed call has no effect, except that `close` still releases the lock. */
 export const failing = (disk: Disk, failureOf: (call: DiskCall) => StoreFailure | undefined): Disk => {
-  const unlessFailed =
-    <A>(call: DiskCall, run: TaskEither<StoreFailure, A>): TaskEither<StoreFailure, A> =>
-    async () => {
-      const failure = failureOf(call)
-      return failure === undefined ? run() : E.left(failure)
-    }
+  const unlessFailed = async <A>(
+    call: DiskCall,
+    run: () => Promise<E.Either<StoreFailure, A>>,
+  ): Promise<E.Either<StoreFailure, A>> => {
+    const failure = failureOf(call)
+    return failure === undefined ? run() : E.left(failure)
+  }
   const store = (inner: KeyValueStore): KeyValueStore => ({
-    get: (key) => unlessFailed('get', inner.get(key)),
-    iterate: (range, visit) => unlessFailed('iterate', inner.iterate(range, visit)),
-    batch: (operations) => unlessFailed('batch', inner.batch(operations)),
-    close: () => async () => {
-      const closed = await inner.close()()
-      return unlessFailed('close', async () => closed)()
+    get: (key) => unlessFailed('get', () => inner.get(key)),
+    iterate: (range, visit) => unlessFailed('iterate', () => inner.iterate(range, visit)),
+    batch: (operations) => unlessFailed('batch', () => inner.batch(operations)),
+    close: async () => {
+      const closed = await inner.close()
+      return unlessFailed('close', async () => closed)
     },
   })
   return {
-    open: (create) => async () => E.map(store)(await unlessFailed('open', disk.open(create))()),
+    open: async (create) => E.map(store)(await unlessFailed('open', () => disk.open(create))),
     nvram: {
-      read: () => unlessFailed('readCell', disk.nvram.read()),
-      write: (cell) => unlessFailed('writeCell', disk.nvram.write(cell)),
+      read: () => unlessFailed('readCell', () => disk.nvram.read()),
+      write: (cell) => unlessFailed('writeCell', () => disk.nvram.write(cell)),
     },
   }
 }

@@ -12,7 +12,7 @@ export const env = { primitives }
 export const macKey = new Uint8Array(32).fill(7)
 
 export const open = (disk: Disk, options: Partial<OpenOptions> = {}): Promise<Either<OpenFailure, EventStore>> =>
-  openEventStore({ disk, primitives }, { create: false, macKey, identity: 'hsm-one', ...options })()
+  openEventStore({ disk, primitives }, { create: false, macKey, identity: 'hsm-one', ...options })
 
 /** Unwraps the result of a step that must succeed. */
 export const right = <Result>(result: Either<{ readonly _tag: string }, Result>): Result => {
@@ -38,6 +38,6 @@ export const append = async (log: EventStore, ...texts: ReadonlyArray<string>) =
 
 export const texts = async (log: EventStore, from = 0, to = Infinity): Promise<ReadonlyArray<string>> => {
   const found: Array<string> = []
-  right(await log.read(from, to, (_, record) => void found.push(textOf(record)))())
+  right(await log.read(from, to, (_, record) => void found.push(textOf(record))))
   return found
 }

@@ -38,14 +38,14 @@ test('a log opens if the record that the copy names is lost before a snapshot', 
 test('a head file from before the last opening is refused, even if no record was added', async (t) => {
   const disk = await diskWith('a')
   const cell = await cellOf(disk)
-  right(await (await reopen(disk)).close()())
-  right(await disk.nvram.write(cell)())
+  right(await (await reopen(disk)).close())
+  right(await disk.nvram.write(cell))
   t.deepEqual(left(await open(disk)), { _tag: 'HeadFileDamaged', what: 'rolled-back' })
 })
 
 test('the head in the store cannot serve as the head file', async (t) => {
   const disk = await diskWith('a')
-  right(await disk.nvram.write(await storedValue(disk, HEAD_KEY))())
+  right(await disk.nvram.write(await storedValue(disk, HEAD_KEY)))
   t.deepEqual(left(await open(disk)), { _tag: 'HeadFileDamaged', what: 'malformed' })
 })
 

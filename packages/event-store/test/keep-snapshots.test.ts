@@ -5,7 +5,7 @@ import { keepSnapshots } from '../src/keep-snapshots.ts'
 const storeOf = (revision: number) => ({
   durableHead: () => ({ revision, hash: new Uint8Array(32) }),
   onCommitted: () => () => undefined,
-  saveSnapshot: () => async () => E.right(undefined),
+  saveSnapshot: async () => E.right(undefined),
 })
 
 test('a log that stops during a snapshot loses only the snapshot, and closes normally', async (t) => {

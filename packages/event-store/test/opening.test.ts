@@ -13,7 +13,7 @@ const closedLog = async (identity: string, ...batches: ReadonlyArray<string>): P
   const disk = memoryDisk()
   const log = await create(disk, { identity })
   for (const batch of batches) await append(log, batch)
-  right(await log.close()())
+  right(await log.close())
   return disk
 }
 
@@ -26,7 +26,7 @@ const withOldCell = async (rememberedUntil: number, ...batches: ReadonlyArray<st
 test('a log is created only on request', async (t) => {
   const disk = memoryDisk()
   t.deepEqual(left(await open(disk)), { _tag: 'StoreMissing' })
-  right(await (await create(disk)).close()())
+  right(await (await create(disk)).close())
   await reopen(disk)
 })
 
@@ -55,7 +55,7 @@ test('a deleted store is reported as missing, even with create set', async (t) =
 
 test('an emptied store is reported as missing', async (t) => {
   const emptied = memoryDisk()
-  right(await right(await emptied.open(true)()).close()())
+  right(await right(await emptied.open(true)).close())
   const disk = mixed(emptied, await closedLog('hsm-one', 'a', 'b'))
   t.deepEqual(left(await open(disk, { create: true })), { _tag: 'LogMissing', remembered: 2 })
 })
@@ -85,7 +85,7 @@ test('the log of another HSM is reported as foreign, with either MAC key', async
   const other = memoryDisk()
   const log = await create(other, { identity: 'hsm-two', macKey: new Uint8Array(32).fill(9) })
   await append(log, 'a')
-  right(await log.close()())
+  right(await log.close())
   t.deepEqual(left(await open(mixed(other, mine))), { _tag: 'LogForeign', expected: 'hsm-one', found: 'hsm-two' })
 })
 
@@ -125,7 +125,7 @@ test('an inspection sees the whole history and changes nothing, not even the boo
   const disk = await closedLog('hsm-one', 'a', 'b')
   const seen: Array<number> = []
   const replay = { fromSnapshot: () => false, record: (position: number) => void seen.push(position) }
-  const inspect = inspectLog({ disk, ...env }, { macKey, identity: 'hsm-one', replay })
+  const inspect = () => inspectLog({ disk, ...env }, { macKey, identity: 'hsm-one', replay })
   const first = right(await inspect())
   t.deepEqual(right(await inspect()), first)
   t.is(first.bootCounter, 1)
@@ -135,7 +135,7 @@ test('an inspection sees the whole history and changes nothing, not even the boo
 })
 
 test('an inspection reports the same damage as opening', async (t) => {
-  const inspect = (disk: Disk) => inspectLog({ disk, ...env }, { macKey, identity: 'hsm-one' })()
+  const inspect = (disk: Disk) => inspectLog({ disk, ...env }, { macKey, identity: 'hsm-one' })
   const rolledBack = mixed(await closedLog('hsm-one', 'a'), await closedLog('hsm-one', 'a', 'b', 'c'))
   t.deepEqual(left(await inspect(rolledBack)), { _tag: 'LogRolledBack', remembered: 3, found: 1 })
   t.deepEqual(left(await inspect(rolledBack)), { _tag: 'LogRolledBack', remembered: 3, found: 1 })

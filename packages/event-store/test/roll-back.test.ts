@@ -11,7 +11,7 @@ const diskWithLog = async (): Promise<Disk> => {
   const disk = memoryDisk()
   const log = await create(disk)
   for (const text of ['a', 'b', 'c']) await append(log, text)
-  right(await log.close()())
+  right(await log.close())
   return disk
 }
 
@@ -26,8 +26,7 @@ test('a rollback that cannot read the store reports the failure and changes noth
   const failure = { _tag: 'StoreUnavailable' } as const
   const unreadable: Disk = {
     ...disk,
-    open: (isNew) => async () =>
-      E.right({ ...right(await disk.open(isNew)()), iterate: () => async () => E.left(failure) }),
+    open: async (isNew) => E.right({ ...right(await disk.open(isNew)), iterate: async () => E.left(failure) }),
   }
   t.deepEqual(left(await rollBackStore(unreadable, env, OWNER, 1)), failure)
   t.deepEqual(await texts(await reopen(disk)), ['a', 'b', 'c'])

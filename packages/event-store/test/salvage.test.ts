@@ -29,10 +29,10 @@ const salvageEnv = (disk: Disk, files: ReadonlyArray<StoreFile> = [], isCellNewe
   const next = memoryDisk()
   const steps: string[] = []
   const replacement: DiskReplacement = {
-    begin: () => async () => E.right({ disk: next, keptIn: '/kept' }),
-    salvage: () => async () => E.right({ files, isCellNewest }),
-    finish: () => async () => E.right(void steps.push('finish')),
-    recover: () => async () => E.right(undefined),
+    begin: async () => E.right({ disk: next, keptIn: '/kept' }),
+    salvage: async () => E.right({ files, isCellNewest }),
+    finish: async () => E.right(void steps.push('finish')),
+    recover: async () => E.right(undefined),
   }
   return { disk, primitives, replacement, next, steps }
 }
@@ -83,7 +83,7 @@ for (const [title, { lost = [], losesHead, cell, copy, isCellNewest }, expected]
     await removeRecords(disk, ...lost)
     if (losesHead) await editStore(disk, { type: 'del', key: HEAD_KEY })
     if (cell !== undefined)
-      right(await disk.nvram.write(cell === 'damaged' ? payload(cell) : await cellOf(await diskWith(cell)))())
+      right(await disk.nvram.write(cell === 'damaged' ? payload(cell) : await cellOf(await diskWith(cell))))
     if (copy !== undefined) disk = withCopy(disk, await cellOf(await diskWith(copy)))
     const env = salvageEnv(disk, [], isCellNewest)
     const salvaged = right(await salvageLog(env, OWNER))
@@ -94,7 +94,7 @@ for (const [title, { lost = [], losesHead, cell, copy, isCellNewest }, expected]
 
 test('a restored log has the same records, and continues the boot counter', async (t) => {
   const env = salvageEnv(await diskWith('ab'))
-  right(await (await reopen(env.disk)).close()())
+  right(await (await reopen(env.disk)).close())
   await editStore(env.disk, { type: 'del', key: HEAD_KEY })
   right(await restoreLog(env, OWNER))
   const log = await reopen(env.next)
@@ -104,7 +104,7 @@ test('a restored log has the same records, and continues the boot counter', asyn
 test('a log is not replaced while it is locked, or if the new log cannot be written', async (t) => {
   for (const locked of ['disk', 'next'] as const) {
     const env = salvageEnv(await diskWith('a'))
-    right(await env[locked].open(true)())
+    right(await env[locked].open(true))
     t.deepEqual([left(await restoreLog(env, OWNER)), env.steps], [{ _tag: 'StoreLocked' }, []])
   }
 })
@@ -206,7 +206,7 @@ test('a log with a gap opens with its whole state, and a read that ends in the g
   right(await writeGappedLog(env, OWNER, gapped!))
   const log = right(await openStateLog(env, { ...OWNER, fold: textFold, now: () => 0 }))
   t.is(log.state(), 'abcd')
-  t.deepEqual(left(await log.store.read(0, 2, () => true)()), { _tag: 'LogDamaged', position: 1, what: 'gap' })
+  t.deepEqual(left(await log.store.read(0, 2, () => true)), { _tag: 'LogDamaged', position: 1, what: 'gap' })
   const full = interfering(memoryDisk(), ({ what }) => (what === 'batch' ? { _tag: 'StoreFull' } : undefined))
   t.deepEqual(left(await writeGappedLog({ disk: full, primitives }, OWNER, gapped!)), { _tag: 'StoreFull' })
 })

@@ -9,26 +9,26 @@ const logWithSnapshots = async (...revisions: ReadonlyArray<number>): Promise<Di
   const disk = memoryDisk()
   const log = await create(disk)
   await append(log, 'a', 'b', 'c', 'd', 'e')
-  for (const revision of revisions) right(await log.saveSnapshot(revision, payload(`state at ${revision}`))())
-  right(await log.close()())
+  for (const revision of revisions) right(await log.saveSnapshot(revision, payload(`state at ${revision}`)))
+  right(await log.close())
   return disk
 }
 
 const damage = async (disk: Disk, key: Uint8Array): Promise<void> => {
-  const store = right(await disk.open(false)())
-  const value = right(await store.get(key)()) ?? new Uint8Array(0)
+  const store = right(await disk.open(false))
+  const value = right(await store.get(key)) ?? new Uint8Array(0)
   value[value.length - 1] = (value.at(-1) ?? 0) ^ 1
-  right(await store.batch([{ type: 'put', key, value }])())
-  right(await store.close()())
+  right(await store.batch([{ type: 'put', key, value }]))
+  right(await store.close())
 }
 
 const revisionsIn = async (disk: Disk): Promise<ReadonlyArray<number>> => {
-  const store = right(await disk.open(false)())
+  const store = right(await disk.open(false))
   const found: Array<number> = []
   for (let revision = 0; revision <= 5; revision++) {
-    if (right(await store.get(snapshotKey(revision))()) !== undefined) found.push(revision)
+    if (right(await store.get(snapshotKey(revision))) !== undefined) found.push(revision)
   }
-  right(await store.close()())
+  right(await store.close())
   return found
 }
 
@@ -44,7 +44,7 @@ const replayed = async (disk: Disk, accept: (revision: number) => boolean = () =
     record: (position: number) => void steps.push(position),
   }
   const log = right(await open(disk, { replay }))
-  right(await log.close()())
+  right(await log.close())
   return { steps, dropped: log.snapshotsDropped }
 }
 
@@ -78,18 +78,18 @@ test('snapshots of the empty log and at the head are valid', async (t) => {
 test('the latest snapshot is returned with its revision', async (t) => {
   const disk = await logWithSnapshots(2, 4)
   const log = await reopen(disk)
-  const latest = right(await log.latestSnapshot()())
+  const latest = right(await log.latestSnapshot())
   t.is(latest?.revision, 4)
   t.deepEqual(latest?.state, payload('state at 4'))
-  t.is(right(await (await create(memoryDisk())).latestSnapshot()()), undefined)
+  t.is(right(await (await create(memoryDisk())).latestSnapshot()), undefined)
 })
 
 test('a snapshot waits until its records are durable', async (t) => {
   const log = await create(memoryDisk())
   right(log.append(0, [payload('a')]))
-  right(await log.saveSnapshot(1, payload('state'))())
+  right(await log.saveSnapshot(1, payload('state')))
   t.is(log.durableHead().revision, 1)
-  t.is(right(await log.latestSnapshot()())?.revision, 1)
+  t.is(right(await log.latestSnapshot())?.revision, 1)
   t.deepEqual(await texts(log), ['a'])
 })
 
@@ -98,6 +98,6 @@ test('history below a snapshot is still verified by a scrub', async (t) => {
   const log = await reopen(disk)
   const slices: Array<number> = []
   const plan = { sliceRecords: 2, between: async () => void slices.push(1) }
-  t.deepEqual(right(await log.scrub(plan)()), log.durableHead())
+  t.deepEqual(right(await log.scrub(plan)), log.durableHead())
   t.is(slices.length, 3)
 })

@@ -69,7 +69,7 @@ test('a record has the time of its decision, or the current time, but is never o
   const log = await machine().start()
   for (const at of [5, undefined, 20, 15, undefined]) right(await add(log, 'a', at))
   const stored: string[] = []
-  right(await log.store.read(0, Infinity, (_, record) => void stored.push(textOf(record)))())
+  right(await log.store.read(0, Infinity, (_, record) => void stored.push(textOf(record))))
   t.deepEqual(
     stored,
     [5, 10, 20, 20, 20].map((at) => factText('a', at)),
@@ -208,7 +208,7 @@ test('a log of a later version is refused at its first unknown record, and is no
 })
 
 test('a log does not open if an interrupted repair cannot be completed', async (t) => {
-  const fail = () => async () => E.left(FULL)
+  const fail = async () => E.left(FULL)
   t.is(
     left(await machine().tryStart({}, { replacement: { begin: fail, salvage: fail, finish: fail, recover: fail } })),
     FULL,
@@ -271,7 +271,7 @@ test('a snapshot is attempted once in each interval, and is discarded if its kee
   keeper.close()
   release()
   await keeper.finish()
-  t.deepEqual([attempts, right(await log.latestSnapshot()())?.revision], [[3, 5, 7], 5])
+  t.deepEqual([attempts, right(await log.latestSnapshot())?.revision], [[3, 5, 7], 5])
 })
 
 test('a replay ends after a number of records, after a moment, or at an unknown record', (t) => {
@@ -291,7 +291,7 @@ test('a replay ends after a number of records, after a moment, or at an unknown 
 test('the placeholder of a damaged log refuses reads and commands', async (t) => {
   const log = damagedLog({ primitives }, { ...OWNER, fold: textFold }, { _tag: 'StoreMissing' })
   t.deepEqual([await add(log, 'a'), log.readable(), log.settled(), log.isDamaged()], [UNAVAILABLE, false, false, true])
-  t.deepEqual(left(await log.store.read(0, 1, () => true)()), { _tag: 'StoreDamaged' })
+  t.deepEqual(left(await log.store.read(0, 1, () => true)), { _tag: 'StoreDamaged' })
 })
 
 test('each problem of a log has its kind and its hint', (t) => {

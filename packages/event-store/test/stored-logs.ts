@@ -17,28 +17,28 @@ export const diskWith = async (
   const log = await create(disk)
   for (const text of records) await append(log, text)
   for (const [revision, state] of Object.entries(snapshots))
-    right(await log.saveSnapshot(Number(revision), payload(state))())
-  right(await log.close()())
+    right(await log.saveSnapshot(Number(revision), payload(state)))
+  right(await log.close())
   return disk
 }
 
 export const editStore = async (disk: Disk, ...operations: ReadonlyArray<StoreOperation>): Promise<void> => {
-  const store = right(await disk.open(false)())
-  right(await store.batch(operations)())
-  right(await store.close()())
+  const store = right(await disk.open(false))
+  right(await store.batch(operations))
+  right(await store.close())
 }
 
 export const removeRecords = (disk: Disk, ...positions: ReadonlyArray<number>): Promise<void> =>
   editStore(disk, ...positions.map((position) => ({ type: 'del', key: recordKey(position) }) as const))
 
 export const storedValue = async (disk: Disk, key: Uint8Array): Promise<Uint8Array> => {
-  const store = right(await disk.open(false)())
-  const value = right(await store.get(key)())
-  right(await store.close()())
+  const store = right(await disk.open(false))
+  const value = right(await store.get(key))
+  right(await store.close())
   return value!
 }
 
-export const cellOf = async (disk: Disk): Promise<Uint8Array> => right(await disk.nvram.read()())!
+export const cellOf = async (disk: Disk): Promise<Uint8Array> => right(await disk.nvram.read())!
 
 /** The same disk, with a copy of a head file. */
 export const withCopy = (disk: Disk, copy: Uint8Array): Disk => ({

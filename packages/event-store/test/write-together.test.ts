@@ -21,7 +21,7 @@ test('appends that are written together become durable in one batch, after earli
     }
     return true
   })
-  right(await log.whenDurable(4)())
+  right(await log.whenDurable(4))
   right(await appendNow(log, 'after').durable())
   t.deepEqual(runs, [1, 3, 1])
   t.deepEqual(await texts(log), ['before', 'a', 'b', 'c', 'after'])
@@ -34,13 +34,13 @@ test('appends that are written together may exceed the limit for waiting bytes',
     for (let at = 0; at < count; at++) right(log.append(at, [new Uint8Array(PAYLOAD_BYTES_MAX)]))
     return true
   })
-  t.is(left(await log.whenDurable(count)()), 'no failure')
+  t.is(left(await log.whenDurable(count)), 'no failure')
 })
 
 const INTERRUPTIONS: Readonly<Record<string, (log: EventStore) => Promise<boolean>>> = {
   'is abandoned': async () => false,
   throws: () => Promise.reject(new Error('a bug')),
-  'outlasts its log': async (log) => right(await log.close()()) === undefined,
+  'outlasts its log': async (log) => right(await log.close()) === undefined,
 }
 
 for (const [name, interrupt] of Object.entries(INTERRUPTIONS)) {
@@ -54,11 +54,11 @@ for (const [name, interrupt] of Object.entries(INTERRUPTIONS)) {
       return interrupt(log)
     }
     await log.writeTogether(work).catch(() => undefined)
-    answers.push(log.whenDurable(2)().then(left))
+    answers.push(log.whenDurable(2).then(left))
     for (const answer of answers) t.like(await answer, { _tag: 'StoreStopped', outcome: 'not-written' })
     t.like(left(log.append(2, [payload('later')])), { _tag: 'StoreStopped' })
     right(await before)
-    right(await log.close()())
+    right(await log.close())
     t.deepEqual(await texts(await reopen(disk)), ['before'])
   })
 }

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { type Clock, type Disk, type Nvram, sleep, type StoreFailure } from '@hsmlab/ports'
 import type { Fault } from '@hsmlab/protocol/local'
 
@@ -17,12 +16,11 @@ export const diskFaultOf = (faults: ReadonlyArray<Fault>): DiskFault => {
   return { refusal, millis }
 }
 
-type WriteWrapper = (write: TaskEither<StoreFailure, void>) => TaskEither<StoreFailure, void>
+type WriteWrapper = (write: () => Promise<E.Either<StoreFailure, void>>) => Promise<E.Either<StoreFailure, void>>
 
 const hindered =
   (fault: () => DiskFault, clock: Clock): WriteWrapper =>
-  (write) =>
-  () => {
+  (write) => {
     const { refusal, millis } = fault()
     if (refusal === undefined && millis === 0) return write()
     const late = async (): Promise<E.Either<StoreFailure, void>> => {
@@ -34,7 +32,7 @@ const hindered =
 
 export const faultyNvram = (nvram: Nvram, fault: () => DiskFault, clock: Clock): Nvram => {
   const writing = hindered(fault, clock)
-  return { ...nvram, write: (cell) => writing(nvram.write(cell)) }
+  return { ...nvram, write: (cell) => writing(() => nvram.write(cell)) }
 }
 
 /** A disk whose writes may fail or be slow. A failed write changes nothing. */
@@ -42,14 +40,14 @@ export const faultyDisk = (disk: Disk, fault: () => DiskFault, clock: Clock): Di
   const writing = hindered(fault, clock)
   return {
     ...disk,
-    open: (create) => async () => {
+    open: async (create) => {
       const { refusal } = fault()
       // LevelDB writes when it opens, so it cannot open on a full disk.
       if (refusal !== undefined) return E.left(refusal)
-      const opened = await disk.open(create)()
+      const opened = await disk.open(create)
       if (E.isLeft(opened)) return opened
       const store = opened.right
-      return E.right({ ...store, batch: (operations) => writing(store.batch(operations)) })
+      return E.right({ ...store, batch: (operations) => writing(() => store.batch(operations)) })
     },
     nvram: faultyNvram(disk.nvram, fault, clock),
   }

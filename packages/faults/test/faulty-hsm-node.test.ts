@@ -86,48 +86,48 @@ test('a wall clock can be set forward, set back and stopped, and intervals stay 
 test('a full or broken disk refuses every write of its HSM, and keeps its content', async (t) => {
   const { hsmNode } = hsmNodeIn()
   const { disk, deviceKey } = hsmNode.storage(storageOf()).home(A)
-  const opened = await disk.open(true)()
+  const opened = await disk.open(true)
   if (E.isLeft(opened)) return t.fail()
   const store = opened.right
-  await store.batch(PUT)()
+  await store.batch(PUT)
   for (const [fault, tag] of [
     ['disk-full', 'StoreFull'],
     ['disk-error', 'StoreUnavailable'],
   ] as const) {
     hsmNode.set(faultsOf({ fault, place: A }))
-    t.is(await tagOf(store.batch([{ type: 'del', key: Uint8Array.of(1) }])()), tag)
-    t.is(await tagOf(disk.nvram.write(Uint8Array.of(1))()), tag)
-    t.is(await tagOf(deviceKey.write(Uint8Array.of(1))()), tag)
-    t.is(await tagOf(disk.open(false)()), tag)
-    t.deepEqual(await store.get(Uint8Array.of(1))(), E.right(Uint8Array.of(2)))
+    t.is(await tagOf(store.batch([{ type: 'del', key: Uint8Array.of(1) }])), tag)
+    t.is(await tagOf(disk.nvram.write(Uint8Array.of(1))), tag)
+    t.is(await tagOf(deviceKey.write(Uint8Array.of(1))), tag)
+    t.is(await tagOf(disk.open(false)), tag)
+    t.deepEqual(await store.get(Uint8Array.of(1)), E.right(Uint8Array.of(2)))
   }
   hsmNode.set(faultsOf({ fault: 'disk-full', place: B }))
-  t.is(await tagOf(store.batch(PUT)()), 'written')
+  t.is(await tagOf(store.batch(PUT)), 'written')
 })
 
 test('a slow disk delays each write', async (t) => {
   const { clock, hsmNode } = hsmNodeIn()
   const disk: Disk = hsmNode.storage(storageOf()).home(A).disk
-  const opened = await disk.open(true)()
+  const opened = await disk.open(true)
   if (E.isLeft(opened)) return t.fail()
   hsmNode.set(faultsOf({ fault: 'disk-slow', place: ZONE, millis: 300 }))
-  const writing = opened.right.batch(PUT)()
+  const writing = opened.right.batch(PUT)
   await clock.advance(299)
-  t.deepEqual(await opened.right.get(Uint8Array.of(1))(), E.right(undefined))
+  t.deepEqual(await opened.right.get(Uint8Array.of(1)), E.right(undefined))
   await clock.advance(1)
   t.true(E.isRight(await writing))
 })
 
 test('a write that a slow disk has delayed ends with the fault', async (t) => {
   const { clock, hsmNode } = hsmNodeIn()
-  const opened = await hsmNode.storage(storageOf()).home(A).disk.open(true)()
+  const opened = await hsmNode.storage(storageOf()).home(A).disk.open(true)
   if (E.isLeft(opened)) return t.fail()
   hsmNode.set(faultsOf({ fault: 'disk-slow', place: ZONE, millis: 60_000 }))
-  void opened.right.batch(PUT)()
+  void opened.right.batch(PUT)
   await clock.advance(1)
   hsmNode.set(faultsOf())
   await clock.advance(1)
-  t.deepEqual(await opened.right.get(PUT[0].key)(), E.right(PUT[0].value))
+  t.deepEqual(await opened.right.get(PUT[0].key), E.right(PUT[0].value))
 })
 
 test('a slow crypto processor does one operation at a time', async (t) => {
@@ -150,7 +150,7 @@ test('an HSM shows clients a foreign certificate during the fault, and then its 
   const hello = utf8Bytes('{"clusterCertificate":"own","hsmId":"a"}')
   hsmNode.device(A, engine).bus.serve(at, async () => hello)
   const ask = async (): Promise<unknown> => {
-    const asking = bus.request(at, new Uint8Array(0), 100)()
+    const asking = bus.request(at, new Uint8Array(0), 100)
     await clock.advance(0)
     const answer = await asking
     return E.isRight(answer) ? utf8Text(answer.right) : answer

@@ -43,7 +43,7 @@ const repair = (logs: ReadonlyArray<StoredLog>, options: Partial<RepairOptions> 
 /** The state with which the service of a log starts. */
 const stateOf = async <State, Event>(stored: StoredLog, fold: StateFold<State, Event>): Promise<State> => {
   const { replay, result } = startFold(fold)
-  right(await inspectLog({ ...stored, primitives: engine }, { ...stored, replay })())
+  right(await inspectLog({ ...stored, primitives: engine }, { ...stored, replay }))
   return right(result()).state
 }
 
@@ -78,9 +78,9 @@ test('intact logs are not replaced, and need no confirmation', async (t) => {
 test('a new log that is not written completely does not replace the old one, and no repair is recorded', async (t) => {
   const { trails, service, recorded } = await damagedLogs()
   const runs = await withEachFailure(memoryDisk, async (disk: Disk) => {
-    const begin = () => async () => E.right({ disk, keptIn: 'damaged-1' })
+    const begin = async () => E.right({ disk, keptIn: 'damaged-1' })
     let isFinished = false
-    const finish = () => async () => E.right(void (isFinished = true))
+    const finish = async () => E.right(void (isFinished = true))
     const result = await repair([trails.stored, withSteps(service.stored, { begin, finish })])
     return { ...result, isFinished, recorded: (await recorded()).length }
   })
@@ -104,7 +104,7 @@ test('a log is never replaced without a record of its repair', async (t) => {
 for (const step of ['recover', 'salvage', 'begin', 'finish'] as const) {
   test(`a repair fails if the step ${step} of the replacement fails`, async (t) => {
     const { trails, service } = await damagedLogs()
-    const broken = withSteps(service.stored, { [step]: () => async () => E.left(IO_ERROR) })
+    const broken = withSteps(service.stored, { [step]: async () => E.left(IO_ERROR) })
     t.like(await repair([trails.stored, broken]), refusedWith('StoreUnavailable'))
     t.false(service.isReplaced())
   })
@@ -157,7 +157,7 @@ for (const identity of [EVENTS_LOG, KEY_USES_LOG, OPERATOR_LOG]) {
     await own.damageHeadFile()
     for (const step of ['salvage', 'begin'])
       t.true(
-        E.isLeft(await repair([trails.stored, withSteps(own.stored, { [step]: () => async () => E.left(IO_ERROR) })])),
+        E.isLeft(await repair([trails.stored, withSteps(own.stored, { [step]: async () => E.left(IO_ERROR) })])),
         step,
       )
     t.false(own.isReplaced())

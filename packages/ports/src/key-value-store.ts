@@ -1,4 +1,4 @@
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
+import type { Either } from 'fp-ts/lib/Either.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 
 /** A store failure. After any failed write, the store's content is unknown until it is reopened and verified. `reason` is the system's error for users, and never quotes data. */
@@ -36,14 +36,14 @@ export type StoreEntry = Readonly<{ key: Uint8Array; value: Uint8Array }>
 /** An ordered key-value store of bytes. It does not guarantee integrity, so the reader must verify the data. */
 export interface KeyValueStore {
   /** Applies `operations` atomically, and resolves when they are synced to disk. */
-  readonly batch: (operations: ReadonlyArray<StoreOperation>) => TaskEither<StoreFailure, void>
-  readonly get: (key: Uint8Array) => TaskEither<StoreFailure, Uint8Array | undefined>
+  readonly batch: (operations: ReadonlyArray<StoreOperation>) => Promise<Either<StoreFailure, void>>
+  readonly get: (key: Uint8Array) => Promise<Either<StoreFailure, Uint8Array | undefined>>
   /** Passes the entries of `range` to `visit` in ordered batches. `visit` returns false to stop. */
   readonly iterate: (
     range: KeyRange,
     visit: (entries: ReadonlyArray<StoreEntry>) => boolean | void,
-  ) => TaskEither<StoreFailure, void>
-  readonly close: () => TaskEither<StoreFailure, void>
+  ) => Promise<Either<StoreFailure, void>>
+  readonly close: () => Promise<Either<StoreFailure, void>>
 }
 
 /**
@@ -51,9 +51,9 @@ export interface KeyValueStore {
  * store.
  */
 export interface Nvram {
-  readonly read: () => TaskEither<StoreFailure, Uint8Array | undefined>
+  readonly read: () => Promise<Either<StoreFailure, Uint8Array | undefined>>
   /** Replaces the cell atomically, and resolves when it is on disk. */
-  readonly write: (cell: Uint8Array) => TaskEither<StoreFailure, void>
+  readonly write: (cell: Uint8Array) => Promise<Either<StoreFailure, void>>
   /** A recently written cell from a second place, which is not replaced together with the store. Any byte may be wrong. */
   readonly readCopy?: () => Uint8Array | undefined
 }
@@ -61,7 +61,7 @@ export interface Nvram {
 /** The storage of one log: a store and its NVRAM cell. */
 export interface Disk {
   /** `create` false: a missing store is a failure, not an empty one. */
-  readonly open: (create: boolean) => TaskEither<StoreFailure, KeyValueStore>
+  readonly open: (create: boolean) => Promise<Either<StoreFailure, KeyValueStore>>
   readonly nvram: Nvram
   /** Calls `take` before a checkpoint copies the log, because every reset opens that copy. The result unsubscribes. */
   readonly onSnapshotRequest?: ((take: () => Promise<void>) => () => void) | undefined
@@ -83,11 +83,11 @@ export type StoreRemains = Readonly<{ files: ReadonlyArray<StoreFile>; isCellNew
  */
 export interface DiskReplacement {
   /** Returns an empty disk for the new log, and the path (for messages) where the damaged files will be kept. */
-  readonly begin: () => TaskEither<StoreFailure, Readonly<{ disk: Disk; keptIn: string }>>
+  readonly begin: () => Promise<Either<StoreFailure, Readonly<{ disk: Disk; keptIn: string }>>>
   /** Reads the files of the closed, damaged store, and changes none. */
-  readonly salvage: () => TaskEither<StoreFailure, StoreRemains>
+  readonly salvage: () => Promise<Either<StoreFailure, StoreRemains>>
   /** All stores must be closed. */
-  readonly finish: () => TaskEither<StoreFailure, void>
+  readonly finish: () => Promise<Either<StoreFailure, void>>
   /** Must be called before the disk is opened. */
-  readonly recover: () => TaskEither<StoreFailure, void>
+  readonly recover: () => Promise<Either<StoreFailure, void>>
 }

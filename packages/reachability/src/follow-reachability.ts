@@ -86,7 +86,7 @@ export const followReachability = (
     const nonce = toBase64(random.bytes(NONCE_SIZE))
     const question = canonicalJson(ReachQuestion.encode({ nonce, place, ...(known && { known }) }))
     const millis = known === undefined ? FIRST_ANSWER_MILLIS : ANSWER_MILLIS
-    const reply = await bus.request(subject(subjects.reach), utf8Bytes(question), millis)()
+    const reply = await bus.request(subject(subjects.reach), utf8Bytes(question), millis)
     if (E.isLeft(reply)) return undefined
     const answer = ReachAnswer.decode(parseJsonBytes(reply.right))
     const exchange = E.isRight(answer) ? verified(env, options, { question, answer: answer.right }) : undefined

@@ -54,12 +54,7 @@ export const placedBus = (env: FollowEnv, { places, controllerKey }: PlacedBusOp
     bus: {
       ...bus,
       request: (to, message, timeoutMillis) => {
-        if (!isReachable(to)) {
-          return async () => {
-            await sleep(clock, timeoutMillis)
-            return E.left({ _tag: 'RequestTimedOut' })
-          }
-        }
+        if (!isReachable(to)) return sleep(clock, timeoutMillis).then(() => E.left({ _tag: 'RequestTimedOut' }))
         const frames = framesAfter(to, message)
         if (frames !== undefined) peers.set(frames, to)
         return bus.request(to, message, timeoutMillis)

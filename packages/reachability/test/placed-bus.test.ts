@@ -52,7 +52,7 @@ const network = () => {
     placedBus(env, { places: place === undefined ? [] : [place], controllerKey: controllerPair.publicKey }).bus
   /** Whether a request gets a response. A dropped request times out after 10 ms. */
   const answers = async (from: Bus, at: string): Promise<boolean> => {
-    const reply = from.request(subject(at), new Uint8Array(PROXY_ID_SIZE), 10)()
+    const reply = from.request(subject(at), new Uint8Array(PROXY_ID_SIZE), 10)
     await clock.advance(10)
     const answer = await reply
     if (E.isLeft(answer) && answer.left._tag !== 'RequestTimedOut') throw new Error(answer.left._tag)

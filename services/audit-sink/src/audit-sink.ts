@@ -158,7 +158,7 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
       for (const follower of followers.values()) follower.unsubscribe()
       await Promise.all([...followers.values()].map((follower) => follower.idle()))
       // Every record is already durable, so a failed close loses nothing.
-      void (await options.store.close()())
+      void (await options.store.close())
     },
   }
 }

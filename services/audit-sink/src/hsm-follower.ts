@@ -137,7 +137,7 @@ export class HsmFollower {
     const { bus, random } = this.#deps.env
     const nonce = random.bytes(LOG_NONCE_SIZE)
     const request = encodeLogRequest({ from: this.#stored().length, nonce })
-    const reply = await bus.request(subject(subjects.logRecords(this.#hsm)), request, REQUEST_MILLIS)()
+    const reply = await bus.request(subject(subjects.logRecords(this.#hsm)), request, REQUEST_MILLIS)
     this.#isSilent = E.isLeft(reply)
     const run = E.isRight(reply) ? decodeLogRun(reply.right) : undefined
     return run === undefined ? undefined : { ...run, nonce }
@@ -164,7 +164,7 @@ export class HsmFollower {
   async #requestHead(): Promise<SignedAuditHead | undefined> {
     const { env, drops, isClosed } = this.#deps
     const { hsmId, identityKey } = this.#hsm
-    const reply = await env.bus.request(subject(subjects.auditHead(this.#hsm)), new Uint8Array(0), REQUEST_MILLIS)()
+    const reply = await env.bus.request(subject(subjects.auditHead(this.#hsm)), new Uint8Array(0), REQUEST_MILLIS)
     this.#isSilent = E.isLeft(reply)
     const signed = SignedAuditHead.decode(E.isRight(reply) ? parseJsonBytes(reply.right) : undefined)
     if (E.isLeft(signed) || signed.right.head.hsmId !== hsmId || isClosed()) return undefined

@@ -60,12 +60,12 @@ const startOn = async (
   const { logMacKey: macKey, controllerKey, periodMillis } = options
   const log = { disk: env.disk, primitives: env.engine }
   const fold = auditSinkFold()
-  const store = await openEventStore(log, { create, macKey, identity: AUDIT_LOG_IDENTITY, replay: fold.replay })()
+  const store = await openEventStore(log, { create, macKey, identity: AUDIT_LOG_IDENTITY, replay: fold.replay })
   if (E.isLeft(store)) return E.left<AuditSinkOpenFailure>({ _tag: 'AuditLogFailed', cause: store.left })
   const folded = fold.result()
   if (folded === undefined) {
     // The caller gets the first failure, even if closing fails too.
-    void (await store.right.close()())
+    void (await store.right.close())
     return E.left<AuditSinkOpenFailure>({ _tag: 'AuditLogUnreadable' })
   }
   store.right.onStopped(onStopped)
@@ -104,7 +104,7 @@ const repair = async (env: Env, options: AuditSinkOptions, replacement: DiskRepl
 const start = async (env: Env, options: AuditSinkOptions, create: boolean, onStopped: OnStopped): StartResult => {
   const { replacement } = options
   if (replacement === undefined) return startOn(env, options, create, false, onStopped)
-  const recovered = await replacement.recover()()
+  const recovered = await replacement.recover()
   if (E.isLeft(recovered)) return E.left({ _tag: 'AuditLogFailed', cause: recovered.left })
   const started = await startOn(env, options, create, false, onStopped)
   const isDamaged = E.isLeft(started) && started.left._tag === 'AuditLogFailed' && !mayPass(started.left.cause)

@@ -18,7 +18,7 @@ const readAfterGaps = async (
       const start = Math.max(first, from)
       const records = event.right.audit.filter(({ record: { sequence } }) => sequence >= start && sequence < to)
       if (records.length > 0) visit(records)
-    })()
+    })
     if (E.isLeft(read)) return read
   }
   return E.right(undefined)
@@ -51,6 +51,6 @@ export const readRecords = async (
     if (records.length > 0) visit(records)
     // Each HSM has its own sequence numbers, so only a read of a single HSM can stop early.
     return hsmId === undefined || (event.right.audit.at(-1)?.record.sequence ?? 0) + 1 < to
-  })()
+  })
   return E.isLeft(read) ? read : readAfterGaps(log, range, visit)
 }

@@ -147,10 +147,10 @@ export const repairAuditLog = async (
 ): Promise<E.Either<RepairFailure | StoreFailure, EventOf<'LogRepaired'>>> => {
   const salvaged = await salvageLog({ ...env, replacement }, owner)
   if (E.isLeft(salvaged)) return salvaged
-  const begun = await replacement.begin()()
+  const begun = await replacement.begin()
   if (E.isLeft(begun)) return begun
   const { disk } = begun.right
-  const remains = salvaged.right.records.length === 0 ? await replacement.salvage()() : undefined
+  const remains = salvaged.right.records.length === 0 ? await replacement.salvage() : undefined
   const hadNoFiles = remains !== undefined && E.isRight(remains) && remains.right.files.length === 0
   const keptIn = hadNoFiles ? '' : begun.right.keptIn
   const { sort, rest, findings } = sorting()
@@ -164,6 +164,6 @@ export const repairAuditLog = async (
   }
   const written = await writeLog({ ...env, disk }, owner, [...events, repaired].map(encodeAuditSinkEvent))
   if (E.isLeft(written)) return written
-  const finished = await replacement.finish()()
+  const finished = await replacement.finish()
   return E.isLeft(finished) ? finished : E.right(repaired)
 }

@@ -50,7 +50,7 @@ export const watchMembers = (
     const trustAnchorsBut = [...new Set(known.values())]
     const request = MembershipsRequest.encode({ trustAnchorsBut, ...(heldAt !== undefined && { heldAt }) })
     const millis = REQUEST_MILLIS + (heldAt === undefined ? 0 : LONG_POLL_MILLIS)
-    const reply = await bus.request(subject(subjects.memberships), utf8Bytes(JSON.stringify(request)), millis)()
+    const reply = await bus.request(subject(subjects.memberships), utf8Bytes(JSON.stringify(request)), millis)
     isSilent = E.isLeft(reply)
     const decoded = ClusterMemberships.decode(E.isRight(reply) ? parseJsonBytes(reply.right) : undefined)
     if (isClosed || E.isLeft(decoded)) return undefined

@@ -171,15 +171,15 @@ test('runs that no HSM signed are dropped, and change nothing', async (t) => {
       subject(subjects.logRecords(place)),
       encodeLogRequest({ from: 0, nonce: new Uint8Array(16) }),
       1000,
-    )(),
+    ),
   )
   const run = E.isRight(answer) ? decodeLogRun(answer.right) : undefined
   if (run === undefined) return t.fail('the HSM gave no run')
   const stream = subject(subjects.log(CLUSTER, place))
   const length = run.head.length + 3
   const forged = encodeLogRun({ ...run, head: { ...run.head, length } })
-  await cluster.settled(cluster.bus.publish(stream, { from: length - 1, to: length - 1, message: forged })())
-  await cluster.settled(cluster.bus.publish(stream, { from: length, to: length, message: utf8Bytes('garbage') })())
+  await cluster.settled(cluster.bus.publish(stream, { from: length - 1, to: length - 1, message: forged }))
+  await cluster.settled(cluster.bus.publish(stream, { from: length, to: length, message: utf8Bytes('garbage') }))
   await cluster.clock.advance(500)
   t.true(audit.sink.dropped() > 0)
   t.is(canonicalAuditSinkState(audit.sink.state), before)

@@ -23,37 +23,37 @@ const replaceable = () => {
     nvram: { read: () => current.nvram.read(), write: (cell) => current.nvram.write(cell) },
   }
   const replacement: DiskReplacement = {
-    begin: () => async () => {
+    begin: async () => {
       next = memoryDisk()
       return E.right({ disk: next, keptIn: `shelf ${kept.length}` })
     },
-    salvage: () => async () => E.right({ files: [], isCellNewest: true }),
-    finish: () => async () => {
+    salvage: async () => E.right({ files: [], isCellNewest: true }),
+    finish: async () => {
       kept.push(current)
       current = next
       return E.right(undefined)
     },
-    recover: () => async () => E.right(undefined),
+    recover: async () => E.right(undefined),
   }
   return { disk, replacement, kept }
 }
 
 /** Changes one byte in the `n`th log record that has audit records of the HSM. Returns the number of such records. */
 const damage = async (disk: Disk, hsmId: string, n: number): Promise<number> => {
-  const store = right(await disk.open(false)())
+  const store = right(await disk.open(false))
   const found: number[] = []
   for (let position = 0; ; position++) {
-    const record = right(await store.get(recordKey(position))())
+    const record = right(await store.get(recordKey(position)))
     if (record === undefined) break
     const text = utf8Text(payloadOf(record)) ?? ''
     if (text.includes(hsmId) && text.includes('"sequence"')) found.push(position)
   }
   const key = recordKey(found[n] ?? -1)
-  const value = right(await store.get(key)())?.slice() ?? new Uint8Array()
+  const value = right(await store.get(key))?.slice() ?? new Uint8Array()
   const middle = value.length >> 1
   value[middle] = (value[middle] ?? 0) ^ 1
-  right(await store.batch([{ type: 'put', key, value }])())
-  right(await store.close()())
+  right(await store.batch([{ type: 'put', key, value }]))
+  right(await store.close())
   return found.length
 }
 
@@ -135,10 +135,10 @@ test('damage before the newest snapshot is detected and repaired when the log is
   const { cluster, disk, replacement, records } = await audited()
   const fold = auditSinkFold()
   const owner = { macKey: LOG_MAC_KEY, identity: 'audit-sink', replay: fold.replay }
-  const store = right(await openEventStore({ disk, primitives: cluster.engine }, { create: false, ...owner })())
+  const store = right(await openEventStore({ disk, primitives: cluster.engine }, { create: false, ...owner }))
   const state = encodeSinkSnapshot(fold.result()!)
-  right(await store.saveSnapshot(store.durableHead().revision, state)())
-  right(await store.close()())
+  right(await store.saveSnapshot(store.durableHead().revision, state))
+  right(await store.close())
   await damage(disk, cluster.hsms[1]!.hsmId, 0)
 
   const after = await sinkOf(cluster, disk, { create: false, replacement })

@@ -16,11 +16,11 @@ test('a start replays less than a megabyte, also of a few large records that sev
     await opened.close()
     const fold = auditSinkFold()
     const owner = { create: false, macKey: LOG_MAC_KEY, identity: 'audit-sink', replay: fold.replay }
-    const store = await openEventStore({ disk, primitives: cluster.engine }, owner)()
+    const store = await openEventStore({ disk, primitives: cluster.engine }, owner)
     if (E.isLeft(store)) return t.fail(store.left._tag)
     t.true(store.right.durableHead().revision < 1000)
     t.true(fold.replayedBytes() < 1_000_000)
-    t.true(E.isRight(await store.right.close()()))
+    t.true(E.isRight(await store.right.close()))
     covered = fold.covered()
     opened = await sinkOf(cluster, disk, { create: false })
   }

@@ -36,15 +36,17 @@ const machine = () => {
     open: (create) => present.open(create),
     nvram: {
       read: () => present.nvram.read(),
-      write: (cell) => async () =>
-        faults.headFileFailures-- > 0 ? E.left({ _tag: 'StoreFull' }) : faults.stall.then(present.nvram.write(cell)),
+      write: async (cell) =>
+        faults.headFileFailures-- > 0
+          ? E.left({ _tag: 'StoreFull' })
+          : faults.stall.then(() => present.nvram.write(cell)),
     },
   }
   const replacement: DiskReplacement = {
-    begin: () => async () => E.right({ disk: (next = memoryDisk()), keptIn: '/kept' }),
-    salvage: () => async () => E.right({ files: [], isCellNewest: true }),
-    finish: () => async () => E.right(void (present = next)),
-    recover: () => async () => E.right(undefined),
+    begin: async () => E.right({ disk: (next = memoryDisk()), keptIn: '/kept' }),
+    salvage: async () => E.right({ files: [], isCellNewest: true }),
+    finish: async () => E.right(void (present = next)),
+    recover: async () => E.right(undefined),
   }
   const space = { isLow: () => faults.isLow, keepReserve: () => undefined, releaseReserve: () => undefined }
   const fillable = interfering(disk, () => (faults.isFull ? { _tag: 'StoreFull' } : undefined))
@@ -55,9 +57,9 @@ const machine = () => {
   const open = (create = false): Promise<KeyUses> =>
     openKeyUses({ ...env, create }, new Uint8Array(32), { leftSinceMicros: marked, set, remove })
   const removeRecords = async (...positions: ReadonlyArray<number>): Promise<void> => {
-    const store = right(await disk.open(false)())
-    await store.batch(positions.map((position) => ({ type: 'del', key: recordKey(position) })))()
-    await store.close()()
+    const store = right(await disk.open(false))
+    await store.batch(positions.map((position) => ({ type: 'del', key: recordKey(position) })))
+    await store.close()
   }
   return { clock, faults, open, removeRecords }
 }
@@ -65,9 +67,7 @@ const machine = () => {
 const eventsOf = async (uses: KeyUses): Promise<ReadonlyArray<UseEvent>> => {
   const events: UseEvent[] = []
   const { store } = right(uses.log())
-  right(
-    await store.read(0, Infinity, (_, record) => void events.push(right(useFacts.decode(payloadOf(record))).event))(),
-  )
+  right(await store.read(0, Infinity, (_, record) => void events.push(right(useFacts.decode(payloadOf(record))).event)))
   return events
 }
 

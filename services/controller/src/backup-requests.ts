@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import {
   backupArn,
   backupsOf,
@@ -24,7 +23,7 @@ import { drawBackupId } from './draw-ids.ts'
 import type { ControllerRefusal } from './refusal.ts'
 
 type OfBackup = Readonly<{ backupId: BackupId }>
-type Answer<A> = TaskEither<ControllerRefusal, A>
+type Answer<A> = Promise<E.Either<ControllerRefusal, A>>
 
 export type CopyBackupRequest = OfBackup &
   Readonly<{
@@ -93,12 +92,14 @@ export const backupRequests = (
 ): BackupRequests => {
   const dayMicros = settings.backupDayMillis * 1000
 
-  const submit =
-    <A>({ account, region }: AccountRegion, command: Unstamped, answer: (plane: ControlPlane) => A): Answer<A> =>
-    async () => {
-      const submitted = await log.submit({ ...command, at: log.now(), account, region })()
-      return E.isLeft(submitted) ? submitted : E.right(answer(submitted.right))
-    }
+  const submit = async <A>(
+    { account, region }: AccountRegion,
+    command: Unstamped,
+    answer: (plane: ControlPlane) => A,
+  ): Answer<A> => {
+    const submitted = await log.submit({ ...command, at: log.now(), account, region })
+    return E.isLeft(submitted) ? submitted : E.right(answer(submitted.right))
+  }
   const nothing = (): void => undefined
 
   return {

@@ -16,7 +16,7 @@ export const forgetUnneeded = async (
   backupId: BackupId,
 ): Promise<void> => {
   // A failed removal is repeated by the next `openVault`.
-  if (!neededBackups(log.durable().plane).has(backupId)) void (await vault.remove(backupId)())
+  if (!neededBackups(log.durable().plane).has(backupId)) void (await vault.remove(backupId))
 }
 
 /** Copies, expires or deletes a backup, and records the result on the log. */
@@ -30,7 +30,7 @@ export const backupStepExecutor = ({
   const dayMicros = identity.settings.backupDayMillis * 1000
 
   const submit = async (report: BackupReport): Promise<StepOutcome> => {
-    const submitted = await log.submit(report)()
+    const submitted = await log.submit(report)
     return E.isRight(submitted) ? 'done' : 'later'
   }
 

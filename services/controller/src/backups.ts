@@ -55,7 +55,7 @@ export const takeBackup = async (carrier: Carrier, source: Source, backupId: Bac
   const bytes = await fetchBytes(carrier, source, backupId, size)
   if (E.isLeft(bytes)) return bytes
   if (toBase64(await sha256InSlices(carrier, bytes.right)) !== digest) return failed
-  const kept = await carrier.vault.put(backupId, bytes.right)()
+  const kept = await carrier.vault.put(backupId, bytes.right)
   return E.isLeft(kept) ? kept : E.right({ backupId, hsmId, size, digest, position, counts })
 }
 
@@ -64,7 +64,7 @@ export const restoreBackup = async (carrier: Carrier, target: Source, backup: St
   const { hsmNodes, vault } = carrier
   const { hsmId, zone } = target
   const { backupId, size, digest } = backup
-  const bytes = await vault.get(backup)()
+  const bytes = await vault.get(backup)
   if (E.isLeft(bytes)) return bytes
   for (let offset = 0; offset < size; offset += BACKUP_CHUNK_SIZE_MAX) {
     const piece = toBase64(bytes.right.subarray(offset, offset + BACKUP_CHUNK_SIZE_MAX))
@@ -82,8 +82,8 @@ export const copyBackup = async (
   source: StoredBackup,
   copyId: BackupId,
 ): Promise<E.Either<VaultFailure, void>> => {
-  const bytes = await vault.get(source)()
-  return E.isLeft(bytes) ? bytes : vault.put(copyId, bytes.right)()
+  const bytes = await vault.get(source)
+  return E.isLeft(bytes) ? bytes : vault.put(copyId, bytes.right)
 }
 
 /** One sentence for the log and for `StateMessage`. It contains no data from the backup. */

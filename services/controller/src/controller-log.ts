@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Cause, CauseOf, Tagged } from '@hsmlab/event-sourcing'
 import {
   type ClusterCommand,
@@ -34,12 +33,12 @@ export interface ControllerLog {
   readonly submit: (
     command: ClusterCommand,
     cause?: CauseOf,
-  ) => TaskEither<ClusterRejection | ControllerUnavailable, ControlPlane>
+  ) => Promise<E.Either<ClusterRejection | ControllerUnavailable, ControlPlane>>
   /** Like `submit`, for network commands. */
   readonly submitNetwork: (
     command: NetworkCommand,
     cause?: CauseOf,
-  ) => TaskEither<NetworkRejection | ControllerUnavailable, ControlPlane>
+  ) => Promise<E.Either<NetworkRejection | ControllerUnavailable, ControlPlane>>
   /**
    * The Region's time in microseconds since 1970: the machine's clock plus the offset from `clock forward`. It is never earlier than the
    * newest record: if the machine's clock is set back, the Region's time stands still until the clock catches up.
@@ -99,8 +98,8 @@ const logOver = (
   }
 
   return {
-    submit: (command, cause) => () => commit((plane) => decider.decide(inOrder(command), plane), cause),
-    submitNetwork: (command, cause) => () => commit((plane) => decideNetwork(inOrder(command), plane), cause),
+    submit: (command, cause) => commit((plane) => decider.decide(inOrder(command), plane), cause),
+    submitNetwork: (command, cause) => commit((plane) => decideNetwork(inOrder(command), plane), cause),
     causes: log.causes,
     now,
     moveTimeAhead: async (aheadMicros) => {
@@ -125,19 +124,20 @@ const logOver = (
   }
 }
 
-export const openControllerLog =
-  (env: LogEnv, options: LogOptions): TaskEither<ControllerOpenFailure, ControllerLog> =>
-  async () => {
-    const { create, logMacKey: macKey, settings } = options
-    const opened = await openStateLog(
-      { ...env, primitives: env.engine, create },
-      {
-        identity: CONTROLLER_LOG.name,
-        macKey,
-        fold: controllerFold,
-        now: env.clock.wallMicros,
-        retryMillis: settings.retryMillis,
-      },
-    )
-    return E.isLeft(opened) ? opened : E.right(logOver(env, options, opened.right))
-  }
+export const openControllerLog = async (
+  env: LogEnv,
+  options: LogOptions,
+): Promise<E.Either<ControllerOpenFailure, ControllerLog>> => {
+  const { create, logMacKey: macKey, settings } = options
+  const opened = await openStateLog(
+    { ...env, primitives: env.engine, create },
+    {
+      identity: CONTROLLER_LOG.name,
+      macKey,
+      fold: controllerFold,
+      now: env.clock.wallMicros,
+      retryMillis: settings.retryMillis,
+    },
+  )
+  return E.isLeft(opened) ? opened : E.right(logOver(env, options, opened.right))
+}

@@ -1,5 +1,4 @@
 import type { Either } from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '@hsmlab/domain'
 import type {
   BackupReference,
@@ -62,32 +61,32 @@ export interface Controller extends BackupRequests {
   readonly createCluster: (
     accountRegion: AccountRegion,
     request: CreateClusterRequest,
-  ) => TaskEither<ControllerRefusal, Cluster>
+  ) => Promise<Either<ControllerRefusal, Cluster>>
   /** Also returns the id of the new HSM. */
   readonly createHsm: (
     accountRegion: AccountRegion,
     request: CreateHsmRequest,
-  ) => TaskEither<ControllerRefusal, Readonly<{ cluster: Cluster; hsmId: HsmId }>>
+  ) => Promise<Either<ControllerRefusal, Readonly<{ cluster: Cluster; hsmId: HsmId }>>>
   /** Refuses wrong certificates before it changes the cluster. */
   readonly initializeCluster: (
     accountRegion: AccountRegion,
     request: InitializeClusterRequest,
-  ) => TaskEither<ControllerRefusal, Cluster>
+  ) => Promise<Either<ControllerRefusal, Cluster>>
   readonly deleteHsm: (
     accountRegion: AccountRegion,
     request: Readonly<{ clusterId: ClusterId; which: HsmReference }>,
-  ) => TaskEither<ControllerRefusal, Readonly<{ hsmId: HsmId }>>
+  ) => Promise<Either<ControllerRefusal, Readonly<{ hsmId: HsmId }>>>
   /** Starts to replace an HSM as AWS does for maintenance. `successorOf` finds the new HSM. */
-  readonly retireHsm: (clusterId: ClusterId, hsmId: HsmId) => TaskEither<ControllerRefusal, Cluster>
+  readonly retireHsm: (clusterId: ClusterId, hsmId: HsmId) => Promise<Either<ControllerRefusal, Cluster>>
   readonly deleteCluster: (
     accountRegion: AccountRegion,
     request: Readonly<{ clusterId: ClusterId }>,
-  ) => TaskEither<ControllerRefusal, Cluster>
+  ) => Promise<Either<ControllerRefusal, Cluster>>
   /** ModifyCluster with HsmType: replaces the cluster's HSMs by HSMs of this type, which may be the old type. */
   readonly changeHsmType: (
     accountRegion: AccountRegion,
     request: Readonly<{ clusterId: ClusterId; hsmType: string }>,
-  ) => TaskEither<ControllerRefusal, Cluster>
+  ) => Promise<Either<ControllerRefusal, Cluster>>
   /** Clusters of a Region as DescribeClusters lists them, oldest first. Deleted ones are included for a while. */
   readonly clusters: (accountRegion: AccountRegion) => ReadonlyArray<Cluster>
   readonly showsTransitions: boolean
@@ -102,7 +101,7 @@ export interface Controller extends BackupRequests {
   readonly changeNetwork: (
     accountRegion: AccountRegion,
     request: NetworkRequest,
-  ) => TaskEither<NetworkRejection | ControllerUnavailable, Networks>
+  ) => Promise<Either<NetworkRejection | ControllerUnavailable, Networks>>
 
   /** A view of this controller that records `cause` with every change that its requests make. */
   readonly causedBy: (cause: CauseOf) => Controller

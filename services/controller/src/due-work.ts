@@ -84,7 +84,7 @@ export const controllerDueWork = (
       const fact = decodeControlFact(payloadOf(record))
       const sentence = E.isRight(fact) ? sentenceOf(fact.right.event) : undefined
       if (sentence !== undefined) sentences.push(sentence)
-    })()
+    })
     if (E.isLeft(read)) sentences.push(LOG_UNREADABLE)
     return sentences
   }

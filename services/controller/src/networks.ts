@@ -85,7 +85,7 @@ export const controllerNetworks = (hsmNodes: Pick<HsmNodes, 'zones'>, log: Contr
       regions: () => [...new Set(hsmNodes.zones().map((zone) => zone.slice(0, -1)))].sort(),
       vpc: vpcIn,
       networks: (accountRegion) => networksOf(log.durable().plane, accountRegion),
-      changeNetwork: (accountRegion, request) => async () => {
+      changeNetwork: async (accountRegion, request) => {
         const { account, region } = accountRegion
         const defaultVpcs = accountRegionsIn(accountRegion, request).map(defaultOf)
         const submitted = await log.submitNetwork({
@@ -94,7 +94,7 @@ export const controllerNetworks = (hsmNodes: Pick<HsmNodes, 'zones'>, log: Contr
           region,
           at: log.now(),
           defaultVpcs,
-        })()
+        })
         return E.isLeft(submitted) ? submitted : E.right(networksOf(submitted.right, accountRegion))
       },
     },

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { BackupId } from '@hsmlab/domain'
 import {
@@ -193,7 +192,7 @@ const runController = (
     store: log.store,
     verifyBackups: async () => {
       const backups = storedBackups(log.durable().plane)
-      const damaged = await vault.verify(backups)()
+      const damaged = await vault.verify(backups)
       if (E.isLeft(damaged)) return E.left(vaultProblem(damaged.left))
       // A backup may have been deleted during the check.
       const needed = neededBackups(log.durable().plane)
@@ -234,17 +233,18 @@ const runController = (
  * Opens the controller on its log, resumes interrupted work, and serves `subjects.memberships` and `subjects.reach`. A second controller on
  * the same log gets `StoreLocked`. The head file detects a log that was replaced by an older copy.
  */
-export const openController =
-  (env: ControllerEnv, identity: ControllerIdentity): TaskEither<ControllerOpenFailure, Controller> =>
-  async () => {
-    const log = await openControllerLog(env, identity)()
-    if (E.isLeft(log)) return log
-    const { plane } = log.right.durable()
-    const [needed, known] = [neededBackups(plane), new Set(allBackups(plane).map(({ backupId }) => backupId))]
-    // An unknown backup is kept, because the log may be an older copy.
-    const kept = { has: (backupId: BackupId) => needed.has(backupId) || !known.has(backupId) }
-    const vault = await openVault(env.vault, env.engine, kept, readyBackups(plane))()
-    if (E.isRight(vault)) return E.right(runController(env, identity, log.right, vault.right))
-    await log.right.close()
-    return E.left({ _tag: 'VaultUnavailable', cause: vault.left })
-  }
+export const openController = async (
+  env: ControllerEnv,
+  identity: ControllerIdentity,
+): Promise<E.Either<ControllerOpenFailure, Controller>> => {
+  const log = await openControllerLog(env, identity)
+  if (E.isLeft(log)) return log
+  const { plane } = log.right.durable()
+  const [needed, known] = [neededBackups(plane), new Set(allBackups(plane).map(({ backupId }) => backupId))]
+  // An unknown backup is kept, because the log may be an older copy.
+  const kept = { has: (backupId: BackupId) => needed.has(backupId) || !known.has(backupId) }
+  const vault = await openVault(env.vault, env.engine, kept, readyBackups(plane))
+  if (E.isRight(vault)) return E.right(runController(env, identity, log.right, vault.right))
+  await log.right.close()
+  return E.left({ _tag: 'VaultUnavailable', cause: vault.left })
+}

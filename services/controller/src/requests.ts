@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import {
   backupArn,
   type BackupReference,
@@ -73,7 +72,7 @@ export const controllerRequests = (
     backupFor: () => StoredBackup | undefined,
   ): Promise<E.Either<ControllerRefusal, void>> => {
     const backup = E.isRight(log.probe(command)) ? backupFor() : undefined
-    const read = backup === undefined ? E.right(undefined) : await vault.get(backup)()
+    const read = backup === undefined ? E.right(undefined) : await vault.get(backup)
     if (E.isRight(read)) return E.right(undefined)
     return E.left(read.left._tag === 'BackupDamaged' ? read.left : { _tag: 'ControllerUnavailable' })
   }
@@ -100,15 +99,15 @@ export const controllerRequests = (
 
   /** Submits a command with random ids, and retries with new ones if an id or lane is already in use. */
   const submitDrawn = async (draw: () => ClusterCommand) => {
-    let submitted = await log.submit(draw())()
+    let submitted = await log.submit(draw())
     for (let i = 1; i < DRAWS_MAX && E.isLeft(submitted) && isDrawnBefore(submitted.left); i++) {
-      submitted = await log.submit(draw())()
+      submitted = await log.submit(draw())
     }
     return submitted
   }
 
   return {
-    createCluster: (accountRegion, request) => async () => {
+    createCluster: async (accountRegion, request) => {
       const vpc = vpcOf(accountRegion, request.subnetIds)
       if (E.isLeft(vpc)) return vpc
       const zones = vpc.right.subnets.filter(({ subnetId }) => request.subnetIds.includes(subnetId))
@@ -141,68 +140,65 @@ export const controllerRequests = (
       invariant(clusterId !== undefined, 'an id was drawn')
       return E.isLeft(submitted) ? submitted : E.right(clusterIn(submitted.right, clusterId))
     },
-    createHsm:
-      (accountRegion, { clusterId, availabilityZone, ipAddress }) =>
-      async () => {
-        let hsmId: HsmId | undefined
-        const draw = (): ClusterCommand => ({
-          type: 'CreateHsm',
-          at: log.now(),
-          ...accountRegion,
-          clusterId,
-          hsmId: (hsmId = drawHsmId(random)),
-          eniId: drawEniId(random),
-          lane: drawLane(random),
-          availabilityZone,
-          ipAddress,
-        })
-        const command = draw()
-        const proven = await proveBackup(command, () => beginningOf(clusterId))
-        if (E.isLeft(proven)) return proven
-        const probed = log.probe(command)
-        if (E.isLeft(probed) && !isDrawnBefore(probed.left)) return probed
-        const ready = await hsmNodes.have(availabilityZone)
-        if (E.isLeft(ready)) return ready
-        const submitted = await submitDrawn(draw)
-        invariant(hsmId !== undefined, 'an id was drawn')
-        return E.isLeft(submitted) ? submitted : E.right({ cluster: clusterIn(submitted.right, clusterId), hsmId })
-      },
-    initializeCluster:
-      (accountRegion, { clusterId, signedCert, trustAnchor }): TaskEither<ControllerRefusal, Cluster> =>
-      async () => {
-        const at = log.now()
-        const command = {
-          type: 'InitializeCluster',
-          at,
-          ...accountRegion,
-          clusterId,
-          certificate: signedCert,
-          trustAnchor,
-        } as const
-        const probed = log.probe(command)
-        if (E.isLeft(probed)) return probed
-        const csr = clusterIn(log.speculative(), clusterId).identity?.certificates.clusterCsr ?? ''
-        const verified = certificates.verifyClusterCertificate(signedCert, trustAnchor, csr, clock.wallMicros())
-        if (E.isLeft(verified)) return verified
-        const submitted = await log.submit(command)()
-        return E.isLeft(submitted) ? submitted : E.right(clusterIn(submitted.right, clusterId))
-      },
-    deleteHsm:
-      (accountRegion, { clusterId, which }) =>
-      async () => {
-        const submitted = await log.submit({
-          type: 'DeleteHsm',
-          at: log.now(),
-          ...accountRegion,
-          clusterId,
-          which,
-        })()
-        if (E.isLeft(submitted)) return submitted
-        const hsmId = hsmMatching(clusterIn(submitted.right, clusterId), which)
-        invariant(hsmId !== undefined, 'an HSM stays on the log while it is being deleted')
-        return E.right({ hsmId })
-      },
-    retireHsm: (clusterId, hsmId) => async () => {
+    createHsm: async (accountRegion, { clusterId, availabilityZone, ipAddress }) => {
+      let hsmId: HsmId | undefined
+      const draw = (): ClusterCommand => ({
+        type: 'CreateHsm',
+        at: log.now(),
+        ...accountRegion,
+        clusterId,
+        hsmId: (hsmId = drawHsmId(random)),
+        eniId: drawEniId(random),
+        lane: drawLane(random),
+        availabilityZone,
+        ipAddress,
+      })
+      const command = draw()
+      const proven = await proveBackup(command, () => beginningOf(clusterId))
+      if (E.isLeft(proven)) return proven
+      const probed = log.probe(command)
+      if (E.isLeft(probed) && !isDrawnBefore(probed.left)) return probed
+      const ready = await hsmNodes.have(availabilityZone)
+      if (E.isLeft(ready)) return ready
+      const submitted = await submitDrawn(draw)
+      invariant(hsmId !== undefined, 'an id was drawn')
+      return E.isLeft(submitted) ? submitted : E.right({ cluster: clusterIn(submitted.right, clusterId), hsmId })
+    },
+    initializeCluster: async (
+      accountRegion,
+      { clusterId, signedCert, trustAnchor },
+    ): Promise<E.Either<ControllerRefusal, Cluster>> => {
+      const at = log.now()
+      const command = {
+        type: 'InitializeCluster',
+        at,
+        ...accountRegion,
+        clusterId,
+        certificate: signedCert,
+        trustAnchor,
+      } as const
+      const probed = log.probe(command)
+      if (E.isLeft(probed)) return probed
+      const csr = clusterIn(log.speculative(), clusterId).identity?.certificates.clusterCsr ?? ''
+      const verified = certificates.verifyClusterCertificate(signedCert, trustAnchor, csr, clock.wallMicros())
+      if (E.isLeft(verified)) return verified
+      const submitted = await log.submit(command)
+      return E.isLeft(submitted) ? submitted : E.right(clusterIn(submitted.right, clusterId))
+    },
+    deleteHsm: async (accountRegion, { clusterId, which }) => {
+      const submitted = await log.submit({
+        type: 'DeleteHsm',
+        at: log.now(),
+        ...accountRegion,
+        clusterId,
+        which,
+      })
+      if (E.isLeft(submitted)) return submitted
+      const hsmId = hsmMatching(clusterIn(submitted.right, clusterId), which)
+      invariant(hsmId !== undefined, 'an HSM stays on the log while it is being deleted')
+      return E.right({ hsmId })
+    },
+    retireHsm: async (clusterId, hsmId) => {
       const submitted = await submitDrawn(() => ({
         type: 'RetireHsm',
         at: log.now(),
@@ -214,28 +210,24 @@ export const controllerRequests = (
       }))
       return E.isLeft(submitted) ? submitted : E.right(clusterIn(submitted.right, clusterId))
     },
-    deleteCluster:
-      (accountRegion, { clusterId }) =>
-      async () => {
-        const submitted = await log.submit({
-          type: 'DeleteCluster',
-          at: log.now(),
-          ...accountRegion,
-          clusterId,
-        })()
-        return E.isLeft(submitted) ? submitted : E.right(clusterIn(submitted.right, clusterId))
-      },
-    changeHsmType:
-      (accountRegion, { clusterId, hsmType }) =>
-      async () => {
-        const hsms = Object.values(log.speculative().clusters[clusterId]?.hsms ?? {})
-        const isInUse = hsms.some(({ hsmId }) => (sight(hsmId).description?.served ?? 0) > 0)
-        const at = log.now()
-        const command = { type: 'ChangeHsmType', at, ...accountRegion, clusterId, hsmType, isInUse } as const
-        const proven = await proveBackup(command, () => rollbackBackupOf(clusterId, hsmType))
-        if (E.isLeft(proven)) return proven
-        const submitted = await log.submit(command)()
-        return E.isLeft(submitted) ? submitted : E.right(clusterIn(submitted.right, clusterId))
-      },
+    deleteCluster: async (accountRegion, { clusterId }) => {
+      const submitted = await log.submit({
+        type: 'DeleteCluster',
+        at: log.now(),
+        ...accountRegion,
+        clusterId,
+      })
+      return E.isLeft(submitted) ? submitted : E.right(clusterIn(submitted.right, clusterId))
+    },
+    changeHsmType: async (accountRegion, { clusterId, hsmType }) => {
+      const hsms = Object.values(log.speculative().clusters[clusterId]?.hsms ?? {})
+      const isInUse = hsms.some(({ hsmId }) => (sight(hsmId).description?.served ?? 0) > 0)
+      const at = log.now()
+      const command = { type: 'ChangeHsmType', at, ...accountRegion, clusterId, hsmType, isInUse } as const
+      const proven = await proveBackup(command, () => rollbackBackupOf(clusterId, hsmType))
+      if (E.isLeft(proven)) return proven
+      const submitted = await log.submit(command)
+      return E.isLeft(submitted) ? submitted : E.right(clusterIn(submitted.right, clusterId))
+    },
   }
 }

@@ -21,7 +21,7 @@ export type StepTools = Readonly<{
 }>
 
 export const submit = async (tools: StepTools, report: ClusterReport): Promise<StepOutcome> => {
-  const submitted = await tools.log.submit(report)()
+  const submitted = await tools.log.submit(report)
   return E.isRight(submitted) ? 'done' : 'later'
 }
 

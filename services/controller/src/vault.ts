@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { type Tagged, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import type { CryptoEngine } from '@hsmlab/crypto'
 import type { BackupDigest } from '@hsmlab/domain/cluster'
@@ -16,15 +15,15 @@ export type VaultFailure =
 /** Stores backups, encrypted by the HSMs. `get` checks them against the digest on the controller's log. */
 export interface Vault {
   /** Returns when the backup is durable. */
-  readonly put: (backupId: BackupId, bytes: Uint8Array) => TaskEither<VaultFailure, void>
+  readonly put: (backupId: BackupId, bytes: Uint8Array) => Promise<E.Either<VaultFailure, void>>
   /** Fails while a backup as large as the last refused one still cannot be stored. Writes nothing if the last `put` succeeded. */
-  readonly checkWritable: TaskEither<VaultFailure, void>
+  readonly checkWritable: () => Promise<E.Either<VaultFailure, void>>
   /** Whether the last write found the disk full. */
   readonly isFull: () => boolean
-  readonly get: (backup: BackupDigest) => TaskEither<VaultFailure, Uint8Array>
+  readonly get: (backup: BackupDigest) => Promise<E.Either<VaultFailure, Uint8Array>>
   /** Reads the backups, and returns those that are missing or altered. */
-  readonly verify: (backups: ReadonlyArray<BackupDigest>) => TaskEither<VaultFailure, ReadonlyArray<BackupId>>
-  readonly remove: (backupId: BackupId) => TaskEither<VaultFailure, void>
+  readonly verify: (backups: ReadonlyArray<BackupDigest>) => Promise<E.Either<VaultFailure, ReadonlyArray<BackupId>>>
+  readonly remove: (backupId: BackupId) => Promise<E.Either<VaultFailure, void>>
   /** The backups that were missing or altered when the vault was opened. */
   readonly damaged: ReadonlySet<BackupId>
   readonly close: () => Promise<void>
@@ -61,9 +60,9 @@ const removePieces = async (
     for (const { key } of entries) {
       if (isUnwanted((utf8Text(key)?.split(SEPARATOR)[0] ?? '') as BackupId)) strays.push(key.slice())
     }
-  })()
+  })
   if (E.isLeft(seen) || strays.length === 0) return seen
-  return await store.batch(strays.map((key) => ({ type: 'del', key })))()
+  return await store.batch(strays.map((key) => ({ type: 'del', key })))
 }
 
 /** Hashes a backup piece by piece, and passes each piece to `visit`. No step handles the whole backup. */
@@ -81,7 +80,7 @@ const checkBackup = async (
       if (length + value.length <= size) visit?.(value, length)
       length += value.length
     }
-  })()
+  })
   if (E.isLeft(read)) return read
   return length === size && toBase64(hash.digest()) === digest ? read : E.left({ _tag: 'BackupDamaged', backupId })
 }
@@ -124,82 +123,80 @@ export const vaultProblem = ({ _tag: code }: VaultFailure): Problem => ({
  * Opens the vault, and removes all backups but the `kept` ones: the controller may have died while it stored or deleted
  * a backup. It verifies the `ready` ones.
  */
-export const openVault =
-  (
-    disk: Disk,
-    hashes: Hashes,
-    kept: Pick<ReadonlySet<BackupId>, 'has'>,
-    ready: ReadonlyArray<BackupDigest> = [],
-  ): TaskEither<StoreFailure, Vault> =>
-  async () => {
-    const opened = await disk.open(true)()
-    if (E.isLeft(opened)) return opened
-    const swept = await removePieces(opened.right, EVERYTHING, (backupId) => !kept.has(backupId))
-    if (E.isLeft(swept)) {
-      // The caller gets the first failure, even if closing fails too.
-      void (await opened.right.close()())
-      return swept
-    }
-    let store: KeyValueStore | undefined = opened.right
-
-    /** Closes the store after a failure, because its content is unknown then. The next use opens it again. */
-    const withStore = async <A>(use: (store: KeyValueStore) => Promise<E.Either<VaultFailure, A>>) => {
-      if (store === undefined) {
-        const again = await disk.open(true)()
-        if (E.isLeft(again)) return again
-        store = again.right
-      }
-      const used = await use(store)
-      if (E.isLeft(used) && used.left._tag !== 'BackupDamaged') {
-        // The caller gets the first failure, even if closing fails too.
-        void (await store.close()())
-        store = undefined
-      }
-      return used
-    }
-
-    const put = async (store: KeyValueStore, backupId: BackupId, bytes: Uint8Array) => {
-      for (let index = 0; index * PIECE_BYTES < bytes.length; index++) {
-        const value = bytes.subarray(index * PIECE_BYTES, (index + 1) * PIECE_BYTES)
-        const written = await store.batch([{ type: 'put', key: pieceKey(backupId, index), value }])()
-        if (E.isLeft(written)) return written
-      }
-      return E.right(undefined)
-    }
-
-    /** Needs as much space as a backup of `size` bytes, and leaves no entry. */
-    const probe = (store: KeyValueStore, size: number) =>
-      store.batch([
-        { type: 'put', key: PROBE_KEY, value: new Uint8Array(size) },
-        { type: 'del', key: PROBE_KEY },
-      ])()
-
-    let refused: Readonly<{ size: number; failure: VaultFailure }> | undefined
-    const write = async (
-      size: number,
-      use: (store: KeyValueStore, size: number) => Promise<E.Either<VaultFailure, void>>,
-    ) => {
-      const written = await withStore((open) => use(open, size))
-      refused = E.isLeft(written) ? { size, failure: written.left } : undefined
-      return written
-    }
-
-    const damaged = new Set<BackupId>()
-    for (const backup of ready) {
-      const read = await checkBackup(opened.right, hashes, backup)
-      if (E.isLeft(read) && read.left._tag === 'BackupDamaged') damaged.add(backup.backupId)
-    }
-
-    return E.right({
-      damaged,
-      put: (backupId, bytes) => () => write(bytes.length, (open) => put(open, backupId, bytes)),
-      checkWritable: async () => (refused === undefined ? E.right(undefined) : write(refused.size, probe)),
-      isFull: () => refused?.failure._tag === 'StoreFull',
-      get: (backup) => () => withStore((open) => readBackup(open, hashes, backup)),
-      // A failed check leaves the store open, because a backup may be in progress.
-      verify: (backups) => async () =>
-        E.flatten(await withStore(async (open) => E.right(await damagedBackups(open, hashes, backups)))),
-      remove: (backupId) => () => withStore((open) => removePieces(open, piecesOf(backupId), () => true)),
-      close: async () => void (await store?.close()()),
-    })
+export const openVault = async (
+  disk: Disk,
+  hashes: Hashes,
+  kept: Pick<ReadonlySet<BackupId>, 'has'>,
+  ready: ReadonlyArray<BackupDigest> = [],
+): Promise<E.Either<StoreFailure, Vault>> => {
+  const opened = await disk.open(true)
+  if (E.isLeft(opened)) return opened
+  const swept = await removePieces(opened.right, EVERYTHING, (backupId) => !kept.has(backupId))
+  if (E.isLeft(swept)) {
+    // The caller gets the first failure, even if closing fails too.
+    void (await opened.right.close())
+    return swept
   }
+  let store: KeyValueStore | undefined = opened.right
+
+  /** Closes the store after a failure, because its content is unknown then. The next use opens it again. */
+  const withStore = async <A>(use: (store: KeyValueStore) => Promise<E.Either<VaultFailure, A>>) => {
+    if (store === undefined) {
+      const again = await disk.open(true)
+      if (E.isLeft(again)) return again
+      store = again.right
+    }
+    const used = await use(store)
+    if (E.isLeft(used) && used.left._tag !== 'BackupDamaged') {
+      // The caller gets the first failure, even if closing fails too.
+      void (await store.close())
+      store = undefined
+    }
+    return used
+  }
+
+  const put = async (store: KeyValueStore, backupId: BackupId, bytes: Uint8Array) => {
+    for (let index = 0; index * PIECE_BYTES < bytes.length; index++) {
+      const value = bytes.subarray(index * PIECE_BYTES, (index + 1) * PIECE_BYTES)
+      const written = await store.batch([{ type: 'put', key: pieceKey(backupId, index), value }])
+      if (E.isLeft(written)) return written
+    }
+    return E.right(undefined)
+  }
+
+  /** Needs as much space as a backup of `size` bytes, and leaves no entry. */
+  const probe = (store: KeyValueStore, size: number) =>
+    store.batch([
+      { type: 'put', key: PROBE_KEY, value: new Uint8Array(size) },
+      { type: 'del', key: PROBE_KEY },
+    ])
+
+  let refused: Readonly<{ size: number; failure: VaultFailure }> | undefined
+  const write = async (
+    size: number,
+    use: (store: KeyValueStore, size: number) => Promise<E.Either<VaultFailure, void>>,
+  ) => {
+    const written = await withStore((open) => use(open, size))
+    refused = E.isLeft(written) ? { size, failure: written.left } : undefined
+    return written
+  }
+
+  const damaged = new Set<BackupId>()
+  for (const backup of ready) {
+    const read = await checkBackup(opened.right, hashes, backup)
+    if (E.isLeft(read) && read.left._tag === 'BackupDamaged') damaged.add(backup.backupId)
+  }
+
+  return E.right({
+    damaged,
+    put: (backupId, bytes) => write(bytes.length, (open) => put(open, backupId, bytes)),
+    checkWritable: async () => (refused === undefined ? E.right(undefined) : write(refused.size, probe)),
+    isFull: () => refused?.failure._tag === 'StoreFull',
+    get: (backup) => withStore((open) => readBackup(open, hashes, backup)),
+    // A failed check leaves the store open, because a backup may be in progress.
+    verify: async (backups) =>
+      E.flatten(await withStore(async (open) => E.right(await damagedBackups(open, hashes, backups)))),
+    remove: (backupId) => withStore((open) => removePieces(open, piecesOf(backupId), () => true)),
+    close: async () => void (await store?.close()),
+  })
+}

@@ -85,7 +85,7 @@ export const watchHsmNodes = (
    * other forever.
    */
   const overtake = async (clusterId: ClusterId, version: number): Promise<void> => {
-    const submitted = await log.submit({ type: 'ReportNewerMembership', at: log.now(), clusterId, version })()
+    const submitted = await log.submit({ type: 'ReportNewerMembership', at: log.now(), clusterId, version })
     if (E.isRight(submitted)) overtaken.add(clusterId)
   }
 
@@ -100,7 +100,7 @@ export const watchHsmNodes = (
           await overtake(cluster.clusterId, membershipVersion)
         const reports = reportsOn(cluster, hsm, sightings.of(hsm.hsmId), settings, log.now())
         // A report that is refused or not stored is derived again at the next poll.
-        for (const each of reports) void (await log.submit(each)())
+        for (const each of reports) void (await log.submit(each))
       }
     }
   }

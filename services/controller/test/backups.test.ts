@@ -21,7 +21,7 @@ const clone = (lab: VirtualLab, backupId: BackupId) =>
     mode: 'FIPS',
     subnetIds: subnetIds(lab),
     source: { backupId },
-  })()
+  })
 
 test('a cluster from a backup is ACTIVE without HSMs, and its first HSM gets the content of the backup', async (t) => {
   const lab = await virtualLab()
@@ -39,14 +39,14 @@ test('a cluster from a backup is ACTIVE without HSMs, and its first HSM gets the
 test("a request that needs a damaged backup is refused with the backup's id, and changes nothing", async (t) => {
   const lab = await virtualLab()
   const { clusterId, first } = await activeCluster(lab)
-  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: first } })())
+  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: first } }))
   await lab.until(() => Object.keys(lab.cluster(clusterId).hsms).length === 0)
   const backupId = newestOf(lab, clusterId)
   await harm(lab, backupId)
   const { position } = lab.controller().state()
   const refused = E.left({ _tag: 'BackupDamaged' as const, backupId })
   t.deepEqual(await clone(lab, backupId), refused)
-  const comingBack = await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneA })()
+  const comingBack = await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneA })
   t.deepEqual(comingBack, refused)
   t.is(lab.controller().state().position, position)
   await lab.close()
@@ -57,10 +57,10 @@ test('a copy in another Region survives the deletion of its source', async (t) =
   const { clusterId } = await activeCluster(lab)
   const backupId = newestOf(lab, clusterId)
   const request = { backupId, destinationRegion: elsewhere.region }
-  const copy = right(await lab.controller().copyBackupToRegion(LAB_REGION, request)())
+  const copy = right(await lab.controller().copyBackupToRegion(LAB_REGION, request))
   t.is(copy.state, 'CREATE_IN_PROGRESS')
   await lab.until(() => backupIn(lab, copy.backupId)?.state === 'READY')
-  right(await lab.controller().deleteBackup(LAB_REGION, { backupId })())
+  right(await lab.controller().deleteBackup(LAB_REGION, { backupId }))
   await lab.until(() => backupIn(lab, backupId)?.state === 'DELETED')
   t.deepEqual(
     lab
@@ -71,7 +71,7 @@ test('a copy in another Region survives the deletion of its source', async (t) =
   )
   // The vault has only the copy.
   const again = { backupId: copy.backupId, destinationRegion: LAB_REGION.region }
-  const back = right(await lab.controller().copyBackupToRegion(elsewhere, again)())
+  const back = right(await lab.controller().copyBackupToRegion(elsewhere, again))
   await lab.until(() => backupIn(lab, back.backupId)?.state === 'READY')
   await lab.close()
 })
@@ -82,7 +82,7 @@ test('a copy of a damaged backup is deleted', async (t) => {
   const backupId = newestOf(lab, clusterId)
   await harm(lab, backupId)
   const request = { backupId, destinationRegion: elsewhere.region }
-  const copy = right(await lab.controller().copyBackupToRegion(LAB_REGION, request)())
+  const copy = right(await lab.controller().copyBackupToRegion(LAB_REGION, request))
   await lab.until(() => backupIn(lab, copy.backupId)?.state === 'DELETED')
   t.is(backupIn(lab, backupId)?.state, 'READY')
   await lab.close()
@@ -91,11 +91,11 @@ test('a copy of a damaged backup is deleted', async (t) => {
 test('backups are made daily, expire, and leave the vault seven days later, across restarts', async (t) => {
   const lab = await virtualLab({ settings: { backupDayMillis: DAY_MILLIS } })
   const { clusterId } = await activeCluster(lab)
-  right(await lab.controller().modifyBackupRetention(LAB_REGION, { clusterId, backupRetentionDays: 7 })())
+  right(await lab.controller().modifyBackupRetention(LAB_REGION, { clusterId, backupRetentionDays: 7 }))
   const first = newestOf(lab, clusterId)
   await lab.until(() => lab.cluster(clusterId).backups.length === 3)
   const kept = lab.cluster(clusterId).backups[1]?.backupId ?? first
-  right(await lab.controller().modifyBackupAttributes(LAB_REGION, { backupId: kept, neverExpires: true })())
+  right(await lab.controller().modifyBackupAttributes(LAB_REGION, { backupId: kept, neverExpires: true }))
   await lab.close()
   await lab.open()
   await lab.until(() => backupIn(lab, first)?.state === 'PENDING_DELETION')
@@ -104,13 +104,13 @@ test('backups are made daily, expire, and leave the vault seven days later, acro
   await lab.until(() => backupIn(lab, first)?.state === 'DELETED')
   t.is(backupIn(lab, kept)?.state, 'READY')
   await lab.close()
-  const store = right(await lab.vault.open(false)())
+  const store = right(await lab.vault.open(false))
   const seen = new Set<string>()
   const everything = { from: new Uint8Array(0), to: Uint8Array.of(0xff) }
   right(
     await store.iterate(everything, (entries) => {
       for (const { key } of entries) seen.add(Buffer.from(key).toString().split('/')[0] ?? '')
-    })(),
+    }),
   )
   t.true(seen.has(kept))
   t.false(seen.has(first))
@@ -119,8 +119,8 @@ test('backups are made daily, expire, and leave the vault seven days later, acro
 test('a cluster without HSMs keeps its last backup indefinitely', async (t) => {
   const lab = await virtualLab({ settings: { backupDayMillis: 10 } })
   const { clusterId, first } = await activeCluster(lab)
-  right(await lab.controller().modifyBackupRetention(LAB_REGION, { clusterId, backupRetentionDays: 7 })())
-  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: first } })())
+  right(await lab.controller().modifyBackupRetention(LAB_REGION, { clusterId, backupRetentionDays: 7 }))
+  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: first } }))
   await lab.until(() => Object.keys(lab.cluster(clusterId).hsms).length === 0)
   await lab.clock.advance(60_000)
   const ready = lab.cluster(clusterId).backups.filter(({ state }) => state === 'READY')
@@ -143,7 +143,7 @@ test('backups that AWS RAM shares are listed for the accounts that they are shar
     principals: [consumer.account],
     tags: [],
   } as const
-  right(await lab.controller().changeNetwork(LAB_REGION, share)())
+  right(await lab.controller().changeNetwork(LAB_REGION, share))
   t.is(lab.controller().backups(consumer, 'shared')[0]?.backupId, backupId)
   t.deepEqual(lab.controller().backups(consumer, 'own'), [])
   await lab.close()

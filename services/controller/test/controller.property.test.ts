@@ -24,16 +24,16 @@ const perform = async (
 ) => {
   const hsm = hsmsOf(lab.cluster(clusterId))[act.index ?? 0]
   if (act.what === 'create' && act.zone !== undefined) {
-    await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: act.zone })()
+    await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: act.zone })
   }
   if (act.what === 'delete' && hsm !== undefined) {
-    await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: hsm.hsmId } })()
+    await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: hsm.hsmId } })
   }
   if (act.what === 'zeroize' && hsm !== undefined) {
     const scripted = lab.hsmNode(hsm.place.availabilityZone).hsms.get(hsm.hsmId)
     if (scripted !== undefined) scripted.condition = 'zeroized'
   }
-  if (act.what === 'retire' && hsm !== undefined) await lab.controller().retireHsm(clusterId, hsm.hsmId)()
+  if (act.what === 'retire' && hsm !== undefined) await lab.controller().retireHsm(clusterId, hsm.hsmId)
   if (act.what === 'slow-join' || act.what === 'backup') lab.controller().setFaults([{ fault: act.what }])
   if (act.what === 'heal') lab.controller().setFaults([])
   if (act.what === 'down' && act.zone !== undefined) lab.hsmNode(act.zone).down()

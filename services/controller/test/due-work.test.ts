@@ -26,7 +26,7 @@ const timesOnLog = async (lab: VirtualLab): Promise<ReadonlyArray<number>> => {
     const fact = decodeControlFact(payloadOf(record))
     if (E.isRight(fact)) times.push(fact.right.at)
   })
-  right(await read())
+  right(await read)
   return times
 }
 
@@ -35,7 +35,7 @@ const isInOrder = (times: ReadonlyArray<number>): boolean => times.every((at, i)
 test('moving the clock forward creates, expires and deletes backups on schedule', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
-  right(await lab.controller().modifyBackupRetention(LAB_REGION, { clusterId, backupRetentionDays: 7 })())
+  right(await lab.controller().modifyBackupRetention(LAB_REGION, { clusterId, backupRetentionDays: 7 }))
   const { dueWork } = lab.controller()
   const start = dueWork.now()
   const work: string[] = []
@@ -64,7 +64,7 @@ test('moving the clock forward creates, expires and deletes backups on schedule'
 test('moving the clock forward completes delayed state transitions', async (t) => {
   const lab = await virtualLab({ settings: REAL_TIME_CONTROLLER_SETTINGS })
   const request = { hsmType: 'hsm2m.medium', mode: 'FIPS', subnetIds: subnetIds(lab) } as const
-  const { clusterId, since } = right(await lab.controller().createCluster(LAB_REGION, request)())
+  const { clusterId, since } = right(await lab.controller().createCluster(LAB_REGION, request))
   const due = lab.controller().dueWork.nextDue() ?? 0
   t.is(due, since + 60_000_000)
   t.deepEqual(await forwardTo(lab, due), [`${clusterId} was created.`])
@@ -75,7 +75,7 @@ test('moving the clock forward completes delayed state transitions', async (t) =
 test('a running HSM type change completes before the clock moves', async (t) => {
   const lab = await virtualLab({ settings: { limits: { ...DEFAULT_LIMITS, allowsRetiredTypes: true } } })
   const { clusterId } = await activeCluster(lab, 'hsm1.medium')
-  right(await lab.controller().changeHsmType(LAB_REGION, { clusterId, hsmType: 'hsm2m.medium' })())
+  right(await lab.controller().changeHsmType(LAB_REGION, { clusterId, hsmType: 'hsm2m.medium' }))
   await forwardTo(lab, lab.controller().dueWork.now() + DAY_MICROS)
   t.like(lab.cluster(clusterId), { hsmType: 'hsm2m.medium', phase: 'ACTIVE' })
   t.is(lab.cluster(clusterId).typeChange?.underWay, undefined)
@@ -93,7 +93,7 @@ test("the Region's time survives a restart", async (t) => {
   t.true(lab.controller().dueWork.now() >= goal)
   await lab.clock.advance(1000)
   t.true(lab.controller().dueWork.now() >= goal + 1_000_000, 'the time goes on')
-  right(await lab.controller().deleteCluster(LAB_REGION, { clusterId })())
+  right(await lab.controller().deleteCluster(LAB_REGION, { clusterId }))
   t.true(lab.cluster(clusterId).since >= goal)
   await lab.close()
 })

@@ -45,10 +45,10 @@ const CAUSES: ReadonlyArray<readonly [string, Fault, RegExp]> = [
 ]
 
 const begin = async (lab: VirtualLab, clusterId: ClusterId): Promise<HsmId> =>
-  right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })()).hsmId
+  right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })).hsmId
 
 const remove = async (lab: VirtualLab, clusterId: ClusterId, hsmId: HsmId): Promise<void> => {
-  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: hsmId } })())
+  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: hsmId } }))
   await lab.clock.advance(1000)
 }
 

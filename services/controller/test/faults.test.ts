@@ -22,7 +22,7 @@ import {
 
 test('a second controller on the same log is refused by its lock', async (t) => {
   const lab = await virtualLab()
-  const second = await openController({ ...lab.env, certificates: scriptedCertificates }, lab.identity)()
+  const second = await openController({ ...lab.env, certificates: scriptedCertificates }, lab.identity)
   t.is(E.isLeft(second) ? second.left._tag : 'opened', 'StoreLocked')
   await lab.close()
 })
@@ -30,7 +30,7 @@ test('a second controller on the same log is refused by its lock', async (t) => 
 test('a restarted controller has all acknowledged changes, and finishes interrupted work', async (t) => {
   const lab = await virtualLab()
   const clusterId = await createCluster(lab)
-  const { hsmId } = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneA })())
+  const { hsmId } = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneA }))
   await lab.close()
   await lab.open()
   t.is(lab.cluster(clusterId).hsms[hsmId]?.state, 'CREATE_IN_PROGRESS')
@@ -42,7 +42,7 @@ test('a missing hsm-node delays the creation of an HSM', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   lab.hsmNode(zoneB).down()
-  const { hsmId } = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })())
+  const { hsmId } = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB }))
   await lab.clock.advance(30_000)
   t.is(lab.cluster(clusterId).hsms[hsmId]?.state, 'CREATE_IN_PROGRESS')
   lab.hsmNode(zoneB).up()
@@ -140,7 +140,7 @@ test('an HSM that is zeroized before it has joined is replaced too, and does not
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   const create = (availabilityZone: typeof zoneA) =>
-    lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone })()
+    lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone })
   const { hsmId: broken } = right(await create(zoneB))
   const { hsmId: next } = right(await create(zoneC))
   const { hsms } = lab.hsmNode(zoneB)
@@ -167,7 +167,7 @@ test('an HSM is deleted while its zone is down, and its storage is cleared when 
   const { clusterId } = await activeCluster(lab)
   const second = await createHsm(lab, clusterId, zoneB)
   lab.hsmNode(zoneB).down()
-  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: second } })())
+  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: second } }))
   await lab.clock.advance(10_000)
   t.is(lab.cluster(clusterId).hsms[second]?.state, 'DELETE_IN_PROGRESS')
   await lab.clock.advance(60_000)
@@ -200,7 +200,7 @@ test('deleting the last HSM waits while it is unresponsive, because no other HSM
   const lab = await virtualLab()
   const { clusterId, first } = await activeCluster(lab)
   lab.hsmNode(zoneA).down()
-  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: first } })())
+  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: first } }))
   await lab.clock.advance(45_000)
   t.is(lab.cluster(clusterId).hsms[first]?.state, 'DELETE_IN_PROGRESS')
   lab.hsmNode(zoneA).up()
@@ -212,15 +212,15 @@ test('deleting the last HSM waits while it is unresponsive, because no other HSM
 test('a backup that is not on the log is kept, because the log may be an older copy', async (t) => {
   const lab = await virtualLab()
   await lab.close()
-  const store = right(await lab.vault.open(false)())
+  const store = right(await lab.vault.open(false))
   const key = Buffer.from('backup-zzzzzzzzzzz/00000000')
-  right(await store.batch([{ type: 'put', key, value: Uint8Array.of(1) }])())
-  right(await store.close()())
+  right(await store.batch([{ type: 'put', key, value: Uint8Array.of(1) }]))
+  right(await store.close())
   await lab.open()
   await lab.close()
-  const again = right(await lab.vault.open(false)())
-  t.deepEqual([...(right(await again.get(key)()) ?? [])], [1])
-  right(await again.close()())
+  const again = right(await lab.vault.open(false))
+  t.deepEqual([...(right(await again.get(key)) ?? [])], [1])
+  right(await again.close())
 })
 
 test('after a failed write the log is reopened, and no acknowledged change is lost', async (t) => {
@@ -229,7 +229,7 @@ test('after a failed write the log is reopened, and no acknowledged change is lo
   const { clusterId } = await activeCluster(lab)
   isFull = true
   const request = { clusterId, availabilityZone: zoneB }
-  const refused = await lab.controller().createHsm(LAB_REGION, request)()
+  const refused = await lab.controller().createHsm(LAB_REGION, request)
   t.deepEqual(refused, E.left({ _tag: 'ControllerUnavailable' as const }))
   await lab.clock.advance(1000)
   t.is(lab.cluster(clusterId).phase, 'ACTIVE')
@@ -244,7 +244,7 @@ test('after a failed write the log is reopened, and no acknowledged change is lo
 const payloads = async (lab: VirtualLab): Promise<ReadonlyArray<Uint8Array>> => {
   const found: Uint8Array[] = []
   const { store, state } = lab.controller()
-  right(await store.read(0, state().position, (_, record) => void found.push(payloadOf(record).slice()))())
+  right(await store.read(0, state().position, (_, record) => void found.push(payloadOf(record).slice())))
   return found
 }
 
@@ -283,7 +283,7 @@ testProp(
   async (t, deaths, seed) => {
     const lab = await virtualLab({}, seed)
     const clusterId = await createCluster(lab)
-    const { hsmId } = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneA })())
+    const { hsmId } = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneA }))
     const die = async (after: number): Promise<void> => {
       for (let step = 0; step < after; step++) await lab.clock.advanceToNext()
       await lab.close()
@@ -291,12 +291,12 @@ testProp(
     }
     for (const after of deaths) await die(after)
     await lab.until(() => lab.cluster(clusterId).hsms[hsmId]?.state === 'ACTIVE')
-    right(await lab.controller().initializeCluster(LAB_REGION, { clusterId, signedCert: 'cert', trustAnchor: 'ca' })())
+    right(await lab.controller().initializeCluster(LAB_REGION, { clusterId, signedCert: 'cert', trustAnchor: 'ca' }))
     for (const after of deaths) await die(after)
     await lab.until(() => lab.cluster(clusterId).phase === 'INITIALIZED')
     lab.hsmNode(zoneA).activate(hsmId)
     await lab.until(() => lab.cluster(clusterId).phase === 'ACTIVE')
-    const second = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })())
+    const second = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB }))
     for (const after of deaths) await die(after)
     await lab.until(() => hsmsOf(lab.cluster(clusterId)).every(({ state }) => state === 'ACTIVE'))
     t.deepEqual([...lab.hsmNode(zoneA).hsms.keys(), ...lab.hsmNode(zoneB).hsms.keys()], [hsmId, second.hsmId])

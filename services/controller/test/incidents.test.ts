@@ -26,7 +26,7 @@ const statesIn = (lab: VirtualLab, clusterId: ClusterId): string =>
     .join(' ')
 
 const startHsm = async (lab: VirtualLab, clusterId: ClusterId) =>
-  right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })()).hsmId
+  right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })).hsmId
 
 /** A cluster whose only HSM has just been activated. */
 const activated = async (lab: VirtualLab) => {
@@ -45,7 +45,7 @@ const secondsUntil = async (lab: VirtualLab, sinceMillis: number, holds: () => b
 test('the only HSM of a cluster is replaced without a moment with no ACTIVE HSM, although the controller restarts', async (t) => {
   const lab = await virtualLab()
   const { clusterId, first } = await activeCluster(lab)
-  right(await lab.controller().retireHsm(clusterId, first)())
+  right(await lab.controller().retireHsm(clusterId, first))
   await lab.close()
   await lab.open()
   const seen = new Set<string>()
@@ -68,7 +68,7 @@ for (const deletesFirst of [false, true]) {
     await lab.until(() => node.commands.includes('takeBackup'))
     for (const hsm of node.hsms.values()) hsm.content = 'with user1'
     if (deletesFirst) {
-      right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which })())
+      right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which }))
       await lab.until(() => lab.cluster(clusterId).hsms[which.value]?.handedOver === true)
       release()
       await lab.until(() => statesIn(lab, clusterId) === '')
@@ -117,7 +117,7 @@ test('the last ACTIVE HSM is not deleted before a held HSM can take its keys', a
   lab.controller().setFaults([{ fault: 'slow-join' }])
   const hsmId = await startHsm(lab, clusterId)
   await lab.until(() => lab.cluster(clusterId).hsms[hsmId]?.restoredFrom !== undefined)
-  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: first } })())
+  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: first } }))
   await lab.clock.advance(5000)
   t.false(lab.hsmNode(zoneA).commands.includes('handOverHsm'))
   lab.controller().setFaults([])
@@ -149,7 +149,7 @@ test('during slow-activation a cluster stays INITIALIZED, until DeleteHsm needs 
   const { clusterId, which } = await activated(lab)
   await lab.clock.advance(5000)
   t.is(lab.cluster(clusterId).phase, 'INITIALIZED')
-  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which })())
+  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which }))
   await lab.until(() => statesIn(lab, clusterId) === '')
   await createHsm(lab, clusterId)
   t.is(lab.cluster(clusterId).phase, 'ACTIVE')

@@ -53,20 +53,20 @@ export const subnetIds = (lab: VirtualLab): ReadonlyArray<string> =>
 
 export const createCluster = async (lab: VirtualLab, hsmType = 'hsm2m.medium'): Promise<ClusterId> => {
   const request = { hsmType, mode: 'FIPS', subnetIds: subnetIds(lab) } as const
-  const { clusterId } = right(await lab.controller().createCluster(LAB_REGION, request)())
+  const { clusterId } = right(await lab.controller().createCluster(LAB_REGION, request))
   await lab.until(() => lab.cluster(clusterId).phase === 'UNINITIALIZED')
   return clusterId
 }
 
 export const createHsm = async (lab: VirtualLab, clusterId: ClusterId, availabilityZone = zoneA): Promise<HsmId> => {
-  const { hsmId } = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone })())
+  const { hsmId } = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone }))
   await lab.until(() => lab.cluster(clusterId).hsms[hsmId]?.state === 'ACTIVE')
   return hsmId
 }
 
 export const initialize = async (lab: VirtualLab, clusterId: ClusterId): Promise<Cluster> => {
   const request = { clusterId, signedCert: 'cert', trustAnchor: 'ca' }
-  right(await lab.controller().initializeCluster(LAB_REGION, request)())
+  right(await lab.controller().initializeCluster(LAB_REGION, request))
   await lab.until(() => lab.cluster(clusterId).phase === 'INITIALIZED')
   return lab.cluster(clusterId)
 }
@@ -82,14 +82,14 @@ export const activeCluster = async (lab: VirtualLab, hsmType?: string) => {
 }
 
 export const deleteHsm = async (lab: VirtualLab, clusterId: ClusterId, hsmId: HsmId): Promise<void> =>
-  void right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: hsmId } })())
+  void right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: hsmId } }))
 
 /** Overwrites a backup in the vault. */
 export const harm = async (lab: VirtualLab, backupId: BackupId): Promise<void> => {
   await lab.close()
-  const store = right(await lab.vault.open(false)())
+  const store = right(await lab.vault.open(false))
   const value = utf8Bytes('something else')
-  right(await store.batch([{ type: 'put', key: utf8Bytes(`${backupId}/00000000`), value }])())
-  await store.close()()
+  right(await store.batch([{ type: 'put', key: utf8Bytes(`${backupId}/00000000`), value }]))
+  await store.close()
   await lab.open()
 }

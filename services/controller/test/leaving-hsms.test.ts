@@ -123,7 +123,7 @@ test('a new HSM does not become ACTIVE while a running peer has not accepted it 
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   lab.hsmNode(zoneA).refuse('installMembership', UNREADY, Infinity)
-  const { hsmId } = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })())
+  const { hsmId } = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB }))
   await lab.clock.advance(RETRIES_MILLIS)
   t.true(isMember(lab.cluster(clusterId), hsmId))
   t.is(lab.cluster(clusterId).hsms[hsmId]?.state, 'CREATE_IN_PROGRESS')
@@ -135,7 +135,7 @@ test('a new HSM does not become ACTIVE while a running peer has not accepted it 
 test('a broken HSM is not replaced while another HSM is being created', async (t) => {
   const { lab, clusterId, second, nodeB, cluster } = await twoHsms()
   lab.controller().setFaults([{ fault: 'slow-join' }])
-  right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneC })())
+  right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneC }))
   nodeB.hsms.get(second)!.condition = 'failed'
   await lab.clock.advance(RETRIES_MILLIS)
   t.is(cluster().hsms[second]?.state, 'DEGRADED')

@@ -12,7 +12,7 @@ test('a delayed HSM reports the reason, and is created later', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   lab.hsmNode(zoneB).refuse('provisionHsm', { code: 'unready', message: 'No device is free.' }, Infinity)
-  right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })())
+  right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB }))
   const coming = () => {
     const cluster = lab
       .controller()
@@ -57,7 +57,7 @@ test('an invalid certificate changes nothing', async (t) => {
   await createHsm(lab, clusterId)
   const { position } = lab.controller().state()
   const request = { clusterId, signedCert: 'another', trustAnchor: 'ca' }
-  const refused = await lab.controller().initializeCluster(LAB_REGION, request)()
+  const refused = await lab.controller().initializeCluster(LAB_REGION, request)
   t.deepEqual(refused, E.left({ _tag: 'CertificateKeyMismatch' as const }))
   t.is(lab.controller().state().position, position)
   await lab.close()
@@ -69,7 +69,7 @@ test('if the HSM refuses the certificate, the cluster is UNINITIALIZED again and
   await createHsm(lab, clusterId)
   lab.hsmNode(zoneA).refuse('installClusterCertificate', { code: 'wrongCondition', message: 'Not my key.' }, 1)
   const request = { clusterId, signedCert: 'cert', trustAnchor: 'ca' }
-  right(await lab.controller().initializeCluster(LAB_REGION, request)())
+  right(await lab.controller().initializeCluster(LAB_REGION, request))
   await lab.until(() => lab.cluster(clusterId).stateMessage === 'Not my key.')
   t.is(lab.cluster(clusterId).phase, 'UNINITIALIZED')
   t.is(lab.cluster(clusterId).identity?.certificates.clusterCsr, 'csr')
@@ -120,7 +120,7 @@ test('an additional HSM is restored from a fresh backup, and all HSMs get the ne
 test('while an HSM is created the cluster is UPDATE_IN_PROGRESS', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
-  const created = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })())
+  const created = right(await lab.controller().createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB }))
   t.is(stateOf(created.cluster), 'UPDATE_IN_PROGRESS')
   t.is(created.cluster.hsms[created.hsmId]?.state, 'CREATE_IN_PROGRESS')
   await lab.close()
@@ -130,7 +130,7 @@ test('an HSM that is deleted hands over and is backed up before it is decommissi
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   const second = await createHsm(lab, clusterId, zoneB)
-  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: second } })())
+  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: second } }))
   await lab.until(() => lab.cluster(clusterId).gone[second]?.decommissioned === true)
   const after = lab.hsmNode(zoneB).commands.slice(lab.hsmNode(zoneB).commands.indexOf('handOverHsm'))
   t.deepEqual(
@@ -146,7 +146,7 @@ test('a new HSM of a cluster without HSMs gets the newest backup, and another ad
   const lab = await virtualLab()
   const { clusterId, first } = await activeCluster(lab)
   const { eniIp } = lab.cluster(clusterId).hsms[first]?.place ?? {}
-  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'EniIp', value: String(eniIp) } })())
+  right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'EniIp', value: String(eniIp) } }))
   await lab.until(() => Object.keys(lab.cluster(clusterId).hsms).length === 0)
   t.is(stateOf(lab.cluster(clusterId)), 'ACTIVE')
   const again = await createHsm(lab, clusterId, zoneC)
@@ -158,7 +158,7 @@ test('a new HSM of a cluster without HSMs gets the newest backup, and another ad
 test('a cluster without HSMs can be deleted, and stays listed for a while', async (t) => {
   const lab = await virtualLab({ settings: { deletedShownMillis: 60_000 } })
   const clusterId = await createCluster(lab)
-  right(await lab.controller().deleteCluster(LAB_REGION, { clusterId })())
+  right(await lab.controller().deleteCluster(LAB_REGION, { clusterId }))
   await lab.until(() => lab.cluster(clusterId).phase === 'DELETED')
   t.is(lab.controller().clusters(LAB_REGION).length, 1)
   await lab.clock.advance(61_000)
@@ -182,7 +182,7 @@ test('transitions take the configured time', async (t) => {
 test('every client can ask for the signed memberships', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
-  const answer = right(await lab.bus.request(subject(subjects.memberships), new Uint8Array(0), 1000)())
+  const answer = right(await lab.bus.request(subject(subjects.memberships), new Uint8Array(0), 1000))
   const { memberships } = right(ClusterMemberships.decode(JSON.parse(Buffer.from(answer).toString())))
   const [membership] = memberships
   const { publicKey } = lab.identity.signingKey
@@ -198,7 +198,7 @@ test('clusters are isolated by account and Region', async (t) => {
   const stranger = { account: '111111111111', region: 'us-east-1' }
   t.deepEqual(lab.controller().clusters(stranger), [])
   t.deepEqual(
-    await lab.controller().deleteCluster(stranger, { clusterId })(),
+    await lab.controller().deleteCluster(stranger, { clusterId }),
     E.left({ _tag: 'ClusterNotFound' as const, clusterId }),
   )
   await lab.close()

@@ -5,7 +5,7 @@ import { ClusterMemberships, subjects, trustAnchorStatement } from '@hsmlab/prot
 import { activeCluster, createCluster, right, type VirtualLab, virtualLab } from './lab.ts'
 
 const ask = async (lab: VirtualLab, request: object): Promise<ClusterMemberships> => {
-  const answer = await lab.bus.request(subject(subjects.memberships), utf8Bytes(JSON.stringify(request)), 60_000)()
+  const answer = await lab.bus.request(subject(subjects.memberships), utf8Bytes(JSON.stringify(request)), 60_000)
   return right(ClusterMemberships.decode(parseJsonBytes(right(answer))))
 }
 

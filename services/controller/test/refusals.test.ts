@@ -26,7 +26,7 @@ const tagOf = (result: E.Either<Readonly<{ _tag: string }>, unknown>): string =>
 const reopen = async (lab: VirtualLab, ports: object, identity: Partial<VirtualLab['identity']> = {}) => {
   await lab.close()
   const env = { ...lab.env, certificates: scriptedCertificates, ...ports }
-  return openController(env, { ...lab.identity, ...identity })()
+  return openController(env, { ...lab.identity, ...identity })
 }
 
 test('requests for an unknown cluster, HSM or backup are refused, and change nothing', async (t) => {
@@ -37,12 +37,12 @@ test('requests for an unknown cluster, HSM or backup are refused, and change not
   const [clusterId, hsmId] = ['cluster-aaaaaaaaaaa' as ClusterId, 'hsm-aaaaaaaaaaa' as HsmId]
   const backupId = 'backup-aaaaaaaaaaa' as BackupId
   const results = [
-    await controller.createHsm(LAB_REGION, { clusterId, availabilityZone: zoneA })(),
-    await controller.initializeCluster(LAB_REGION, { clusterId, signedCert: 'cert', trustAnchor: 'ca' })(),
-    await controller.deleteHsm(LAB_REGION, { clusterId: known, which: { by: 'HsmId', value: hsmId } })(),
-    await controller.retireHsm(known, hsmId)(),
-    await controller.changeHsmType(LAB_REGION, { clusterId, hsmType: 'hsm2m.medium' })(),
-    await controller.createCluster(LAB_REGION, { hsmType: 'hsm2m.medium', subnetIds: ['subnet-unknown'] })(),
+    await controller.createHsm(LAB_REGION, { clusterId, availabilityZone: zoneA }),
+    await controller.initializeCluster(LAB_REGION, { clusterId, signedCert: 'cert', trustAnchor: 'ca' }),
+    await controller.deleteHsm(LAB_REGION, { clusterId: known, which: { by: 'HsmId', value: hsmId } }),
+    await controller.retireHsm(known, hsmId),
+    await controller.changeHsmType(LAB_REGION, { clusterId, hsmType: 'hsm2m.medium' }),
+    await controller.createCluster(LAB_REGION, { hsmType: 'hsm2m.medium', subnetIds: ['subnet-unknown'] }),
     controller.tags(LAB_REGION, clusterId),
     controller.resourcePolicy(LAB_REGION, { backupId }),
   ]
@@ -58,8 +58,8 @@ test('no cluster and no HSM is created in a zone whose hsm-node cannot start', a
   const hsmNodes = new Map([...lab.identity.hsmNodes].filter(([zone]) => zone === zoneA))
   const alone = right(await reopen(lab, {}, { hsmNodes }))
   const request = { hsmType: 'hsm2m.medium', mode: 'FIPS', subnetIds: inZoneB } as const
-  t.true(E.isLeft(await alone.createCluster(LAB_REGION, request)()))
-  t.is(tagOf(await alone.createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })()), 'ZoneWithoutHsmNode')
+  t.true(E.isLeft(await alone.createCluster(LAB_REGION, request)))
+  t.is(tagOf(await alone.createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })), 'ZoneWithoutHsmNode')
   await alone.close()
 
   const started: AvailabilityZone[] = []
@@ -67,7 +67,7 @@ test('no cluster and no HSM is created in a zone whose hsm-node cannot start', a
     started.push(zone) && zone === zoneB ? E.right(lab.identity.hsmNodes.get(zone)!) : E.left('no room')
   const controller = right(await reopen(lab, {}, { hsmNodes, startHsmNode }))
   const create = (availabilityZone: AvailabilityZone) =>
-    controller.createHsm(LAB_REGION, { clusterId, availabilityZone })()
+    controller.createHsm(LAB_REGION, { clusterId, availabilityZone })
   t.like(await create(zoneC), { left: { _tag: 'ZoneWithoutHsmNode', why: 'no room' } })
   t.deepEqual((await Promise.all([create(zoneB), create(zoneB)])).map(tagOf), ['accepted', 'accepted'])
   t.deepEqual(started, [zoneC, zoneB])
@@ -92,7 +92,7 @@ test('backups that cannot be read are neither called intact, nor used for a new 
   t.deepEqual(await controller.verifyBackups(), E.right({ checked: 1, damaged: [] }))
   isBroken = true
   t.like(await controller.verifyBackups(), { left: { code: 'StoreUnavailable' } })
-  t.is(tagOf(await controller.createCluster(LAB_REGION, request)()), 'ControllerUnavailable')
+  t.is(tagOf(await controller.createCluster(LAB_REGION, request)), 'ControllerUnavailable')
   await controller.close()
 })
 
@@ -168,7 +168,7 @@ test('a new HSM waits while its backup cannot be read from the vault, and is res
   const vault = failing(lab.vault, (call) => (isBroken && call === 'iterate' ? IO_ERROR : undefined))
   const controller = right(await reopen(lab, { vault }))
   isBroken = true
-  const { hsmId } = right(await controller.createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB })())
+  const { hsmId } = right(await controller.createHsm(LAB_REGION, { clusterId, availabilityZone: zoneB }))
   await lab.clock.advance(1000)
   t.deepEqual(lab.hsmNode(zoneB).commands, ['provisionHsm'])
   isBroken = false

@@ -33,7 +33,7 @@ const oldCluster = async (settings: Partial<ControllerSettings> = {}) => {
 }
 
 const modify = async (lab: VirtualLab, clusterId: ClusterId, hsmType: string) =>
-  right(await lab.controller().changeHsmType(LAB_REGION, { clusterId, hsmType })())
+  right(await lab.controller().changeHsmType(LAB_REGION, { clusterId, hsmType }))
 
 const placesOf = (hsms: ReadonlyArray<Hsm>) => Object.fromEntries(hsms.map(({ place }) => [place.eniId, place]))
 
@@ -152,13 +152,13 @@ test('a rollback without its backup is refused before an HSM is replaced', async
   await modify(lab, clusterId, 'hsm2m.medium')
   const backupOf = () => lab.cluster(clusterId).typeChange?.backupId
   await lab.until(() => backupOf() !== undefined)
-  const deletion = () => lab.controller().deleteBackup(LAB_REGION, { backupId: backupOf() as BackupId })()
+  const deletion = () => lab.controller().deleteBackup(LAB_REGION, { backupId: backupOf() as BackupId })
   t.like(await deletion(), { left: { _tag: 'ClusterStateForbids' } }, 'the change needs it')
   await lab.until(isActive(lab, clusterId))
   await lab.until(isCleared(lab, clusterId))
   right(await deletion())
   const before = hsmsOf(lab.cluster(clusterId))
-  const back = await lab.controller().changeHsmType(LAB_REGION, { clusterId, hsmType: 'hsm1.medium' })()
+  const back = await lab.controller().changeHsmType(LAB_REGION, { clusterId, hsmType: 'hsm1.medium' })
   t.like(back, { left: { _tag: 'HsmTypeRollbackImpossible', backupId: backupOf() } })
   await lab.clock.advance(60_000)
   t.deepEqual(hsmsOf(lab.cluster(clusterId)), before)
@@ -178,10 +178,10 @@ test('a cluster whose rollback is blocked can be deleted', async (t) => {
   await lab.clock.advance(60_000)
   t.is(stateOf(lab.cluster(clusterId)), 'ROLLBACK_IN_PROGRESS')
   for (const { hsmId } of hsmsOf(lab.cluster(clusterId))) {
-    right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: hsmId } })())
+    right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: hsmId } }))
   }
   await lab.until(() => hsmsOf(lab.cluster(clusterId)).length === 0)
-  right(await lab.controller().deleteCluster(LAB_REGION, { clusterId })())
+  right(await lab.controller().deleteCluster(LAB_REGION, { clusterId }))
   await lab.until(() => stateOf(lab.cluster(clusterId)) === 'DELETED')
   t.pass()
   t.deepEqual(lab.controller().problems(), [])
@@ -194,7 +194,7 @@ test('a rollback whose backup is damaged is refused before an HSM is replaced', 
   await lab.until(isActive(lab, clusterId))
   const { backupId } = rollbackBackup(lab.cluster(clusterId))!
   await harm(lab, backupId)
-  const refused = await lab.controller().changeHsmType(LAB_REGION, { clusterId, hsmType: 'hsm1.medium' })()
+  const refused = await lab.controller().changeHsmType(LAB_REGION, { clusterId, hsmType: 'hsm1.medium' })
   t.like(refused, { left: { _tag: 'BackupDamaged', backupId } })
   t.is(stateOf(lab.cluster(clusterId)), 'ACTIVE')
   await lab.close()

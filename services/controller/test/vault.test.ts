@@ -26,12 +26,12 @@ const [SMALL, OTHER] = [backupOf('a', 10), backupOf('b', 10)]
 const LARGE = backupOf('c', 300_000)
 const ALL = { has: () => true }
 
-const open = async (disk: Disk) => right(await openVault(disk, primitives, ALL)())
+const open = async (disk: Disk) => right(await openVault(disk, primitives, ALL))
 
 const diskWithBackups = async (): Promise<Disk> => {
   const disk = memoryDisk()
   const vault = await open(disk)
-  for (const { backupId, bytes } of [SMALL, OTHER]) right(await vault.put(backupId, bytes)())
+  for (const { backupId, bytes } of [SMALL, OTHER]) right(await vault.put(backupId, bytes))
   await vault.close()
   return disk
 }
@@ -42,9 +42,9 @@ test('a backup does not count as stored if any of its pieces was not written, an
     const vault = await open(
       failing(memoryDisk(), (call) => (call === 'batch' && batches++ === position ? IO_ERROR : undefined)),
     )
-    t.deepEqual(await vault.put(LARGE.backupId, LARGE.bytes)(), E.left(IO_ERROR))
-    right(await vault.put(LARGE.backupId, LARGE.bytes)())
-    t.deepEqual(await vault.verify([LARGE])(), E.right([]))
+    t.deepEqual(await vault.put(LARGE.backupId, LARGE.bytes), E.left(IO_ERROR))
+    right(await vault.put(LARGE.backupId, LARGE.bytes))
+    t.deepEqual(await vault.verify([LARGE]), E.right([]))
   }
 })
 
@@ -53,31 +53,31 @@ test('a vault opens its store again after a failure, and fails while it cannot',
   let failure: StoreFailure | undefined
   const vault = await open(failing(await diskWithBackups(), (call) => (calls.push(call), failure)))
   ;[failure, calls.length] = [IO_ERROR, 0]
-  t.deepEqual([await vault.get(SMALL)(), await vault.get(SMALL)()], [E.left(IO_ERROR), E.left(IO_ERROR)])
+  t.deepEqual([await vault.get(SMALL), await vault.get(SMALL)], [E.left(IO_ERROR), E.left(IO_ERROR)])
   t.deepEqual(calls, ['iterate', 'close', 'open'])
   failure = undefined
-  t.deepEqual(await vault.get(SMALL)(), E.right(SMALL.bytes))
+  t.deepEqual(await vault.get(SMALL), E.right(SMALL.bytes))
 })
 
 test('a verification lists missing backups and those with other bytes of the same size', async (t) => {
   const vault = await open(await diskWithBackups())
-  right(await vault.put(OTHER.backupId, SMALL.bytes)())
-  t.deepEqual(await vault.verify([SMALL, OTHER, LARGE])(), E.right([OTHER.backupId, LARGE.backupId]))
+  right(await vault.put(OTHER.backupId, SMALL.bytes))
+  t.deepEqual(await vault.verify([SMALL, OTHER, LARGE]), E.right([OTHER.backupId, LARGE.backupId]))
 })
 
 test('a verification fails while the store is unavailable, and lists the backups of a damaged store', async (t) => {
   let failure: StoreFailure | undefined
   const vault = await open(failing(await diskWithBackups(), () => failure))
   failure = IO_ERROR
-  t.deepEqual(await vault.verify([SMALL])(), E.left(IO_ERROR))
+  t.deepEqual(await vault.verify([SMALL]), E.left(IO_ERROR))
   failure = { _tag: 'StoreDamaged' }
-  t.deepEqual(await vault.verify([SMALL])(), E.right([SMALL.backupId]))
+  t.deepEqual(await vault.verify([SMALL]), E.right([SMALL.backupId]))
 })
 
 test('opening a vault removes only the unwanted backups, and a failure leaves its store unlocked', async (t) => {
-  const sweep = (disk: Disk) => openVault(disk, primitives, new Set([SMALL.backupId]))()
+  const sweep = (disk: Disk) => openVault(disk, primitives, new Set([SMALL.backupId]))
   for (const { failed, result, disk } of await withEachFailure(diskWithBackups, sweep)) {
     t.deepEqual(result, E.left(IO_ERROR), failed)
-    t.deepEqual(await right(await sweep(disk)).verify([SMALL, OTHER])(), E.right([OTHER.backupId]), failed)
+    t.deepEqual(await right(await sweep(disk)).verify([SMALL, OTHER]), E.right([OTHER.backupId]), failed)
   }
 })

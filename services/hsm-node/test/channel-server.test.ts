@@ -83,7 +83,7 @@ test('replayed handshakes do not evict active channels, and expire soon', async 
   const honest = await connected()
   await settled(honest.post(OPERATION.random, 1, empty))
   const heard = replay()
-  for (let i = 0; i < 10; i += 1) await settled(bus.request(subject(subjects.handshake(PLACE)), heard, 1000)())
+  for (let i = 0; i < 10; i += 1) await settled(bus.request(subject(subjects.handshake(PLACE)), heard, 1000))
   t.is(ckrOf(await settled(honest.post(OPERATION.random, 1, empty))), 'CKR_OK')
   const late = await connected()
   t.is(ckrOf(await settled(late.post(OPERATION.random, 1, empty))), 'CKR_OK')

@@ -17,12 +17,12 @@ const primitives = { sha256: (bytes: Uint8Array) => new Uint8Array(createHash('s
 const openLog = async (disk: Disk, create = true) => {
   const fold = hsmFold()
   const options = { create, macKey: new Uint8Array(32).fill(7), identity: 'hsm-one', replay: fold.replay }
-  const store = await openEventStore({ disk, primitives }, options)()
+  const store = await openEventStore({ disk, primitives }, options)
   if (E.isLeft(store)) throw new Error(store.left._tag)
-  const log = await hsmLog(store.right, fold, virtualClock())()
+  const log = await hsmLog(store.right, fold, virtualClock())
   if (E.isLeft(log)) throw new Error(log.left._tag)
   log.right.state.identity = { lane: 3 } as HsmIdentity
-  return { log: log.right, close: () => store.right.close()() }
+  return { log: log.right, close: () => store.right.close() }
 }
 
 const membership = (version: number, length: number): HsmEvent => ({
@@ -153,7 +153,7 @@ test('a log with an event of a later version is neither followed past that event
   const later = utf8Bytes(JSON.stringify({ at: 0, type: 'KeyTeleported', version: 1, data: {} }))
   log.store.append(0, [later, later])
   await log.settled()
-  const reader = await hsmLog(log.store, hsmFold(), virtualClock())()
+  const reader = await hsmLog(log.store, hsmFold(), virtualClock())
   t.is(E.isRight(reader) && (await versionsFrom(reader.right, 0)), 'FactUnreadable')
   await close()
   await t.throwsAsync(openLog(disk, false), { message: 'FactUnreadable' })
@@ -163,7 +163,7 @@ test('a snapshot that cannot be decoded is skipped, and the state comes from the
   const disk = memoryDisk()
   const { log, close } = await openLog(disk)
   await log.commit({ events: [membership(7, 1)], reply: E.right(undefined) })
-  t.true(E.isRight(await log.store.saveSnapshot(1, utf8Bytes('of a later version'))()))
+  t.true(E.isRight(await log.store.saveSnapshot(1, utf8Bytes('of a later version'))))
   await close()
   const { state, base } = (await openLog(disk, false)).log
   t.deepEqual([state.membership?.version, base.covered], [7, 0])

@@ -59,7 +59,7 @@ test('an HSM whose creation failed releases its log', async (t) => {
   const disk = memoryDisk()
   const failed = await provision(homeOn(fullDisk(disk, (batch) => batch === 2)))
   t.is(E.isLeft(failed) ? failed.left._tag : 'made', 'StoreStopped')
-  t.true(E.isRight(await disk.open(false)()))
+  t.true(E.isRight(await disk.open(false)))
 })
 
 test('an HSM whose disk is full is opened again when there is room', async (t) => {
@@ -100,14 +100,14 @@ test('an HSM that was switched off while its disk is full stays off', async (t) 
 
 /** Removes a record from the middle of a log, as a flipped bit in LevelDB's write-ahead log would. */
 const damage = async (disk: Disk): Promise<void> => {
-  const store = await disk.open(false)()
+  const store = await disk.open(false)
   if (E.isLeft(store)) throw new Error(store.left._tag)
   const keys: Uint8Array[] = []
   const everything = { from: new Uint8Array(0), to: new Uint8Array(40).fill(255) }
-  await store.right.iterate(everything, (entries) => void keys.push(...entries.map(({ key }) => key)))()
+  await store.right.iterate(everything, (entries) => void keys.push(...entries.map(({ key }) => key)))
   const [key] = keys.filter(({ length }) => length === 9)
-  if (key !== undefined) await store.right.batch([{ type: 'del', key }])()
-  await store.right.close()()
+  if (key !== undefined) await store.right.batch([{ type: 'del', key }])
+  await store.right.close()
 }
 
 test('an HSM with damaged storage is reported as failed, and decommissioning destroys its key', async (t) => {

@@ -59,7 +59,7 @@ const stateAtBackup = async ({ store }: Hsm): Promise<HsmState> => {
       const fact = right(decodeHsmFact(payloadOf(record)))
       evolveHsm(state, fact)
       return fact.event.type !== 'BackupTaken' || fact.event.backupId !== backupId
-    })(),
+    }),
   )
   return state
 }

@@ -104,7 +104,7 @@ test('a log that is longer than one message reaches the feed and a reader whole,
   const runFrom = async (from: number) => {
     const request = encodeLogRequest({ from, nonce: new Uint8Array(LOG_NONCE_SIZE) })
     const run = decodeLogRun(
-      right(await settled(bus.request(subject(subjects.logRecords(members[0]!)), request, 1000)())),
+      right(await settled(bus.request(subject(subjects.logRecords(members[0]!)), request, 1000))),
     )
     return [run?.records.length, run?.head.length]
   }
@@ -123,7 +123,7 @@ test('an HSM signs the head of its whole audit log, and signs nothing while it c
   // After a restart, the older events are only on the disk.
   await settled(cluster.hsms[0]!.crash())
   await settled(cluster.open(0))
-  const ask = (to: string, message: Uint8Array) => settled(bus.request(subject(to), message, 1000)())
+  const ask = (to: string, message: Uint8Array) => settled(bus.request(subject(to), message, 1000))
   const signedHead = () => ask(subjects.auditHead(members[0]!), new Uint8Array(0))
   const records = () =>
     ask(subjects.logRecords(members[0]!), encodeLogRequest({ from: 0, nonce: new Uint8Array(LOG_NONCE_SIZE) }))

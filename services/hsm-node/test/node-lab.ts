@@ -20,13 +20,13 @@ export const fullDisk = (disk: Disk, isFull: (batch: number) => boolean): Disk =
   let batches = 0
   return {
     ...disk,
-    open: (create) => async () => {
-      const opened = await disk.open(create)()
+    open: async (create) => {
+      const opened = await disk.open(create)
       if (E.isLeft(opened)) return opened
       const store = opened.right
       return E.right({
         ...store,
-        batch: (operations) => async () => (isFull(batches++) ? full : await store.batch(operations)()),
+        batch: async (operations) => (isFull(batches++) ? full : await store.batch(operations)),
       })
     },
   }
@@ -124,14 +124,14 @@ export const lab = () => {
 export const homeOn = (disk: Disk): DeviceHome => ({ disk, deviceKey: memoryDisk().nvram })
 
 export const isKeyGone = async ({ deviceKey }: DeviceHome): Promise<boolean> => {
-  const cell = await deviceKey.read()()
+  const cell = await deviceKey.read()
   return E.isRight(cell) && cell.right !== undefined && cell.right.subarray(32).every((byte) => byte === 0)
 }
 
 /** A cell that refuses writes while `isStuck` is true. */
 export const stuckCell = (cell: Nvram, isStuck: () => boolean): Nvram => ({
   ...cell,
-  write: (bytes) => async () => (isStuck() ? full : await cell.write(bytes)()),
+  write: async (bytes) => (isStuck() ? full : await cell.write(bytes)),
 })
 
 export const decommission = { commandId: 'd' as CommandId, hsmId }

@@ -1,6 +1,5 @@
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import * as TE from 'fp-ts/lib/TaskEither.js'
 import type { Disk, KeyValueStore, StoreFailure } from '@hsmlab/ports'
 import { memoryDisk } from '@hsmlab/ports/memory'
 import { rawChannel } from './raw-channel.ts'
@@ -17,9 +16,9 @@ const gatedDisk = (gate: () => Promise<WriteResult>): Disk => {
   const disk = memoryDisk()
   const gated = (store: KeyValueStore): KeyValueStore => ({
     ...store,
-    batch: (operations) => TE.flatMap(gate, () => store.batch(operations)),
+    batch: (operations) => gate().then((passed) => (E.isLeft(passed) ? passed : store.batch(operations))),
   })
-  return { ...disk, open: (create) => TE.map(gated)(disk.open(create)) }
+  return { ...disk, open: (create) => disk.open(create).then(E.map(gated)) }
 }
 
 /** The first HSM has generated a key, and its write lasts until `endWrite`. */

@@ -1,5 +1,5 @@
 import test from 'ava'
-import * as TE from 'fp-ts/lib/TaskEither.js'
+import * as E from 'fp-ts/lib/Either.js'
 import { quickEngine } from '@hsmlab/crypto/testing'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { toBase64 } from '@hsmlab/event-sourcing'
@@ -31,7 +31,7 @@ const lab = () => {
     return encodeLogRun({ from: length, records: [], head: { length, hash, signature } })
   }
   const busTo = (answer: (question: Uint8Array) => Uint8Array) =>
-    ({ request: (_to: string, question: Uint8Array) => TE.right(answer(question)) }) as unknown as Bus
+    ({ request: async (_to: string, question: Uint8Array) => E.right(answer(question)) }) as unknown as Bus
   return {
     rollbackReports: () => logger.lines.filter(({ message }) => message.includes('another history')).length,
     signHead: (length: number, fill = 0) =>

@@ -16,7 +16,7 @@ const tapRequests = (
   Object.assign(bus, {
     request: (...args: Parameters<typeof request>) => {
       const instead = see(args[0], args[1])
-      return instead === undefined ? request(...args) : () => instead
+      return instead ?? request(...args)
     },
   })
 }
@@ -151,7 +151,7 @@ test('a flood of handover requests triggers only a few sync rounds', async (t) =
     return undefined
   })
   const shout = Uint8Array.of(...new Uint8Array(16), ...utf8Bytes(hsmIds[0]!))
-  for (let i = 0; i < 100; i += 1) void bus.request(subject(subjects.handOver(members[1]!)), shout, 1000)()
+  for (let i = 0; i < 100; i += 1) void bus.request(subject(subjects.handOver(members[1]!)), shout, 1000)
   await clock.advance(100)
   t.true(questions > 0 && questions <= 4, `${questions}`)
   await cluster.close()
@@ -166,7 +166,7 @@ test("a replayed or altered head neither changes a peer's known position nor is 
       subject(subjects.logRecords(members[1]!)),
       encodeLogRequest({ from: 0, nonce: new Uint8Array(16) }),
       1000,
-    )(),
+    ),
   )
   if (E.isLeft(older)) return t.fail('the peer tells nothing')
   await clock.advance(3000)

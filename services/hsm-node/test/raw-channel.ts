@@ -43,7 +43,7 @@ export const rawChannel = async (cluster: RealCluster, zone: number, proof?: Uin
   const { bus, settled } = cluster
   const { hsmId, availabilityZone } = cluster.members[zone] ?? { hsmId: 'hsm-none', availabilityZone: 'none' }
   const answered = await settled(
-    bus.request(subject(subjects.hello({ hsmId, availabilityZone })), new Uint8Array(0), 1000)(),
+    bus.request(subject(subjects.hello({ hsmId, availabilityZone })), new Uint8Array(0), 1000),
   )
   const hello = HsmHello.decode(E.isRight(answered) ? parse(answered.right) : undefined)
   if (E.isLeft(hello)) throw new Error('the HSM says no hello')
@@ -157,6 +157,6 @@ export const loggedEvents = async (cluster: RealCluster, zone: number): Promise<
   await cluster.hsms[zone]?.store.read(0, Infinity, (_position, record) => {
     const fact = decodeHsmFact(payloadOf(record))
     if (E.isRight(fact)) events.push(fact.right.event)
-  })()
+  })
   return events
 }

@@ -26,7 +26,7 @@ const busOf = (bus: Bus, isCut: () => boolean): Bus => ({
       if (!isCut()) receive(message)
     }),
   request: (to, message, timeoutMillis) =>
-    isCut() ? async () => E.left({ _tag: 'RequestTimedOut' as const }) : bus.request(to, message, timeoutMillis),
+    isCut() ? Promise.resolve(E.left({ _tag: 'RequestTimedOut' as const })) : bus.request(to, message, timeoutMillis),
   serve: (at, answer) => bus.serve(at, (message) => (isCut() ? new Promise(() => undefined) : answer(message))),
 })
 

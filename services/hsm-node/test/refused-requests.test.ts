@@ -168,15 +168,15 @@ test('an HSM without free handles creates nothing, so that no handle is used twi
   const cluster = await realCluster()
   const { homes, hsmIds, engine, settled } = cluster
   await settled(cluster.hsms[0]!.stop())
-  const { macKey } = right(await readDeviceKeys(homes[0]!.deviceKey)())
+  const { macKey } = right(await readDeviceKeys(homes[0]!.deviceKey))
   const options = { macKey, identity: hsmIds[0]!, create: false }
-  const store = right(await openEventStore({ disk: homes[0]!.disk, primitives: engine }, options)())
+  const store = right(await openEventStore({ disk: homes[0]!.disk, primitives: engine }, options))
   right(
     store.append(store.durableHead().revision, [
       encodeHsmFact({ at: 0, event: { type: 'HandlesReserved', upTo: LANE_SIZE } }),
     ]),
   )
-  right(await store.close()())
+  right(await store.close())
   await settled(cluster.open(0))
   const raw = await rawChannel(cluster, 0)
   const session = await raw.loggedIn()

@@ -44,7 +44,7 @@ export const handshakeMessage = (lab: Lab, named: HsmIdentity): Uint8Array => op
 export const shakeHands = async (lab: Lab, named: HsmIdentity, payload?: Uint8Array) => {
   const { bus, engine, settled } = lab
   const { shake, proxyId, message } = opening(lab, named, payload)
-  const reply = await settled(bus.request(subject(subjects.handshake(named)), message, 1000)())
+  const reply = await settled(bus.request(subject(subjects.handshake(named)), message, 1000))
   if (E.isLeft(reply) || shake.read(reply.right.subarray(CHANNEL_ID_SIZE)) === undefined) return undefined
   const keys = shake.result()
   // A refusal has the channel number 0.

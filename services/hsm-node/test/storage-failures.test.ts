@@ -46,7 +46,7 @@ test('an HSM whose device key is missing or cut off has failed, and can be remov
   for (const key of [undefined, new Uint8Array(40).fill(1)]) {
     const { home, start } = await provisioned()
     const deviceKey = memoryDisk().nvram
-    if (key !== undefined) right(await deviceKey.write(key)())
+    if (key !== undefined) right(await deviceKey.write(key))
     const hsmNode = await start({ ...home, deviceKey })
     t.like(hsmNode.describe(), [{ condition: 'failed' }])
     for (const _ of ['first', 'repeated']) t.true(E.isRight(await hsmNode.ask('decommissionHsm', decommission, 1000)))
@@ -79,10 +79,10 @@ test('a zeroized HSM does not start while its key cannot be destroyed', async (t
 /** The store of `home` cannot be opened, but its files still have all its values, or all but the first. */
 const withUnopenableStore = async (home: DeviceHome, losesRecord: boolean, steps: Partial<DiskReplacement> = {}) => {
   const files: StoreFile[] = []
-  const store = right(await home.disk.open(false)())
+  const store = right(await home.disk.open(false))
   const fileOf = (bytes: Uint8Array): StoreFile => ({ bytes, lengthsAt: () => [bytes.length] })
-  right(await store.iterate(ALL_KEYS, (all) => void files.push(...all.map(({ value }) => fileOf(value))))())
-  right(await store.close()())
+  right(await store.iterate(ALL_KEYS, (all) => void files.push(...all.map(({ value }) => fileOf(value)))))
+  right(await store.close())
   const next = memoryDisk()
   let current = failing(home.disk, (call) => (call === 'open' ? { _tag: 'StoreDamaged' } : undefined))
   const disk: Disk = {
@@ -90,16 +90,16 @@ const withUnopenableStore = async (home: DeviceHome, losesRecord: boolean, steps
     nvram: { read: () => current.nvram.read(), write: (cell) => current.nvram.write(cell) },
   }
   const replacement: DiskReplacement = {
-    begin: () => async () => E.right({ disk: next, keptIn: 'damaged-1' }),
-    salvage: () => async () => E.right({ files: files.slice(Number(losesRecord)), isCellNewest: true }),
-    finish: () => async () => E.right(void (current = next)),
-    recover: () => async () => E.right(undefined),
+    begin: async () => E.right({ disk: next, keptIn: 'damaged-1' }),
+    salvage: async () => E.right({ files: files.slice(Number(losesRecord)), isCellNewest: true }),
+    finish: async () => E.right(void (current = next)),
+    recover: async () => E.right(undefined),
     ...steps,
   }
   return { ...home, disk, replacement }
 }
 
-const FAILS = () => async () => E.left(IO_ERROR)
+const FAILS = async () => E.left(IO_ERROR)
 
 for (const [outcome, condition, losesRecord, steps] of [
   ['runs again if its files have every record', 'provisioned', false, {}],
@@ -153,8 +153,8 @@ test('the log of an HSM is given to other work only while the HSM is off, and is
   const { home, start } = await provisioned()
   const hsmNode = await start(home)
   const isUnlocked = async () => {
-    const store = await home.disk.open(false)()
-    return E.isRight(store) && E.isRight(await store.right.close()())
+    const store = await home.disk.open(false)
+    return E.isRight(store) && E.isRight(await store.right.close())
   }
   t.is(await hsmNode.whileOff(hsmId, isUnlocked), undefined)
   await hsmNode.crashHsm(hsmId)

@@ -78,7 +78,7 @@ export const localHsmNode = async (
   }
   const rollBack = async (hsmId: HsmId, records: number): CallResult<void> => {
     const { disk, deviceKey } = options.storage.home(hsmId)
-    const keys = await readDeviceKeys(deviceKey)()
+    const keys = await readDeviceKeys(deviceKey)
     if (E.isLeft(keys)) return E.left({ code: keys.left._tag, message: `The log of ${hsmId} cannot be rolled back.` })
     const { macKey } = keys.right
     const done = await rollBackStore(disk, { primitives: env.engine }, { macKey, identity: hsmId }, records)

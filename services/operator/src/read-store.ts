@@ -27,7 +27,7 @@ export const readStore = async (
       records.push(batch.subarray(bytes, bytes + record.length))
       bytes += record.length
       return true
-    })()
+    })
     if (E.isLeft(read)) return E.left({ code: read.left._tag, message: describeReadFailure(read.left, log) })
     if (records.length === 0 || !(await visit(position, records))) return E.right(length)
     position += records.length

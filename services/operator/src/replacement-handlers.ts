@@ -37,7 +37,7 @@ export const replacementHandlers = (
     replaceHsm: async ({ hsmId }) => {
       const cluster = clusterOf(hsmId)
       if (cluster === undefined) return notReplaced(hsmId, 'no cluster has it. hsmlab status lists the HSMs.')
-      const started = await controller.retireHsm(cluster.clusterId, hsmId)()
+      const started = await controller.retireHsm(cluster.clusterId, hsmId)
       return E.isLeft(started) ? notReplaced(hsmId, reasonOf(started.left)) : hsmReplacement({ hsmId })
     },
   }

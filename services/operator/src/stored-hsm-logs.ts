@@ -40,7 +40,7 @@ const readRuns = async (
     replaysRolledBack: true,
     replay: { fromSnapshot: () => false, record, range },
   }
-  const read = await inspectLog({ disk: storage.home(hsmId).disk, primitives: engine }, owner)()
+  const read = await inspectLog({ disk: storage.home(hsmId).disk, primitives: engine }, owner)
   return E.isRight(read)
     ? E.right({})
     : E.left({ code: read.left._tag, message: describeOpenFailure(read.left, hsmId) })
@@ -54,7 +54,7 @@ export const storedHsmLogs = (deps: StoredHsmsDeps): StoredHsmLogs => {
   const macKeyOf = async (log: LogName): CallResult<Readonly<{ hsmId: HsmId; macKey: Uint8Array }>> => {
     const missing = E.left({ code: 'MacKeyMissing', message: `The MAC key of ${log}'s log cannot be read.` })
     if (!HsmIdCodec.is(log)) return missing
-    const keys = await readDeviceKeys(storage.home(log).deviceKey)()
+    const keys = await readDeviceKeys(storage.home(log).deviceKey)
     return E.isLeft(keys) ? missing : E.right({ hsmId: log, macKey: keys.right.macKey })
   }
   return {

@@ -35,7 +35,7 @@ test('a log with records of any size is read in batches that fit an event, with 
   let requested = 0
   const store: Parameters<typeof readStore>[1] = {
     durableHead: () => ({ revision: sizes.length, hash: new Uint8Array(0) }),
-    read: (from, to, visit) => async () => {
+    read: async (from, to, visit) => {
       requested += to - from
       for (let at = from; at < to; at++) if (visit(at, new Uint8Array(sizes[at]!).fill(at)) === false) break
       return E.right(undefined)

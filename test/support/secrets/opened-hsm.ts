@@ -51,7 +51,7 @@ const homeIn = (data: string, zone: string, hsmId: string) => levelStorage(join(
 
 /** The key that seals an HSM's stored data, or `undefined` if the HSM was zeroised. */
 export const sealingKeyOf = async (data: string, zone: string, hsmId: string): Promise<Buffer | undefined> => {
-  const { sealingKey } = right(await readDeviceKeys(homeIn(data, zone, hsmId).deviceKey)())
+  const { sealingKey } = right(await readDeviceKeys(homeIn(data, zone, hsmId).deviceKey))
   return sealingKey === undefined ? undefined : Buffer.from(sealingKey)
 }
 
@@ -62,13 +62,13 @@ export const openHsms = async (data: string): Promise<ReadonlyArray<OpenedHsm>> 
     const home = homeIn(data, zone, hsmId)
     const sealingKey = await sealingKeyOf(data, zone, hsmId)
     if (sealingKey === undefined) return undefined
-    const keys = right(await readDeviceKeys(home.deviceKey)())
+    const keys = right(await readDeviceKeys(home.deviceKey))
     const state = blankHsm()
     const record = (_position: number, bytes: Uint8Array): void =>
       void evolveHsm(state, right(decodeHsmFact(payloadOf(bytes))))
     const replay = { fromSnapshot: () => false, record }
     const owner = { macKey: keys.macKey, identity: hsmId }
-    right(await inspectLog({ disk: home.disk, primitives: engine }, { ...owner, replay })())
+    right(await inspectLog({ disk: home.disk, primitives: engine }, { ...owner, replay }))
     const identity = present(state.identity, 'its identity')
     const maskingKey = unseal(sealingKey, 'masking key', present(state.sealedMaskingKey, 'the masking key'))
     const clusterKey = unseal(sealingKey, 'cluster key', present(state.sealedClusterKey, 'the cluster key'))

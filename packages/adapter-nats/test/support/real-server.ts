@@ -42,7 +42,7 @@ export const optionsFor = (server: NatsServer): NatsBusOptions => ({
 })
 
 export const openBus = async (server: NatsServer, options: Partial<NatsBusOptions> = {}): Promise<NatsBus> => {
-  const opened = await natsBus({ ...optionsFor(server), ...options })()
+  const opened = await natsBus({ ...optionsFor(server), ...options })
   if (E.isLeft(opened)) throw new Error(`the bus did not start: ${describeStartFailure(opened.left)}`)
   return opened.right
 }
@@ -62,7 +62,7 @@ export const tagOf = <F extends { readonly _tag: string }>(result: E.Either<F, u
 
 /** Publishes, and returns the outcome as text: `right`, or the failure with its cause. */
 export const publish = async (bus: Bus, ...args: Parameters<Bus['publish']>): Promise<string> => {
-  const result = await bus.publish(...args)()
+  const result = await bus.publish(...args)
   return E.isRight(result) ? 'right' : `${result.left._tag}: ${inspect(result.left.cause)}`
 }
 

@@ -4,8 +4,8 @@ import type { AddressInfo, Socket } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import type { TLSSocket } from 'node:tls'
-import * as TE from 'fp-ts/lib/TaskEither.js'
-import { joinBytes, type Tagged } from '@hsmlab/event-sourcing'
+import type { Either } from 'fp-ts/lib/Either.js'
+import { joinBytes, type Tagged, tryAsync } from '@hsmlab/event-sourcing'
 import {
   ClientGone,
   closeBody,
@@ -291,8 +291,8 @@ const closed = async (
 export const serveHttp = (
   handler: HttpHandler<HttpIncoming>,
   options: HttpOptions,
-): TE.TaskEither<HttpUnavailable, HttpServer> =>
-  TE.tryCatch(
+): Promise<Either<HttpUnavailable, HttpServer>> =>
+  tryAsync(
     async () => {
       const millisMax = options.requestMillisMax ?? REQUEST_MILLIS_MAX
       const times = {

@@ -51,4 +51,4 @@ export const forwardSocket = (
     const stream = open()
     if (stream === undefined) socket.destroy()
     else couple(socket, stream)
-  })()
+  })

@@ -1,6 +1,5 @@
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import { system } from '../system/index.ts'
 import type { SocketUsers } from '../system/system.ts'
@@ -35,33 +34,31 @@ const somebodyAnswers = (path: string): Promise<boolean> =>
   })
 
 /** Listens at `path`, by default for this user only, and calls `accept` for each connection. A stale socket file is replaced. */
-export const listenAt =
-  (
-    path: string,
-    accept: (socket: Socket) => void,
-    users: SocketUsers = 'owner',
-  ): TaskEither<ListenFailure, SocketListener> =>
-  async () => {
-    const sockets = new Set<Socket>()
-    const server = createServer((socket) => {
-      sockets.add(socket)
-      socket.on('close', () => sockets.delete(socket))
-      system.sockets.admit(socket, () => accept(socket))
-    })
-    try {
-      if (await somebodyAnswers(path)) return E.left({ _tag: 'SocketInUse' })
-      await system.sockets.prepare(path)
-      await listening(server, path)
-      await system.sockets.restrict(path, users)
-    } catch (cause) {
-      return E.left(codeOf(cause) === 'EADDRINUSE' ? { _tag: 'SocketInUse' } : { _tag: 'SocketUnavailable', cause })
-    }
-    server.on('error', () => undefined) // Failing to accept one connection does not affect later connections.
-    return E.right({
-      close: () =>
-        new Promise((resolve) => {
-          server.close(() => resolve())
-          for (const socket of sockets) socket.destroy()
-        }),
-    })
+export const listenAt = async (
+  path: string,
+  accept: (socket: Socket) => void,
+  users: SocketUsers = 'owner',
+): Promise<E.Either<ListenFailure, SocketListener>> => {
+  const sockets = new Set<Socket>()
+  const server = createServer((socket) => {
+    sockets.add(socket)
+    socket.on('close', () => sockets.delete(socket))
+    system.sockets.admit(socket, () => accept(socket))
+  })
+  try {
+    if (await somebodyAnswers(path)) return E.left({ _tag: 'SocketInUse' })
+    await system.sockets.prepare(path)
+    await listening(server, path)
+    await system.sockets.restrict(path, users)
+  } catch (cause) {
+    return E.left(codeOf(cause) === 'EADDRINUSE' ? { _tag: 'SocketInUse' } : { _tag: 'SocketUnavailable', cause })
   }
+  server.on('error', () => undefined) // Failing to accept one connection does not affect later connections.
+  return E.right({
+    close: () =>
+      new Promise((resolve) => {
+        server.close(() => resolve())
+        for (const socket of sockets) socket.destroy()
+      }),
+  })
+}

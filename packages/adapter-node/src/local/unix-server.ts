@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
+import type { Either } from 'fp-ts/lib/Either.js'
 import type { ByteConnection, ByteServer } from '@hsmlab/ports'
 import { adaptHeapGrowth } from './heap-growth.ts'
 import { listenAt, type ListenFailure, type SocketListener } from './listen.ts'
@@ -82,5 +82,5 @@ export const serveUnixSocket = (
   path: string,
   serve: ByteServer,
   users: SocketUsers = 'owner',
-): TaskEither<ListenFailure, SocketListener> =>
+): Promise<Either<ListenFailure, SocketListener>> =>
   listenAt(path, (socket) => serveSocket(socket, serve, limitConnection(socket)), users)

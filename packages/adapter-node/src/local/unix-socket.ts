@@ -1,7 +1,6 @@
 import { connect, type Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import { fileShortageReply, type LocalConnection, type LocalPeer } from '@hsmlab/protocol/local'
 import { system } from '../system/index.ts'
@@ -64,7 +63,8 @@ export const listenOnUnixSocket = (
   path: string,
   serve: (connection: LocalConnection) => LocalPeer,
   { isForPrograms = false } = {},
-): TaskEither<ListenFailure, SocketListener> => listenAt(path, (socket) => serveLines(socket, serve, isForPrograms))
+): Promise<E.Either<ListenFailure, SocketListener>> =>
+  listenAt(path, (socket) => serveLines(socket, serve, isForPrograms))
 
 /** Connects to `path`. The caller must listen for the socket's errors before it awaits anything else. */
 export const dialUnixSocket = (path: string): Promise<E.Either<ConnectFailure, Socket>> =>
@@ -87,10 +87,8 @@ export const peerOn = <Peer extends LocalPeer>(socket: Duplex, peerOf: (connecti
 }
 
 /** Connects to `path`, and passes incoming data to the peer that `peerOf` creates. */
-export const connectToUnixSocket =
-  <Peer extends LocalPeer>(
-    path: string,
-    peerOf: (connection: LocalConnection) => Peer,
-  ): TaskEither<ConnectFailure, Peer> =>
-  async () =>
-    E.map((socket: Socket) => peerOn(socket, peerOf))(await dialUnixSocket(path))
+export const connectToUnixSocket = async <Peer extends LocalPeer>(
+  path: string,
+  peerOf: (connection: LocalConnection) => Peer,
+): Promise<E.Either<ConnectFailure, Peer>> =>
+  E.map((socket: Socket) => peerOn(socket, peerOf))(await dialUnixSocket(path))

@@ -53,7 +53,7 @@ const connectionOf = <In, Out>(socket: Socket): ValueConnection<In, Out> => {
 export const listenForValues = <In, Out>(
   path: string,
   accept: (connection: ValueConnection<In, Out>) => void,
-): Promise<E.Either<ListenFailure, SocketListener>> => listenAt(path, (socket) => accept(connectionOf(socket)))()
+): Promise<E.Either<ListenFailure, SocketListener>> => listenAt(path, (socket) => accept(connectionOf(socket)))
 
 /** Resolves to `undefined` if no process accepts connections at `path`. */
 export const connectForValues = <In, Out>(path: string): Promise<ValueConnection<In, Out> | undefined> =>

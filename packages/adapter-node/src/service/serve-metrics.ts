@@ -21,6 +21,6 @@ export const serveMetrics = async (
     port: metricsPort,
     logger,
     refuseUser: isShared ? undefined : refuse,
-  })()
+  })
   return E.isLeft(served) ? E.left(`port ${metricsPort} on ${host} cannot be listened on`) : served
 }

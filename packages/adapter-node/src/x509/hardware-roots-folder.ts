@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import * as TE from 'fp-ts/lib/TaskEither.js'
-import type { Tagged } from '@hsmlab/event-sourcing'
+import type { Either } from 'fp-ts/lib/Either.js'
+import { type Tagged, tryAsync } from '@hsmlab/event-sourcing'
 import { readFileIfAny } from '../local/secret-file.ts'
 import { writeWholeFile } from '../local/whole-file.ts'
 import { createHardwareRoots, type HardwareRoots, type Root } from './hardware-issuer.ts'
@@ -34,8 +34,11 @@ const readOrCreate = async (folder: string, nowMicros: number): Promise<Hardware
 }
 
 /** Loads the roots from `folder`, or creates them there. Only the current user can read their keys. */
-export const openHardwareRoots = (folder: string, nowMicros: number): TE.TaskEither<RootsUnavailable, HardwareRoots> =>
-  TE.tryCatch(
+export const openHardwareRoots = (
+  folder: string,
+  nowMicros: number,
+): Promise<Either<RootsUnavailable, HardwareRoots>> =>
+  tryAsync(
     () => readOrCreate(folder, nowMicros),
     (cause) => ({ _tag: 'RootsUnavailable', folder, cause }),
   )

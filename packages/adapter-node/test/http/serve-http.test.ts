@@ -19,7 +19,7 @@ import { createCa, issueServerCertificate, serveHttp } from '../../src/index.ts'
 const LIMIT = 1000
 
 const served = async (handler: HttpHandler<HttpIncoming>): Promise<HttpServer> => {
-  const server = await serveHttp(handler, { host: '127.0.0.1', port: 0, logger: memoryLogger() })()
+  const server = await serveHttp(handler, { host: '127.0.0.1', port: 0, logger: memoryLogger() })
   if (E.isLeft(server)) throw new Error('the port is not free')
   return server.right
 }
@@ -152,7 +152,7 @@ test('an active upload is read completely even if it exceeds the request timeout
     }
     return { status: 200, headers: {}, body: '' }
   }
-  const server = await serveHttp(handler, options)()
+  const server = await serveHttp(handler, options)
   if (E.isLeft(server)) return t.fail('the port is not free')
   t.teardown(server.right.close)
   const socket = connect(server.right.port, '127.0.0.1')
@@ -170,7 +170,7 @@ test('a client that has its response but never finishes its request is disconnec
     port: 0,
     logger: memoryLogger(),
     requestMillisMax: 100,
-  })()
+  })
   if (E.isLeft(server)) return t.fail('the port is not free')
   t.teardown(server.right.close)
   const socket = connect(server.right.port, '127.0.0.1')
@@ -220,7 +220,7 @@ test('invalid HTTP on one connection does not affect other clients', async (t) =
 test('a client that sends too slowly is disconnected soon after its timeout', async (t) => {
   const { handler } = recorder()
   const options = { host: '127.0.0.1', port: 0, logger: memoryLogger(), requestMillisMax: 100 }
-  const server = await serveHttp(handler, options)()
+  const server = await serveHttp(handler, options)
   if (E.isLeft(server)) return t.fail('the port is not free')
   t.teardown(server.right.close)
   for (const begun of ['POST / HTTP/1.1\r\nHo', 'POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\nabc']) {
@@ -265,7 +265,7 @@ test('closing completes requests in progress and does not wait for idle connecti
 test('listening on a port that is in use fails', async (t) => {
   const { handler } = recorder()
   const server = await served(handler)
-  const second = await serveHttp(handler, { host: '127.0.0.1', port: server.port, logger: memoryLogger() })()
+  const second = await serveHttp(handler, { host: '127.0.0.1', port: server.port, logger: memoryLogger() })
   t.is(E.isLeft(second) ? second.left._tag : 'served', 'HttpUnavailable')
   await server.close()
 })
@@ -274,7 +274,7 @@ const ALL_ADDRESSES = ['0.0.0.0', '::']
 
 for (const host of ALL_ADDRESSES)
   test(`an endpoint that listens on ${host} reports an address that is reachable from this machine`, async (t) => {
-    const server = await serveHttp(recorder().handler, { host, port: 0, logger: memoryLogger() })()
+    const server = await serveHttp(recorder().handler, { host, port: 0, logger: memoryLogger() })
     if (E.isLeft(server)) return t.fail('the port is not free')
     t.teardown(server.right.close)
     t.is((await fetch(server.right.url)).status, 418)
@@ -284,7 +284,7 @@ test('an exception of the handler is answered with 500, and logged with its stac
   const logged: LogFields[] = []
   const logger: Logger = { log: (_, __, fields = {}) => void logged.push(fields), with: () => logger }
   const handler = async (): Promise<never> => JSON.parse('a password') as never
-  const server = await serveHttp(handler, { host: '127.0.0.1', port: 0, logger })()
+  const server = await serveHttp(handler, { host: '127.0.0.1', port: 0, logger })
   if (E.isLeft(server)) return t.fail('the port is not free')
   t.teardown(server.right.close)
   const answer = await fetch(server.right.url)
@@ -318,7 +318,7 @@ test('with a certificate, one port serves HTTP and TLS, and a silent client does
       body: ['TLS', isTls, ...Object.values(tls ?? {})].join(' '),
     }),
     options,
-  )()
+  )
   if (E.isLeft(server)) throw new Error('the port is not free')
   const { port, url, close } = server.right
   const silent = connect(port, '127.0.0.1')

@@ -11,7 +11,7 @@ test('the socket of a data folder is found where the folder is mounted', async (
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))
   const listening = await listenOnUnixSocket(join(folder, 'control.sock'), (connection) =>
     serveLocal({}, { handlers: {}, ended: () => {} }, connection),
-  )()
+  )
   if (E.isLeft(listening)) return t.fail(listening.left._tag)
   t.teardown(listening.right.close)
   const onHost = (name: string): string => join('/folder/of/the/host', name)

@@ -15,7 +15,7 @@ const newFolder = async (t: ExecutionContext): Promise<string> => {
 
 /** Serves at `path` until the test ends. */
 const serve = async (t: ExecutionContext, path: string, server: ByteServer): Promise<void> => {
-  const listening = await serveUnixSocket(path, server)()
+  const listening = await serveUnixSocket(path, server)
   if (E.isLeft(listening)) return t.fail(listening.left._tag)
   t.teardown(listening.right.close)
 }
@@ -100,7 +100,7 @@ test('closing the server ends its connections, also a paused one', async (t) => 
       connection.pause()
     },
     closed: () => void (closes += 1),
-  }))()
+  }))
   if (E.isLeft(listening)) return t.fail(listening.left._tag)
   const socket = await dial(t, path)
   socket.write('ping')
@@ -125,13 +125,13 @@ test('a stale socket file is replaced', async (t) => {
 test('a socket with a listening server is reported as in use', async (t) => {
   const path = join(await newFolder(t), 'echo.sock')
   await serve(t, path, echo)
-  t.deepEqual(await serveUnixSocket(path, mute)(), E.left({ _tag: 'SocketInUse' }))
+  t.deepEqual(await serveUnixSocket(path, mute), E.left({ _tag: 'SocketInUse' }))
 })
 
 test('a file that is no socket is left alone', async (t) => {
   const path = join(await newFolder(t), 'precious.txt')
   await writeFile(path, 'precious')
-  const listening = await serveUnixSocket(path, mute)()
+  const listening = await serveUnixSocket(path, mute)
   t.true(E.isLeft(listening))
   t.is((await stat(path)).size, 8)
 })

@@ -34,16 +34,14 @@ const served = async (
   path: string,
   ended: () => void = () => {},
 ): Promise<SocketListener> => {
-  const listening = await listenOnUnixSocket(path, (connection) =>
-    serveLocal(METHODS, { handlers, ended }, connection),
-  )()
+  const listening = await listenOnUnixSocket(path, (connection) => serveLocal(METHODS, { handlers, ended }, connection))
   if (E.isLeft(listening)) return context.fail(listening.left._tag)
   context.teardown(listening.right.close)
   return listening.right
 }
 
 const clientAt = async (context: ExecutionContext, path: string) => {
-  const client = await connectToUnixSocket(path, (connection) => localClient(METHODS, connection))()
+  const client = await connectToUnixSocket(path, (connection) => localClient(METHODS, connection))
   if (E.isLeft(client)) return context.fail(client.left._tag)
   context.teardown(client.right.close)
   return client.right
@@ -102,14 +100,14 @@ test('a socket in use is refused, and a stale socket is taken over', async (cont
   await leaveSocket(path)
   await served(context, path)
   context.deepEqual(
-    await listenOnUnixSocket(path, () => ({ receive: () => {}, ended: () => {} }))(),
+    await listenOnUnixSocket(path, () => ({ receive: () => {}, ended: () => {} })),
     E.left({ _tag: 'SocketInUse' }),
   )
 })
 
 test('connecting to a path without a socket finds no listener', async (context) => {
   const none = connectToUnixSocket(join(folder(context), 'none.sock'), (connection) => localClient(METHODS, connection))
-  context.deepEqual(await none(), E.left({ _tag: 'NobodyListens' }))
+  context.deepEqual(await none, E.left({ _tag: 'NobodyListens' }))
 })
 
 test('garbage on one connection does not affect other connections', async (context) => {

@@ -56,8 +56,8 @@ test('an EC cluster key works as well', (t) => {
 test('the roots in a folder are created once, and only this user can read their keys', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-roots-'))
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))
-  const first = await openHardwareRoots(folder, nowMicros)()
-  const second = await openHardwareRoots(folder, nowMicros)()
+  const first = await openHardwareRoots(folder, nowMicros)
+  const second = await openHardwareRoots(folder, nowMicros)
   t.true(E.isRight(first))
   t.deepEqual(second, first)
   t.is(statSync(join(folder, 'AWS_CloudHSM_Root-G1.key')).mode & 0o777, 0o600)
@@ -65,6 +65,6 @@ test('the roots in a folder are created once, and only this user can read their 
 })
 
 test('a folder that cannot be created gives a failure, not an exception', async (t) => {
-  const opened = await openHardwareRoots('/dev/null/roots', nowMicros)()
+  const opened = await openHardwareRoots('/dev/null/roots', nowMicros)
   t.is(E.isLeft(opened) ? opened.left._tag : undefined, 'RootsUnavailable')
 })

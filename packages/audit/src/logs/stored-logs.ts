@@ -51,7 +51,7 @@ const storedLog = (
             },
           },
         },
-      )()
+      )
     const paced = await inspect(from, pace && (async () => (goesOn &&= await pace())))
     // After an early stop, the verification misses the records that were not read, so only the end of the log is checked.
     const inspected = goesOn ? paced : await inspect(Infinity)
@@ -74,7 +74,7 @@ const hsmLogs = async (folder: string, env: ReaderEnv): Promise<ReadonlyArray<Lo
   return (await namesIn(folder)).filter(HsmIdCodec.is).map((hsmId) => {
     const { deviceKey } = storage.home(hsmId)
     return storedLog(env, hsmId, join(folder, hsmId), async () => {
-      const keys = await readDeviceKeys(deviceKey)()
+      const keys = await readDeviceKeys(deviceKey)
       return E.isLeft(keys) ? undefined : keys.right.macKey
     })
   })

@@ -35,7 +35,7 @@ export const storedPositions = async (
   const sink = await storedSink(dataDirectory, mayBeOpen)
   if (E.isLeft(sink)) return sink
   const { replay, result } = auditSinkFold()
-  const read = await inspectLog(sink.right.log, { ...sink.right.owner, replay })()
+  const read = await inspectLog(sink.right.log, { ...sink.right.owner, replay })
   if (E.isLeft(read))
     return E.left({ code: read.left._tag, message: describeOpenFailure(read.left, AUDIT_LOG_IDENTITY) })
   const folded = result()

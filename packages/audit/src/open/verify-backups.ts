@@ -28,7 +28,7 @@ export const verifyBackups = async (
   if (E.isLeft(folded)) return NO_DIGESTS
   const backups = storedBackups(folded.right.state)
   const checked = backups.length
-  const store = await readOnlyDisk(instancePaths(instance).vault, undefined, isRunning).open(false)()
+  const store = await readOnlyDisk(instancePaths(instance).vault, undefined, isRunning).open(false)
   if (E.isLeft(store) && !mayPass(store.left))
     return E.right({ checked, damaged: backups.map(({ backupId }) => backupId) })
   const damaged = E.isLeft(store) ? store : await damagedBackups(store.right, HASHES.primitives, backups)

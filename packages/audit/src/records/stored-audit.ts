@@ -77,7 +77,7 @@ export const storedAudit = async (dataDirectory: string, progress?: Progress): A
         progress?.('audit', records.length, undefined)
       },
     },
-  })()
+  })
   if (E.isLeft(inspected)) {
     const what = describeOpenFailure(inspected.left, AUDIT_LOG_IDENTITY)
     if (mayPass(inspected.left)) return problem(inspected.left._tag, what)

@@ -111,7 +111,7 @@ export const dataFolder = async (
           payloads,
         ),
       )
-      if (home !== undefined) right(await home.deviceKey.write(Uint8Array.of(...SECRET, ...SECRET))())
+      if (home !== undefined) right(await home.deviceKey.write(Uint8Array.of(...SECRET, ...SECRET)))
     }),
   )
   return root

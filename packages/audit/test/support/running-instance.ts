@@ -11,7 +11,7 @@ export const runIn = async (t: ExecutionContext, root: string, handlers: Handler
   const controlSocket = join(root, 'control.sock')
   const service = { handlers: handlers as LocalHandlers<ControlMethods>, ended: () => undefined }
   const listening = right(
-    await listenOnUnixSocket(controlSocket, (connection) => serveLocal(CONTROL_METHODS, service, connection))(),
+    await listenOnUnixSocket(controlSocket, (connection) => serveLocal(CONTROL_METHODS, service, connection)),
   )
   t.teardown(listening.close)
   const sockets = { controlSocket, clientSocket: join(root, 'client.sock'), pkcs11Socket: join(root, 'pkcs11.sock') }

@@ -51,7 +51,7 @@ export const eventReader = (
   const payloads = async (from: number, to: number): ReadResult<ReadonlyArray<Uint8Array>> => {
     const found: Uint8Array[] = []
     // The bytes are only valid during the visit.
-    const read = await store.read(from, to, (_, record) => void found.push(payloadOf(record).slice()))()
+    const read = await store.read(from, to, (_, record) => void found.push(payloadOf(record).slice()))
     return E.isLeft(read) ? read : E.right(found)
   }
 

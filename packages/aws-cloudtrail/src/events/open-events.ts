@@ -64,7 +64,7 @@ const withWholeLength = async ({ now }: Env, log: EventsLog, { trails, lengthKno
     Math.max(0, length - 1),
     length,
     (_, record) => void (from = timeOfBatch(payloadOf(record))),
-  )())
+  ))
   const why = shortLogText(length, lengthKnown)
   if (await noteLoss(trails, { why, batches: lengthKnown - length, fromMicros: from, toMicros: now(), keptIn: '' }))
     return padded(log, lengthKnown)
@@ -110,7 +110,7 @@ export const openEvents = async (env: Env, storage: LogStorage, options: Options
       ? { type: 'HistoryLost', ...loss, fromMicros: from, toMicros: to }
       : { type: 'LogRepaired', log: EVENTS_LOG, why, isReset: false, lost: 0, dropped: 0, keptIn }
   if (E.isLeft(await change({ log: trails }, () => decided([event], undefined)))) return LOSS_UNRECORDED
-  const finished = await replacement.finish()()
+  const finished = await replacement.finish()
   if (E.isLeft(finished)) return finished
   logger.log('error', 'CloudTrail: the log of events was damaged, and is being rebuilt', {
     why,

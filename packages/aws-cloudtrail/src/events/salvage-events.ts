@@ -36,7 +36,7 @@ export const salvageEvents = async (
   const salvaged = await salvageLog(env, owner)
   if (E.isLeft(salvaged)) return salvaged
   const { records, isLossUnknown } = salvaged.right
-  const begun = await env.replacement.begin()()
+  const begun = await env.replacement.begin()
   if (E.isLeft(begun)) return begun
   const { disk, keptIn } = begun.right
   let [lost, from] = [0, 0]

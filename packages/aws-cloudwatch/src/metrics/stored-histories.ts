@@ -58,7 +58,7 @@ const readSeries = async (store: KeyValueStore): Promise<E.Either<StoreFailure, 
     return true
   }
   let isValid = true
-  const read = await store.iterate(EVERYTHING, (entries) => (isValid = entries.every(take)))()
+  const read = await store.iterate(EVERYTHING, (entries) => (isValid = entries.every(take)))
   if (E.isLeft(read)) return read
   return isValid ? E.right(all) : E.left({ _tag: 'StoreDamaged' })
 }
@@ -74,11 +74,11 @@ export const storedHistories = ({ logger }: HasLogger, disk: HistoryDisk): Store
 
   const closeStore = async (): Promise<void> => {
     // A failed close needs no handling: the store is not used again, and `flush` reports failed writes.
-    void (await store?.close()())
+    void (await store?.close())
     store = undefined
   }
   const openAndRead = async (): ReturnType<typeof readSeries> => {
-    const opened = await disk.open(true)()
+    const opened = await disk.open(true)
     if (E.isLeft(opened)) return opened
     store = opened.right
     return readSeries(store)
@@ -116,8 +116,8 @@ export const storedHistories = ({ logger }: HasLogger, disk: HistoryDisk): Store
       operationOf(name, points.size === 0 ? undefined : id),
       ...[...moments].map((at) => operationOf(`${name} ${at}`, points.get(at))),
     ])
-    store ??= E.toUnion(E.mapLeft(() => undefined)(await disk.open(true)()))
-    const written = await store?.batch(operations)()
+    store ??= E.toUnion(E.mapLeft(() => undefined)(await disk.open(true)))
+    const written = await store?.batch(operations)
     if (written !== undefined && E.isRight(written)) return true
     for (const [series, { name, moments }] of taken) {
       changed.set(series, { name, moments: new Set([...moments, ...(changed.get(series)?.moments ?? [])]) })

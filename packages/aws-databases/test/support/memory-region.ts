@@ -51,14 +51,14 @@ const breakableDisk = () => {
   const state: { isFull: boolean; store?: KeyValueStore } = { isFull: false }
   const disk: HasDisk['disk'] = {
     ...whole,
-    open: (create) => async () => {
-      const opened = await whole.open(create)()
+    open: async (create) => {
+      const opened = await whole.open(create)
       if (E.isLeft(opened)) return opened
       const store = (state.store = opened.right)
       return E.right<never, KeyValueStore>({
         ...store,
         batch: (operations) =>
-          state.isFull ? async () => E.left({ _tag: 'StoreUnavailable' }) : store.batch(operations),
+          state.isFull ? Promise.resolve(E.left({ _tag: 'StoreUnavailable' })) : store.batch(operations),
       })
     },
   }
@@ -164,7 +164,7 @@ export const memoryRegion = (name: 'rds' | 'redshift', strict = false) => {
   }
   /** Simulates kill -9 and a restart. */
   const killAndOpen = async () => {
-    await diskState.store?.close()()
+    await diskState.store?.close()
     forgetTimers()
     memory.killAll()
     return open()

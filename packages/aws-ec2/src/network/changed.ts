@@ -10,7 +10,7 @@ export const changeNetwork = async <Output>(
   request: NetworkRequest,
   view: (networks: Networks) => Output,
 ): Promise<Outcome<Output>> => {
-  const done = await controller.changeNetwork(accountRegion, request)()
+  const done = await controller.changeNetwork(accountRegion, request)
   return E.isLeft(done) ? E.left(describeNetworkRefusal(done.left)) : E.right(view(done.right))
 }
 

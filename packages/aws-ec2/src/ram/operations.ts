@@ -78,7 +78,7 @@ const changed = async <Output>(
   request: NetworkRequest,
   view: (networks: Networks) => Output,
 ): Promise<Outcome<Output>> => {
-  const done = await controller.changeNetwork(accountRegion, request)()
+  const done = await controller.changeNetwork(accountRegion, request)
   if (E.isRight(done)) return E.right(view(done.right))
   const { left } = done
   if (left._tag === 'ResourceNotFound') {
@@ -109,7 +109,7 @@ const removePolicy = async <Output>(
     const fix = `Change the policy of ${backupId} with PutResourcePolicy or DeleteResourcePolicy.`
     return E.left(awsError('OperationNotPermittedException', `This resource share was created from a policy. ${fix}`))
   }
-  return E.isLeft(await controller.deleteResourcePolicy(accountRegion, { backupId })()) ? NOT_RECORDED : E.right(output)
+  return E.isLeft(await controller.deleteResourcePolicy(accountRegion, { backupId })) ? NOT_RECORDED : E.right(output)
 }
 
 export const createResourceShare: OperationHandler<'CreateResourceShare'> = async (env, accountRegion, input) => {
@@ -175,7 +175,7 @@ export const promoteShare: OperationHandler<'PromoteResourceShareCreatedFromPoli
       awsError('InvalidStateTransitionException', `ResourceShare ${shareArn} is a standard resource share already.`),
     )
   }
-  const promoted = await env.controller.promoteResourcePolicy(accountRegion, share.ofPolicy)()
+  const promoted = await env.controller.promoteResourcePolicy(accountRegion, share.ofPolicy)
   return E.isLeft(promoted) ? NOT_RECORDED : E.right({ returnValue: true })
 }
 

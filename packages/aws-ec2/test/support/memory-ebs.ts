@@ -67,13 +67,13 @@ export const memoryEbs = (strict = false, network = STUB_NETWORK) => {
 
   const fillable: Disk = {
     nvram: disk.nvram,
-    open: (create) => async () => {
-      const opened = await disk.open(create)()
+    open: async (create) => {
+      const opened = await disk.open(create)
       if (E.isLeft(opened)) return opened
       const { batch, ...store } = opened.right
       return E.right({
         ...store,
-        batch: (operations) => async () => (isFull ? E.left({ _tag: 'StoreFull' }) : batch(operations)()),
+        batch: async (operations) => (isFull ? E.left({ _tag: 'StoreFull' }) : batch(operations)),
       })
     },
   }

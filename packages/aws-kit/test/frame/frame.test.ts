@@ -9,13 +9,13 @@ import { notesWorld, written } from './notes.ts'
 const many = (count: number) => Array.from({ length: count }, (_, at) => written(`note ${at % 10}`))
 
 const flipBit = async (disk: Disk, position: number): Promise<void> => {
-  const store = await disk.open(false)()
+  const store = await disk.open(false)
   if (E.isLeft(store)) throw new Error(store.left._tag)
-  const record = await store.right.get(recordKey(position))()
+  const record = await store.right.get(recordKey(position))
   const value = Uint8Array.from((E.isRight(record) && record.right) || [])
   value[value.length - 5]! ^= 1
-  await store.right.batch([{ type: 'put', key: recordKey(position), value }])()
-  await store.right.close()()
+  await store.right.batch([{ type: 'put', key: recordKey(position), value }])
+  await store.right.close()
 }
 
 test('a start folds only the records after the newest snapshot', async (t) => {
@@ -79,7 +79,7 @@ test('a salvage keeps the intact records, except those that depend on a lost rec
   const env = {
     disk: world.disk,
     primitives,
-    replacement: { salvage: () => async () => E.right({ files: [], isCellNewest: true }) },
+    replacement: { salvage: async () => E.right({ files: [], isCellNewest: true }) },
   }
   const salvaged = await salvageState(env, { ...owner, fold: foldOf(first.definition) })
   if (E.isLeft(salvaged)) return t.fail(salvaged.left._tag)

@@ -85,18 +85,18 @@ export const notesWorld = () => {
   const faults = { failing: undefined as 'batch' | 'head' | undefined, isLow: false, hasReserve: false }
   const FULL = E.left({ _tag: 'StoreFull' } as const)
   const disk: Disk = {
-    open: (create) => async () => {
-      const opened = await sound.open(create)()
+    open: async (create) => {
+      const opened = await sound.open(create)
       if (E.isLeft(opened)) return opened
       const { batch } = opened.right
       return E.right({
         ...opened.right,
-        batch: (operations) => async () => (faults.failing === 'batch' ? FULL : batch(operations)()),
+        batch: async (operations) => (faults.failing === 'batch' ? FULL : batch(operations)),
       })
     },
     nvram: {
       ...sound.nvram,
-      write: (cell) => async () => (faults.failing === 'head' ? FULL : sound.nvram.write(cell)()),
+      write: async (cell) => (faults.failing === 'head' ? FULL : sound.nvram.write(cell)),
     },
   }
   const space: DiskSpace = {

@@ -43,7 +43,7 @@ const containersRun = async (dataDirectory: string): Promise<boolean> => {
   const services = join(dataDirectory, 'services')
   for (const name of existsSync(services) && statSync(services).isDirectory() ? readdirSync(services) : []) {
     const socket = join(services, name, 'door.sock')
-    const opened = await connectToUnixSocket(socket, (connection) => localClient(CONTROL_METHODS, connection))()
+    const opened = await connectToUnixSocket(socket, (connection) => localClient(CONTROL_METHODS, connection))
     if (E.isLeft(opened)) continue
     opened.right.close()
     return true

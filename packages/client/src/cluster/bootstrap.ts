@@ -16,7 +16,7 @@ const NO_BYTES = new Uint8Array(0)
 /** Requests the membership from a configured address ("configure -a"). Any HSM of the cluster knows the others. */
 const askAddress = async (cluster: Cluster, address: string): Promise<Membership | undefined> => {
   const { env, settings, clusterId } = cluster
-  const answer = await env.bus.request(subject(subjects.helloAt(address)), NO_BYTES, CONNECT_MILLIS)()
+  const answer = await env.bus.request(subject(subjects.helloAt(address)), NO_BYTES, CONNECT_MILLIS)
   if (E.isLeft(answer)) return undefined
   const trust = { engine: env.engine, certificates: env.certificates, ...settings }
   const hsm = verifyHello(trust, { clusterId, hsmId: undefined }, answer.right, env.clock.wallMicros())
@@ -27,7 +27,7 @@ const askAddress = async (cluster: Cluster, address: string): Promise<Membership
 
 /** Returns `undefined` if the controller does not respond. */
 export const askMemberships = async ({ env }: Cluster): Promise<ClusterMemberships | undefined> => {
-  const answer = await env.bus.request(subject(subjects.memberships), NO_BYTES, CONNECT_MILLIS)()
+  const answer = await env.bus.request(subject(subjects.memberships), NO_BYTES, CONNECT_MILLIS)
   return E.isRight(answer) ? readBytes(ClusterMemberships, answer.right) : undefined
 }
 

@@ -20,7 +20,7 @@ export const listenFor = async (
   path: string,
   serve: (connection: LocalConnection) => LocalPeer,
 ): Promise<() => Promise<void>> => {
-  const listening = await listenOnUnixSocket(path, serve)()
+  const listening = await listenOnUnixSocket(path, serve)
   if (E.isLeft(listening)) return t.fail(listening.left._tag)
   t.teardown(listening.right.close)
   return listening.right.close

@@ -232,7 +232,7 @@ export const openInstance = async (
 ): Promise<E.Either<FolderFailure, Instance>> => {
   const opened = await openKeys(...args)
   if (E.isLeft(opened)) return opened
-  const roots = await openHardwareRoots(opened.right.paths.hardware, systemClock.wallMicros())()
+  const roots = await openHardwareRoots(opened.right.paths.hardware, systemClock.wallMicros())
   return E.isLeft(roots)
     ? roots
     : E.right({ ...opened.right, region: homeRegionOf(opened.right.zones), roots: roots.right })

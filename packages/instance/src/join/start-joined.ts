@@ -176,7 +176,7 @@ export const startJoined = async (options: JoinOptions): CallResult<JoinedServic
   const file = { ...instanceFileOf(socket, endpoint, options.listen, region), joined }
 
   const serve = serverOf(CONTROL_METHODS, controlHandlers(file, root, service, first.right, requestStop))
-  const control = await listenOnUnixSocket(file.controlSocket, serve)()
+  const control = await listenOnUnixSocket(file.controlSocket, serve)
   if (E.isLeft(control)) return fail({ _tag: 'SocketFailed', path: file.controlSocket, cause: control.left })
   closers.push(control.right.close)
   await writeInstanceFile(root, file)

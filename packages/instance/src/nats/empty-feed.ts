@@ -19,7 +19,7 @@ export const emptyFeed = async (nats: NatsAccess, logger: Logger): Promise<Start
   const warn = (error: string): void => {
     logger.log('warn', 'the feed was not emptied, and may hold records that are newer than the saved state', { error })
   }
-  const bus = await natsBus({ ...nats, name: 'operator', logger, needsFeed: true })()
+  const bus = await natsBus({ ...nats, name: 'operator', logger, needsFeed: true })
   if (E.isLeft(bus)) return { _tag: 'ServiceFailed', message: describeStartFailure(bus.left) }
   const isInUse = await prober(systemClock, bus.right, true)(subject(subjects.memberships))
   if (!isInUse) await bus.right.loseFeed().catch((cause: unknown) => warn(String(cause)))

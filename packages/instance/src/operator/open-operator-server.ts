@@ -240,7 +240,7 @@ export const openOperatorServer = async (
   const handlers = { ...switched.handlers, ...options.resetHandlers, down: operator.handlers.down }
   const control = await listenOnUnixSocket(controlSocket, (connection) =>
     serveLocal(CONTROL_METHODS, { handlers, ended: () => undefined }, connection),
-  )()
+  )
   if (E.isLeft(control)) {
     await operator.close(true)
     return E.left({ _tag: 'SocketFailed', path: controlSocket, cause: control.left })

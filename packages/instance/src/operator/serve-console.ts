@@ -86,8 +86,8 @@ export const serveConsole = async (
     return refused === undefined ? E.fromNullable(404)(targets?.(head.path)) : E.left(refused)
   }
   const host = publishedAt === undefined ? ownHost : EVERY_ADDRESS
-  let server = await serveHttp(page.handler, { host, port, logger, tls, tunnels })()
-  if (E.isLeft(server) && !isChosen) server = await serveHttp(page.handler, { host, port: 0, logger, tls, tunnels })()
+  let server = await serveHttp(page.handler, { host, port, logger, tls, tunnels })
+  if (E.isLeft(server) && !isChosen) server = await serveHttp(page.handler, { host, port: 0, logger, tls, tunnels })
   if (E.isLeft(server)) {
     return E.left({ _tag: 'ConsoleUnavailable', port, cause: server.left })
   }

@@ -204,7 +204,7 @@ const activate = async (deps: StepContext, { ClusterId }: DescribedCluster): Ste
   const step = 'activate the cluster'
   const connected = await connectToUnixSocket(deps.clientSocket, (connection) =>
     localClient(CLIENT_METHODS, connection),
-  )()
+  )
   if (E.isLeft(connected)) return failed(step, connected.left._tag)
   const tool = connected.right
   try {
@@ -271,7 +271,7 @@ export const finishCluster = (deps: ReadyMadeDeps): Step<unknown> =>
 
 /** Users are not replicated, so a user created before the client has found all HSMs would be permanently missing on some. */
 const untilConnected = async ({ clock, clientSocket }: StepContext, { Hsms }: DescribedCluster): Promise<void> => {
-  const connected = await connectToUnixSocket(clientSocket, (connection) => localClient(CLIENT_METHODS, connection))()
+  const connected = await connectToUnixSocket(clientSocket, (connection) => localClient(CLIENT_METHODS, connection))
   // The cluster is complete, so the wait is optional. It also ends without an error at its time limit.
   if (E.isLeft(connected)) return
   const tool = connected.right

@@ -56,9 +56,9 @@ export const planRepair = async (
 ): Promise<E.Either<LocalError, PlannedRepair | undefined>> => {
   const { identity, macKey, fold, replacement } = stored
   const env = { ...stored, primitives }
-  const recovered = await replacement.recover()()
+  const recovered = await replacement.recover()
   if (E.isLeft(recovered)) return logFailure(identity, recovered.left)
-  const verified = await inspectLog(env, { identity, macKey, replay: FROM_FIRST_RECORD })()
+  const verified = await inspectLog(env, { identity, macKey, replay: FROM_FIRST_RECORD })
   if (E.isLeft(verified) && !isDamage(verified.left)) return logFailure(identity, verified.left)
   const repairsVault = stored.vault !== undefined && (await isLevelDamaged(stored.vault))
   if (E.isRight(verified) && !isReset && !repairsVault) return E.right(undefined)
@@ -75,7 +75,7 @@ export const planRepair = async (
     return E.right({ ...planned, payloads: undefined, lost, dropped: 0, isLossUnknown })
   }
 
-  const started = await inspectLog(env, { identity, macKey, replay: startFold(fold).replay })()
+  const started = await inspectLog(env, { identity, macKey, replay: startFold(fold).replay })
   const salvaged = await salvageState(env, { identity, macKey, fold })
   if (E.isLeft(salvaged)) return logFailure(identity, salvaged.left)
   const { payloads: sound, lost, dropped, isLossUnknown } = salvaged.right

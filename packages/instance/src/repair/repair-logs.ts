@@ -140,7 +140,7 @@ const repairLog = async (env: Env, trails: StoredLog, planned: PlannedRepair): R
     'NotRepaired',
     `The repair of ${identity} cannot be written: is the disk full? Its log is as it was.`,
   )
-  const begun = await replacement.begin()()
+  const begun = await replacement.begin()
   if (E.isLeft(begun)) return logFailure(identity, begun.left)
   const { disk, keptIn } = begun.right
   const { kept: _, ...repair } = reportOf(planned)
@@ -160,7 +160,7 @@ const repairLog = async (env: Env, trails: StoredLog, planned: PlannedRepair): R
   if (E.isLeft(recorded)) return recorded
   // A truncated backup fails its digest check when it is used.
   if (planned.repairsVault && stored.vault !== undefined) await repairLevel(stored.vault)
-  const finished = await replacement.finish()()
+  const finished = await replacement.finish()
   return E.isLeft(finished) ? logFailure(identity, finished.left) : E.right({ ...reportOf(planned), keptIn })
 }
 

@@ -7,9 +7,9 @@ export const lastingSocket = (): Readonly<{ serve: typeof serveUnixSocket; close
   const servers = serverSwitch()
   let listening: SocketListener | undefined
   return {
-    serve: (path, server, users) => async () => {
+    serve: async (path, server, users) => {
       if (listening === undefined) {
-        const opened = await serveUnixSocket(path, servers.serve, users)()
+        const opened = await serveUnixSocket(path, servers.serve, users)
         if (E.isLeft(opened)) return opened
         listening = opened.right
       }

@@ -39,7 +39,7 @@ export const serveHealth = async (
     healthHandlers(isConnected, () => []),
   )
   for (const path of VARIABLES.flatMap((name) => environment[name] || [])) {
-    const server = await listenOnUnixSocket(path, serve)()
+    const server = await listenOnUnixSocket(path, serve)
     if (E.isLeft(server)) {
       return abandon(closers, describeStartFailure({ _tag: 'SocketFailed', path, cause: server.left }, ''))
     }

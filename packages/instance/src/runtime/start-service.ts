@@ -42,10 +42,10 @@ export const openBus = (
   nats: NatsAccess,
   zones: ReadonlyArray<string>,
   logger: Logger,
-): ReturnType<ReturnType<typeof natsBus>> => {
+): ReturnType<typeof natsBus> => {
   const { publishes = [], follows = false, manages = false } = service.rights
   const options = { ...nats, name: busNameOf(service), logger, feed: publishes.length > 0 || follows || manages }
-  return service.isZoned === true ? zonedNatsBus({ ...options, zones })() : natsBus(options)()
+  return service.isZoned === true ? zonedNatsBus({ ...options, zones }) : natsBus(options)
 }
 
 const RETRY_MILLIS = 1000

@@ -125,11 +125,11 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     const gated = (server: ByteServer): ByteServer => gatedBytes(faulty.gate, server, host.activity?.noteChange)
     const programs = gated(pkcs11Server(proxy, env.logger, env.tracer))
     const { servePrograms = serveUnixSocket } = host
-    const bytes = await servePrograms(pkcs11, programs, options.isShared === true ? 'everybody' : 'owner')()
+    const bytes = await servePrograms(pkcs11, programs, options.isShared === true ? 'everybody' : 'owner')
     if (E.isLeft(bytes)) return E.left({ _tag: 'SocketFailed', path: pkcs11, cause: bytes.left })
     const closers: Closers = [bytes.right.close]
     const serveCli = gatedLines(faulty.gate, proxy.serveCli, host.activity?.openCli)
-    const lines = await listenOnUnixSocket(cli, serveCli, { isForPrograms: true })()
+    const lines = await listenOnUnixSocket(cli, serveCli, { isForPrograms: true })
     if (E.isLeft(lines)) return abandon(closers, { _tag: 'SocketFailed', path: cli, cause: lines.left })
     closers.push(lines.right.close)
     if (options.listen !== undefined) {

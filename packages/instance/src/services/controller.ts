@@ -87,7 +87,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       create: isLogToMake('controller'),
       settings: withOpenWindows(settings, strictnessOf(options)),
     },
-  )()
+  )
   const serviceOf = (controller: ControllerHandle, side: ControllerSide) => ({
     apis: { controller },
     vantage: faulty,

@@ -17,7 +17,7 @@ export const keepRecordCopy = (
     const { revision } = store.durableHead()
     if (revision <= copied) return
     const records: LogRecord[] = []
-    const read = await store.read(copied, revision, (_, record) => void records.push(record.slice()))()
+    const read = await store.read(copied, revision, (_, record) => void records.push(record.slice()))
     // The existing copy may have the only intact version of a record that is damaged in the log.
     if (E.isRight(read)) await (copied === 0 ? copy.replace(records) : copy.append(records))
     else if (read.left._tag === 'StoreStopped') return

@@ -165,7 +165,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     const endpoint = await serveHttp(
       reported,
       options.isShared === true ? listener : { ...listener, refuseUser: refuse },
-    )()
+    )
     if (E.isLeft(endpoint)) return E.left({ _tag: 'EndpointUnavailable', host: address, port, cause: endpoint.left })
     server = endpoint.right
     const graceMillis = () => (isDiscarding?.() === true ? RESET_GRACE_MILLIS : undefined)

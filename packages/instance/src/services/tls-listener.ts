@@ -39,6 +39,6 @@ export const openTlsListener = async (
   }
   const refused = (why: string, from: string): void =>
     env.logger.log('warn', `a program on the network could not connect. ${why}`, { from })
-  const listening = await serveTls({ host, port, identity, serve, refused })()
+  const listening = await serveTls({ host, port, identity, serve, refused })
   return E.mapLeft((cause): StartFailure => ({ _tag: 'DoorUnavailable', host, port, cause }))(listening)
 }

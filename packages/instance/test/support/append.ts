@@ -8,8 +8,8 @@ const primitives = { sha256: (bytes: Uint8Array) => createHash('sha256').update(
 /** Appends records to a real log, and creates it if necessary. */
 export const append = async (folder: string, count: number): Promise<void> => {
   const options = { macKey: new Uint8Array(32), identity: 'log', create: true }
-  const store = right(await openEventStore({ disk: levelDisk(folder), primitives }, options)())
+  const store = right(await openEventStore({ disk: levelDisk(folder), primitives }, options))
   const payloads = Array.from({ length: count }, () => randomBytes(8))
   right(await right(store.append(store.speculativeHead().revision, payloads)).durable())
-  await store.close()()
+  await store.close()
 }

@@ -22,23 +22,23 @@ export const memoryLog = async (
   const original = memoryDisk()
   let [current, next] = [original, original]
   const owner = { identity, macKey: logMacKey(primitives, ROOT_KEY, identity) }
-  const log = right(await openEventStore({ disk: current, primitives }, { ...owner, create: true })())
+  const log = right(await openEventStore({ disk: current, primitives }, { ...owner, create: true }))
   right(await right(log.append(0, payloads)).durable())
-  if (snapshot !== undefined) right(await log.saveSnapshot(snapshot.revision, snapshot.state)())
-  right(await log.close()())
+  if (snapshot !== undefined) right(await log.saveSnapshot(snapshot.revision, snapshot.state))
+  right(await log.close())
 
-  const withStore = async (use: (store: KeyValueStore) => () => Promise<E.Either<unknown, void>>): Promise<void> => {
-    const store = right(await current.open(false)())
-    right(await use(store)())
-    right(await store.close()())
+  const withStore = async (use: (store: KeyValueStore) => Promise<E.Either<unknown, void>>): Promise<void> => {
+    const store = right(await current.open(false))
+    right(await use(store))
+    right(await store.close())
   }
   const disk: Disk = {
     open: (create) => current.open(create),
     nvram: { read: () => current.nvram.read(), write: (cell) => current.nvram.write(cell) },
   }
   const replacement: DiskReplacement = {
-    begin: () => async () => E.right({ disk: (next = memoryDisk()), keptIn: 'damaged-1' }),
-    salvage: () => async () => {
+    begin: async () => E.right({ disk: (next = memoryDisk()), keptIn: 'damaged-1' }),
+    salvage: async () => {
       const files: StoreFile[] = []
       const fileOf = (bytes: Uint8Array): StoreFile => ({ bytes, lengthsAt: () => [bytes.length] })
       await withStore((store) =>
@@ -46,8 +46,8 @@ export const memoryLog = async (
       )
       return E.right({ files, isCellNewest: true })
     },
-    finish: () => async () => E.right(void (current = next)),
-    recover: () => async () => E.right(undefined),
+    finish: async () => E.right(void (current = next)),
+    recover: async () => E.right(undefined),
   }
   const space = { isLow: () => false, keepReserve: () => undefined, releaseReserve: () => undefined }
   const stored: StoredLog = { ...owner, disk, space, replacement, fold, folder: identity, filesFolder: undefined }
@@ -55,6 +55,6 @@ export const memoryLog = async (
     stored,
     isReplaced: () => current !== original,
     loseRecord: (position: number) => withStore((store) => store.batch([{ type: 'del', key: recordKey(position) }])),
-    damageHeadFile: async () => right(await current.nvram.write(Uint8Array.of(1))()),
+    damageHeadFile: async () => right(await current.nvram.write(Uint8Array.of(1))),
   }
 }

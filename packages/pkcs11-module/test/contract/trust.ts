@@ -74,7 +74,7 @@ const connect = async (t: ExecutionContext, rig: Rig, chain: ReadonlyArray<strin
       closed: () => undefined,
     }),
     refused: () => undefined,
-  })()
+  })
   if (E.isLeft(listening)) return t.fail(String(listening.left))
   t.teardown(listening.right.close)
   for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content)

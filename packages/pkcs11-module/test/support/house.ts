@@ -80,7 +80,7 @@ export type System = Readonly<{
 
 export const LINUX: System = {
   path: (path) => path,
-  here: (socket) => ({ env: { HSMLAB_PKCS11_SOCKET: socket }, open: (serve) => serveUnixSocket(socket, serve)() }),
+  here: (socket) => ({ env: { HSMLAB_PKCS11_SOCKET: socket }, open: (serve) => serveUnixSocket(socket, serve) }),
 }
 
 /** A random loopback address, so that tests do not collide. */
@@ -101,7 +101,7 @@ const tlsTransport = (folder: string, { path }: System): Transport => {
   return {
     env: { HSMLAB_PKCS11_SOCKET: '', HSMLAB_DATA: path(folder) },
     open: (serve) =>
-      serveTls({ host, port, identity: async () => E.right(identity), serve: () => serve, refused: () => undefined })(),
+      serveTls({ host, port, identity: async () => E.right(identity), serve: () => serve, refused: () => undefined }),
   }
 }
 

@@ -12,7 +12,7 @@ const publish = async (
 ): Promise<ReadonlyArray<string>> => {
   const answers: string[] = []
   for (const entry of entries) {
-    const kept = await bus.publish(stream, entry)()
+    const kept = await bus.publish(stream, entry)
     answers.push(E.isLeft(kept) ? kept.left._tag : 'kept')
   }
   return answers
@@ -61,17 +61,17 @@ export const feedContract = (test: BusTest): void => {
   })
 
   test('the feed reports how much of a log it has', async (t, { near, far }, at) => {
-    t.deepEqual(await far.reachOf(at)(), E.right(0))
+    t.deepEqual(await far.reachOf(at), E.right(0))
     await publish(near, at, run(0, 2), run(3, 6))
-    t.deepEqual(await far.reachOf(at)(), E.right(7))
+    t.deepEqual(await far.reachOf(at), E.right(7))
     await publish(near, at, run(0, 2))
-    t.deepEqual(await far.reachOf(at)(), E.right(7))
-    t.deepEqual(await far.reachOf(subject(at, 'other'))(), E.right(0))
+    t.deepEqual(await far.reachOf(at), E.right(7))
+    t.deepEqual(await far.reachOf(subject(at, 'other')), E.right(0))
   })
 
   test('ranges published without waiting arrive in order', async (t, { near, far }, at) => {
     const runs = Array.from({ length: 50 }, (_, i) => run(i, i))
-    const kept = await Promise.all(runs.map((entry) => near.publish(at, entry)()))
+    const kept = await Promise.all(runs.map((entry) => near.publish(at, entry)))
     t.true(kept.every(E.isRight))
     t.deepEqual(await followUntil(far, at, 0, 49), runs.map(entryText))
   })
@@ -136,7 +136,7 @@ export const feedContract = (test: BusTest): void => {
 
   test("each follower gets its own copy of an entry's bytes", async (t, { near, far }, at) => {
     const message = Uint8Array.of(1, 2)
-    const publishing = near.publish(at, { from: 0, to: 0, message })()
+    const publishing = near.publish(at, { from: 0, to: 0, message })
     message.fill(9)
     t.true(E.isRight(await publishing))
     const got = async (bus: Bus): Promise<string> =>

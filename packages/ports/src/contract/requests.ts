@@ -11,7 +11,7 @@ const echo = (message: Uint8Array): Promise<Uint8Array> => Promise.resolve(messa
 const never = (): Promise<Uint8Array> => new Promise(() => undefined)
 
 const ask = (bus: Bus, to: Subject, ...message: ReadonlyArray<number>) =>
-  bus.request(to, Uint8Array.from(message), TIMEOUT_MILLIS)()
+  bus.request(to, Uint8Array.from(message), TIMEOUT_MILLIS)
 
 /** The result of a request, in a form that compares independently of the byte array class. */
 const outcome = (result: E.Either<RequestFailure, Uint8Array>): string | ReadonlyArray<number> =>
@@ -56,7 +56,7 @@ export const requestsContract = (test: BusTest): void => {
   test('a request without a timely response times out', async (t, { near, far, settle, pass }, at) => {
     far.serve(at, never)
     await settle()
-    const asking = near.request(at, Uint8Array.of(1), BRIEF)()
+    const asking = near.request(at, Uint8Array.of(1), BRIEF)
     await pass(BRIEF)
     t.is(outcome(await asking), 'RequestTimedOut')
   })
@@ -73,7 +73,7 @@ export const requestsContract = (test: BusTest): void => {
     })
     await settle()
     for (const first of [1, 2]) {
-      const asking = near.request(at, Uint8Array.of(first), BRIEF)()
+      const asking = near.request(at, Uint8Array.of(first), BRIEF)
       await pass(BRIEF)
       t.is(outcome(await asking), 'RequestTimedOut')
     }
@@ -105,7 +105,7 @@ export const requestsContract = (test: BusTest): void => {
     })
     await settle()
     const question = Uint8Array.of(1, 2)
-    const asking = near.request(at, question, TIMEOUT_MILLIS)()
+    const asking = near.request(at, question, TIMEOUT_MILLIS)
     t.deepEqual([...question], [1, 2])
     const answer = await asking
     if (E.isRight(answer)) answer.right.fill(0)
@@ -116,7 +116,7 @@ export const requestsContract = (test: BusTest): void => {
     bus.far.serve(at, ([first = 0]) => Promise.resolve(Uint8Array.of(first)))
     await bus.settle()
     const greatest = new Uint8Array(MESSAGE_BYTES_MAX).fill(3)
-    t.deepEqual(outcome(await bus.near.request(at, greatest, TIMEOUT_MILLIS)()), [3])
-    t.is(outcome(await bus.near.request(at, new Uint8Array(MESSAGE_BYTES_MAX + 1), TIMEOUT_MILLIS)()), 'NoResponder')
+    t.deepEqual(outcome(await bus.near.request(at, greatest, TIMEOUT_MILLIS)), [3])
+    t.is(outcome(await bus.near.request(at, new Uint8Array(MESSAGE_BYTES_MAX + 1), TIMEOUT_MILLIS)), 'NoResponder')
   })
 }

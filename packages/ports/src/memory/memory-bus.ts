@@ -77,7 +77,7 @@ const memoryRequests = (clock: Clock, { put }: DeliveryQueue, copy: MessageCopie
   }
 
   return {
-    request: (to, message, timeoutMillis) => () =>
+    request: (to, message, timeoutMillis) =>
       new Promise((resolve) => {
         const cancel = clock.after(timeoutMillis, () => resolve(E.left({ _tag: 'RequestTimedOut' })))
         const settle = (result: E.Either<RequestFailure, Uint8Array>): void => {

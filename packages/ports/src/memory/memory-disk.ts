@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Disk, KeyValueStore, StoreFailure } from '../key-value-store.ts'
 import { type OrderedBytes, orderedBytes } from './ordered-bytes.ts'
 
@@ -23,10 +22,8 @@ export const memoryDisk = (): Disk => {
 
   const handle = (bytes: OrderedBytes): KeyValueStore => {
     let closed = false
-    const guarded =
-      <Result>(run: () => Result): TaskEither<StoreFailure, Result> =>
-      async () =>
-        closed ? E.left({ _tag: 'StoreUnavailable' }) : E.right(run())
+    const guarded = async <Result>(run: () => Result): Promise<E.Either<StoreFailure, Result>> =>
+      closed ? E.left({ _tag: 'StoreUnavailable' }) : E.right(run())
     return {
       batch: (operations) =>
         guarded(() => {
@@ -46,18 +43,16 @@ export const memoryDisk = (): Disk => {
   }
 
   return {
-    open:
-      (create): TaskEither<StoreFailure, KeyValueStore> =>
-      async () => {
-        if (isOpen) return E.left({ _tag: 'StoreLocked' })
-        if (kept === undefined && !create) return E.left({ _tag: 'StoreMissing' })
-        kept ??= orderedBytes()
-        isOpen = true
-        return E.right(handle(kept))
-      },
+    open: async (create): Promise<E.Either<StoreFailure, KeyValueStore>> => {
+      if (isOpen) return E.left({ _tag: 'StoreLocked' })
+      if (kept === undefined && !create) return E.left({ _tag: 'StoreMissing' })
+      kept ??= orderedBytes()
+      isOpen = true
+      return E.right(handle(kept))
+    },
     nvram: {
-      read: () => async () => E.right(cell?.slice()),
-      write: (next) => async () => {
+      read: async () => E.right(cell?.slice()),
+      write: async (next) => {
         cell = next.slice()
         return E.right(undefined)
       },

@@ -95,7 +95,7 @@ export const memoryFeed = (retention: FeedRetention, queue: DeliveryQueue, copy:
   }
   return {
     lasting: retention.lasting ?? true,
-    publish: (name, entry) => () => {
+    publish: (name, entry) => {
       if (entry.message.length > MESSAGE_BYTES_MAX) return Promise.resolve(E.left(tooLong))
       const stream = streamOf(name)
       if (!isKept(stream, entry)) {
@@ -104,7 +104,7 @@ export const memoryFeed = (retention: FeedRetention, queue: DeliveryQueue, copy:
       }
       return Promise.resolve(E.right(undefined))
     },
-    reachOf: (name) => () => Promise.resolve(E.right((streamOf(name).entries.at(-1)?.to ?? -1) + 1)),
+    reachOf: (name) => Promise.resolve(E.right((streamOf(name).entries.at(-1)?.to ?? -1) + 1)),
     follow: (name, from, receive) => followStream(streamOf(name), from, receive, queue, copy),
     loseFeed: () => {
       for (const stream of streams.values()) dropOldest(stream, stream.entries.length)

@@ -30,23 +30,23 @@ test('a feed that has lost a log reports no positions for it', async (t) => {
   const clock = virtualClock()
   const bus = memoryBus({ clock })
   const log = subject('log')
-  await bus.publish(log, { from: 0, to: 4, message: Uint8Array.of(1) })()
-  t.deepEqual(await bus.reachOf(log)(), E.right(5))
+  await bus.publish(log, { from: 0, to: 4, message: Uint8Array.of(1) })
+  t.deepEqual(await bus.reachOf(log), E.right(5))
   bus.loseFeed()
-  t.deepEqual(await bus.reachOf(log)(), E.right(0))
+  t.deepEqual(await bus.reachOf(log), E.right(0))
 })
 
 test('after a loss the feed delivers later entries with their positions', async (t) => {
   const { bus } = open()
   const got: number[] = []
-  for (const position of [0, 1]) await bus.publish(at, entry(position))()
+  for (const position of [0, 1]) await bus.publish(at, entry(position))
   bus.loseFeed()
   bus.follow(at, 0, ({ to }) => Promise.resolve(void got.push(to)))
   await turned()
-  await bus.publish(at, entry(2))()
+  await bus.publish(at, entry(2))
   await turned()
   bus.loseFeed()
-  await bus.publish(at, entry(3))()
+  await bus.publish(at, entry(3))
   await turned()
   t.deepEqual(got, [2, 3])
 })
@@ -54,14 +54,14 @@ test('after a loss the feed delivers later entries with their positions', async 
 test('a slow follower sees a gap if the feed was lost in the meantime', async (t) => {
   const { bus } = open()
   const got: number[] = []
-  for (const position of [0, 1, 2]) await bus.publish(at, entry(position))()
+  for (const position of [0, 1, 2]) await bus.publish(at, entry(position))
   bus.follow(at, 0, async ({ to }) => {
     got.push(to)
     if (to === 0) bus.loseFeed()
     await turned()
   })
   await turned()
-  await bus.publish(at, entry(3))()
+  await bus.publish(at, entry(3))
   await turned()
   await turned()
   t.deepEqual(got, [0, 3])
@@ -70,7 +70,7 @@ test('a slow follower sees a gap if the feed was lost in the meantime', async (t
 test('past its retention the feed drops the oldest entries', async (t) => {
   const clock = virtualClock()
   const bus = memoryBus({ clock, feedRetention: { entriesMax: 3, bytesMax: 1000 } })
-  for (const position of [0, 1, 2, 3, 4]) await bus.publish(at, entry(position))()
+  for (const position of [0, 1, 2, 3, 4]) await bus.publish(at, entry(position))
   const got: number[] = []
   bus.follow(at, 0, ({ to }) => Promise.resolve(void got.push(to)))
   await turned()
@@ -80,7 +80,7 @@ test('past its retention the feed drops the oldest entries', async (t) => {
 test('a timely response leaves no timer behind', async (t) => {
   const { bus, clock } = open()
   bus.serve(at, (message) => Promise.resolve(message))
-  await bus.request(at, Uint8Array.of(1), 1000)()
+  await bus.request(at, Uint8Array.of(1), 1000)
   t.is(clock.pending(), 0)
 })
 
@@ -88,9 +88,9 @@ test('one of several servers of a subject responds, and the next takes over when
   const { bus } = open()
   const first = bus.serve(at, () => Promise.resolve(Uint8Array.of(1)))
   bus.serve(at, () => Promise.resolve(Uint8Array.of(2)))
-  t.deepEqual(await bus.request(at, Uint8Array.of(0), 1000)(), E.right(Uint8Array.of(1)))
+  t.deepEqual(await bus.request(at, Uint8Array.of(0), 1000), E.right(Uint8Array.of(1)))
   first()
-  t.deepEqual(await bus.request(at, Uint8Array.of(0), 1000)(), E.right(Uint8Array.of(2)))
+  t.deepEqual(await bus.request(at, Uint8Array.of(0), 1000), E.right(Uint8Array.of(2)))
 })
 
 test('an endless exchange of messages does not block the event loop', async (t) => {

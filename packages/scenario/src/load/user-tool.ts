@@ -100,7 +100,7 @@ export const openUserTool = async (
 ): Promise<E.Either<string, UserTool>> => {
   const connected = await connectToUnixSocket(target.clientSocket, (connection) =>
     localClient(CLIENT_METHODS, connection),
-  )()
+  )
   if (E.isLeft(connected)) return E.left(NO_CONNECTION)
   const login = { username: username as Username, role, password: base64(password) }
   const logIn = async (): Promise<string> => codeOf(await connected.right.call('login', login))

@@ -35,7 +35,7 @@ const setUp = async (t: ExecutionContext) => {
   const pkcs11Socket = join(folder, 'pkcs11.sock')
   const own = connection({ pkcs11Socket, pin: 'user1:password1', guardLogin: (_username, logIn) => logIn() })
   const listen = async () => {
-    const listening = await serveUnixSocket(pkcs11Socket, servePkcs11(open, logger))()
+    const listening = await serveUnixSocket(pkcs11Socket, servePkcs11(open, logger))
     if (E.isLeft(listening)) throw new Error(listening.left._tag)
     return listening.right
   }

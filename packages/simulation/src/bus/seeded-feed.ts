@@ -36,7 +36,7 @@ export const seededFeed = (wire: Wire): FeedFaults & Readonly<{ join: (participa
 
   const join = (participant: Participant): Feed => ({
     lasting: true,
-    publish: (stream, entry) => async () => {
+    publish: async (stream, entry) => {
       if (!participant.alive) return await new Promise(() => undefined)
       if (entry.message.length > MESSAGE_BYTES_MAX) return unavailable
       const own = { ...entry, message: entry.message.slice() }
@@ -45,7 +45,7 @@ export const seededFeed = (wire: Wire): FeedFaults & Readonly<{ join: (participa
       await sleep(clock, delay)
       if (!isDown) {
         // The in-memory feed accepts every message within the size limit, which was checked above.
-        void (await kept.publish(stream, own)())
+        void (await kept.publish(stream, own))
         wire.delivered({
           kind: 'published',
           from: participant.name,
@@ -53,19 +53,19 @@ export const seededFeed = (wire: Wire): FeedFaults & Readonly<{ join: (participa
           subject: stream,
           message: own.message,
         })
-      } else if (rng.happens(KEPT_THOUGH_REFUSED)) void (await kept.publish(stream, own)())
+      } else if (rng.happens(KEPT_THOUGH_REFUSED)) void (await kept.publish(stream, own))
       const [back] = network.transit(FEED_ZONE, participant.zone, WORD_BYTES)
       if (isDown || back === undefined) return await later(wire, participant, PUBLISH_MILLIS, unavailable)
       return await later(wire, participant, back, E.right(undefined))
     },
-    reachOf: (stream) => async () => {
+    reachOf: async (stream) => {
       if (!participant.alive) return await new Promise(() => undefined)
       const [delay] = network.transit(participant.zone, FEED_ZONE, WORD_BYTES)
       const [back] = network.transit(FEED_ZONE, participant.zone, WORD_BYTES)
       if (isDown || delay === undefined || back === undefined)
         return await later(wire, participant, PUBLISH_MILLIS, unavailable)
       await sleep(clock, delay)
-      const reach = await kept.reachOf(stream)()
+      const reach = await kept.reachOf(stream)
       return await later(wire, participant, back, reach)
     },
     follow: (stream, from, receive) => {

@@ -64,7 +64,7 @@ export const seededRequests = (wire: Wire): ((participant: Participant) => Reque
   }
 
   return (participant) => ({
-    request: (to, message, timeoutMillis) => () =>
+    request: (to, message, timeoutMillis) =>
       new Promise((resolve) => {
         if (!participant.alive) return
         let settled = false

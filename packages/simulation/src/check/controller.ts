@@ -23,7 +23,7 @@ const checkControllerReplay = async ({ controller }: Cluster): Promise<ReadonlyA
   if (running === undefined) return []
   const { plane, position } = running.state()
   const fold = startReplay(controllerFold, { length: position })
-  const read = await running.store.read(0, position, (_, record) => fold.apply(payloadOf(record)))()
+  const read = await running.store.read(0, position, (_, record) => fold.apply(payloadOf(record)))
   const broken = (why: string): ReadonlyArray<Violation> => [{ promise: 'P4', what: `the controller's log ${why}` }]
   if (E.isLeft(read)) return broken(`cannot be read: ${read.left._tag}`)
   const folded = fold.result()

@@ -17,7 +17,7 @@ const checkRollBack = async ({ world }: Cluster, intact: DiskImage): Promise<Rea
   const rolledBack = await rollBackStore(disk, env, OWNER, Infinity)
   if (E.isLeft(rolledBack))
     return [{ promise: 'P1', what: `a copy of the audit sink's log could not be rolled back: ${rolledBack.left._tag}` }]
-  const found = await inspectLog(env, OWNER)()
+  const found = await inspectLog(env, OWNER)
   if (E.isLeft(found) && found.left._tag === 'LogRolledBack') return []
   const what = E.isRight(found) ? 'nothing' : JSON.stringify(found.left)
   return [{ promise: 'P1', what: `the audit sink's log was rolled back, but verification found ${what}` }]
@@ -32,7 +32,7 @@ export const checkDamage = async (cluster: Cluster): Promise<ReadonlyArray<Viola
   const copy = seededDisk({ random: numbersFrom(`${world.seed}/damage`) })
   copy.restore(audit.disk.image())
   const before = copy.stored()
-  const inspect = inspectLog({ disk: copy, primitives: world.verifier }, OWNER)
+  const inspect = () => inspectLog({ disk: copy, primitives: world.verifier }, OWNER)
   // While records are written, or after a power loss, the head file may be ahead of the store.
   if (E.isLeft(await inspect())) return []
   const rolledBack = await checkRollBack(cluster, copy.image())

@@ -12,7 +12,7 @@ export const readFacts = async ({ store }: Hsm): Promise<E.Either<string, Readon
     if (E.isLeft(fact)) unreadable = `record ${position}: ${fact.left._tag}`
     else facts.push(fact.right)
     return unreadable === undefined
-  })()
+  })
   if (E.isLeft(read)) return E.left(read.left._tag)
   return unreadable === undefined ? E.right(facts) : E.left(unreadable)
 }

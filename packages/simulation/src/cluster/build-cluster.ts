@@ -116,18 +116,18 @@ const initialize = async (world: World, controller: ControllerMachine, ca: Simul
   invariant(api !== undefined, 'the controller is open')
   const { subnets } = api.vpc(CUSTOMER)
   const request = { hsmType: 'hsm2m.medium', mode: 'FIPS', subnetIds: subnets.map(({ subnetId }) => subnetId) } as const
-  const created = await api.createCluster(CUSTOMER, request)()
+  const created = await api.createCluster(CUSTOMER, request)
   invariant(E.isRight(created), 'the cluster is created')
   const { clusterId } = created.right
   await until(world, 'the cluster is there', () => controller.cluster()?.phase === 'UNINITIALIZED')
-  const first = await api.createHsm(CUSTOMER, { clusterId, availabilityZone: ZONES[0] })()
+  const first = await api.createHsm(CUSTOMER, { clusterId, availabilityZone: ZONES[0] })
   invariant(E.isRight(first), 'the first HSM is created')
   await until(world, 'the first HSM shows a CSR', () => controller.cluster()?.identity !== undefined)
   const csr = controller.cluster()?.identity?.certificates.clusterCsr ?? ''
   const signedCert = ca.sign(csr, world.clock.wallMicros())
   invariant(signedCert !== undefined, 'the CSR can be signed')
   const { trustAnchor } = ca
-  const initialized = await api.initializeCluster(CUSTOMER, { clusterId, signedCert, trustAnchor })()
+  const initialized = await api.initializeCluster(CUSTOMER, { clusterId, signedCert, trustAnchor })
   invariant(E.isRight(initialized), 'the cluster is initialized')
   await until(world, 'the certificate is installed', () => controller.cluster()?.phase === 'INITIALIZED')
   return initialized.right
@@ -233,7 +233,7 @@ export const buildCluster = async (world: World, options: ClusterOptions): Promi
   await until(world, 'the cluster is active', () => controller.cluster()?.phase === 'ACTIVE')
   for (const availabilityZone of ZONES.slice(1)) {
     const { clusterId } = cluster
-    const created = await controller.controller()?.createHsm(CUSTOMER, { clusterId, availabilityZone })()
+    const created = await controller.controller()?.createHsm(CUSTOMER, { clusterId, availabilityZone })
     invariant(created !== undefined && E.isRight(created), 'a further HSM is created')
   }
   const opened = await open(world, trust, options, { machines, controller, findings })

@@ -111,7 +111,7 @@ export const newControllerMachine = (
         create,
         settings,
       },
-    )()
+    )
 
   const look = (): void => {
     const state = controller?.state()

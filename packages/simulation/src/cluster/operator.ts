@@ -49,11 +49,11 @@ export const newOperator = ({ clock }: World, machine: ControllerMachine): Opera
   }
 
   const create = async ({ controller, cluster: { clusterId } }: Api, availabilityZone: AvailabilityZone) => {
-    const result = await controller.createHsm(CUSTOMER, { clusterId, availabilityZone })()
+    const result = await controller.createHsm(CUSTOMER, { clusterId, availabilityZone })
     if (E.isRight(result)) created.push(result.right.hsmId)
   }
   const remove = async ({ controller, cluster: { clusterId } }: Api, hsmId: HsmId) => {
-    const result = await controller.deleteHsm(CUSTOMER, { clusterId, which: { by: 'HsmId', value: hsmId } })()
+    const result = await controller.deleteHsm(CUSTOMER, { clusterId, which: { by: 'HsmId', value: hsmId } })
     if (E.isRight(result)) deleted.push(hsmId)
   }
   const standingIn = ({ cluster }: Api, zone: AvailabilityZone): ReadonlyArray<Hsm> =>

@@ -1,6 +1,6 @@
 import type { CryptoEngine } from '@hsmlab/crypto'
 import type { Clock, DeviceStorage, Disk, KeyValueStore, Logger, Nvram, Random } from '@hsmlab/ports'
-import * as TE from 'fp-ts/lib/TaskEither.js'
+import * as E from 'fp-ts/lib/Either.js'
 import type { Zone } from '../bus/network.ts'
 import type { Endpoint } from '../bus/seeded-bus.ts'
 import { randomOf, type World } from './world.ts'
@@ -65,8 +65,7 @@ type Mortal = Pick<Process, 'isAlive' | 'awake'>
 /** Runs `task` for a process. The task is deferred while the process is paused, and never resolves if the process is dead. */
 const mortal =
   ({ isAlive, awake }: Mortal) =>
-  <Failure, Result>(task: TE.TaskEither<Failure, Result>): TE.TaskEither<Failure, Result> =>
-  async () => {
+  async <Failure, Result>(task: () => Promise<E.Either<Failure, Result>>): Promise<E.Either<Failure, Result>> => {
     if (!isAlive()) return await never()
     const result = await task()
     await awake()
@@ -75,22 +74,23 @@ const mortal =
 
 const mortalCell = (cell: Nvram, process: Mortal): Nvram => {
   const guard = mortal(process)
-  return { read: () => guard(cell.read()), write: (bytes) => guard(cell.write(bytes)) }
+  return { read: () => guard(() => cell.read()), write: (bytes) => guard(() => cell.write(bytes)) }
 }
 
 const mortalStore = (store: KeyValueStore, process: Mortal): KeyValueStore => {
   const guard = mortal(process)
   return {
-    batch: (operations) => guard(store.batch(operations)),
-    get: (key) => guard(store.get(key)),
-    iterate: (range, visit) => guard(store.iterate(range, visit)),
-    close: () => guard(store.close()),
+    batch: (operations) => guard(() => store.batch(operations)),
+    get: (key) => guard(() => store.get(key)),
+    iterate: (range, visit) => guard(() => store.iterate(range, visit)),
+    close: () => guard(() => store.close()),
   }
 }
 
 /** The disk of one process. After the process dies, its calls have no effect. */
 export const mortalDisk = (disk: Disk, process: Mortal): Disk => ({
-  open: (create) => TE.map((store: KeyValueStore) => mortalStore(store, process))(mortal(process)(disk.open(create))),
+  open: async (create) =>
+    E.map((store: KeyValueStore) => mortalStore(store, process))(await mortal(process)(() => disk.open(create))),
   nvram: mortalCell(disk.nvram, process),
 })
 

@@ -137,16 +137,16 @@ const openHandle = (machine: Machine, storeImage: StoreImage): KeyValueStore => 
   }
 
   return {
-    batch: (operations) => () => writeAndSync(operations),
-    get: (key) => () => read((bytes) => bytes.get(key)),
-    iterate: (range, visit) => () =>
+    batch: writeAndSync,
+    get: (key) => read((bytes) => bytes.get(key)),
+    iterate: (range, visit) =>
       read((bytes) => {
         const entries = bytes.range(range)
         for (let start = 0; start < entries.length; start += RUN_LENGTH) {
           if (visit(entries.slice(start, start + RUN_LENGTH)) === false) return
         }
       }),
-    close: () => async () => {
+    close: async () => {
       if (machine.process !== process) return await never()
       if (condition === 'closed') return E.right(undefined)
       condition = 'closed'
@@ -157,27 +157,22 @@ const openHandle = (machine: Machine, storeImage: StoreImage): KeyValueStore => 
 }
 
 const cellOf = (machine: Machine): Nvram => ({
-  read: () => {
+  read: async () => {
     const { process } = machine
-    return async () => {
-      await machine.wait('cell')
-      if (machine.process !== process) return await never()
-      return E.right((machine.cachedCell ?? machine.cell)?.slice())
-    }
+    await machine.wait('cell')
+    if (machine.process !== process) return await never()
+    return E.right((machine.cachedCell ?? machine.cell)?.slice())
   },
-  write: (cell) => {
+  write: async (cell) => {
     const { process } = machine
-    return async () => {
-      if (machine.process !== process) return await never()
-      if (machine.strikes('cellError')) return unavailable
-      machine.cachedCell = cell.slice()
-      await machine.wait('cell')
-      if (machine.process !== process) return await never()
-      if (machine.strikes('cellSyncLie')) return E.right(undefined)
-      machine.cell = machine.cachedCell
-      machine.cachedCell = undefined
-      return E.right(undefined)
-    }
+    if (machine.strikes('cellError')) return unavailable
+    machine.cachedCell = cell.slice()
+    await machine.wait('cell')
+    if (machine.process !== process) return await never()
+    if (machine.strikes('cellSyncLie')) return E.right(undefined)
+    machine.cell = machine.cachedCell
+    machine.cachedCell = undefined
+    return E.right(undefined)
   },
 })
 
@@ -222,7 +217,8 @@ export const seededDisk = ({ random, faults: initial = {}, wait = atOnce }: Seed
     return changed
   }
 
-  const open = async (create: boolean, process: number): Promise<StoreResult<KeyValueStore>> => {
+  const open = async (create: boolean): Promise<StoreResult<KeyValueStore>> => {
+    const { process } = machine
     await machine.wait('open')
     if (machine.process !== process) return await never()
     if (machine.isOpen) return E.left({ _tag: 'StoreLocked' })
@@ -233,10 +229,7 @@ export const seededDisk = ({ random, faults: initial = {}, wait = atOnce }: Seed
   }
 
   return {
-    open: (create) => {
-      const { process } = machine
-      return () => open(create, process)
-    },
+    open,
     nvram: cellOf(machine),
     setFaults: (changed) => {
       faults = { ...faults, ...changed }

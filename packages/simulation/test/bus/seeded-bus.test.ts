@@ -112,13 +112,13 @@ test('a request over a cut link times out, or fails because the connection broke
   const outcomes = new Set<string>()
   for (let i = 0; i < 30; i += 1) {
     void asker
-      .request(at, bytes(i), 50)()
+      .request(at, bytes(i), 50)
       .then((result) => outcomes.add(E.isLeft(result) ? result.left._tag : 'answered'))
   }
   bus.network.cut('a', 'b')
   for (let i = 0; i < 30; i += 1) {
     void asker
-      .request(at, bytes(i), 50)()
+      .request(at, bytes(i), 50)
       .then((result) => outcomes.add(E.isLeft(result) ? result.left._tag : 'answered'))
   }
   await clock.advance(100)
@@ -134,10 +134,8 @@ test('a dead process neither sends nor receives', async (t) => {
   other.listen(at, () => void got.push('other'))
   let answered = false
   other.send(at, bytes(1))
-  void dying
-    .request(subject(at, 'nobody'), bytes(1), 5)()
-    .then(() => (answered = true))
-  const asked = other.request(subject(at, 'served'), bytes(1), 50)()
+  void dying.request(subject(at, 'nobody'), bytes(1), 5).then(() => (answered = true))
+  const asked = other.request(subject(at, 'served'), bytes(1), 50)
   dying.die()
   dying.send(at, bytes(2))
   await clock.advance(100)
@@ -154,7 +152,7 @@ test('a feed that is down refuses messages, and works again afterwards', async (
   const got: number[] = []
   follower.follow(at, 0, ({ to }) => Promise.resolve(void got.push(to)))
   const publish = async (position: number): Promise<string> => {
-    const published = publisher.publish(at, { from: position, to: position, message: bytes(position) })()
+    const published = publisher.publish(at, { from: position, to: position, message: bytes(position) })
     await clock.advance(2000)
     const result = await published
     return E.isLeft(result) ? result.left._tag : 'kept'

@@ -10,7 +10,7 @@ import { sha256 } from './sha256.ts'
 const macKey = new Uint8Array(32).fill(3)
 
 const openLog = (disk: SeededDisk, create: boolean): Promise<E.Either<OpenFailure, EventStore>> =>
-  openEventStore({ disk, primitives: { sha256 } }, { create, macKey, identity: 'hsm-sim' })()
+  openEventStore({ disk, primitives: { sha256 } }, { create, macKey, identity: 'hsm-sim' })
 
 /** Acknowledged records, by position. */
 type Acknowledged = Map<number, string>
@@ -50,7 +50,7 @@ const missingFrom = async (log: EventStore, acknowledged: Acknowledged): Promise
   const served = new Map<number, string>()
   const read = await log.read(0, Infinity, (position, record) => {
     served.set(position, new TextDecoder().decode(payloadOf(record)))
-  })()
+  })
   if (E.isLeft(read)) return [`reading: ${read.left._tag}`]
   return [...acknowledged].filter(([position, text]) => served.get(position) !== text).map(([, text]) => text)
 }
@@ -72,7 +72,7 @@ const liveThrough = async (disk: SeededDisk, crashes: ReadonlyArray<{ afterTurns
     running = false
     if (how === 'power') disk.losePower()
     else if (how === 'kill') disk.killProcess()
-    else await log.right.close()()
+    else await log.right.close()
   }
   const log = await openLog(disk, true)
   if (E.isLeft(log)) return { acknowledged, failure: log.left._tag, missing: [] }

@@ -13,17 +13,17 @@ const right = <Result>(result: E.Either<unknown, Result>): Result => {
 }
 const key = (n: number): Uint8Array => Uint8Array.of(n)
 const write = async (store: KeyValueStore, n: number) =>
-  await store.batch([{ type: 'put', key: key(n), value: Uint8Array.of(n, n) }])()
+  await store.batch([{ type: 'put', key: key(n), value: Uint8Array.of(n, n) }])
 
-const opened = async (disk: SeededDisk, create = false): Promise<KeyValueStore> => right(await disk.open(create)())
+const opened = async (disk: SeededDisk, create = false): Promise<KeyValueStore> => right(await disk.open(create))
 
 /** Opens the store of `disk`, reads its keys, and closes it. */
 const keysIn = async (disk: SeededDisk): Promise<ReadonlyArray<number>> => {
   const store = await opened(disk)
   const found: Array<number> = []
   const everything = { from: Uint8Array.of(), to: Uint8Array.of(0xff) }
-  right(await store.iterate(everything, (run) => void found.push(...run.map((entry) => entry.key[0] ?? -1)))())
-  right(await store.close()())
+  right(await store.iterate(everything, (run) => void found.push(...run.map((entry) => entry.key[0] ?? -1))))
+  right(await store.close())
   return found
 }
 const answered = async (promise: Promise<unknown>): Promise<boolean> =>
@@ -36,8 +36,8 @@ test('after a full disk, the store shows acknowledged writes that are lost at th
   disk.failNext('full')
   t.deepEqual(await write(store, 2), E.left({ _tag: 'StoreFull' }))
   right(await write(store, 3))
-  t.deepEqual(right(await store.get(key(3))()), Uint8Array.of(3, 3))
-  right(await store.close()())
+  t.deepEqual(right(await store.get(key(3))), Uint8Array.of(3, 3))
+  right(await store.close())
   t.deepEqual(await keysIn(disk), [1])
 })
 
@@ -46,10 +46,10 @@ test('a store that is reopened after a full disk is reliable again', async (t) =
   const store = await opened(disk, true)
   disk.failNext('full')
   await write(store, 1)
-  right(await store.close()())
+  right(await store.close())
   const again = await opened(disk)
   right(await write(again, 2))
-  right(await again.close()())
+  right(await again.close())
   t.deepEqual(await keysIn(disk), [2])
 })
 
@@ -61,7 +61,7 @@ test('an I/O error lasts until the store is reopened, and its batch may have bee
     disk.failNext('error')
     t.deepEqual(await write(store, 1), E.left({ _tag: 'StoreUnavailable' }))
     t.deepEqual(await write(store, 2), E.left({ _tag: 'StoreUnavailable' }))
-    right(await store.close()())
+    right(await store.close())
     outcomes.add((await keysIn(disk)).join())
   }
   t.deepEqual([...outcomes].sort(), ['', '1'])
@@ -100,8 +100,8 @@ test('operations of a dead process never complete and write nothing', async (t) 
   disk.losePower()
   t.false(await answered(underWay))
   t.false(await answered(write(store, 3)))
-  t.false(await answered(store.get(key(1))()))
-  t.false(await answered(store.close()()))
+  t.false(await answered(store.get(key(1))))
+  t.false(await answered(store.close()))
   t.false((await keysIn(disk)).includes(3))
 })
 
@@ -109,10 +109,10 @@ test('after a power loss the cell has its old or its new value, never a mixture'
   const outcomes = new Set<string>()
   for (let seed = 0; seed < 20; seed++) {
     const disk = seededDisk({ random: numbersFrom(seed) })
-    right(await disk.nvram.write(Uint8Array.of(1, 1))())
-    void disk.nvram.write(Uint8Array.of(2, 2))()
+    right(await disk.nvram.write(Uint8Array.of(1, 1)))
+    void disk.nvram.write(Uint8Array.of(2, 2))
     disk.losePower()
-    outcomes.add([...(right(await disk.nvram.read()()) ?? [])].join())
+    outcomes.add([...(right(await disk.nvram.read()) ?? [])].join())
   }
   t.deepEqual([...outcomes].sort(), ['1,1', '2,2'])
 })
@@ -122,7 +122,7 @@ test('the disk can flip a bit, lose entries in the middle, and restore a copy', 
   t.false(disk.rot())
   const store = await opened(disk, true)
   for (const n of [1, 2, 3, 4, 5, 6]) right(await write(store, n))
-  right(await store.close()())
+  right(await store.close())
   const image = disk.image()
   t.true(disk.loseMiddle())
   const left = await keysIn(disk)
@@ -135,7 +135,7 @@ test('the disk can flip a bit, lose entries in the middle, and restore a copy', 
   disk.emptyStore()
   t.deepEqual(await keysIn(disk), [])
   disk.deleteStore()
-  t.deepEqual(await disk.open(false)(), E.left({ _tag: 'StoreMissing' }))
+  t.deepEqual(await disk.open(false), E.left({ _tag: 'StoreMissing' }))
 })
 
 test('the same random numbers give the same faults', async (t) => {

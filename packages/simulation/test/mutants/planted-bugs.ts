@@ -166,9 +166,9 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     mutant: {
       name: 'publish-before-append',
       module: `${EVENT_STORE}/writer.ts`,
-      search: 'const stored = await store.batch([...operations, headPut])()',
+      search: 'const stored = await store.batch([...operations, headPut])',
       replacement:
-        'const before = durable; durable = head; committed.emit({ from, records }); durable = before; const stored = await store.batch([...operations, headPut])();',
+        'const before = durable; durable = head; committed.emit({ from, records }); durable = before; const stored = await store.batch([...operations, headPut]);',
     },
   },
   {

@@ -43,7 +43,7 @@ export const RECOVERY_BUGS: ReadonlyArray<PlantedBug> = [
     mutant: {
       name: 'retry-a-failed-write',
       module: 'event-store/src/writer.ts',
-      search: 'const stored = await store.batch([...operations, headPut])()',
+      search: 'const stored = await store.batch([...operations, headPut])',
       replacement:
         'const write = store.batch([...operations, headPut]); let stored = await write(); if (E.isLeft(stored)) stored = await write();',
     },

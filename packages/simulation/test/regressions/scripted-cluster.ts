@@ -142,10 +142,10 @@ class ScriptedCluster {
     const reconnect = this.cut(CONTROL_ZONE, availabilityZone)
     const fault = { type: 'delete-hsm', zone: availabilityZone } as const
     this.#steps.push({ kind: 'fault', id: this.#steps.length, at: this.now(), fault })
-    void controller.deleteHsm(CUSTOMER, { clusterId, which: { by: 'HsmId', value: hsmId } })()
+    void controller.deleteHsm(CUSTOMER, { clusterId, which: { by: 'HsmId', value: hsmId } })
     await this.until('the HSM is deleted', () => count() < before)
     reconnect()
-    void controller.createHsm(CUSTOMER, { clusterId, availabilityZone, ipAddress })()
+    void controller.createHsm(CUSTOMER, { clusterId, availabilityZone, ipAddress })
     await this.until('a new HSM is listed', () => count() === before)
   }
 

@@ -43,7 +43,7 @@ export const salvageUses = async (
   const salvaged = await salvageLog(env, owner)
   if (E.isLeft(salvaged)) return salvaged
   const { records, lost, isLossUnknown } = salvaged.right
-  const begun = await replacement.begin()()
+  const begun = await replacement.begin()
   if (E.isLeft(begun)) return begun
 
   const began = useFacts.encode({ at: factOf(records.find(({ sound }) => sound))?.at ?? now, event: COUNTING_BEGAN })
@@ -66,5 +66,5 @@ export const salvageUses = async (
   }
   if (lost > 0 || isLossUnknown) payloads.push(useFacts.encode({ at: now, event: { type: 'UsesLost', ...loss } }))
   const written = await writeLog({ ...env, disk: begun.right.disk }, owner, payloads)
-  return E.isLeft(written) ? written : replacement.finish()()
+  return E.isLeft(written) ? written : replacement.finish()
 }

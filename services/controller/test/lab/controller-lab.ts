@@ -85,7 +85,7 @@ export const controllerLab = async (base: LabEnv, options: LabOptions = {}): Pro
   let current: Controller | undefined
 
   const open = async (): Promise<Controller> => {
-    const opened = await openController(env, identity)()
+    const opened = await openController(env, identity)
     invariant(E.isRight(opened), 'the controller opens on its log')
     current = opened.right
     return current

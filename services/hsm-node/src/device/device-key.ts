@@ -1,4 +1,4 @@
-import * as TE from 'fp-ts/lib/TaskEither.js'
+import * as E from 'fp-ts/lib/Either.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import type { HasRandom, Nvram, StoreFailure } from '@hsmlab/ports'
 
@@ -15,33 +15,35 @@ export type DeviceKeyFailure = StoreFailure | Tagged<'DeviceKeyMissing'> | Tagge
 const isZero = (bytes: Uint8Array): boolean => bytes.every((byte) => byte === 0)
 
 /** Generates the keys of a new HSM. */
-export const createDeviceKeys = (cell: Nvram, { random }: HasRandom): TE.TaskEither<DeviceKeyFailure, DeviceKeys> => {
+export const createDeviceKeys = async (
+  cell: Nvram,
+  { random }: HasRandom,
+): Promise<E.Either<DeviceKeyFailure, DeviceKeys>> => {
   const bytes = random.bytes(2 * KEY_SIZE)
-  return TE.map(() => ({ macKey: bytes.slice(0, KEY_SIZE), sealingKey: bytes.slice(KEY_SIZE) }))(cell.write(bytes))
+  return E.map(() => ({ macKey: bytes.slice(0, KEY_SIZE), sealingKey: bytes.slice(KEY_SIZE) }))(await cell.write(bytes))
 }
 
-export const readDeviceKeys =
-  (cell: Nvram): TE.TaskEither<DeviceKeyFailure, DeviceKeys> =>
-  async () => {
-    const read = await cell.read()()
-    if (read._tag === 'Left') return read
-    const bytes = read.right
-    if (bytes === undefined) return TE.left<DeviceKeyFailure>({ _tag: 'DeviceKeyMissing' })()
-    if (bytes.length !== 2 * KEY_SIZE) return TE.left<DeviceKeyFailure>({ _tag: 'DeviceKeyMalformed' })()
-    const sealingKey = bytes.slice(KEY_SIZE)
-    return TE.right({ macKey: bytes.slice(0, KEY_SIZE), sealingKey: isZero(sealingKey) ? undefined : sealingKey })()
-  }
+export const readDeviceKeys = async (cell: Nvram): Promise<E.Either<DeviceKeyFailure, DeviceKeys>> => {
+  const read = await cell.read()
+  if (read._tag === 'Left') return read
+  const bytes = read.right
+  if (bytes === undefined) return E.left({ _tag: 'DeviceKeyMissing' })
+  if (bytes.length !== 2 * KEY_SIZE) return E.left({ _tag: 'DeviceKeyMalformed' })
+  const sealingKey = bytes.slice(KEY_SIZE)
+  return E.right({ macKey: bytes.slice(0, KEY_SIZE), sealingKey: isZero(sealingKey) ? undefined : sealingKey })
+}
 
 /**
  * Zeroises the HSM: nothing can open its sealed secrets again. It writes twice, because a cell may keep its previous
  * content.
  */
-export const destroySealingKey = (
+export const destroySealingKey = async (
   cell: Nvram,
   { macKey, sealingKey }: DeviceKeys,
-): TE.TaskEither<StoreFailure, void> => {
+): Promise<E.Either<StoreFailure, void>> => {
   sealingKey?.fill(0)
   const bytes = new Uint8Array(2 * KEY_SIZE)
   bytes.set(macKey)
-  return TE.flatMap(() => cell.write(bytes))(cell.write(bytes))
+  const written = await cell.write(bytes)
+  return E.isLeft(written) ? written : cell.write(bytes)
 }

@@ -155,18 +155,18 @@ export const createHsm = async (
   home: DeviceHome,
   request: ControlRequestOf<'provisionHsm'>,
 ): Promise<E.Either<HsmOpenFailure, void>> => {
-  const keys = await createDeviceKeys(home.deviceKey, env)()
+  const keys = await createDeviceKeys(home.deviceKey, env)
   if (E.isLeft(keys)) return keys
   const sealer = sealerOf(env, keys.right)
   const options = { create: true, macKey: keys.right.macKey, identity: request.hsmId }
-  const store = await openEventStore({ disk: home.disk, primitives: env.engine }, options)()
+  const store = await openEventStore({ disk: home.disk, primitives: env.engine }, options)
   if (E.isLeft(store)) return store
   const begin: ReadonlyArray<HsmEvent> = request.first
     ? [provisioned(env, sealer, request), await initialized(env, sealer)]
     : [provisioned(env, sealer, request)]
   const appended = store.right.append(0, timedFacts(env.clock, begin).map(encodeHsmFact))
   const durable = E.isRight(appended) ? await appended.right.durable() : undefined
-  const closed = await store.right.close()()
+  const closed = await store.right.close()
   if (durable === undefined) return E.left({ _tag: 'HsmUnprovisioned' })
   if (E.isLeft(durable)) return durable
   return E.isLeft(closed) ? closed : E.right(undefined)
@@ -182,9 +182,9 @@ const openStore = async ({ engine, logger }: HsmEnv, { disk, replacement }: Devi
   const env = { disk, primitives: engine }
   const open = async () => {
     const fold = hsmFold()
-    return { fold, store: await openEventStore(env, { ...owner, create: false, replay: fold.replay })() }
+    return { fold, store: await openEventStore(env, { ...owner, create: false, replay: fold.replay }) }
   }
-  const recovered = await replacement?.recover()()
+  const recovered = await replacement?.recover()
   if (recovered !== undefined && E.isLeft(recovered)) return { fold: hsmFold(), store: recovered }
   const first = await open()
   if (replacement === undefined || E.isRight(first.store) || first.store.left._tag !== 'StoreDamaged') return first
@@ -200,22 +200,22 @@ const openStore = async ({ engine, logger }: HsmEnv, { disk, replacement }: Devi
 }
 
 const openLog = async (env: HsmEnv, home: DeviceHome, hsmId: HsmId): Promise<E.Either<HsmOpenFailure, OpenDevice>> => {
-  const deviceKeys = await readDeviceKeys(home.deviceKey)()
+  const deviceKeys = await readDeviceKeys(home.deviceKey)
   if (E.isLeft(deviceKeys)) return deviceKeys
   const { fold, store } = await openStore(env, home, { macKey: deviceKeys.right.macKey, identity: hsmId })
   if (E.isLeft(store)) return store
-  const log = await hsmLog(store.right, fold, env.clock)()
+  const log = await hsmLog(store.right, fold, env.clock)
   const identity = E.isRight(log) ? log.right.state.identity : undefined
   if (E.isLeft(log) || identity === undefined) {
     // The caller gets the first failure, even if closing fails too.
-    void (await store.right.close()())
+    void (await store.right.close())
     return E.isLeft(log) ? log : E.left({ _tag: 'HsmUnprovisioned' })
   }
   const begun = await begin(home, deviceKeys.right, log.right)
   if (E.isLeft(begun)) {
     // An HSM that cannot write its log must not serve, because the failure would stay unnoticed.
     // The caller gets the first failure, even if closing fails too.
-    void (await store.right.close()())
+    void (await store.right.close())
     return begun
   }
   return E.right({ log: log.right, identity, deviceKeys: begun.right, sealer: sealerOf(env, begun.right) })
@@ -230,12 +230,12 @@ const begin = async (
   const wasZeroized = state.phase === 'ZEROIZED'
   const isKeyGone = deviceKeys.sealingKey === undefined
   if (wasZeroized && !isKeyGone) {
-    const destroyed = await destroySealingKey(home.deviceKey, deviceKeys)()
+    const destroyed = await destroySealingKey(home.deviceKey, deviceKeys)
     if (E.isLeft(destroyed)) return destroyed
   }
   append([{ type: 'HsmBooted', bootCounter: store.bootCounter }])
   if (isKeyGone && !wasZeroized) append([{ type: 'HsmZeroized' }])
-  const booted = await store.whenDurable(revision())()
+  const booted = await store.whenDurable(revision())
   if (E.isLeft(booted)) return booted
   return E.right(wasZeroized ? { ...deviceKeys, sealingKey: undefined } : deviceKeys)
 }

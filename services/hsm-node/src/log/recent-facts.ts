@@ -35,7 +35,7 @@ export const recentFacts = (store: EventStore): RecentFacts => {
       if (E.isLeft(fact)) unreadable = { _tag: 'FactUnreadable', position, cause: fact.left }
       else visit(fact.right)
       return unreadable === undefined
-    })()
+    })
     if (E.isLeft(done)) return done
     return unreadable === undefined ? done : E.left(unreadable)
   }

@@ -199,12 +199,12 @@ export const hsmSlots = (
   /** Destroys the sealing key of a stopped HSM. Without the key the content is lost. */
   const destroyKeyOf = async (hsmId: HsmId): Promise<E.Either<ControlRefusal, void>> => {
     const { deviceKey } = storage.home(hsmId)
-    const keys = await readDeviceKeys(deviceKey)()
+    const keys = await readDeviceKeys(deviceKey)
     if (E.isLeft(keys)) {
       const isGone = keys.left._tag === 'DeviceKeyMissing' || keys.left._tag === 'DeviceKeyMalformed'
       return isGone ? E.right(undefined) : refusal('damaged', 'The sealing key cannot be reached.')
     }
-    const destroyed = await destroySealingKey(deviceKey, keys.right)()
+    const destroyed = await destroySealingKey(deviceKey, keys.right)
     return E.isLeft(destroyed) ? refusal('damaged', 'The sealing key could not be destroyed.') : E.right(undefined)
   }
 

@@ -44,7 +44,7 @@ export const peerHeads = ({ engine, logger, random }: Needs, hsmId: HsmId): Peer
   }
 
   const request = (bus: Bus, peer: Member, nonce: Uint8Array) =>
-    bus.request(subject(subjects.logRecords(peer)), encodeLogRequest({ from: FROM_THE_END, nonce }), ANSWER_MILLIS)()
+    bus.request(subject(subjects.logRecords(peer)), encodeLogRequest({ from: FROM_THE_END, nonce }), ANSWER_MILLIS)
 
   return {
     ask: async (bus, peer) => {

@@ -51,7 +51,7 @@ export const prober = (clock: Clock, bus: Bus, isLocal: boolean): ((at: Subject)
     const settled = new Promise<boolean>((resolve) => (settle = resolve))
     let isLate = false
     const send = async (): Promise<void> => {
-      const reply = await bus.request(at, PROBE, REQUEST_MILLIS)()
+      const reply = await bus.request(at, PROBE, REQUEST_MILLIS)
       if (E.isRight(reply) && isLate) lateAnswers.set(at, clock.monotonicMillis())
       if (E.isRight(reply) || (isLocal && reply.left._tag === 'NoResponder')) settle(E.isRight(reply))
     }

@@ -45,7 +45,7 @@ const rebuild = async (
 ): Promise<E.Either<OpenFailure | AppendRefusal, void>> => {
   const salvaged = await salvageLog(env, owner)
   if (E.isLeft(salvaged)) return salvaged
-  const begun = await env.replacement.begin()()
+  const begun = await env.replacement.begin()
   if (E.isLeft(begun)) return begun
   const { records, lost, isLossUnknown } = salvaged.right
   const at = env.clock.wallMicros()
@@ -62,7 +62,7 @@ const rebuild = async (
   }
   if (lost > 0 || isLossUnknown) payloads.push(operatorFacts.encode({ at, event }))
   const written = await writeLog({ ...env, disk: begun.right.disk }, owner, payloads)
-  return E.isLeft(written) ? written : env.replacement.finish()()
+  return E.isLeft(written) ? written : env.replacement.finish()
 }
 
 /**

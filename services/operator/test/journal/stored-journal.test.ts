@@ -24,17 +24,17 @@ const machine = () => {
     open: (create) => present.open(create),
     nvram: {
       read: () => present.nvram.read(),
-      write: (cell) => async () => {
+      write: async (cell) => {
         if (faults.hangs) await new Promise(() => undefined)
-        return faults.isFull ? E.left({ _tag: 'StoreFull' }) : present.nvram.write(cell)()
+        return faults.isFull ? E.left({ _tag: 'StoreFull' }) : present.nvram.write(cell)
       },
     },
   }
   const replacement: DiskReplacement = {
-    begin: () => async () => E.right({ disk: (next = memoryDisk()), keptIn: '/kept' }),
-    salvage: () => async () => E.right({ files: [], isCellNewest: true }),
-    finish: () => async () => E.right(void (present = next)),
-    recover: () => async () => E.right(undefined),
+    begin: async () => E.right({ disk: (next = memoryDisk()), keptIn: '/kept' }),
+    salvage: async () => E.right({ files: [], isCellNewest: true }),
+    finish: async () => E.right(void (present = next)),
+    recover: async () => E.right(undefined),
   }
   const open = () => openOperatorLog({ clock, logger, primitives, disk, replacement, create: true }, new Uint8Array(32))
   const start = (more: { isReset?: boolean; lastSeenMicros?: number } = {}) =>
@@ -172,9 +172,9 @@ test('a damaged log keeps its intact records at their positions, and records the
   const first = start()
   for (const id of ['f1', 'f2']) inject(first, id)
   await first.close()
-  const store = right(await disk.open(false)())
-  await store.batch([{ type: 'del', key: recordKey(1) }])()
-  await store.close()()
+  const store = right(await disk.open(false))
+  await store.batch([{ type: 'del', key: recordKey(1) }])
+  await store.close()
   const second = start()
   t.deepEqual((await stored(second)).slice(1, 5), ['RecordLost', 'FaultInjected f2', 'RecordsLost', 'OperatorStarted'])
   t.like(second.problems(), [{ kind: 'history-damaged' }])
