@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, refuse } from '@hsmlab/aws-front'
 
 export type Filters<Key extends string> = Readonly<Partial<Record<Key, ReadonlyArray<string>>>>
 
@@ -12,9 +12,7 @@ export const readFilters = <Key extends string>(
   const unknown = Object.keys(given).find((key) => !(keys as ReadonlyArray<string>).includes(key))
   return unknown === undefined
     ? E.right(given)
-    : E.left(
-        awsError('CloudHsmInvalidRequestException', `The filter ${unknown} is not supported. Use ${keys.join(', ')}.`),
-      )
+    : refuse('CloudHsmInvalidRequestException', `The filter ${unknown} is not supported. Use ${keys.join(', ')}.`)
 }
 
 /** An item must match every key, with any of that key's values. An item without a value for a key does not match. */

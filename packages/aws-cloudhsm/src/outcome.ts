@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError, type Outcome } from '@hsmlab/aws-front'
+import { type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 import type { Controller, ControllerRefusal } from '@hsmlab/controller'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import type { Operations } from './model.ts'
@@ -14,8 +14,7 @@ export type OperationHandler<Name extends OperationName> = (
   input: Operations[Name]['input'],
 ) => Promise<Outcome<Operations[Name]['output']>>
 
-export const invalid = (message: string): E.Either<AwsError, never> =>
-  E.left(awsError('CloudHsmInvalidRequestException', message))
+export const invalid = (message: string): Refusal => refuse('CloudHsmInvalidRequestException', message)
 
 /** Converts the controller's result to an API response or error. */
 export const toApiOutcome = <A, Output>(

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { type Listing, type Page, pageOf } from '@hsmlab/aws-kit'
 
 /** One page of a CloudHSM list. `list` names the list, so that tokens of other lists are refused. */
@@ -10,7 +10,5 @@ export const cloudHsmPage = <Item>(
   defaultSize: number,
 ): Outcome<Page<Item>> => {
   const page = pageOf(listing, { list, token, size: size ?? defaultSize })
-  return page === undefined
-    ? E.left(awsError('CloudHsmInvalidRequestException', 'The NextToken is not valid.'))
-    : E.right(page)
+  return page === undefined ? refuse('CloudHsmInvalidRequestException', 'The NextToken is not valid.') : E.right(page)
 }

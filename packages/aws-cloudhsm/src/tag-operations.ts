@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError } from '@hsmlab/aws-front'
+import { refuse } from '@hsmlab/aws-front'
 import { numberKey, smallListing, toAwsTags } from '@hsmlab/aws-kit'
 import type { ResourceId } from '@hsmlab/domain/cluster'
 import { toApiOutcome, type OperationHandler } from './outcome.ts'
@@ -36,7 +36,7 @@ export const listTags: OperationHandler<'ListTags'> = async (controller, account
     .clusters(accountRegion)
     .some(({ clusterId, phase }) => clusterId === resourceId && phase === 'DELETED')
   if (isDeleted || (E.isLeft(tags) && tags.left._tag === 'ClusterNotFound')) {
-    return E.left(awsError('CloudHsmResourceNotFoundException', `The resource '${resourceId}' was not found.`))
+    return refuse('CloudHsmResourceNotFoundException', `The resource '${resourceId}' was not found.`)
   }
   if (E.isLeft(tags)) return E.left(describeRefusal(tags.left))
   // A tag keeps its position in the list when other tags are added.

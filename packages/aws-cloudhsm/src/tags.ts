@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { fromAwsTags, isReservedTagKey, tagFaults } from '@hsmlab/aws-kit'
 import type { Tag } from '@hsmlab/domain/cluster'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, type Refusal, refuse } from '@hsmlab/aws-front'
 import type { Tag as AwsTag } from './model.ts'
 
 /**
@@ -9,7 +9,7 @@ import type { Tag as AwsTag } from './model.ts'
  */
 const ALLOWED = /^[\p{L}\p{Z}\p{N}_.:/=+\-@]*$/u
 
-const refused = (message: string): E.Either<AwsError, never> => E.left(awsError('CloudHsmTagException', message))
+const refused = (message: string): Refusal => refuse('CloudHsmTagException', message)
 
 const RESERVED = 'Tag keys that begin with aws: are reserved.'
 const SIGNS = 'Tags consist of letters, digits, white space and the signs _ . : / = + - @'

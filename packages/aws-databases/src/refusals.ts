@@ -1,10 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError, type Outcome } from '@hsmlab/aws-front'
+import { type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 
 /** Errors that RDS and Redshift have in common ("Common Errors" of both API references). */
-
-export type Refusal = E.Either<AwsError, never>
-export const refuse = (code: string, message: string, status = 400): Refusal => E.left(awsError(code, message, status))
 
 export const invalidValue = (message: string): Refusal => refuse('InvalidParameterValue', message)
 export const invalidCombination = (message: string): Refusal => refuse('InvalidParameterCombination', message)

@@ -1,4 +1,4 @@
-import type { Refusal } from './refusals.ts'
+import type { Refusal } from '@hsmlab/aws-front'
 import type { ServiceName } from './state/events.ts'
 import type { Instance, Status } from './state/state.ts'
 

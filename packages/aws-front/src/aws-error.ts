@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type FailedComponent, type Leniency, ruleNote } from '@hsmlab/ports'
 
-/** An explanation beyond AWS's message. It is not sent to the caller, but `hsmlab why` prints it. `component`: see `Refusal`. */
+/** An explanation beyond AWS's message. It is not sent to the caller, but `hsmlab why` prints it. `component` is the one that failed. */
 export type Reason = Readonly<{ cause: string; cure?: string | undefined; component?: FailedComponent | undefined }>
 
 /** An error as AWS reports it: a code of the service's model, or one of "Common Errors". */
@@ -26,6 +26,16 @@ export const explained = (error: AwsError, cause: string, fix?: string): AwsErro
   ...error,
   reason: { cause, cure: fix },
 })
+
+/** The outcome of a call that fails. */
+export type Refusal = E.Either<AwsError, never>
+
+export const refuse = (code: string, message: string, status?: number, members?: AwsError['members']): Refusal =>
+  E.left({ ...awsError(code, message, status), ...(members && { members }) })
+
+/** For AWS's messages that do not explain the cause. `hsmlab why` shows it. */
+export const refuseBecause = (code: string, message: string, cause: string, fix?: string): Refusal =>
+  E.left(explained(awsError(code, message), cause, fix))
 
 /** Marks an error as the result of a component's failure. */
 export const causedBy = (component: FailedComponent, error: AwsError): AwsError => ({

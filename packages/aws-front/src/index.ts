@@ -15,7 +15,17 @@ export { openAccess, openAccessFor } from './access/open-access.ts'
 export { type Credentials, openSessions, type SessionFacts, type Sessions } from './access/sessions.ts'
 export { shortSessions } from './access/short-sessions.ts'
 export { userIdOf } from './access/user-id.ts'
-export { type AwsError, awsError, causedBy, explained, failedByRule, withRule } from './aws-error.ts'
+export {
+  type AwsError,
+  awsError,
+  causedBy,
+  explained,
+  failedByRule,
+  type Refusal,
+  refuse,
+  refuseBecause,
+  withRule,
+} from './aws-error.ts'
 export { guardBrowsers } from './browsers/guard-browsers.ts'
 export { type CallService, serviceCalls } from './call-service.ts'
 export { type Arrival, type Edge, type AuthenticatedRequest, RefusedBody, type Trailers } from './edge.ts'

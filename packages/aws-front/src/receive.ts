@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type HttpRequest, readWhole } from '@hsmlab/ports'
 import { ANONYMOUS } from './access/access.ts'
-import { type AwsError, awsError } from './aws-error.ts'
+import { type AwsError, refuse } from './aws-error.ts'
 import { isForm } from './codec/form.ts'
 import type { Arrival, AuthenticatedRequest } from './edge.ts'
 import type { Service } from './service.ts'
@@ -32,7 +32,7 @@ export const receive = async (
   const request = isForm(incoming) || isStreaming ? form : await readWhole(incoming, sizeMax)
   if (request.body.length > sizeMax) {
     const why = `A request has at most ${sizeMax} bytes.`
-    return E.left(awsError('RequestEntityTooLargeException', why, 413))
+    return refuse('RequestEntityTooLargeException', why, 413)
   }
   onRead(request)
   // With UNSIGNED-PAYLOAD, the signature covers only the headers.
@@ -52,6 +52,6 @@ export const decompressRequest = async (
   const why = `The body is no gzip, or has more than ${UNPACKED_SIZE_MAX} bytes when it is decompressed.`
   return gunzip(request.body, UNPACKED_SIZE_MAX).then(
     (body) => E.right({ ...request, body }),
-    () => E.left(awsError('SerializationException', why)),
+    () => refuse('SerializationException', why),
   )
 }

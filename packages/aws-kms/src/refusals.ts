@@ -1,15 +1,9 @@
-import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
+import { type Refusal, refuse, refuseBecause } from '@hsmlab/aws-front'
 import { parseArn } from '@hsmlab/policy'
 import { awsCommand } from '@hsmlab/user-files'
 
 /** Codes and messages follow the AWS KMS API Reference and the AWS Emulator Evaluation Suite (see `test/aws-suite`). */
 
-export type Refusal = E.Either<AwsError, never>
-export const refuse = (code: string, message: string): Refusal => E.left(awsError(code, message))
-/** For errors whose message does not explain the cause. Some KMS errors have no message at all. */
-export const refuseBecause = (code: string, message: string, cause: string, cure?: string): Refusal =>
-  E.left(explained(awsError(code, message), cause, cure))
 /** For errors that have no message on AWS. Only `hsmlab why` shows the cause. */
 export const refuseWithoutMessage = (code: string, cause: string): Refusal => refuseBecause(code, '', cause)
 

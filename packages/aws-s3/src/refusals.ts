@@ -1,13 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
+import { type AwsError, awsError, explained, type Refusal, refuse } from '@hsmlab/aws-front'
 import { type StoreFailure, storeReason } from '@hsmlab/ports'
 
 /** S3's errors, with AWS's messages ("Error responses", Amazon S3 API Reference). */
-
-export type Refusal = E.Either<AwsError, never>
-/** `members`: additional elements of the error response. */
-export const refuse = (code: string, message: string, status = 400, members?: AwsError['members']): Refusal =>
-  E.left({ ...awsError(code, message, status), members })
 
 export const noSuchBucket = (BucketName: string): Refusal =>
   refuse('NoSuchBucket', 'The specified bucket does not exist', 404, { BucketName })

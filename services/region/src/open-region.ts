@@ -3,7 +3,6 @@ import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
 import { CLOUDWATCH, filterCounts, LOG_GROUPS, samplesOf } from '@hsmlab/aws-cloudwatch'
 import { type Disk, EBS, type InstanceProfile } from '@hsmlab/aws-ec2'
 import {
-  awsError,
   type BegunCall,
   type CallRecord,
   type CallService,
@@ -11,6 +10,7 @@ import {
   type FrontEnv,
   openAccessFor,
   type Outcome,
+  refuse,
   type Service,
   serviceCalls,
   type Sessions,
@@ -163,7 +163,7 @@ const withService = async <State, Event, Env, Running, A>(
 ): Promise<Outcome<A>> => {
   await services.load(definition.onDemandApis)
   const running = services.running(definition)
-  return running === undefined ? E.left(awsError('ServiceUnavailable', 'hsmlab is stopping.', 503)) : use(running)
+  return running === undefined ? refuse('ServiceUnavailable', 'hsmlab is stopping.', 503) : use(running)
 }
 
 /** Converts the outcome of an AWS service to a result for the operator. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Caller, type Outcome, readTimestamp } from '@hsmlab/aws-front'
+import { type Caller, type Outcome, readTimestamp, refuse, refuseBecause } from '@hsmlab/aws-front'
 import { decodeToken, encodeToken } from '@hsmlab/aws-kit'
 import { DAY_MICROS, parseJson } from '@hsmlab/event-sourcing'
 import { LENIENT, type Strictness } from '@hsmlab/ports'
@@ -7,7 +7,7 @@ import type { Event, LookupAttribute, LookupEventsRequest, LookupEventsResponse,
 import { eventNameOf, operationLoggedAs } from '../record/event-names.ts'
 import { KMS_KEY, namedResources, shortNameOf } from '../record/named-resources.ts'
 import type { TrailRecord } from '../record/trail-record.ts'
-import { logUnavailable, refuse, refuseBecause } from '../refusals.ts'
+import { logUnavailable } from '../refusals.ts'
 import { type EventReader, linesWith, type ReadBatch } from './event-reader.ts'
 
 /** "Viewing events with CloudTrail event history". */

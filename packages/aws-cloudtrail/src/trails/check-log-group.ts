@@ -1,11 +1,18 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Call, type Caller, failedByRule, type Outcome, serviceCaller } from '@hsmlab/aws-front'
+import {
+  type Call,
+  type Caller,
+  failedByRule,
+  type Outcome,
+  refuse,
+  refuseBecause,
+  serviceCaller,
+} from '@hsmlab/aws-front'
 import { arnOf, readDocument, TrustPolicyCodec } from '@hsmlab/policy'
 import { awsCommand } from '@hsmlab/user-files'
 import type { CloudTrail } from '../cloudtrail.ts'
 import { CLOUDTRAIL } from '../delivery/put-file.ts'
 import type { UpdateTrailRequest } from '../model.ts'
-import { refuse, refuseBecause } from '../refusals.ts'
 import { trailArn } from './find-trail.ts'
 import type { Trail } from './state.ts'
 

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import type { AdvancedEventSelector, EventSelector, PutEventSelectorsRequest } from '../model.ts'
-import { refuse } from '../refusals.ts'
 
 const invalid = (message: string) => refuse('InvalidEventSelectorsException', message)
 

@@ -1,11 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, type Call, type Outcome } from '@hsmlab/aws-front'
+import { type AwsError, type Call, type Outcome, type Refusal, refuse, refuseBecause } from '@hsmlab/aws-front'
 import { kmsClient, present } from '@hsmlab/aws-kit'
 import { arnOf, parseArn } from '@hsmlab/policy'
 import type { CloudTrail } from '../cloudtrail.ts'
 import { CLOUDTRAIL, s3Client, putFile } from '../delivery/put-file.ts'
 import type { UpdateTrailRequest } from '../model.ts'
-import { refuse, refuseBecause } from '../refusals.ts'
 import type { TrailSettings } from './events.ts'
 import type { Trail } from './state.ts'
 
@@ -14,7 +13,7 @@ type Wish = Omit<UpdateTrailRequest, 'Name'>
 const PREFIX_LENGTH_MAX = 200
 const BUCKET = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/
 
-const insufficientEncryption = (bucket: string, keyArn: string, cause: string): Outcome<never> =>
+const insufficientEncryption = (bucket: string, keyArn: string, cause: string): Refusal =>
   refuseBecause(
     'InsufficientEncryptionPolicyException',
     `Insufficient permissions to access S3 bucket ${bucket} or KMS key ${keyArn}.`,
@@ -22,12 +21,7 @@ const insufficientEncryption = (bucket: string, keyArn: string, cause: string): 
   )
 
 /** AWS reports a well-formed identifier of this Region as a missing permission. */
-const missingKey = (
-  { caller: { accountRegion } }: Call,
-  bucket: string,
-  keyId: string,
-  cause: string,
-): Outcome<never> => {
+const missingKey = ({ caller: { accountRegion } }: Call, bucket: string, keyId: string, cause: string): Refusal => {
   const arn = keyId.startsWith('arn:')
     ? keyId
     : arnOf('kms', accountRegion, keyId.startsWith('alias/') ? keyId : `key/${keyId}`)

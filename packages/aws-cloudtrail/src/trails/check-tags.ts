@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { exceedsTagLimit } from '@hsmlab/aws-kit'
 import { type Tag, TAGS_MAX } from '@hsmlab/domain/cluster'
-import { refuse } from '../refusals.ts'
 
 const LENGTH_MAX = { key: 128, value: 256 }
 

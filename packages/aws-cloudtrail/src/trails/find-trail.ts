@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Caller, Outcome } from '@hsmlab/aws-front'
+import { type Caller, type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 import { arnOf, parseAccountArn } from '@hsmlab/policy'
-import { refuse } from '../refusals.ts'
 import type { Trail, TrailState } from './state.ts'
 
 export const isTrailArn = (text: string): boolean => {
@@ -35,7 +34,7 @@ export const checkName = (name: string): Outcome<void> => {
   return E.right(undefined)
 }
 
-export const invalidArn = (text: string): Outcome<never> =>
+export const invalidArn = (text: string): Refusal =>
   refuse('CloudTrailARNInvalidException', `The ARN ${text.slice(0, 256)} is invalid.`)
 
 /** Operations differ in the error code for a missing trail, and in how they name it. Default: by its ARN. */

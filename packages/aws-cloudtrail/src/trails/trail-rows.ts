@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Ask, type Call, type Caller, type Outcome, type Table, writeTimestamp } from '@hsmlab/aws-front'
+import { type Ask, type Call, type Caller, type Outcome, refuse, type Table, writeTimestamp } from '@hsmlab/aws-front'
 import { creationAsks, fromAwsTags } from '@hsmlab/aws-kit'
 import { parseJson } from '@hsmlab/event-sourcing'
 import { change, type CloudTrail, decided } from '../cloudtrail.ts'
@@ -10,7 +10,6 @@ import type {
   Operations,
   Trail as TrailShape,
 } from '../model.ts'
-import { refuse } from '../refusals.ts'
 import { logGroupOf } from './check-log-group.ts'
 import { selectorsOf, withDefaults } from './check-selectors.ts'
 import { settingsOf, tryBucket } from './check-settings.ts'

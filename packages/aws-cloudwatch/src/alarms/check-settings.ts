@@ -1,11 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { runQueries } from '../math/queries.ts'
 import { memoryHistory } from '../metrics/history.ts'
 import { MINUTE } from '../metrics/metric.ts'
 import { nameFault } from '../metrics/name-rules.ts'
 import type { PutMetricAlarmInput } from '../model.ts'
-import { refuse } from '../refusals.ts'
 import { AlarmSettings } from './events.ts'
 import { COMPARISONS, periodOf, queriesOf } from './rule.ts'
 

@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, type Refusal, refuse } from '@hsmlab/aws-front'
 
 export type Matches = (message: string) => boolean
 
 type Sign = '' | '?' | '-'
 type Term = Readonly<{ sign: Sign; text: string }>
 
-const invalid = (message: string): E.Either<AwsError, never> => E.left(awsError('InvalidParameterException', message))
+const invalid = (message: string): Refusal => refuse('InvalidParameterException', message)
 
 /** The unsupported kinds of terms, by their first character. */
 const NOT_OFFERED: Readonly<Record<string, string>> = {

@@ -5,6 +5,8 @@ import {
   type Call,
   explained,
   type Outcome,
+  type Refusal,
+  refuse,
   serviceCaller,
   type Table,
   withRule,
@@ -54,10 +56,10 @@ const USUAL = { groupClass: 'STANDARD', settings: { retentionDays: 0, keyArn: ''
 
 const { change, decided, settled } = decisions<GroupsState, GroupEvent>()
 
-export const invalid = (message: string): Outcome<never> => E.left(awsError('InvalidParameterException', message))
+export const invalid = (message: string): Refusal => refuse('InvalidParameterException', message)
 
 /** The tag operations refuse a name, and the ARN with `:*` that DescribeLogGroups returns. */
-const resourceArnRefusal = (text: string): Outcome<never> | undefined =>
+const resourceArnRefusal = (text: string): Refusal | undefined =>
   parseArn(text) === undefined || text.endsWith(':*')
     ? E.left(
         explained(
@@ -88,7 +90,7 @@ const checkKey = async ({ callService }: Groups, arn: string, keyArn: string, ca
   const { code, message } = used.left
   const why = `The specified KMS key does not exist or is not allowed to be used with Arn '${arn}'.`
   return code === 'AccessDeniedException'
-    ? E.left(awsError(code, `${why} Its key policy must allow kms:GenerateDataKey to the service ${principal}.`))
+    ? refuse(code, `${why} Its key policy must allow kms:GenerateDataKey to the service ${principal}.`)
     : invalid(`${why} ${message}`)
 }
 
@@ -206,11 +208,9 @@ export const groupRows = (groups: Groups): Table<Operations> => {
         decideOn(groups, logGroupName, call, (group) => {
           if (group === undefined) return noSuchGroup
           return group.made?.settings.isProtected === true
-            ? E.left(
-                awsError(
-                  'ValidationException',
-                  'The log group has deletion protection. Turn it off with PutLogGroupDeletionProtection.',
-                ),
+            ? refuse(
+                'ValidationException',
+                'The log group has deletion protection. Turn it off with PutLogGroupDeletionProtection.',
               )
             : decided([{ type: 'LogGroupDeleted', arn: group.arn, records: recordsIn(group) }], {})
         }),

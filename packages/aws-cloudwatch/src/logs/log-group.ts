@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError, type Outcome } from '@hsmlab/aws-front'
+import { type AwsError, type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 import { filteredListing, type Listing, mergedListing, smallListing } from '@hsmlab/aws-kit'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { arnOf } from '@hsmlab/policy'
@@ -95,9 +95,7 @@ export const ownGroups = (
   }
 }
 
-export const noSuchGroup: E.Either<AwsError, never> = E.left(
-  awsError('ResourceNotFoundException', 'The specified log group does not exist.'),
-)
+export const noSuchGroup: Refusal = refuse('ResourceNotFoundException', 'The specified log group does not exist.')
 
 /** The group that a request names, either in `logGroupName` or in `logGroupIdentifier`. */
 export const chooseLogGroup = (
@@ -110,7 +108,7 @@ export const chooseLogGroup = (
   const named = [logGroupName, logGroupIdentifier].filter((each) => each !== undefined)
   const [identifier] = named
   if (identifier === undefined || named.length > 1) {
-    return E.left(awsError('InvalidParameterException', 'Specify either logGroupName or logGroupIdentifier.'))
+    return refuse('InvalidParameterException', 'Specify either logGroupName or logGroupIdentifier.')
   }
   const group = groups.find(identifier)
   return group === undefined ? noSuchGroup : E.right(group)

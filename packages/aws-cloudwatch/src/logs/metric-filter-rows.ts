@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Outcome, type Table } from '@hsmlab/aws-front'
+import { type Outcome, refuse, type Table } from '@hsmlab/aws-front'
 import { smallListing } from '@hsmlab/aws-kit'
 import { asksAboutGroups } from './asks.ts'
 import { readFilterPattern } from './filter-pattern.ts'
@@ -45,7 +45,7 @@ export const metricFilterRows = (groups: Groups): Table<Operations> => ({
       } as MetricFilter['settings']
       return changeGroup(groups, logGroupName, call, (group, streams) => {
         if (filtersBut(group, filterName).length >= FILTERS_MAX)
-          return E.left(awsError('LimitExceededException', `A log group has at most ${FILTERS_MAX} metric filters.`))
+          return refuse('LimitExceededException', `A log group has at most ${FILTERS_MAX} metric filters.`)
         const from = Object.fromEntries(streams.map(({ hsmId, records }) => [hsmId, records]))
         return E.right({ type: 'MetricFilterPut', arn: group.arn, settings, from })
       })
@@ -57,7 +57,7 @@ export const metricFilterRows = (groups: Groups): Table<Operations> => ({
       changeGroup(groups, logGroupName, call, ({ arn, filters = [] }) =>
         filters.some(({ settings }) => settings.filterName === name)
           ? E.right({ type: 'MetricFilterDeleted', arn, name })
-          : E.left(awsError('ResourceNotFoundException', 'The specified metric filter does not exist.')),
+          : refuse('ResourceNotFoundException', 'The specified metric filter does not exist.'),
       ),
   },
   DescribeMetricFilters: {

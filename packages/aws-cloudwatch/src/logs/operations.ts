@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type Refusal, refuse } from '@hsmlab/aws-front'
 import { filteredListing, numberKey, smallListing } from '@hsmlab/aws-kit'
 import type { AuditReader, AuditStream } from '@hsmlab/protocol/local'
 import type { Delivery } from './delivery.ts'
@@ -20,7 +20,7 @@ export type OperationHandler<Name extends keyof Operations> = (
   delivery: Delivery,
 ) => Outcome<Operations[Name]['output']>
 
-const invalid = (message: string): E.Either<AwsError, never> => E.left(awsError('InvalidParameterException', message))
+const invalid = (message: string): Refusal => refuse('InvalidParameterException', message)
 
 const millis = (micros: number): number => Math.floor(micros / 1000)
 
@@ -103,7 +103,7 @@ export const getLogEvents: OperationHandler<'GetLogEvents'> = async (audit, grou
   if (E.isLeft(group)) return group
   const stream = group.right.streams.find(({ hsmId }) => hsmId === input.logStreamName)
   if (stream === undefined) {
-    return E.left(awsError('ResourceNotFoundException', 'The specified log stream does not exist.'))
+    return refuse('ResourceNotFoundException', 'The specified log stream does not exist.')
   }
   const delivered = await delivery.delivered(stream)
   if (E.isLeft(delivered)) return delivered
@@ -128,7 +128,7 @@ export const filterLogEvents: OperationHandler<'FilterLogEvents'> = async (audit
   }
   const { streams } = group.right
   if (names?.some((name) => !streams.some(({ hsmId }) => hsmId === name)) === true) {
-    return E.left(awsError('ResourceNotFoundException', 'The specified log stream does not exist.'))
+    return refuse('ResourceNotFoundException', 'The specified log stream does not exist.')
   }
   const matches = readFilterPattern(input.filterPattern ?? '')
   if (E.isLeft(matches)) return matches

@@ -1,10 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Listing, type Page, pageOf } from '@hsmlab/aws-kit'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, type Refusal, refuse } from '@hsmlab/aws-front'
 
-export const invalidToken: E.Either<AwsError, never> = E.left(
-  awsError('InvalidParameterException', 'The specified nextToken is invalid.'),
-)
+export const invalidToken: Refusal = refuse('InvalidParameterException', 'The specified nextToken is invalid.')
 
 const PAGE_SIZE_DEFAULT = 50
 

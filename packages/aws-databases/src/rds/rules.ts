@@ -1,5 +1,6 @@
+import { type Refusal, refuse } from '@hsmlab/aws-front'
 import { parseArn } from '@hsmlab/policy'
-import { invalidValue, refuse, type Refusal } from '../refusals.ts'
+import { invalidValue } from '../refusals.ts'
 import type { ServiceRules } from '../service-rules.ts'
 
 const NOT_FOUND = 404

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
-import { invalidCombination, refuse, VALID } from '../refusals.ts'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
+import { invalidCombination, VALID } from '../refusals.ts'
 import { checkPresent } from '../resources/settings.ts'
 
 /** Settings that are only echoed in descriptions, with AWS's defaults. They have no effect on a single machine. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
-import { invalidCombination, invalidValue, refuse, VALID } from '../refusals.ts'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
+import { invalidCombination, invalidValue, VALID } from '../refusals.ts'
 
 /** The node types that Redshift accepts ("CreateCluster"). */
 

@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Ask, Call } from '@hsmlab/aws-front'
+import { type Ask, type Call, type Refusal, refuse } from '@hsmlab/aws-front'
 import { creationAsks } from '@hsmlab/aws-kit'
 import { arnOf } from '@hsmlab/policy'
-import { refuse, type Refusal } from '../refusals.ts'
 import type { Rows } from './rows.ts'
 
 /** "Amazon Redshift database encryption", "Encryption using hardware security modules" */

@@ -1,5 +1,4 @@
-import { isoTime } from '@hsmlab/aws-front'
-import { refuse } from '../refusals.ts'
+import { isoTime, refuse } from '@hsmlab/aws-front'
 import type { ServiceRules } from '../service-rules.ts'
 
 const NOT_FOUND = 404
@@ -82,6 +81,6 @@ export const REDSHIFT_RULES: ServiceRules = {
     noSuchResource: (arn) => refuse('ResourceNotFoundFault', `Resource ${arn} not found.`, NOT_FOUND),
     invalidTag: (message) => refuse('InvalidTagFault', message),
     tooManyTags: (message) => refuse('TagLimitExceededFault', message),
-    unusableKey: (message, code) => refuse(KEY_ERRORS.get(code) ?? 'InvalidParameterValue', message),
+    unusableKey: (message, code) => refuse(KEY_ERRORS.get(code) ?? 'InvalidParameterValue', message, 400),
   },
 }

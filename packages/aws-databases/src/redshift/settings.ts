@@ -1,5 +1,5 @@
-import type { Outcome } from '@hsmlab/aws-front'
-import { allValid, ifGiven, invalidValue, refuse, VALID } from '../refusals.ts'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
+import { allValid, ifGiven, invalidValue, VALID } from '../refusals.ts'
 import { checkPresent } from '../resources/settings.ts'
 import type { Instance } from '../state/state.ts'
 import { checkKeptDays } from './checks.ts'

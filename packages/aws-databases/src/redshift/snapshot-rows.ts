@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { creationAsks } from '@hsmlab/aws-kit'
 import { newest, settled } from '../fleet.ts'
 import { copySnapshot, deleteSnapshot, takeSnapshot, type SnapshotSpec } from '../lifecycle/snapshots.ts'
-import { checkIdentifier, ifGiven, invalidCombination, refuse, SNAPSHOT_NAME_MAX } from '../refusals.ts'
+import { checkIdentifier, ifGiven, invalidCombination, SNAPSHOT_NAME_MAX } from '../refusals.ts'
 import {
   askAboutInstance,
   askAboutSnapshot,

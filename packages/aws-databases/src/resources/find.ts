@@ -1,9 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Ask, Call, Outcome } from '@hsmlab/aws-front'
+import type { Ask, Call, Outcome, Refusal } from '@hsmlab/aws-front'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { arnOf, parseArn } from '@hsmlab/policy'
 import type { Fleet } from '../fleet.ts'
-import type { Refusal } from '../refusals.ts'
 import type { Instance, Snapshot, SubnetGroup } from '../state/state.ts'
 
 /** Lookups are limited to the caller's account and Region. They accept a case-insensitive name or an ARN. */

@@ -1,11 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, awsError, type Refusal, refuse } from '@hsmlab/aws-front'
 import { type StoreFailure, storeReason } from '@hsmlab/ports'
 
 /** Errors with EC2's codes and messages ("Error codes for the Amazon EC2 API"). */
-
-export type Refusal = E.Either<AwsError, never>
-export const refuse = (code: string, message: string): Refusal => E.left(awsError(code, message))
 
 export const invalid = (message: string): Refusal => refuse('InvalidParameterValue', message)
 export const incorrectState = (message: string): Refusal => refuse('IncorrectState', message)

@@ -1,11 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Call, Outcome } from '@hsmlab/aws-front'
+import { type Call, type Outcome, refuse } from '@hsmlab/aws-front'
 import { type Client, typedClient } from '@hsmlab/aws-kit'
 import { zonesOf } from '@hsmlab/domain/cluster'
 import type { Operations } from '../model.ts'
 import { zoneIdOf } from '../network/zones.ts'
 import type { Network } from './ebs.ts'
-import { refuse } from './refusals.ts'
 
 /** A client for the controller's network operations. It skips permission checks, because the caller does not see the results. */
 export const networkClient = ({ rows }: Network): Client<Operations> =>

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type Refusal, refuse } from '@hsmlab/aws-front'
 import { toAwsTags } from '@hsmlab/aws-kit'
 import {
   aclAssociationId,
@@ -108,7 +108,7 @@ export const deleteNetworkAcl: OperationHandler<'DeleteNetworkAcl'> = (call, { N
 
 const PROTOCOLS: Readonly<Record<string, string>> = { all: '-1', tcp: '6', udp: '17', icmp: '1', icmpv6: '58' }
 
-const invalid = (message: string): E.Either<AwsError, never> => E.left(awsError('InvalidParameterValue', message))
+const invalid = (message: string): Refusal => refuse('InvalidParameterValue', message)
 
 /** Entries are numbered from 1 to 32766 ("Network ACL rules"). */
 const setEntry =
@@ -121,7 +121,7 @@ const setEntry =
     const protocol = PROTOCOLS[requested.toLowerCase()] ?? requested
     if (!/^(-1|\d{1,3})$/.test(protocol)) return invalid(`Invalid value '${requested}' for protocol.`)
     const cidr = CidrBlock === undefined ? Ipv6CidrBlock : tidyCidr(CidrBlock)
-    if (cidr === undefined) return E.left(awsError('MissingParameter', 'The request must contain a CidrBlock'))
+    if (cidr === undefined) return refuse('MissingParameter', 'The request must contain a CidrBlock')
     const [from, to] =
       protocol === '1' || protocol === '58'
         ? [IcmpTypeCode?.Type ?? -1, IcmpTypeCode?.Code ?? -1]

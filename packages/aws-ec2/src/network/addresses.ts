@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Outcome } from '@hsmlab/aws-front'
+import { awsError, type Outcome, refuse } from '@hsmlab/aws-front'
 import { toAwsTags } from '@hsmlab/aws-kit'
 import { drawEc2Id, type Gateway, type NetworkRequest } from '@hsmlab/domain/cluster'
 import { changeNetwork, returnTrue } from './changed.ts'
@@ -24,7 +24,7 @@ const freeAddress = (call: Ec2Call): string => {
 
 export const allocateAddress: OperationHandler<'AllocateAddress'> = async (call, input) => {
   if (input.Domain === 'standard') {
-    return E.left(awsError('InvalidParameterValue', 'Addresses are for VPCs: EC2-Classic is no more.'))
+    return refuse('InvalidParameterValue', 'Addresses are for VPCs: EC2-Classic is no more.')
   }
   const [allocationId, publicIp] = [drawEc2Id(call.random, 'eipalloc'), freeAddress(call)]
   const request: NetworkRequest = {
@@ -67,7 +67,7 @@ export const chooseAddresses = (
 ): Outcome<DescribeAddressesResult> => {
   const { PublicIps: named = [], AllocationIds: ids } = input
   const unknown = named.find((address) => !own.some(({ PublicIp }) => PublicIp === address))
-  if (unknown !== undefined) return E.left(awsError('InvalidAddress.NotFound', `Address '${unknown}' not found.`))
+  if (unknown !== undefined) return refuse('InvalidAddress.NotFound', `Address '${unknown}' not found.`)
   const all = named.length === 0 ? own : own.filter(({ PublicIp = '' }) => named.includes(PublicIp))
   const idOf = ({ AllocationId = '' }: Address): string => AllocationId
   const kind = { ids, missing: 'InvalidAllocationID.NotFound', filters: FILTERS, idOf }
@@ -102,12 +102,12 @@ export const describeAddressesAttribute: OperationHandler<'DescribeAddressesAttr
 
 export const releaseAddress: OperationHandler<'ReleaseAddress'> = async (call, { AllocationId: gatewayId }) => {
   if (gatewayId === undefined) {
-    return E.left(awsError('MissingParameter', 'The request must contain the parameter AllocationId'))
+    return refuse('MissingParameter', 'The request must contain the parameter AllocationId')
   }
   const user = gatewaysIn(call, 'nat-').find((one) => needOf(one, 'eipalloc-') === gatewayId)
   return user === undefined
     ? changeNetwork(call, { type: 'DeleteGateway', gatewayId }, returnTrue)
-    : E.left(awsError('InvalidIPAddress.InUse', `Address ${gatewayId} is in use by ${user.gatewayId}.`))
+    : refuse('InvalidIPAddress.InUse', `Address ${gatewayId} is in use by ${user.gatewayId}.`)
 }
 
 /** A NAT gateway keeps its address until it is deleted. */

@@ -1,5 +1,4 @@
-import * as E from 'fp-ts/lib/Either.js'
-import { awsError } from '@hsmlab/aws-front'
+import { refuse } from '@hsmlab/aws-front'
 import {
   type GroupRule,
   isOf,
@@ -85,7 +84,7 @@ export const describeSecurityGroups: OperationHandler<'DescribeSecurityGroups'> 
   const own = Object.values(networksOf(call).groups).filter(isOf(call.accountRegion))
   const unknown = names.find((name) => !own.some((group) => group.name === name))
   if (unknown !== undefined) {
-    return E.left(awsError('InvalidGroup.NotFound', `The security group '${unknown}' does not exist`))
+    return refuse('InvalidGroup.NotFound', `The security group '${unknown}' does not exist`)
   }
   const all = names.length === 0 ? own : own.filter(({ name }) => names.includes(name))
   const filters: FilterValues<(typeof all)[number]> = {

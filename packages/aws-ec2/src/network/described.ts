@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, refuse } from '@hsmlab/aws-front'
 import { filteredListing, type Listing, type Page, pageOf, smallListing } from '@hsmlab/aws-kit'
 import { type FilterValues, matcherOf } from './filters.ts'
 import type { Filter } from '../model.ts'
@@ -50,12 +50,10 @@ export const ec2Page = <A>(
 ): E.Either<AwsError, Page<A>> => {
   if (size < PAGE_SIZE_MIN) {
     const message = `Value ( ${size} ) for parameter maxResults is invalid. Expecting a value greater than ${PAGE_SIZE_MIN}.`
-    return E.left(awsError('InvalidParameterValue', message))
+    return refuse('InvalidParameterValue', message)
   }
   const page = pageOf(listing, { list, token, size: Math.min(size, PAGE_SIZE_MAX) })
-  return page === undefined
-    ? E.left(awsError('InvalidParameterValue', 'Unable to parse pagination token'))
-    : E.right(page)
+  return page === undefined ? refuse('InvalidParameterValue', 'Unable to parse pagination token') : E.right(page)
 }
 
 const WILDCARD = /[*?\\]/
@@ -83,7 +81,7 @@ export const selectPage = <A extends object, View>(
   const named = ids.length === 0 ? undefined : collection.named(ids)
   const known = new Set(named?.map(idOf))
   const unknown = ids.find((id) => !known.has(id))
-  if (unknown !== undefined) return E.left(awsError(missing, `The ID '${unknown}' does not exist`))
+  if (unknown !== undefined) return refuse(missing, `The ID '${unknown}' does not exist`)
   const matcher = matcherOf(request.Filters, filters)
   if (E.isLeft(matcher)) return matcher
   const few = named ?? lookedUp(collection, request.Filters)

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type AwsTag, fromAwsTags } from '@hsmlab/aws-kit'
 import type { Tag } from '@hsmlab/domain/cluster'
 import { matches } from '@hsmlab/policy'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, refuse } from '@hsmlab/aws-front'
 import type { Filter } from '../model.ts'
 
 /** Maps each filter name to the values of a resource that the filter compares. */
@@ -33,8 +33,7 @@ export const matcherOf = <A extends object>(
   const isKnown = ({ Name: name = '' }: Filter): boolean =>
     Object.hasOwn(filters, name) || /^tag(:.|-key$|-value$)/.test(name)
   const unknown = filled.find((filter) => !isKnown(filter))
-  if (unknown !== undefined)
-    return E.left(awsError('InvalidParameterValue', `The filter '${unknown.Name ?? ''}' is invalid`))
+  if (unknown !== undefined) return refuse('InvalidParameterValue', `The filter '${unknown.Name ?? ''}' is invalid`)
   const agrees = (item: A, { Name: name = '', Values: values = [] }: Filter): boolean => {
     const own = tagValues(tagsOf(item), name) ?? [filters[name]?.(item) ?? []].flat()
     return own.some((text) => values.some((value) => matches(value, text)))

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError } from '@hsmlab/aws-front'
+import { refuse } from '@hsmlab/aws-front'
 import { toAwsTags } from '@hsmlab/aws-kit'
 import { drawEc2Id, type Gateway, isOf, type NetworkRequest, type Networks } from '@hsmlab/domain/cluster'
 import { changeNetwork, returnTrue, viewIfFound } from './changed.ts'
@@ -106,11 +106,11 @@ export const createNatGateway: OperationHandler<'CreateNatGateway'> = async (cal
   if (networksOf(call).gateways?.[gatewayId] !== undefined) return E.right(view(networksOf(call)))
   const { SubnetId: subnetId, AllocationId: allocationId, ConnectivityType: connectivityType = 'public' } = input
   if (subnetId === undefined) {
-    return E.left(awsError('MissingParameter', 'The request must contain the parameter subnetId'))
+    return refuse('MissingParameter', 'The request must contain the parameter subnetId')
   }
   if ((connectivityType === 'public') !== (allocationId !== undefined)) {
     const message = 'A public NAT gateway needs an AllocationId, and a private one can have none.'
-    return E.left(awsError('InvalidParameterCombination', message))
+    return refuse('InvalidParameterCombination', message)
   }
   const cidr = networksOf(call).subnets[subnetId]?.cidr ?? ''
   const request: NetworkRequest = {

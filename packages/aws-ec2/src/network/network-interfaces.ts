@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { toAwsTags } from '@hsmlab/aws-kit'
 import {
   addressIn,
@@ -147,16 +147,12 @@ const addressFor = ({ controller }: Ec2Call, subnet: OwnedSubnet, requested: str
   if (requested !== undefined) {
     const host = hostIn(place, requested)
     if (host === undefined)
-      return E.left(
-        awsError('InvalidParameterValue', `Address ${requested} does not fall within the subnet's address range`),
-      )
-    return taken.has(host)
-      ? E.left(awsError('InvalidIPAddress.InUse', `Address ${requested} is in use.`))
-      : E.right(requested)
+      return refuse('InvalidParameterValue', `Address ${requested} does not fall within the subnet's address range`)
+    return taken.has(host) ? refuse('InvalidIPAddress.InUse', `Address ${requested} is in use.`) : E.right(requested)
   }
   const free = nextHost(place, Math.max(LOW_HOSTS, 2 ** (32 - Number(subnet.cidr.split('/')[1])) - LOW_HOSTS), taken)
   return free === undefined
-    ? E.left(awsError('InsufficientFreeAddressesInSubnet', `The subnet ${subnet.subnetId} has no free addresses.`))
+    ? refuse('InsufficientFreeAddressesInSubnet', `The subnet ${subnet.subnetId} has no free addresses.`)
     : E.right(addressIn(place, free))
 }
 
@@ -178,11 +174,11 @@ export const createNetworkInterface: OperationHandler<'CreateNetworkInterface'> 
   if (before.NetworkInterface !== undefined) return E.right(before)
   if ((input.PrivateIpAddresses ?? []).some(({ PrivateIpAddress }) => PrivateIpAddress !== requestedAddress(input))) {
     const message = 'hsmlab does not have secondary IP addresses. Give one address in PrivateIpAddresses.'
-    return E.left(awsError('InvalidParameterValue', message))
+    return refuse('InvalidParameterValue', message)
   }
   const subnet = networksOf(call).subnets[input.SubnetId]
   if (subnet === undefined) {
-    return E.left(awsError('InvalidSubnetID.NotFound', `The subnet ID '${input.SubnetId}' does not exist`))
+    return refuse('InvalidSubnetID.NotFound', `The subnet ID '${input.SubnetId}' does not exist`)
   }
   const address = addressFor(call, subnet, requestedAddress(input))
   if (E.isLeft(address)) return address

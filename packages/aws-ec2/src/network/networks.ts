@@ -1,5 +1,4 @@
-import * as E from 'fp-ts/lib/Either.js'
-import { awsError } from '@hsmlab/aws-front'
+import { refuse } from '@hsmlab/aws-front'
 import { drawEc2Id, type NetworkRequest, zonesOf } from '@hsmlab/domain/cluster'
 import { changeNetwork, returnTrue, viewIfFound } from './changed.ts'
 import { type OperationHandler, tagsIn } from './ec2-call.ts'
@@ -22,10 +21,10 @@ const rangeFault = (input: Partial<CreateVpcRequest & CreateSubnetRequest>): str
 
 export const createVpc: OperationHandler<'CreateVpc'> = async (call, input) => {
   const fault = rangeFault(input)
-  if (fault !== undefined) return E.left(awsError('InvalidParameterValue', fault))
+  if (fault !== undefined) return refuse('InvalidParameterValue', fault)
   const { CidrBlock: cidr, InstanceTenancy: instanceTenancy = 'default' } = input
   if (cidr === undefined) {
-    return E.left(awsError('MissingParameter', 'The request must contain the parameter CidrBlock'))
+    return refuse('MissingParameter', 'The request must contain the parameter CidrBlock')
   }
   const vpcId = drawEc2Id(call.random, 'vpc')
   const settings = instanceTenancy === 'default' ? {} : { instanceTenancy }
@@ -41,10 +40,10 @@ export const createVpc: OperationHandler<'CreateVpc'> = async (call, input) => {
 export const createSubnet: OperationHandler<'CreateSubnet'> = async (call, input) => {
   const { accountRegion, random } = call
   const fault = rangeFault(input)
-  if (fault !== undefined) return E.left(awsError('InvalidParameterValue', fault))
+  if (fault !== undefined) return refuse('InvalidParameterValue', fault)
   const { VpcId: vpcId, CidrBlock: cidr, AvailabilityZone: zone, AvailabilityZoneId: zoneId } = input
   if (cidr === undefined) {
-    return E.left(awsError('MissingParameter', 'The request must contain the parameter CidrBlock'))
+    return refuse('MissingParameter', 'The request must contain the parameter CidrBlock')
   }
   const zones = zonesOf(accountRegion.region)
   const subnetId = drawEc2Id(random, 'subnet')
@@ -73,7 +72,7 @@ export const createVpcPeeringConnection: OperationHandler<'CreateVpcPeeringConne
     PeerRegion: region = accountRegion.region,
   } = input
   if (peerId === undefined) {
-    return E.left(awsError('MissingParameter', 'The request must contain the parameter PeerVpcId'))
+    return refuse('MissingParameter', 'The request must contain the parameter PeerVpcId')
   }
   const peeringId = drawEc2Id(random, 'pcx')
   const peer = { account, region, vpcId: peerId }

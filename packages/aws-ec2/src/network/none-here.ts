@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { ec2Page, type DescribeRequest } from './described.ts'
 
 /** The response's list member, the request's id parameter, and the error code for an unknown id. */
@@ -47,7 +47,7 @@ export const describeNone =
   ([list, ids, missing]: Kind) =>
   (input: DescribeRequest): Outcome<Readonly<Record<string, unknown>>> => {
     const [named] = (input as Readonly<Record<string, ReadonlyArray<string> | undefined>>)[ids] ?? []
-    if (named !== undefined) return E.left(awsError(missing, `The ID '${named}' does not exist`))
+    if (named !== undefined) return refuse(missing, `The ID '${named}' does not exist`)
     const page = ec2Page(input, () => [], list)
     return E.isLeft(page) ? page : E.right({ [list]: [] })
   }

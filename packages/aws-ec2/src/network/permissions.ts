@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, type Refusal, refuse } from '@hsmlab/aws-front'
 import { canonicalCidr, drawEc2Id, type GroupRule } from '@hsmlab/domain/cluster'
 import type { IpPermission, SecurityGroupRuleRequest } from '../model.ts'
 import { type Ec2Call, networksOf } from './ec2-call.ts'
@@ -9,9 +9,7 @@ import { tidyCidr } from './tidy-cidr.ts'
 const PROTOCOLS: Readonly<Record<string, string>> = { '1': 'icmp', '6': 'tcp', '17': 'udp', '58': 'icmpv6', all: '-1' }
 const IPV6 = /^[0-9a-f:.]*:[0-9a-f:.]*\/\d{1,3}$/i
 
-type Refusal = E.Either<AwsError, never>
-
-const invalid = (message: string): Refusal => E.left(awsError('InvalidParameterValue', message))
+const invalid = (message: string): Refusal => refuse('InvalidParameterValue', message)
 const malformed = (cidr: string): Refusal => invalid(`CIDR block ${cidr} is malformed`)
 
 type Traffic = Pick<GroupRule, 'protocol' | 'fromPort' | 'toPort'>

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError } from '@hsmlab/aws-front'
+import { refuse } from '@hsmlab/aws-front'
 import { toAwsTags } from '@hsmlab/aws-kit'
 import {
   associationsIn,
@@ -131,7 +131,7 @@ export const associateRouteTable: OperationHandler<'AssociateRouteTable'> = asyn
   const { RouteTableId: routeTableId, SubnetId: subnetId } = input
   if (subnetId === undefined) {
     const message = 'Route tables serve subnets here, and no gateways: name a SubnetId.'
-    return E.left(awsError('InvalidParameterValue', message))
+    return refuse('InvalidParameterValue', message)
   }
   const associationId = drawEc2Id(call.random, 'rtbassoc')
   const request = { type: 'AssociateRouteTable', associationId, routeTableId, subnetId } as const
@@ -176,11 +176,11 @@ const setRoute =
   (replaces: boolean): OperationHandler<'CreateRoute' | 'ReplaceRoute'> =>
   async (call, input) => {
     const fault = routeFault(input)
-    if (fault !== undefined) return E.left(awsError('InvalidParameterValue', fault))
+    if (fault !== undefined) return refuse('InvalidParameterValue', fault)
     const { RouteTableId: routeTableId, DestinationCidrBlock: cidr = '', VpcPeeringConnectionId: peeringId } = input
     const gatewayId = input.GatewayId ?? input.NatGatewayId
     if (peeringId === undefined && gatewayId === undefined) {
-      return E.left(awsError('MissingParameter', 'The request must contain exactly one target, such as a gatewayId'))
+      return refuse('MissingParameter', 'The request must contain exactly one target, such as a gatewayId')
     }
     const target = peeringId === undefined ? { gatewayId: gatewayId ?? '' } : { peeringId }
     return changeNetwork(

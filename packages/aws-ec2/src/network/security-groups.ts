@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError } from '@hsmlab/aws-front'
+import { refuse } from '@hsmlab/aws-front'
 import { toAwsTags } from '@hsmlab/aws-kit'
 import { drawEc2Id, type GroupRule, isOf, type SecurityGroup } from '@hsmlab/domain/cluster'
 import { arnOf } from '@hsmlab/policy'
@@ -11,7 +11,7 @@ import { groupIdOf } from './group-id.ts'
 import { readRules, ruleIn } from './permissions.ts'
 import { ruleView } from './views.ts'
 
-const NO_RULES = E.left(awsError('MissingParameter', 'The request must contain IpPermissions'))
+const NO_RULES = refuse('MissingParameter', 'The request must contain IpPermissions')
 
 export const createSecurityGroup: OperationHandler<'CreateSecurityGroup'> = (call, input) => {
   const { controller, accountRegion, random } = call
@@ -67,7 +67,7 @@ export const describeSecurityGroupRules: OperationHandler<'DescribeSecurityGroup
     .flatMap(({ Name, Values = [] }) => (Name === 'group-id' ? Values : []))
     .find((id) => !/^sg-|[*?]/.test(id))
   if (malformed !== undefined) {
-    return E.left(awsError('InvalidGroupId.Malformed', `The security group ID '${malformed}' is malformed`))
+    return refuse('InvalidGroupId.Malformed', `The security group ID '${malformed}' is malformed`)
   }
   const groups = Object.values(networksOf(call).groups).filter(isOf(call.accountRegion))
   const all = groups.flatMap((group) => group.rules.map((rule): RuleOf => ({ group, rule, tags: rule.tags ?? [] })))

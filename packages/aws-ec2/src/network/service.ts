@@ -1,5 +1,4 @@
-import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Operation, type Service, service, type Table } from '@hsmlab/aws-front'
+import { type Operation, refuse, type Service, service, type Table } from '@hsmlab/aws-front'
 import { fromAwsTags } from '@hsmlab/aws-kit'
 import type { Controller } from '@hsmlab/controller'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
@@ -49,7 +48,7 @@ export const ec2 = ({ controller, random }: Ec2Env): Service => {
       }),
     run: async (input, { caller }) => {
       const fault = tagging.tagsFault(tagsIn(input as TaggingRequest))
-      if (fault !== undefined) return E.left(awsError('InvalidParameterValue', fault))
+      if (fault !== undefined) return refuse('InvalidParameterValue', fault)
       const { accountRegion, identity } = caller
       return run({ controller, accountRegion, random, identity }, input)
     },
@@ -208,7 +207,7 @@ export const ec2 = ({ controller, random }: Ec2Env): Service => {
     CreateTags: {
       ...row('CreateTags', async (call, input) => {
         const fault = tagging.tagsFault(fromAwsTags(input.Tags))
-        return fault === undefined ? tagging.createTags(call, input) : E.left(awsError('InvalidParameterValue', fault))
+        return fault === undefined ? tagging.createTags(call, input) : refuse('InvalidParameterValue', fault)
       }),
       asks: (input, call) => {
         const subject = { type: '*', ids: input.Resources }

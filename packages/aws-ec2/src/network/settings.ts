@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type Refusal, refuse } from '@hsmlab/aws-front'
 import { isOf, type NetworkSettings, type OwnedVpc } from '@hsmlab/domain/cluster'
 import { changeNetwork, RETURN, returnTrue } from './changed.ts'
 import { type Ec2Call, networksOf, type OperationHandler } from './ec2-call.ts'
@@ -12,13 +12,13 @@ const vpcDefaults = ({ isDefault }: OwnedVpc) => ({
   enableNetworkAddressUsageMetrics: false,
 })
 
-const invalid = (message: string): E.Either<AwsError, never> => E.left(awsError('InvalidParameterValue', message))
+const invalid = (message: string): Refusal => refuse('InvalidParameterValue', message)
 
 export const describeVpcAttribute: OperationHandler<'DescribeVpcAttribute'> = async (call, input) => {
   const { VpcId: vpcId, Attribute: attribute } = input
   const vpc = networksOf(call).vpcs[vpcId]
   if (vpc === undefined || !isOf(call.accountRegion)(vpc)) {
-    return E.left(awsError('InvalidVpcID.NotFound', `The vpc ID '${vpcId}' does not exist`))
+    return refuse('InvalidVpcID.NotFound', `The vpc ID '${vpcId}' does not exist`)
   }
   const value = { Value: (vpc.settings?.[attribute] ?? vpcDefaults(vpc)[attribute]) === true }
   switch (attribute) {
@@ -42,9 +42,9 @@ const given = (flags: Flags): NetworkSettings =>
 /** Both operations change only one attribute in each request, as the API Reference specifies. */
 const modify = async (call: Ec2Call, resourceId: string, settings: NetworkSettings) => {
   const count = Object.keys(settings).length
-  if (count === 0) return E.left(awsError('MissingParameter', 'The request must name an attribute to modify'))
+  if (count === 0) return refuse('MissingParameter', 'The request must name an attribute to modify')
   if (count > 1) {
-    return E.left(awsError('InvalidParameterCombination', 'Fields for multiple attribute types specified'))
+    return refuse('InvalidParameterCombination', 'Fields for multiple attribute types specified')
   }
   return changeNetwork(call, { type: 'ChangeNetworkSettings', resourceId, settings }, returnTrue)
 }

@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type Refusal, refuse } from '@hsmlab/aws-front'
 import { DEFAULT_REGIONS, listedZonesOf, zonesOf } from '@hsmlab/domain/cluster'
 import type { OperationHandler } from './ec2-call.ts'
 import { chosen, type FilterValues } from './filters.ts'
 
 const OPT_IN = 'opt-in-not-required' as const
 
-const refused = (message: string): E.Either<AwsError, never> => E.left(awsError('InvalidParameterValue', message))
+const refused = (message: string): Refusal => refuse('InvalidParameterValue', message)
 
 type Region = Readonly<{ name: string; endpoint: string }>
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Controller } from '@hsmlab/controller'
 import type { Networks, NetworkRequest, ResourceShare, Tag, AccountRegion } from '@hsmlab/domain/cluster'
-import { awsError, type Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { parseAccountArn } from '@hsmlab/policy'
 import type { Operations, ResourceShare as AwsShare, ResourceShareAssociation } from './model.ts'
 import { policyShares, type Share } from './policy-shares.ts'
@@ -15,8 +15,9 @@ export type OperationHandler<Name extends keyof Operations> = (
 
 const PRINCIPAL = /^(\d{12}|arn:aws[a-z-]*:(iam|organizations):.*)$/
 
-const NOT_RECORDED = E.left(
-  awsError('ServerInternalException', 'The service could not record the request. For the cause: hsmlab status'),
+const NOT_RECORDED = refuse(
+  'ServerInternalException',
+  'The service could not record the request. For the cause: hsmlab status',
 )
 
 const shareView = (share: Share): AwsShare => ({
@@ -61,13 +62,10 @@ type ShareMembers = Readonly<{
 /** Validates the ARNs and principals of a request. */
 const sharedIn = ({ resourceArns = [], principals = [] }: ShareMembers) => {
   const arn = resourceArns.find((each) => parseAccountArn(each) === undefined)
-  if (arn !== undefined)
-    return E.left(awsError('MalformedArnException', `The specified resource ARN ${arn} is not valid.`))
+  if (arn !== undefined) return refuse('MalformedArnException', `The specified resource ARN ${arn} is not valid.`)
   const principal = principals.find((each) => !PRINCIPAL.test(each))
   if (principal !== undefined) {
-    return E.left(
-      awsError('InvalidParameterException', `Principal ID ${principal} is malformed. Verify the ID and try again.`),
-    )
+    return refuse('InvalidParameterException', `Principal ID ${principal} is malformed. Verify the ID and try again.`)
   }
   return E.right({ resourceArns, principals })
 }
@@ -82,15 +80,13 @@ const changed = async <Output>(
   if (E.isRight(done)) return E.right(view(done.right))
   const { left } = done
   if (left._tag === 'ResourceNotFound') {
-    return E.left(
-      awsError(
-        'UnknownResourceException',
-        `${left.resource === 'share' ? 'ResourceShare' : 'Resource'} ${left.id} could not be found.`,
-      ),
+    return refuse(
+      'UnknownResourceException',
+      `${left.resource === 'share' ? 'ResourceShare' : 'Resource'} ${left.id} could not be found.`,
     )
   }
   return left._tag === 'ResourceLimitExceeded'
-    ? E.left(awsError('ResourceShareLimitExceededException', `The limit of ${left.limit} resource shares is reached.`))
+    ? refuse('ResourceShareLimitExceededException', `The limit of ${left.limit} resource shares is reached.`)
     : NOT_RECORDED
 }
 
@@ -107,7 +103,7 @@ const removePolicy = async <Output>(
 ): Promise<Outcome<Output>> => {
   if (!isPromoted || !isRemoval) {
     const fix = `Change the policy of ${backupId} with PutResourcePolicy or DeleteResourcePolicy.`
-    return E.left(awsError('OperationNotPermittedException', `This resource share was created from a policy. ${fix}`))
+    return refuse('OperationNotPermittedException', `This resource share was created from a policy. ${fix}`)
   }
   return E.isLeft(await controller.deleteResourcePolicy(accountRegion, { backupId })) ? NOT_RECORDED : E.right(output)
 }
@@ -168,12 +164,9 @@ export const promoteShare: OperationHandler<'PromoteResourceShareCreatedFromPoli
 ) => {
   const { resourceShareArn: shareArn } = input
   const share = ownShare(env, accountRegion, shareArn)
-  if (share === undefined)
-    return E.left(awsError('UnknownResourceException', `ResourceShare ${shareArn} could not be found.`))
+  if (share === undefined) return refuse('UnknownResourceException', `ResourceShare ${shareArn} could not be found.`)
   if (share.ofPolicy?.isPromoted !== false) {
-    return E.left(
-      awsError('InvalidStateTransitionException', `ResourceShare ${shareArn} is a standard resource share already.`),
-    )
+    return refuse('InvalidStateTransitionException', `ResourceShare ${shareArn} is a standard resource share already.`)
   }
   const promoted = await env.controller.promoteResourcePolicy(accountRegion, share.ofPolicy)
   return E.isLeft(promoted) ? NOT_RECORDED : E.right({ returnValue: true })

@@ -1,8 +1,7 @@
-import * as E from 'fp-ts/lib/Either.js'
 import {
   type Ask,
-  awsError,
   type Operation,
+  refuse,
   requestId,
   type Service,
   service,
@@ -48,7 +47,7 @@ export const ram = ({ controller, random }: HasRandom & Readonly<{ controller: C
       // Lists are never paginated, so any token is invalid.
       (input as PageRequest).nextToken === undefined
         ? run(env, caller.accountRegion, input)
-        : E.left(awsError('InvalidNextTokenException', 'The specified value for NextToken is not valid.')),
+        : refuse('InvalidNextTokenException', 'The specified value for NextToken is not valid.'),
   })
   return service<Operations>(
     MODEL,

@@ -8,7 +8,7 @@ import type { KnownService } from './known-service.ts'
 const JSON_TYPE = /^application\/x-amz-json-1\.[01]/
 
 /** `codes`: the error code in each family of protocols. */
-type Refusal = Readonly<{
+type ErrorTemplate = Readonly<{
   status: number
   message: string
   codes: Readonly<Record<'json' | 'ec2' | 'query' | 'rest', string>>
@@ -20,7 +20,7 @@ const xml = (body: string): Form => ({ contentType: 'text/xml', body })
 const error = (Code: string, Message: string) => ({ Error: { Type: 'Sender', Code, Message } })
 
 /** Formats the error in the request's protocol. A service may support several, and the client can parse only the protocol that it used. */
-const formFor = (request: HttpRequest, service: KnownService, id: string, { codes, message }: Refusal): Form => {
+const formFor = (request: HttpRequest, service: KnownService, id: string, { codes, message }: ErrorTemplate): Form => {
   const { headers } = request
   if (isCborRequest(request)) {
     const body = encode({ __type: `com.amazon.coral.service#${codes.json}`, message })
@@ -51,7 +51,7 @@ export const errorResponse = (
   request: HttpRequest,
   service: KnownService,
   id: string,
-  refusal: Refusal,
+  refusal: ErrorTemplate,
 ): HttpResponse => {
   const { contentType, headers = {}, body } = formFor(request, service, id, refusal)
   const type = contentType.includes('json') ? { 'x-amzn-errortype': refusal.codes.json } : {}

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '../aws-error.ts'
+import { type AwsError, type Refusal, refuse } from '../aws-error.ts'
 
 const ALGORITHM = 'AWS4-HMAC-SHA256'
 const HEADER_LENGTH_MAX = 4096
@@ -19,7 +19,7 @@ export type Authorization = Readonly<{
 const USUAL =
   /^AWS4-HMAC-SHA256 Credential=([^/,\s]+)\/(\d{8})\/([a-z\d-]+)\/([a-z\d-]+)\/aws4_request, ?SignedHeaders=([a-z\d;_.-]+), ?Signature=([\da-f]{64})$/
 
-const incomplete = (what: string): E.Either<AwsError, never> => E.left(awsError('IncompleteSignatureException', what))
+const incomplete = (what: string): Refusal => refuse('IncompleteSignatureException', what)
 
 /** Parses `Credential=…, SignedHeaders=…, Signature=…` into a map, skipping malformed fields. */
 const partsOf = (text: string): ReadonlyMap<string, string> => {
@@ -38,7 +38,7 @@ export const readAuthorization = (
   signingName: string,
 ): E.Either<AwsError, Authorization> => {
   if (header === undefined || header.trim() === '') {
-    return E.left(awsError('MissingAuthenticationTokenException', 'Missing Authentication Token'))
+    return refuse('MissingAuthenticationTokenException', 'Missing Authentication Token')
   }
   const usual = USUAL.exec(header)
   if (usual !== null) {
@@ -68,10 +68,10 @@ export const readAuthorization = (
   }
   if (service !== signingName) {
     const why = `Credential should be scoped to correct service: '${signingName}'.`
-    return E.left(awsError('InvalidSignatureException', why))
+    return refuse('InvalidSignatureException', why)
   }
   if (!REGION.test(region)) {
-    return E.left(awsError('InvalidSignatureException', 'Credential should be scoped to a valid Region.'))
+    return refuse('InvalidSignatureException', 'Credential should be scoped to a valid Region.')
   }
   const signedHeaders = (parts.get('SignedHeaders') ?? '').toLowerCase().split(';')
   return E.right({ accessKeyId, date, region, signedHeaders, signature })

@@ -2,7 +2,7 @@ import { encode, Tagged, Token, Type } from 'cborg'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Json } from '@hsmlab/event-sourcing'
 import type { HttpRequest, HttpResponse } from '@hsmlab/ports'
-import { type AwsError, awsError } from '../aws-error.ts'
+import { type AwsError, type Refusal, refuse } from '../aws-error.ts'
 import { EPOCH_TIME_TAG, readCbor } from '../codec/read-cbor.ts'
 import { readInput } from '../codec/read-input.ts'
 import { writeTimestamp } from '../codec/timestamps.ts'
@@ -37,8 +37,7 @@ const responseOf = (status: number, requestId: string, content: unknown): HttpRe
   return { status, headers: { ...headers, 'content-type': MEDIA_TYPE }, body: encode(content, ENCODING) }
 }
 
-const unknown = (message: string, status = 400): E.Either<AwsError, never> =>
-  E.left(awsError('UnknownOperationException', message, status))
+const unknown = (message: string, status = 400): Refusal => refuse('UnknownOperationException', message, status)
 
 const find = (model: ServiceModel, request: HttpRequest): E.Either<AwsError, OperationMatch> => {
   const { title, targetPrefix, namespace = '' } = model

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { parseJsonBytes } from '@hsmlab/event-sourcing'
-import { awsError } from '../aws-error.ts'
+import { refuse } from '../aws-error.ts'
 import { readInput } from '../codec/read-input.ts'
 import { writeStructure } from '../codec/write-json.ts'
 import { type ServiceModel, shapeOf } from '../service-model.ts'
@@ -9,7 +9,7 @@ import { RPC_V2_CBOR, shortNameOf } from './rpc-route.ts'
 
 const contentTypeOf = ({ jsonVersion = '1.0' }: ServiceModel): string => `application/x-amz-json-${jsonVersion}`
 
-const unknown = (message: string) => E.left(awsError('UnknownOperationException', message))
+const unknown = (message: string) => refuse('UnknownOperationException', message)
 
 /** Checks only the syntax. The front checks that hsmlab has the operation. */
 const OPERATION = /^\w{1,128}$/

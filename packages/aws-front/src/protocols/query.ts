@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '../aws-error.ts'
+import { type AwsError, refuse } from '../aws-error.ts'
 import { formOf, textAt } from '../codec/form.ts'
 import { readFormInput } from '../codec/read-form.ts'
 import { readInput } from '../codec/read-input.ts'
@@ -28,7 +28,7 @@ export const findAction: Protocol['find'] = (_, request) => {
   const form = formOf(request)
   const name = form && textAt(form, 'Action')
   return name === undefined || name === ''
-    ? E.left(awsError('MissingAction', 'The request is missing an action or a required parameter.'))
+    ? refuse('MissingAction', 'The request is missing an action or a required parameter.')
     : E.right({ name, labels: {} })
 }
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { canonicalJson, type Json, parseJsonBytes, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import type { HttpResponse } from '@hsmlab/ports'
-import { type AwsError, awsError } from '../aws-error.ts'
+import { type AwsError, refuse } from '../aws-error.ts'
 import { type InputFault, readInput, type ReadOptions } from '../codec/read-input.ts'
 import { readXml } from '../codec/read-xml.ts'
 import { writeStructure } from '../codec/write-json.ts'
@@ -74,7 +74,7 @@ const restProtocol = (format: Format): Protocol => ({
     const found = findByPath(model, request)
     if (found !== undefined) return E.right(found)
     const message = `${request.method} ${request.path.slice(0, 100)} is no operation of ${model.title}.`
-    return E.left(awsError('UnknownOperationException', message, 404))
+    return refuse('UnknownOperationException', message, 404)
   },
   read: (model, found, request, hidden) => {
     const { input, refusesUnknown = false } = model.operations[found.name] ?? {}

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Outcome, warnOfKeys } from '@hsmlab/aws-front'
+import { type Refusal, warnOfKeys } from '@hsmlab/aws-front'
 import { type PolicyUse, readIamPolicy } from '@hsmlab/policy'
 import type { Logger } from '@hsmlab/ports'
 import { arnOfEntity } from './catalog.ts'
@@ -32,7 +32,7 @@ export const documentRefusal = (
   document: string,
   owner: string,
   callContext: CallContext,
-): Outcome<never> | undefined => {
+): Refusal | undefined => {
   const { env, partition } = callContext
   const read = readIamPolicy(use, document, { partition, isMissing: (arn) => isMissing(arn, callContext) })
   if (E.isLeft(read)) return malformed(read.left)

@@ -1,14 +1,11 @@
-import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Outcome } from '@hsmlab/aws-front'
+import { type Refusal, refuse } from '@hsmlab/aws-front'
 import { awsCommand } from '@hsmlab/user-files'
 import type { Entity, EntityName } from './state/state.ts'
-
-type Refusal = Outcome<never>
 
 const refusal =
   (code: string, status: number) =>
   (message: string): Refusal =>
-    E.left(awsError(code, message, status))
+    refuse(code, message, status)
 
 export const noSuchEntity = refusal('NoSuchEntity', 404)
 export const deleteConflict = refusal('DeleteConflict', 409)

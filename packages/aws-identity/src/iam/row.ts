@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Ask, Iam as IamFile, Identity, Outcome } from '@hsmlab/aws-front'
+import type { Ask, Iam as IamFile, Identity, Outcome, Refusal } from '@hsmlab/aws-front'
 import { type DecisionResult, pageOf, type ServiceEnv, type ServiceLog, smallListing } from '@hsmlab/aws-kit'
 import type { SealedSecrets } from '@hsmlab/event-store'
 import { parseArn } from '@hsmlab/policy'
@@ -93,7 +93,7 @@ export const targetIn = (kind: Kind, input: EntityRequest, callContext: CallCont
 export const isLinked = ({ path }: Entity): boolean => path.startsWith(LINKED_PATH)
 
 /** Why the API may not change an entity. */
-export const refusalToChange = (entity: Entity, mayBeLinked = false): Outcome<never> | undefined => {
+export const refusalToChange = (entity: Entity, mayBeLinked = false): Refusal | undefined => {
   if (entity.isOfFile === true) return ofFile(entity)
   if (entity.account === AWS) return accessDenied('AWS managed policies cannot be changed.')
   return entity.kind === 'role' && isLinked(entity) && !mayBeLinked ? protectedRole(entity) : undefined

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
   type Ask,
-  awsError,
   type AwsError,
+  awsError,
   type Caller,
   explained,
   type Identity,
@@ -10,6 +10,8 @@ import {
   identityOf,
   type Outcome,
   type Principal,
+  type Refusal,
+  refuse,
   roleArnOf,
   type SessionFacts,
   userIdOf,
@@ -33,7 +35,7 @@ import { readWebIdentity, sessionNameOf } from './web-identity.ts'
 
 const ONLY_FOR_SERVICE = 'Only its service can assume a service-linked role. Use another role.'
 
-export const denied = (message: string): E.Either<AwsError, never> => E.left(awsError('AccessDenied', message, 403))
+export const denied = (message: string): Refusal => refuse('AccessDenied', message, 403)
 
 type RequestMembers = Pick<
   AssumeRoleRequest,
@@ -154,11 +156,11 @@ export const assumeRole = (env: StsEnv, input: AssumeRoleRequest, caller: Caller
   const isChained = session !== undefined || (isTemporary && identity.kind === 'role')
   if (isChained && seconds > HOUR) {
     const why = 'The requested DurationSeconds exceeds the 1 hour session limit for roles assumed by role chaining.'
-    return E.left(awsError('ValidationError', why))
+    return refuse('ValidationError', why)
   }
   if (seconds > (role.right?.maxSessionSeconds ?? Infinity)) {
     const why = 'The requested DurationSeconds exceeds the MaxSessionDuration set for this role.'
-    return E.left(awsError('ValidationError', why))
+    return refuse('ValidationError', why)
   }
   const facts = sessionFactsOf(input, session)
   if (E.isLeft(facts)) return facts

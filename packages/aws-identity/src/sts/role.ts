@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, refuse } from '@hsmlab/aws-front'
 import { parseAccountArn } from '@hsmlab/policy'
 
 export type Role = Readonly<{ account: string; path: string; name: string }>
@@ -12,6 +12,6 @@ export const roleOf = (arn: string): E.Either<AwsError, Role> => {
   const { service, region, account, resource = '' } = parseAccountArn(arn) ?? {}
   const [, path = '/', name] = (service === 'iam' && region === '' ? ROLE.exec(resource) : null) ?? []
   return account === undefined || name === undefined
-    ? E.left(awsError('ValidationError', `${arn.slice(0, 256)} is invalid`))
+    ? refuse('ValidationError', `${arn.slice(0, 256)} is invalid`)
     : E.right({ account, path, name })
 }

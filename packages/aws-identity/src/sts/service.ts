@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
   accountOfKeyId,
-  awsError,
   type Caller,
   type Identity,
   identityArn,
   type Outcome,
+  refuse,
   type Service,
   service,
   type UnsupportedMembers,
@@ -61,7 +61,7 @@ const getAccessKeyInfo = (
 ): Outcome<GetAccessKeyInfoResponse> => {
   const account = access.directory.keyOf(keyId)?.principal.account ?? accountOfKeyId(keyId)
   return account === undefined && !access.isOpen
-    ? E.left(awsError('ValidationError', `The access key ID ${keyId} does not exist.`))
+    ? refuse('ValidationError', `The access key ID ${keyId} does not exist.`)
     : E.right({ Account: account ?? accountRegion.account })
 }
 
@@ -105,7 +105,7 @@ export const sts = (env: StsEnv): Service =>
         run: ({ EncodedMessage }, { caller }) => {
           const DecodedMessage = env.sessions.openMessage(caller.identity.account, EncodedMessage)
           return DecodedMessage === undefined
-            ? E.left(awsError('InvalidAuthorizationMessageException', 'Message is not valid'))
+            ? refuse('InvalidAuthorizationMessageException', 'Message is not valid')
             : E.right({ DecodedMessage })
         },
       },

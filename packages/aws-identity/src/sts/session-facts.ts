@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Outcome, type SessionFacts } from '@hsmlab/aws-front'
+import { type Outcome, refuse, type SessionFacts } from '@hsmlab/aws-front'
 import { isReservedTagKey } from '@hsmlab/aws-kit'
 import type { AssumeRoleRequest } from './model.ts'
 import { tokenSizeRefusal } from './session-size.ts'
@@ -53,9 +53,9 @@ const mfaOf = (
 export const sessionFactsOf = (request: RequestMembers, before: SessionFacts = {}): Outcome<SessionFacts> => {
   const { TransitiveTagKeys: transitive = [], SourceIdentity: asked } = request
   const problem = tagsProblem(request, before)
-  if (problem !== undefined) return E.left(awsError('InvalidParameterValue', problem))
+  if (problem !== undefined) return refuse('InvalidParameterValue', problem)
   if (asked !== undefined && asked !== (before.sourceIdentity ?? asked)) {
-    return E.left(awsError('ValidationError', 'The source identity is already set for this assume role session'))
+    return refuse('ValidationError', 'The source identity is already set for this assume role session')
   }
   const own = tagsIn(request).map((tag) =>
     transitive.some((key) => isSame(tag.key, key)) ? { ...tag, isTransitive: true } : tag,

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { parseArn, readIamPolicy } from '@hsmlab/policy'
-import { type AwsError, awsError, explained, warnOfKeys } from '@hsmlab/aws-front'
+import { type AwsError, awsError, explained, refuse, warnOfKeys } from '@hsmlab/aws-front'
 import type { AssumeRoleRequest } from './model.ts'
 import type { StsEnv } from './sts-env.ts'
 
@@ -23,19 +23,19 @@ export const sessionPolicyOf = (
   const arns = isOpen ? [] : given.map(({ arn = '' }) => arn)
   if (given.length > ARNS_MAX) {
     const why = `The limit of ARNs for the PolicyArns parameter was exceeded. ${ARNS_MAX} ARNs can be requested at most in an API request.`
-    return E.left(awsError('ValidationError', why))
+    return refuse('ValidationError', why)
   }
   const length = given.reduce((sum, { arn = '' }) => sum + arn.length, policy?.length ?? 0)
   if (length > POLICY_LENGTH_MAX) {
     const why = `The session policy and the policy ARNs have ${length} characters; at most ${POLICY_LENGTH_MAX} are allowed.`
-    return E.left(awsError('ValidationError', why))
+    return refuse('ValidationError', why)
   }
   const { partition = 'aws' } = parseArn(sessionArn) ?? {}
   const missing = arns.find(
     (arn) => !arn.startsWith(`arn:${partition}:iam::`) || directory.policyOf(account, arn) === undefined,
   )
   if (missing !== undefined) {
-    return E.left(awsError('MalformedPolicyDocument', `Policy ${missing} does not exist or is not attachable.`))
+    return refuse('MalformedPolicyDocument', `Policy ${missing} does not exist or is not attachable.`)
   }
   const policies = { policy, policyArns: arns.length === 0 ? undefined : arns }
   if (policy === undefined) return E.right(policies)

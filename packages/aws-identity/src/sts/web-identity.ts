@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, refuse } from '@hsmlab/aws-front'
 import { parseJsonBytes, type Json } from '@hsmlab/event-sourcing'
 import { base64UrlBytes } from './base64-url.ts'
 
@@ -33,18 +33,18 @@ export const readWebIdentity = (token: string, nowMicros: number): E.Either<AwsE
   const parts = token.split('.')
   const claims = Claims.decode(jsonOf(parts[1]))
   if (parts.length !== 3 || jsonOf(parts[0]) === undefined || E.isLeft(claims)) {
-    return E.left(awsError('InvalidIdentityToken', NO_JWT))
+    return refuse('InvalidIdentityToken', NO_JWT)
   }
   const { sub, iss, aud, exp = Infinity } = claims.right
   const now = Math.floor(nowMicros / 1_000_000)
   if (exp <= now) {
     const why = `Token expired: current date/time ${now} must be before the expiration date/time ${exp}`
-    return E.left(awsError('ExpiredTokenException', why))
+    return refuse('ExpiredTokenException', why)
   }
   const [audience = ''] = typeof aud === 'string' ? [aud] : aud
   const sessionName = claims.right[SESSION_NAME_CLAIM]
   if (sessionName !== undefined && (typeof sessionName !== 'string' || !SESSION_NAME.test(sessionName))) {
-    return E.left(awsError('InvalidIdentityToken', `The claim ${SESSION_NAME_CLAIM} is not a valid role session name.`))
+    return refuse('InvalidIdentityToken', `The claim ${SESSION_NAME_CLAIM} is not a valid role session name.`)
   }
   return E.right({ subject: sub, issuer: iss, audience, sessionName })
 }
@@ -56,11 +56,9 @@ export const sessionNameOf = (
 ): E.Either<AwsError, string> => {
   const name = sessionName ?? requested
   if (name === undefined) {
-    return E.left(
-      awsError('ValidationError', `Specify a RoleSessionName, or a token with the claim ${SESSION_NAME_CLAIM}.`),
-    )
+    return refuse('ValidationError', `Specify a RoleSessionName, or a token with the claim ${SESSION_NAME_CLAIM}.`)
   }
   return requested === undefined || requested === name
     ? E.right(name)
-    : E.left(awsError('ValidationError', `RoleSessionName differs from the token's claim ${SESSION_NAME_CLAIM}.`))
+    : refuse('ValidationError', `RoleSessionName differs from the token's claim ${SESSION_NAME_CLAIM}.`)
 }

@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, type Outcome, type Service, withCauses } from '@hsmlab/aws-front'
+import { type AwsError, type Outcome, type Refusal, type Service, withCauses } from '@hsmlab/aws-front'
 import { causedBy, type Decision, type StateLog } from '@hsmlab/event-store'
 
 /** The log of a service, with the errors that its callers get. */
 export type ServiceLog<State, Event> = StateLog<State, Event> &
   Readonly<{
     /** The error after a failed write. The change may have been applied. */
-    unconfirmed: Outcome<never>
+    unconfirmed: Refusal
     /** The error for a change that was refused for lack of space. */
-    diskFull: Outcome<never>
+    diskFull: Refusal
   }>
 
 type HasLog<State, Event> = Readonly<{ log: ServiceLog<State, Event> }>

@@ -1,11 +1,11 @@
 import { sha512 } from '@noble/hashes/sha2.js'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, type Refusal, refuseBecause } from '@hsmlab/aws-front'
 import { type CryptoResult, digestInfo, ecdsaSignatureOf, ecdsaSigValue, HASHES, type HashName } from '@hsmlab/crypto'
 import { CKG, CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { CryptoEngine } from '@hsmlab/ports'
 import type { OpenedMaterial } from '../material/materials.ts'
-import { invalid, refuseBecause } from '../refusals.ts'
+import { invalid } from '../refusals.ts'
 import { factsOf, type KeySpec } from '../state/specs.ts'
 
 export type MessageType = 'RAW' | 'DIGEST' | 'EXTERNAL_MU' | 'PRE_HASH'
@@ -45,14 +45,14 @@ const prehashed = (input: Uint8Array): SigningPlan => ({
   input,
 })
 
-const lengthFault = (algorithm: string, bytes: number): Outcome<never> =>
+const lengthFault = (algorithm: string, bytes: number): Refusal =>
   refuseBecause(
     'ValidationException',
     `Digest is invalid length for algorithm ${algorithm}.`,
     `A digest for ${algorithm} has ${bytes} bytes.`,
   )
 
-const typeFault = (algorithm: string, type: string): Outcome<never> =>
+const typeFault = (algorithm: string, type: string): Refusal =>
   invalid(`Message type ${type} is incompatible with algorithm ${algorithm}.`)
 
 const planOfHash = (algorithm: string, isDigest: boolean, message: Uint8Array): SigningPlan => {

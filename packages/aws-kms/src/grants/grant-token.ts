@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { failedByRule, type Outcome } from '@hsmlab/aws-front'
+import { failedByRule, type Outcome, refuse } from '@hsmlab/aws-front'
 import { decodeToken, encodeToken } from '@hsmlab/aws-kit'
 import type { Kms } from '../kms.ts'
-import { refuse } from '../refusals.ts'
 
 const TOKEN_KIND = 'grant'
 

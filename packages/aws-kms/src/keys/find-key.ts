@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Caller, identityArn, type Outcome } from '@hsmlab/aws-front'
+import { type Caller, identityArn, type Outcome, type Refusal, refuse, refuseBecause } from '@hsmlab/aws-front'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { arnOf, parseAccountArn, parseArn, partitionOf } from '@hsmlab/policy'
-import { invalidArn, invalidKeyId, noSuchAlias, noSuchKey, refuse, refuseBecause } from '../refusals.ts'
+import { invalidArn, invalidKeyId, noSuchAlias, noSuchKey } from '../refusals.ts'
 import type { KmsKey, KmsState } from '../state/state.ts'
 
 const KEY_ID = /^(?:[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|mrk-[0-9a-f]{32})$/
@@ -29,14 +29,14 @@ export const foreignRefusal = (caller: Caller, action: string, arn: string): str
   concealingRefusal(caller, action, `resource: ${arn}`)
 
 /** AWS treats an account field that is not a number as another account. */
-const malformedArn = (caller: Caller, action: string, text: string): Outcome<never> => {
+const malformedArn = (caller: Caller, action: string, text: string): Refusal => {
   const cause = `${text} does not have the form arn:aws:kms:REGION:ACCOUNT:key/ID, with an account of 12 digits.`
   return /^arn:[^:]+:kms:[^:]+:[^:]+:key\/./.test(text)
     ? refuseBecause('AccessDeniedException', concealingRefusal(caller, action), cause)
     : invalidArn(text, cause)
 }
 
-const noForeignKey = (caller: Caller, action: string, arn: string): Outcome<never> =>
+const noForeignKey = (caller: Caller, action: string, arn: string): Refusal =>
   refuseBecause(
     'AccessDeniedException',
     foreignRefusal(caller, action, arn),

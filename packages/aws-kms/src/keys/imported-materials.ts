@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
-import { invalid, refuse, refuseBecause } from '../refusals.ts'
+import { type Outcome, type Refusal, refuse, refuseBecause } from '@hsmlab/aws-front'
+import { invalid } from '../refusals.ts'
 import type { Input } from '../rows.ts'
 import type { KmsEvent, Material } from '../state/events.ts'
 import { isPrimary, isReplica, type KeptMaterial, type KmsKey, type KmsState, relatedKeys } from '../state/state.ts'
@@ -11,10 +11,10 @@ import { currentMaterial, lacksMaterial } from './key-state.ts'
 type ImportRequest = Pick<Input<'ImportKeyMaterial'>, 'ImportType' | 'KeyMaterialId' | 'KeyMaterialDescription'>
 type Events = Outcome<ReadonlyArray<KmsEvent>>
 
-const incorrect = (message: string, cause = message): Outcome<never> =>
+const incorrect = (message: string, cause = message): Refusal =>
   refuseBecause('IncorrectKeyMaterialException', message, cause)
 
-const unexpected = (id: string | undefined, cause: string): Outcome<never> =>
+const unexpected = (id: string | undefined, cause: string): Refusal =>
   incorrect(id === undefined ? cause : `Imported key material does not have the expected identifier (${id}).`, cause)
 
 const isAmong = (materials: ReadonlyArray<KeptMaterial>, id: string): boolean =>

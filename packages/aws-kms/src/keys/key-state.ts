@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { failedByRule, type Outcome } from '@hsmlab/aws-front'
+import { failedByRule, type Outcome, type Refusal } from '@hsmlab/aws-front'
 import type { Kms } from '../kms.ts'
 import { disabled, invalidState, wrongUsage } from '../refusals.ts'
 import type { KeyUsage } from '../state/specs.ts'
@@ -69,7 +69,7 @@ export const isCreating = (kms: StateContext, key: KmsKey): boolean =>
 export const isTooNew = (kms: StateContext, key: KmsKey): boolean =>
   isCreatingOnAws(kms, key) && kms.strictness.refuses('new-replica')
 
-export const refuseNewReplica = ({ arn }: KmsKey): Outcome<never> =>
+export const refuseNewReplica = ({ arn }: KmsKey): Refusal =>
   failedByRule('new-replica', invalidState(arn, 'creating'), 'Wait until the replica is Enabled.')
 
 /** Refuses a key that is not `Enabled`. */

@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Call, Outcome, Table } from '@hsmlab/aws-front'
+import { type Call, type Outcome, type Refusal, refuse, refuseBecause, type Table } from '@hsmlab/aws-front'
 import type { Operations } from '@hsmlab/aws-kit/kms-model'
 import { askAboutKey } from '../access/ask-about-key.ts'
 import { asksToCreate } from '../access/account-asks.ts'
 import { checkPolicy } from '../access/check-policy.ts'
 import { defaultPolicy } from '../access/key-policy.ts'
 import { change, decided, type Kms } from '../kms.ts'
-import { invalid, invalidState, keyCommand, refuse, refuseBecause, unsupported } from '../refusals.ts'
+import { invalid, invalidState, keyCommand, unsupported } from '../refusals.ts'
 import { type Input, onKey, type Output } from '../rows.ts'
 import type { Material } from '../state/events.ts'
 import { isPrimary, type KmsKey, relatedKeys } from '../state/state.ts'
@@ -22,7 +22,7 @@ const REGION = /^[a-z]{2}(-[a-z]+)+-\d$/
 const onlyMultiRegion = ({ arn, primaryRegion }: KmsKey): Outcome<void> =>
   primaryRegion === undefined ? unsupported(`${arn} is not a multi-region key.`) : E.right(undefined)
 
-const noReplica = ({ arn, keyId }: KmsKey, region: string): Outcome<never> =>
+const noReplica = ({ arn, keyId }: KmsKey, region: string): Refusal =>
   refuseBecause(
     'ValidationException',
     `${keyId} does not have a replica key in the specified Region.`,

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome, Table } from '@hsmlab/aws-front'
+import { type Outcome, type Refusal, refuseBecause, type Table } from '@hsmlab/aws-front'
 import { numberKey, smallListing } from '@hsmlab/aws-kit'
 import type { Operations, RotationsListEntry } from '@hsmlab/aws-kit/kms-model'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
@@ -7,7 +7,7 @@ import { byDefault } from '@hsmlab/policy'
 import { change, decided, type Kms, settled } from '../kms.ts'
 import { drawMaterial } from '../material/draw-material.ts'
 import { kmsPage } from '../page.ts'
-import { invalid, limitExceeded, refuseBecause, refuseWithoutMessage, wrongOrigin } from '../refusals.ts'
+import { invalid, limitExceeded, refuseWithoutMessage, wrongOrigin } from '../refusals.ts'
 import { onKey } from '../rows.ts'
 import type { KmsEvent, Material } from '../state/events.ts'
 import { isReplica, type KeptMaterial, type KmsKey, type KmsState, relatedKeys } from '../state/state.ts'
@@ -110,7 +110,7 @@ const scheduleRows = (kms: Kms): Table<Operations> => ({
 
 /** The material is imported separately in each Region, with its own date and description. */
 const rotatedToImported = (state: KmsState, key: KmsKey): Outcome<ReadonlyArray<KmsEvent>> => {
-  const notReady = (cause: string, fix: string): Outcome<never> =>
+  const notReady = (cause: string, fix: string): Refusal =>
     refuseBecause(
       'KMSInvalidStateException',
       `No available key material pending rotation for the key: ${key.arn}. ${cause}`,

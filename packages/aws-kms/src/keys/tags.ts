@@ -1,11 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome, Table } from '@hsmlab/aws-front'
+import { type Outcome, refuse, type Table } from '@hsmlab/aws-front'
 import { exceedsTagLimit, isReservedTagKey, smallListing, tagFaults } from '@hsmlab/aws-kit'
 import type { Operations } from '@hsmlab/aws-kit/kms-model'
 import type { Tag } from '@hsmlab/domain/cluster'
 import { change, decided, type Kms } from '../kms.ts'
 import { kmsPage } from '../page.ts'
-import { refuse } from '../refusals.ts'
 import { onKey } from '../rows.ts'
 import { inState, LIVING } from './key-state.ts'
 

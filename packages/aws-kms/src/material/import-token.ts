@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { Base64Codec, fromBase64, parseJson, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
-import { refuse, refuseWithoutMessage } from '../refusals.ts'
+import { refuseWithoutMessage } from '../refusals.ts'
 import type { Vault } from './vault.ts'
 
 const Content = t.strict({ arn: t.string, algorithm: t.string, validTo: t.number, pkcs8: Base64Codec })

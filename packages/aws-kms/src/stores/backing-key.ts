@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
-import { type AwsError, awsError, causedBy, explained, type Outcome } from '@hsmlab/aws-front'
+import { type AwsError, awsError, causedBy, explained, type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { type Base64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, type Mechanism, type Rejection } from '@hsmlab/pkcs11'
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
-import { invalidCiphertext, refuse, type Refusal } from '../refusals.ts'
+import { invalidCiphertext } from '../refusals.ts'
 import type { KmsKey } from '../state/state.ts'
 
 export type Backing = NonNullable<KmsKey['backing']>

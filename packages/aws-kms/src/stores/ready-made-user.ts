@@ -5,14 +5,13 @@
  * a user who then breaks `kmsuser` sees what AWS would do.
  */
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 import type { Application, ClientResult, ClusterClient } from '@hsmlab/client'
 import type { AccountRegion, ClientPlace } from '@hsmlab/domain/cluster'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import { type Clock, sleep } from '@hsmlab/ports'
 import { change, decided, type Kms } from '../kms.ts'
-import { refuse } from '../refusals.ts'
 import type { KeyStore } from '../state/state.ts'
 import { cannotReach } from './backing-key.ts'
 import { type CallAws, describeBriefly } from './customer-cluster.ts'
@@ -115,7 +114,7 @@ const setUser = async (
   }
 }
 
-const refusalOf = (why: Rejection): Outcome<never> => {
+const refusalOf = (why: Rejection): Refusal => {
   if (why._tag === 'CKR_DEVICE_ERROR') return cannotReach
   return refuse('KMSInvalidStateException', isLoginRefused(why) ? `${why.message} ${LOGIN_FIX}` : why.message)
 }

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError, causedBy, explained } from '@hsmlab/aws-front'
+import { awsError, causedBy, explained, type Refusal } from '@hsmlab/aws-front'
 import { awsCommand } from '@hsmlab/user-files'
-import type { Refusal } from '../refusals.ts'
 import type { ConnectionErrorCode } from '../state/events.ts'
 import type { KeyStore } from '../state/state.ts'
 

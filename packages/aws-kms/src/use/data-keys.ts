@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, type Outcome, type Table } from '@hsmlab/aws-front'
+import { type AwsError, type Outcome, type Refusal, refuse, type Table } from '@hsmlab/aws-front'
 import type { Operations } from '@hsmlab/aws-kit/kms-model'
 import { type KeyMaterial, publicForm, wrappedForm } from '@hsmlab/crypto'
 import type { Circumstances } from '../access/ask-about-key.ts'
 import type { Kms } from '../kms.ts'
 import { drawMaterial } from '../material/draw-material.ts'
-import { invalid, noSuchStore, notHere, refuse, unsupported } from '../refusals.ts'
+import { invalid, noSuchStore, notHere, unsupported } from '../refusals.ts'
 import { type Input, type Row, withKey } from '../rows.ts'
 import { factsOf, isKeySpec } from '../state/specs.ts'
 import type { KmsKey } from '../state/state.ts'
@@ -23,7 +23,7 @@ const sizeIn = ({ KeySpec: spec, NumberOfBytes: bytes }: Input<'GenerateDataKey'
   return E.right(spec === undefined ? (bytes ?? 0) : SPEC_BYTES[spec])
 }
 
-const asymmetricKey = (what: string): Outcome<never> =>
+const asymmetricKey = (what: string): Refusal =>
   refuse('InvalidKeyUsageException', `You cannot generate a ${what} with an asymmetric CMK`)
 
 type DataKey = Readonly<{ KeyId: string; CiphertextBlob: Uint8Array; Plaintext: Uint8Array; KeyMaterialId?: string }>

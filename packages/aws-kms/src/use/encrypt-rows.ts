@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Ask, Call, Outcome, Table } from '@hsmlab/aws-front'
+import { type Ask, type Call, type Outcome, type Refusal, refuseBecause, type Table } from '@hsmlab/aws-front'
 import type { Operations } from '@hsmlab/aws-kit/kms-model'
 import { askAboutKey, type Circumstances } from '../access/ask-about-key.ts'
 import { readCiphertext } from '../crypto/ciphertext.ts'
@@ -8,7 +8,7 @@ import { checkTokens } from '../grants/grant-token.ts'
 import { concealingRefusal, findKey, type FoundKey, keyArn } from '../keys/find-key.ts'
 import { forUse } from '../keys/key-state.ts'
 import type { Kms } from '../kms.ts'
-import { dryRun, incorrectKey, invalid, refuseBecause } from '../refusals.ts'
+import { dryRun, incorrectKey, invalid } from '../refusals.ts'
 import { findOrMake, finish, type Input, type Row, withKey } from '../rows.ts'
 import type { KmsKey } from '../state/state.ts'
 import { decryptWith, type EncryptionAlgorithm, encryptWith, keyIdFor, SYMMETRIC } from './encrypt.ts'
@@ -60,7 +60,7 @@ const keyOf = ({ log }: Kms, { keyId, blob, algorithm }: Source, call: Call): Ou
     : keyIdFor(log.state(), call, keyId, blob)
 
 /** Denies a ciphertext whose key exists only in other Regions, whichever key the request names. Only failing calls run this search. */
-const refuseOtherRegion = ({ log }: Kms, call: Call, action: string, { blob }: Source): Outcome<never> | undefined => {
+const refuseOtherRegion = ({ log }: Kms, call: Call, action: string, { blob }: Source): Refusal | undefined => {
   const head = blob && readCiphertext(blob)?.head
   const { keys } = log.state()
   const { region } = call.caller.accountRegion

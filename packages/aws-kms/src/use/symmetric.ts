@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { concatBytes } from '@noble/hashes/utils.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, type Refusal, refuseBecause } from '@hsmlab/aws-front'
 import { type Ciphertext, type CiphertextHead, headBytesOf } from '../crypto/ciphertext.ts'
 import { contextBytes, type EncryptionContext } from '../crypto/encryption-context.ts'
 import type { Kms } from '../kms.ts'
 import { currentMaterial } from '../keys/key-state.ts'
-import { incorrectKey, invalidCiphertext, invalidState, refuseBecause } from '../refusals.ts'
+import { incorrectKey, invalidCiphertext, invalidState } from '../refusals.ts'
 import type { KmsKey } from '../state/state.ts'
 
 const NONCE_BYTES = 12
@@ -20,7 +20,7 @@ export type DecryptionResult = Readonly<{ plaintext: Uint8Array; materialId: str
 const associatedData = (headBytes: Uint8Array, context: EncryptionContext | undefined): Uint8Array =>
   concatBytes(headBytes, contextBytes(context))
 
-export const refuseEmptyValue = (context: EncryptionContext | undefined): Outcome<never> | undefined =>
+export const refuseEmptyValue = (context: EncryptionContext | undefined): Refusal | undefined =>
   context !== undefined && Object.values(context).includes('')
     ? refuseBecause('ValidationException', 'Invalid EncryptionContext', 'A value of the encryption context is empty.')
     : undefined

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
-import { accessDenied, noSuchBucket, refuse } from '../refusals.ts'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
+import { accessDenied, noSuchBucket } from '../refusals.ts'
 import type { Bucket, S3State } from '../state/state.ts'
 
 export const bucketArn = (name: string): string => `arn:aws:s3:::${name}`

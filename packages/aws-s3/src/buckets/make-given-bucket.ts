@@ -1,5 +1,4 @@
-import type { Outcome } from '@hsmlab/aws-front'
-import { refuse } from '../refusals.ts'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { change, decided, type S3 } from '../s3.ts'
 import type { S3Event } from '../state/events.ts'
 import { isBucketName } from './bucket-name.ts'

@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { refuse } from '@hsmlab/aws-front'
 import type { ObjectLockConfiguration } from '../model.ts'
 import { RETENTION_DAYS_MAX, retentionDays } from '../objects/lock-rules.ts'
-import { malformedXml, refuse } from '../refusals.ts'
+import { malformedXml } from '../refusals.ts'
 import type { Rows, S3 } from '../s3.ts'
 import { changes, reads } from '../settings/setting-row.ts'
 

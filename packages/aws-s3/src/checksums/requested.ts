@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Call, Outcome } from '@hsmlab/aws-front'
+import { type Call, type Outcome, refuse } from '@hsmlab/aws-front'
 import { Base64Codec, fromBase64 } from '@hsmlab/event-sourcing'
 import { CHECKSUM_KINDS, type ChecksumKind } from '@hsmlab/ports'
-import { refuse } from '../refusals.ts'
 import type { Checksum } from '../state/events.ts'
 
 /** Each checksum algorithm has its own member in S3's API. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, awsError, refuse } from '@hsmlab/aws-front'
 import type { HttpHead, HttpResponse } from '@hsmlab/ports'
 import { type CorsRule, preflightHeaders } from './cors.ts'
 
@@ -14,11 +14,11 @@ const notAllowed = (why: string, { path, headers }: HttpHead): AwsError => ({
 /** Handles a browser's CORS preflight request ("OPTIONS object"). */
 export const preflight = (head: HttpHead, rules: ReadonlyArray<CorsRule>): E.Either<AwsError, HttpResponse> => {
   if (head.headers['origin'] === undefined) {
-    return E.left(awsError('BadRequest', 'Insufficient information. Origin request header needed.', 400))
+    return refuse('BadRequest', 'Insufficient information. Origin request header needed.', 400)
   }
   const method = head.headers['access-control-request-method']
   if (method === undefined) {
-    return E.left(awsError('BadRequest', 'Invalid Access-Control-Request-Method: null', 400))
+    return refuse('BadRequest', 'Invalid Access-Control-Request-Method: null', 400)
   }
   if (rules.length === 0) return E.left(notAllowed('CORS is not enabled for this bucket.', head))
   const headers = preflightHeaders(rules, head)

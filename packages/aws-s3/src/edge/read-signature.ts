@@ -5,6 +5,7 @@ import {
   readAuthorization,
   readQuery,
   readTimestamp,
+  type Refusal,
   UNSIGNED_PAYLOAD,
   writeTimestamp,
 } from '@hsmlab/aws-front'
@@ -40,8 +41,7 @@ export const OLD_SIGNATURE = s3Error(
   `The authorization mechanism you have provided is not supported. Please use ${ALGORITHM}. The request has a signature of version 2: for the AWS CLI and boto3, set signature_version to s3v4.`,
 )
 
-const wrongQuery = (message: string): E.Either<AwsError, never> =>
-  E.left(s3Error('AuthorizationQueryParametersError', message))
+const wrongQuery = (message: string): Refusal => E.left(s3Error('AuthorizationQueryParametersError', message))
 
 /** `20261124T060000Z`. */
 const timeOf = (micros: number): string =>

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { HasChecksums, HasCryptoEngine, HasRandom } from '@hsmlab/ports'
-import { invalidArgument, refuse, type Refusal } from '../refusals.ts'
+import { invalidArgument } from '../refusals.ts'
 
 /** A customer-provided key (SSE-C), which the client sends with each request for the object. */
 export type CustomerKey = Readonly<{ key: Uint8Array; keyMd5: string }>

@@ -1,11 +1,18 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError, type Call, type CallService, identityArn, type Outcome } from '@hsmlab/aws-front'
+import {
+  type AwsError,
+  awsError,
+  type Call,
+  type CallService,
+  identityArn,
+  type Outcome,
+  refuse,
+} from '@hsmlab/aws-front'
 import { kmsClient, present } from '@hsmlab/aws-kit'
 import type { Primitives } from '@hsmlab/crypto'
 import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { HasClock, HasCryptoEngine, HasRandom } from '@hsmlab/ports'
 import { bucketArn } from '../buckets/find-bucket.ts'
-import { refuse } from '../refusals.ts'
 import type { Seal } from '../state/events.ts'
 import { type CustomerKey, isProven, proofOf } from './customer-key.ts'
 import type { EncryptionChoice } from './requested.ts'

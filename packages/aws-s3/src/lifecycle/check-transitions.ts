@@ -1,6 +1,6 @@
+import { type Refusal, refuse } from '@hsmlab/aws-front'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { LifecycleRule } from '../model.ts'
-import { refuse, type Refusal } from '../refusals.ts'
 
 /** The storage classes from warm to cold, with their minimum storage duration in days ("Transitioning objects", S3 User Guide). */
 const DAYS_MIN: Readonly<Record<string, number>> = {

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
-import { headerNotImplemented, noSuchKey, notModified, preconditionFailed, type Refusal } from '../refusals.ts'
+import type { Outcome, Refusal } from '@hsmlab/aws-front'
+import { headerNotImplemented, noSuchKey, notModified, preconditionFailed } from '../refusals.ts'
 import type { ObjectVersion, Version } from '../state/versions.ts'
 import { wholeSeconds } from '../whole-seconds.ts'
 

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AwsError, Outcome } from '@hsmlab/aws-front'
+import type { AwsError, Outcome, Refusal } from '@hsmlab/aws-front'
 import { awsError } from '@hsmlab/aws-front'
 import { invalidArgument, noSuchVersion } from '../refusals.ts'
 import { inByteOrder } from '../state/key-order.ts'
@@ -26,7 +26,7 @@ export const IS_MARKER: AwsError = {
   members: { ResourceType: 'DeleteMarker' },
 }
 
-const deleteMarkerError = (error: AwsError, { versionId = 'null' }: Version): E.Either<AwsError, never> =>
+const deleteMarkerError = (error: AwsError, { versionId = 'null' }: Version): Refusal =>
   E.left({ ...error, headers: { 'x-amz-delete-marker': 'true', 'x-amz-version-id': versionId } })
 
 /** Finds a version that is not a delete marker. The default is the newest version. */

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { refuse } from '@hsmlab/aws-front'
 import { askAboutBucket } from '../buckets/ask-about-bucket.ts'
-import { because, malformedXml, refuse } from '../refusals.ts'
+import { because, malformedXml } from '../refusals.ts'
 import { type Rows, type S3, settled } from '../s3.ts'
 import type { Retention } from '../state/events.ts'
 import { changeVersion, locateVersion } from './change-version.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Outcome } from '@hsmlab/aws-front'
-import { invalidArgument, refuse } from '../refusals.ts'
+import { awsError, type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
+import { invalidArgument } from '../refusals.ts'
 
 /** Bytes `from` (inclusive) to `to` (exclusive). */
 export type ByteRange = Readonly<{ from: number; to: number }>
@@ -27,7 +27,7 @@ export const rangeIn = (header: string | undefined, size: number): Outcome<ByteR
 /** The source range of UploadPartCopy. It must have both a start and an end, and be within the source. */
 export const copiedRange = (header: string | undefined, size: number): Outcome<ByteRange> => {
   if (header === undefined) return E.right({ from: 0, to: size })
-  const wrong = (message: string): Outcome<never> => invalidArgument(message, 'x-amz-copy-source-range', header)
+  const wrong = (message: string): Refusal => invalidArgument(message, 'x-amz-copy-source-range', header)
   const [, first = '', last = ''] = RANGE.exec(header) ?? []
   const [from, to] = [Number(first), Number(last) + 1]
   if (first === '' || last === '' || to <= from) {

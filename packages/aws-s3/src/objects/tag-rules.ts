@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { fitsXml, type Outcome } from '@hsmlab/aws-front'
+import { fitsXml, type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 import { type AwsTag, fromAwsTags, tagFaults } from '@hsmlab/aws-kit'
 import { unlessThrown } from '@hsmlab/event-sourcing'
-import { invalidArgument, refuse, type Refusal } from '../refusals.ts'
+import { invalidArgument } from '../refusals.ts'
 
 export type Tags = ReadonlyArray<Readonly<{ key: string; value: string }>>
 

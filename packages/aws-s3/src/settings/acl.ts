@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AwsError, Outcome } from '@hsmlab/aws-front'
+import { type AwsError, type Outcome, refuse } from '@hsmlab/aws-front'
 import { canonicalIdOf } from '../buckets/owner-id.ts'
 import type { AccessControlPolicy, Grant, OwnershipControls } from '../model.ts'
-import { refuse } from '../refusals.ts'
 import type { S3 } from '../s3.ts'
 import type { Bucket } from '../state/state.ts'
 

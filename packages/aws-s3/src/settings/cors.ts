@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import type { CORSRule } from '../model.ts'
-import { refuse } from '../refusals.ts'
 import type { Rows, S3 } from '../s3.ts'
 import type { Bucket } from '../state/state.ts'
 import { changes, reads, removes } from './setting-row.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { refuse } from '@hsmlab/aws-front'
 import { locateVersion } from '../objects/change-version.ts'
 import { askAboutObject } from '../objects/object-asks.ts'
-import { refuse } from '../refusals.ts'
 import { type Rows, type S3, settled } from '../s3.ts'
 import { checkedAcl, ownersAcl, ownershipOf } from './acl.ts'
 import { changes, reads } from './setting-row.ts'

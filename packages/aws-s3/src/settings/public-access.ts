@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { refuse } from '../refusals.ts'
+import { refuse } from '@hsmlab/aws-front'
 import type { Rows, S3 } from '../s3.ts'
 import { blockSetIn, publicAccessBlockOf, wholeBlock } from './public-access-block.ts'
 import { changes, reads } from './setting-row.ts'

@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
-import { type AwsError, awsError, type Outcome } from '@hsmlab/aws-front'
+import { awsError, type Outcome, type Refusal, refuse } from '@hsmlab/aws-front'
 import { CHECKSUM_KINDS } from '@hsmlab/ports'
 import { checksumOfParts, digestOfDigests } from '../checksums/of-parts.ts'
 import { givenChecksum, memberOf, withoutPartCount } from '../checksums/requested.ts'
 import type { CompletedPart } from '../model.ts'
 import { unquoted } from '../objects/conditions.ts'
-import { malformedXml, refuse, type Refusal } from '../refusals.ts'
+import { malformedXml } from '../refusals.ts'
 import type { Input, S3 } from '../s3.ts'
 import type { Checksum, Part } from '../state/events.ts'
 import { checksumTypeOf, type Upload } from '../state/state.ts'
@@ -25,7 +25,7 @@ const invalidPart = ({ PartNumber, ETag = '' }: CompletedPart): Refusal =>
     { PartNumber, ETag: unquoted(ETag) },
   )
 
-const tooSmall = ({ number, size, etag }: Part): E.Either<AwsError, never> =>
+const tooSmall = ({ number, size, etag }: Part): Refusal =>
   E.left({
     ...awsError('EntityTooSmall', 'Your proposed upload is smaller than the minimum allowed size', 400),
     members: { ProposedSize: size, MinSizeAllowed: PART_BYTES_MIN, PartNumber: number, ETag: etag },

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Call, Outcome } from '@hsmlab/aws-front'
+import { type Call, type Outcome, refuse } from '@hsmlab/aws-front'
 import type { ChecksumKind } from '@hsmlab/ports'
 import {
   type ChecksumRequest,
@@ -14,7 +14,7 @@ import { quoted } from '../objects/conditions.ts'
 import { asksToCopy, openCopySource } from '../objects/copy-source.ts'
 import { copiedRange } from '../objects/range.ts'
 import { type Body, storeBody } from '../objects/store-body.ts'
-import { invalidArgument, refuse } from '../refusals.ts'
+import { invalidArgument } from '../refusals.ts'
 import { change, decided, type Rows, type S3 } from '../s3.ts'
 import type { Part } from '../state/events.ts'
 import { filesOf, type Upload } from '../state/state.ts'

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
-import type { Refusal } from '../refusals.ts'
+import { type AwsError, awsError, type Refusal } from '@hsmlab/aws-front'
 
 /** Errors of the EBS direct APIs carry a reason beside their message. */
 const because = (code: string, reason: string, message: string): Refusal =>

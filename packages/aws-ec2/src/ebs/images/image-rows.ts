@@ -1,9 +1,9 @@
+import { refuse } from '@hsmlab/aws-front'
 import { matches } from '@hsmlab/policy'
 import type * as aws from '../../model.ts'
 import { selectPage, pageResponse } from '../../network/described.ts'
 import type { FilterValues } from '../../network/filters.ts'
 import type { Rows } from '../ebs.ts'
-import { refuse } from '../refusals.ts'
 import { type Image, imagesIn, isImageId, standInFor } from './catalog.ts'
 
 /** AWS gives this alias to its own images, and to those of verified providers. */

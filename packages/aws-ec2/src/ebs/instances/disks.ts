@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Call, Outcome } from '@hsmlab/aws-front'
+import { type Call, type Outcome, refuse } from '@hsmlab/aws-front'
 import type * as aws from '../../model.ts'
 import type { Ebs, In } from '../ebs.ts'
 import { type Image, standInFor } from '../images/catalog.ts'
-import { invalid, refuse } from '../refusals.ts'
+import { invalid } from '../refusals.ts'
 import { checkDevice } from '../volumes/find-volume.ts'
 import { planVolume } from '../volumes/make-volume.ts'
 

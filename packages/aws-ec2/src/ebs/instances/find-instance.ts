@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { itemsIn } from '@hsmlab/aws-kit'
 import { type AccountRegion, isOf } from '@hsmlab/domain/cluster'
-import { noSuchInstance, refuse } from '../refusals.ts'
+import { noSuchInstance } from '../refusals.ts'
 import type { EbsState, Instance, Volume } from '../state/state.ts'
 
 export const findInstance = (state: EbsState, accountRegion: AccountRegion, instanceId: string): Outcome<Instance> => {

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Ask, type AwsError, type Call, failedByRule, type Outcome } from '@hsmlab/aws-front'
+import { type Ask, type AwsError, type Call, failedByRule, type Outcome, type Refusal } from '@hsmlab/aws-front'
 import { drawEc2Id } from '@hsmlab/domain/cluster'
 import { partitionOf } from '@hsmlab/policy'
 import type * as aws from '../../model.ts'
@@ -14,7 +14,7 @@ export const NO_PROFILE: Instance['settings'] = { IamInstanceProfileArn: '', Iam
 
 type ProfileReference = aws.IamInstanceProfileSpecification
 
-const invalidProfile = ({ Name: name = '', Arn: arn = '' }: ProfileReference): Outcome<never> => {
+const invalidProfile = ({ Name: name = '', Arn: arn = '' }: ProfileReference): Refusal => {
   const [member, title] = arn === '' ? ['name', 'name'] : ['arn', 'ARN']
   return invalid(
     `Value (${arn || name}) for parameter iamInstanceProfile.${member} is invalid. Invalid IAM Instance Profile ${title}`,

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Call } from '@hsmlab/aws-front'
+import { type Call, refuse } from '@hsmlab/aws-front'
 import { change, decided, type Ebs, type Rows, settled } from '../ebs.ts'
-import { refuse } from '../refusals.ts'
 import { type Defaults, defaultsAt } from '../state/state.ts'
 import { defaultKeyOf } from './wanted-key.ts'
 

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
-import { refuse } from '../refusals.ts'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import type { Seal } from '../state/events.ts'
 import type { Defaults } from '../state/state.ts'
 

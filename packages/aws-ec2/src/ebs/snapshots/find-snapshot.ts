@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { failedByRule, type Outcome } from '@hsmlab/aws-front'
+import { failedByRule, type Outcome, refuse } from '@hsmlab/aws-front'
 import { type AccountRegion, isOf } from '@hsmlab/domain/cluster'
 import type { Ebs } from '../ebs.ts'
-import { incorrectState, noSuchSnapshot, refuse } from '../refusals.ts'
+import { incorrectState, noSuchSnapshot } from '../refusals.ts'
 import type { EbsState, Snapshot } from '../state/state.ts'
 
 const MINUTE_MICROS = 60_000_000

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Ask, type Call, type Input, isRefusal, type Outcome } from '@hsmlab/aws-front'
+import { type Ask, type Call, type Input, isRefusal, type Outcome, refuse } from '@hsmlab/aws-front'
 import {
   exceedsTagLimit,
   fromAwsTags,
@@ -17,7 +17,7 @@ import { tagsFault } from '../../network/tagging.ts'
 import { type AccountRegion, isOf, TAGS_MAX } from '@hsmlab/domain/cluster'
 import { askAbout, typeOfId } from '../asks.ts'
 import { change, decided, type Ebs, type Network, type Row, type Rows } from '../ebs.ts'
-import { invalid, refuse } from '../refusals.ts'
+import { invalid } from '../refusals.ts'
 import type { EbsEvent } from '../state/events.ts'
 import { type EbsState, taggedAs } from '../state/state.ts'
 import { networkClient } from '../zones.ts'

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
 import { type AccountRegion, isOf } from '@hsmlab/domain/cluster'
 import type { Ebs } from '../ebs.ts'
-import { invalid, noSuchVolume, refuse } from '../refusals.ts'
+import { invalid, noSuchVolume } from '../refusals.ts'
 import type { EbsState, Volume } from '../state/state.ts'
 
 /** Only the newest failures are kept. */

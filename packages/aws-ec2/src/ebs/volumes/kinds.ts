@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
-import { invalid, refuse } from '../refusals.ts'
+import { type Outcome, refuse } from '@hsmlab/aws-front'
+import { invalid } from '../refusals.ts'
 
 type Range = Readonly<{ least: number; most: number }>
 /** `perGib` is the maximum IOPS for each GiB. */

@@ -1,4 +1,4 @@
-import { keyIdOf, numberOf, type Outcome } from '@hsmlab/aws-front'
+import { keyIdOf, numberOf, type Refusal } from '@hsmlab/aws-front'
 import { toBase64 } from '@hsmlab/event-sourcing'
 import { invalidInput, noSuchEntity, overQuota } from '../refusals.ts'
 import { answer, changeOperation, done, eventOf, on, paginate, type Rows, type CallContext, targetIn } from '../row.ts'
@@ -10,7 +10,7 @@ const SECRET_BYTES = 30
 
 const has = ({ keys }: Entity, wanted: string): boolean => keys.some(({ accessKeyId }) => accessKeyId === wanted)
 
-const noSuchKey = (accessKeyId: string): Outcome<never> =>
+const noSuchKey = (accessKeyId: string): Refusal =>
   noSuchEntity(`The Access Key with id ${accessKeyId} cannot be found.`)
 
 const userWith = (accessKeyId: string, { catalog, account }: CallContext): Entity | undefined =>

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Outcome } from '@hsmlab/aws-front'
+import type { Outcome, Refusal } from '@hsmlab/aws-front'
 import { arnOfEntity, referenceOf } from '../catalog.ts'
 import { documentRefusal, encodeDocument, sizeOf } from '../documents.ts'
 import type { AttachedPolicy } from '../model.ts'
@@ -38,7 +38,7 @@ type OfInline = EntityRequest & Readonly<{ PolicyName: string }>
 type OfManaged = EntityRequest & Readonly<{ PolicyArn: string }>
 
 /** The error for deleting a role, user or group that still has policies. */
-export const policiesInUse = ({ attached, inline }: Entity): Outcome<never> | undefined => {
+export const policiesInUse = ({ attached, inline }: Entity): Refusal | undefined => {
   if (attached.length > 0) return inUse('detach all policies')
   return inline.length > 0 ? inUse('delete policies') : undefined
 }

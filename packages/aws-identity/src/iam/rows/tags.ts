@@ -1,4 +1,4 @@
-import type { Outcome } from '@hsmlab/aws-front'
+import type { Refusal } from '@hsmlab/aws-front'
 import { type AwsTag, fromAwsTags, isReservedTagKey, toAwsTags } from '@hsmlab/aws-kit'
 import { type Tag, TAGS_MAX } from '@hsmlab/domain/cluster'
 import { invalidInput, limitExceeded } from '../refusals.ts'
@@ -23,7 +23,7 @@ const without = (kind: Kind, tags: ReadonlyArray<Tag>, keys: ReadonlyArray<strin
   tags.filter((tag) => !keys.some((key) => spelling(kind, key) === spelling(kind, tag.key)))
 
 /** Why an entity cannot have these tags. */
-export const tagsRefusal = (kind: Kind, tags: ReadonlyArray<Tag>): Outcome<never> | undefined => {
+export const tagsRefusal = (kind: Kind, tags: ReadonlyArray<Tag>): Refusal | undefined => {
   if (new Set(tags.map(({ key }) => spelling(kind, key))).size < tags.length) {
     return invalidInput('Duplicate tag keys found. Please note that Tag keys are case insensitive.')
   }

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { identityArn, type Outcome } from '@hsmlab/aws-front'
+import { identityArn, type Refusal } from '@hsmlab/aws-front'
 import { arnOfEntity } from '../catalog.ts'
 import type { GetUserRequest, GetUserResponse } from '../model.ts'
 import { inUse, nameTaken, noSuchEntity, overQuota } from '../refusals.ts'
@@ -82,8 +82,7 @@ const renaming = (kind: 'user' | 'group', action: string): Row<RenameRequest, Em
 })
 
 /** hsmlab has no passwords, MFA devices or similar credentials. Tools list them before they delete a user. */
-const noLoginProfile = ({ name }: Entity): Outcome<never> =>
-  noSuchEntity(`Login Profile for User ${name} cannot be found.`)
+const noLoginProfile = ({ name }: Entity): Refusal => noSuchEntity(`Login Profile for User ${name} cannot be found.`)
 
 export const userRows = (): Rows => ({
   CreateUser: createOperation('user', ({ UserName }) => UserName, wholeUser),
