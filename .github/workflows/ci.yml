@@ -21,8 +21,5 @@ jobs:
       options: --privileged --init --volume /tmp
     steps:
       - uses: actions/checkout@v7
-        with:
-          # Tests build the clients of earlier releases.
-          fetch-depth: 0
       - uses: ./.github/actions/prepare-tests
       - run: .ci/run ${{ matrix.job }}

@@ -16,9 +16,6 @@ jobs:
       options: --privileged --init --volume /tmp
     steps:
       - uses: actions/checkout@v7
-        with:
-          # A test builds the clients of an earlier release.
-          fetch-depth: 0
       - uses: ./.github/actions/prepare-tests
       - run: scripts/install-test-tools --long
       - run: npm ci

@@ -6,7 +6,6 @@ export const LONG_IN_CI = ['start-pages', 'kits/vitest', 'compose-start', 'chaos
 
 /** CI runs only these tests of the other parts that guard a promise. @type {Record<string, string[]>} */
 export const CASES_IN_CI = {
-  'released/clients': ['*installed client of release 1.0.0*'],
   'own-program/same-findings': ['*replaces_key.py*slowed*', '*buggy.mjs under race*unrelated*', '*hides_error is*'],
   'own-program/same-incidents': ['*no_retry.py*slowed*', '*server_careless.py*unrelated*', '*signer in hsm-restarts*'],
   'own-program/servers': ['*tenacity and a supervisor', 'during-backup*opossum*', '*uncaught error in a timer'],

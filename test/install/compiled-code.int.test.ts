@@ -150,9 +150,8 @@ test('programs that save at the same time leave one valid entry', async (t) => {
   t.is(await output(), 'one cached')
 })
 
-test('the oldest files beyond 128 MiB are removed, and so is the cache of hsmlab 0.4', async (t) => {
+test('the oldest files beyond 128 MiB are removed', async (t) => {
   const { folder, names, fill } = await openCache(t)
-  await mkdir(join(folder, 'v24.0.0-x64-0'), { recursive: true, mode: 0o700 })
   for (const [index, name] of ['killed.tmp', 'old', 'recent'].entries()) {
     const path = join(folder, name)
     await writeFile(path, '')

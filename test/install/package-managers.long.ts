@@ -19,7 +19,8 @@ const MAKE = commandsUnder(PAGE, 'Make the tarball')
 const ADD = commandsUnder(PAGE, 'Add it to your project').replace('up --detach', '$& --port 0 --console-port 0')
 
 const MANAGERS = {
-  'npm 10': { npm: 'npm10/bin/npm-cli.js' },
+  // Node 26 comes with it.
+  'npm 11': {},
   'npm 12': { npm: 'npm12/bin/npm-cli.js' },
   'pnpm 10': { pnpm: 'pnpm10/bin/pnpm.cjs' },
   'pnpm 12': { pnpm: 'pnpm/pnpm' },
@@ -46,7 +47,7 @@ const shellWith = async (
   variables: NodeJS.ProcessEnv,
 ): Promise<NodeJS.ProcessEnv> => {
   const bin = await makeFolder(t)
-  for (const [name, path] of Object.entries(MANAGERS[manager]))
+  for (const [name, path] of Object.entries<string>(MANAGERS[manager]))
     await symlink(join(toolOf(t, 'package managers'), path), join(bin, name))
   // pnpm is on the PATH already.
   await symlink('/bin/true', join(bin, 'corepack'))
@@ -66,7 +67,7 @@ let cloned: Promise<string> | undefined
 /** A clone that has made its tarball with Node alone, against settings that hinder a build. */
 const bareClone = (t: ExecutionContext): Promise<string> =>
   (cloned ??= makeFolder(owner).then(async (clone) => {
-    const env = await shellWith(t, 'npm 10', { ...NO_SCRIPTS, NODE_ENV: 'production' })
+    const env = await shellWith(t, 'npm 11', { ...NO_SCRIPTS, NODE_ENV: 'production' })
     const text = await type(t, clone, env, `git clone '${root}' . && PATH=${await pathWith(t)} ${MAKE}`)
     t.regex(text, /lacks the PKCS#11 module.*C compiler.*lacks the JCE provider.*JDK.*lacks the examples/s)
     await type(t, clone, env, 'mkdir -p dist/bare/dist && mv dist/*.tgz dist/bare/dist')

@@ -3,9 +3,8 @@ import { readFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import test from 'ava'
-import { NODE } from '@hsmlab/ports/programs'
 import { twice } from '../operator-api/examples-setup.ts'
-import { type Arguments, bin } from '../support/instance.ts'
+import type { Arguments } from '../support/instance.ts'
 import { killGroup, launch, run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
@@ -101,30 +100,13 @@ test.serial('a start that fails is reported with its cause', async (t) => {
   t.regex(text, /hsmlab did not start\. .*missing\.yaml.* 2 containers failed/s)
 })
 
-/** The released SigningTest.java does not repeat a signature that fails with its zone. */
+/** This SigningTest.java does not repeat a signature that fails with its zone. */
 const WITH_FAILOVER = ['--allow-rule', 'failover']
 
-test.serial('the released Hsmlab.java works under hsmlab run', async (t) => {
+test.serial('tests that register Hsmlab.java pass twice', async (t) => {
   if (!hasTools(t, 'junit5', 'cloudhsm-jce.jar')) return
   const project = await makeProject(t)
-  await project.copy('test/released/kits/Hsmlab.java', 'test/released/kits/SigningTest.java')
-  await compile(t, project, 'Hsmlab.java', 'SigningTest.java')
-  const { text } = await project.run(
-    NODE,
-    bin('hsmlab'),
-    'run',
-    ...WITH_FAILOVER,
-    '--',
-    toolOf(t, 'java'),
-    ...launcher('SigningTest'),
-  )
-  t.regex(text, / 4 tests successful/)
-})
-
-test.serial('the tests of the released JUnit example pass twice with the current Hsmlab.java', async (t) => {
-  if (!hasTools(t, 'junit5', 'cloudhsm-jce.jar')) return
-  const project = await makeProject(t)
-  await project.copy('examples/junit/Hsmlab.java', 'test/released/kits/SigningTest.java')
+  await project.copy('examples/junit/Hsmlab.java', 'test/kits/java/helper/SigningTest.java')
   await compile(t, project, 'Hsmlab.java', 'SigningTest.java')
   for (const text of await twice(
     t,

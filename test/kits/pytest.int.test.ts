@@ -3,7 +3,7 @@ import { readFile, rm } from 'node:fs/promises'
 import { delimiter, dirname } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { NODE, type Program } from '@hsmlab/ports/programs'
-import { type Arguments, bin, makeHome } from '../support/instance.ts'
+import { type Arguments, makeHome } from '../support/instance.ts'
 import { filesUnder, root } from '../support/repository.ts'
 import { killGroup, launch, run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
@@ -214,20 +214,6 @@ test.serial('the instance stops after kill -9 of pytest, even if a forked child 
   if (waiting === undefined) return
   waiting.child.kill('SIGKILL')
   t.deepEqual(await until(waiting.instanceFolders, (folders) => folders.length === 0), [])
-})
-
-test.serial('the released conftest.py uses the instance of hsmlab run while the plug-in is installed', async (t) => {
-  const project = await pytestProject(t)
-  if (project === undefined) return
-  await project.copy('test/released/kits/conftest.py', 'examples/pytest/test_pkcs11.py')
-  await project.write(
-    'test_instance.py',
-    'import os\ndef test_instance(): assert [os.environ["HSMLAB_DATA"]] == [f"{each.path}/data" for each in os.scandir(os.environ["TMPDIR"]) if "hsmlab" in each.name]\n',
-  )
-  for (const option of [[], ['--hsmlab']]) {
-    const { text } = await project.run(NODE, bin('hsmlab'), 'run', '--', project.python, ...PYTEST, ...option)
-    t.regex(text, /= 4 passed/)
-  }
 })
 
 test('pyflakes accepts the plug-in and the Python examples', async (t) => {

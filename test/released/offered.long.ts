@@ -5,28 +5,23 @@ import { root } from '../support/repository.ts'
 import { hasTools } from '../support/tools.ts'
 import { declaredFacts } from './offered/declared-facts.ts'
 import { buildDeclarations, exportFacts } from './offered/export-facts.ts'
-import { brokenFacts, brokenText, releasedFacts, sortedFacts } from './offered/facts.ts'
+import { sortedFacts } from './offered/facts.ts'
 import { javaFacts } from './offered/java-facts.ts'
 import { observedFacts } from './offered/observed-facts.ts'
-import { withoutInternalVariables } from './offered/variable-facts.ts'
 
-/** Writes the released facts and those of this build to `dist/offered.txt`. `npm run release:offered` copies that file. */
+/** Writes the facts of this build to `dist/offered.txt`. `npm run docs:offered` copies that file. */
 
 /** The rounds run at once and slow each other down, which exposes more of the facts that depend on timing. */
 const ROUNDS = 3
 
-test('the facts of this build are the same in every run, and include the released ones', async (t) => {
+test('the facts of this build are the same in every run', async (t) => {
   if (!hasTools(t, 'libhsmlab_pkcs11.so', 'cloudhsm-jce.jar')) return
   await buildDeclarations()
   const rounds = await Promise.all(Array.from({ length: ROUNDS }, async () => new Set(await observedFacts(t))))
   const observed = sortedFacts(rounds.flatMap((round) => [...round]))
+  const all = sortedFacts([...declaredFacts(), ...(await exportFacts()), ...(await javaFacts(t)), ...observed])
+  await writeFile(join(root, 'dist/offered.txt'), `${all.join('\n')}\n`)
+
   const unsteady = observed.filter((line) => !rounds.every((round) => round.has(line)))
   t.deepEqual(unsteady, [], 'Make the precondition of these facts true, or add them to UNSTEADY in observed-facts.ts.')
-
-  const released = releasedFacts()
-  const current = [...declaredFacts(), ...(await exportFacts()), ...(await javaFacts(t)), ...observed]
-  const broken = brokenFacts(released, current)
-  t.is(broken.length, 0, brokenText(broken))
-  const all = sortedFacts([...released, ...withoutInternalVariables(current)])
-  await writeFile(join(root, 'dist/offered.txt'), `${all.join('\n')}\n`)
 })

@@ -7,13 +7,13 @@ const PAGE = 'docs/reference/stability.md'
 /** The checks of each promise: kinds of facts in `offered.txt`, and test files in this folder. */
 const CHECKS: Readonly<Record<string, ReadonlyArray<string>>> = {
   'Commands, options and exit codes': ['command', 'option', 'exit'],
-  'Documented variables, settings and scenario files': ['variable', 'env', 'setting', 'scenario', 'frozen.int.test.ts'],
+  'Documented variables, settings and scenario files': ['variable', 'env', 'setting', 'scenario'],
   'Documented JSON, CSV columns and metric names': ['json', 'csv', 'metric'],
   'The HTTP API': ['openapi'],
   'Ids of findings, and names of rules and scenarios': ['id', 'finding', 'name'],
-  'Documented names of `hsmlab/client` and the test kits': ['export', 'pytest', 'java', 'frozen.int.test.ts'],
+  'Documented names of `hsmlab/client` and the test kits': ['export', 'pytest', 'java'],
   'Stored data, saved states and bundles': ['data-folder.int.test.ts'],
-  'AWS operations, PKCS#11 calls and Java calls': ['aws', 'pkcs11', 'java', 'clients.long.ts'],
+  'AWS operations, PKCS#11 calls and Java calls': ['aws', 'pkcs11', 'java'],
 }
 
 test(`each promise of ${PAGE} has its checks`, (t) => {

@@ -145,7 +145,7 @@ const finders = {
   mocha: inRunners('mocha/bin/mocha.js'),
   'nats-server': findNatsServer,
   opossum: inTools('kit-clients/node_modules/opossum'),
-  /** The folder of the packages npm10, npm12, pnpm10 and pnpm. */
+  /** The folder of the packages npm12, pnpm10 and pnpm. */
   'package managers': inTools('managers/node_modules'),
   nft: inSbin('nft'),
   nginx: inSbin('nginx'),

@@ -42,7 +42,7 @@ const iterate = async (
   }
 }
 
-/** A chained batch is atomic too. With an array, Node 20 allocates 800 bytes of long-lived garbage for each operation. */
+/** A chained batch is atomic too. Unlike an array, it can be filled over several turns of the event loop. */
 const writeBatch = async (database: Database, operations: Parameters<KeyValueStore['batch']>[0]): Promise<void> => {
   const batch = database.batch()
   for (const [index, operation] of operations.entries()) {

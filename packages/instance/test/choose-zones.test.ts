@@ -34,7 +34,7 @@ test('a folder keeps its home Region, and refuses another one', async (t) => {
   t.like(await choose(await folderIn(t, US), { regions: [EU] }), refusedWith('OtherRegion'))
 })
 
-test('a command that only added HSM nodes in an earlier version still gets the nodes of both Regions', async (t) => {
+test('a command that names only a further Region gets the nodes of both Regions', async (t) => {
   const [both, overNats] = [[US, EU].flatMap(homeZonesOf), { regions: [EU], isOverNats: true }]
   t.deepEqual(right(await choose(await folderIn(t, US, EU), { regions: [EU] })), both)
   t.deepEqual(right(await choose(await folderIn(t, US), overNats)), both)

@@ -48,7 +48,7 @@ CK_RV C_GetInfo(CK_INFO *info) {
   return end(&call);
 }
 
-/* Reports a callback to the server, in a bit above the flags of PKCS#11. Servers before 0.4.0 ignore it. */
+/* Reports a callback to the server, in a bit above the flags of PKCS#11. */
 #define HAS_CALLBACK ((uint64_t)1 << 32)
 
 CK_RV C_OpenSession(CK_SLOT_ID slot, CK_FLAGS flags, void *application, CK_NOTIFY notify, CK_SESSION_HANDLE *session) {

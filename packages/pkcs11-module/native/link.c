@@ -308,7 +308,6 @@ static link_t *share_connected(line_t *line) {
   return link;
 }
 
-/* Older servers reject this call as unknown. */
 static CK_RV send_report(connection_t *connection, const char *function, CK_RV code, const char *reason, int seconds) {
   message_t request, answer;
   message_start(&request);

@@ -4,7 +4,7 @@
 
 #define NULL_MECHANISM 0xffffffffU
 
-/* These mark structures that CloudHSM's library refuses. Older servers read an empty label, and ignore ulIvBits. */
+/* These mark structures that CloudHSM's library refuses. */
 #define POINTER_TO_EMPTY_LABEL 0xffffffffU
 #define NO_IV_BITS 0x48534d4cU
 

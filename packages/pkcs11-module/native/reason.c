@@ -55,16 +55,15 @@ void tell(const char *text, size_t length) {
 }
 
 void tell_reason(reader_t *answer) {
-  static const char none[] = "hsmlab gave no reason. A newer version of it does";
+  static const char none[] = "hsmlab gave no reason";
   enum { FOR_TERMINAL, FOR_LOG, REASON, TEXTS };
   keep_reason(none, sizeof none - 1);
-  /* Older servers send no REASON, so their last text is used instead. */
   for (int place = 0; place < TEXTS && answer->at != answer->end; place++) {
     const uint8_t *text;
     size_t length;
     if (!get_string(answer, &text, &length) || length == 0) continue;
-    keep_reason((const char *)text, length);
     if (place == FOR_TERMINAL) print((const char *)text, length);
     if (place == FOR_LOG) log_line("error", (const char *)text, length);
+    if (place == REASON) keep_reason((const char *)text, length);
   }
 }

@@ -59,7 +59,7 @@ CK_RV C_FindObjectsInit(CK_SESSION_HANDLE session, CK_ATTRIBUTE *template, CK_UL
   call.wants_objects = true;
   put_template(&call, template, count);
   if (perform_search_call(&call, search)) {
-    /* The response has no objects if the server watches calls, or is of an earlier release. */
+    /* The response has no objects if the server watches calls. */
     bool has_objects = call.answer.at < call.answer.end;
     *search = (search_t){ .version = version };
     if (has_objects) search->count = get_objects(&call.answer, search->objects, HELD_OBJECTS_MAX);

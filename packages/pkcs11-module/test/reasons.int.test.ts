@@ -31,20 +31,13 @@ test('each engine or provider thread gets the complete reason for its own failed
   }
 })
 
-test('when hsmlab sends fewer texts, the reason is the last text and never comes from an earlier call', async (t) => {
+test('a refusal without a reason never shows the reason of an earlier call', async (t) => {
   if (requireModule(t) === undefined) return
   const tokenServer = await openTokenServer(t)
-  const olderWays = [
-    [['', 'the line for the log'], /\): the line for the log$/],
-    [['the text for the terminal'], /\): the text for the terminal$/],
-    [[], /\): hsmlab gave no reason/],
-  ] as const
-  for (const [texts, reason] of olderWays) {
-    tokenServer.refuseWith(() => ({ code: CKR.CKR_FUNCTION_NOT_SUPPORTED, texts }))
-    const lines = (await failInThreads(tokenServer, 1)).filter(isOfInstance)
-    t.is(lines.length, THREADS)
-    for (const line of lines) t.regex(line, reason)
-  }
+  tokenServer.refuseWith(() => ({ code: CKR.CKR_FUNCTION_NOT_SUPPORTED, texts: ['', '', ''] }))
+  const lines = (await failInThreads(tokenServer, 1)).filter(isOfInstance)
+  t.is(lines.length, THREADS)
+  for (const line of lines) t.regex(line, /\): hsmlab gave no reason/)
 })
 
 /** Creates settings with a log file, and a function that reads the log's lines without timestamps. */

@@ -150,7 +150,7 @@ export const clusterSelector = (
       const { remote, own = remote && NO_SETTINGS } = preferences
       const file = await (own === undefined
         ? dataFolderSettings(env, tool, warn)
-        : ownSettings(env, { tool, own, remote }))
+        : ownSettings(env, { tool, own, remote }, preferences.isDryRun))
       if (E.isLeft(file)) return file
       const needsController =
         own !== undefined || file.right.entries.some((one) => !isConfigured(one) || E.isLeft(one.ca))

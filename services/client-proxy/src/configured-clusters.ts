@@ -125,8 +125,8 @@ const defectsOf = async (
 ): Promise<SettingsDefects> => {
   const { hsm_ca_file: path, hsm_ca_fingerprints: inCode, client_cert_path, client_key_path } = entry.configured.cluster
   const paths = [client_cert_path, client_key_path].filter((one) => one !== undefined)
-  // A TLS handshake verifies one cluster, and clients of earlier releases send no CA.
-  const isVerified = isRemote(file) && (file.entries.length === 1 || E.isLeft(entry.ca))
+  // A TLS handshake verifies one cluster.
+  const isVerified = isRemote(file) && file.entries.length === 1
   const isChanged = isConfigured(entry) || (file.configuredTools ?? []).length > 0
   const needsCa = !isVerified && inCode === undefined && (isChanged || (await namesCa(env, known, entry)))
   const hasId = file.entries.some(

@@ -77,7 +77,7 @@ const certificateOf = async (
   return E.isLeft(read) ? { whyNoCertificate: read.left } : { credentials: read.right }
 }
 
-/** Clients send their CA certificates, because hsmlab may not see their files. Clients of earlier releases send none. */
+/** Clients send their CA certificates, because hsmlab may not see their files. Settings that hsmlab has read itself have none. */
 const caOf = async (
   { clientFiles }: HasClientFiles,
   { name }: Origin,
@@ -88,8 +88,15 @@ const caOf = async (
   return sent === '' ? E.left(`${path} is missing, cannot be read, or holds no certificate`) : E.right(sent)
 }
 
-/** Reads the settings that a program has sent. */
-export const ownSettings = async (env: HasClientFiles, program: Program): Promise<E.Either<string, SettingsFile>> => {
+const OLD_CLIENT =
+  'This client uses an older protocol than the instance. Install it again with hsmlab install-client, and replace any copies of its libraries.'
+
+/** Reads the settings that a program has sent. For a dry run, hsmlab may have read them from the program's file. */
+export const ownSettings = async (
+  env: HasClientFiles,
+  program: Program,
+  isDryRun = false,
+): Promise<E.Either<string, SettingsFile>> => {
   const origin = originOf(program)
   const { tool, name } = origin
   const usualCa = /CloudHSM[/\\]data[/\\][^/\\]+$/.test(name) ? 'customerCA.crt' : 'etc/customerCA.crt'
@@ -102,6 +109,7 @@ export const ownSettings = async (env: HasClientFiles, program: Program): Promis
     configured_tools: changed = [],
     is_default: isDefault = false,
   } = read.right.configuration
+  if (sent === undefined && clusters.length > 0 && !isDryRun) return E.left(OLD_CLIENT)
   const [first = unnamedCluster(usualCa), ...others] = clusters
   // The JCE provider uses one cluster. A program on the network must not make hsmlab read files.
   const entries = (tool === 'jce' ? [first] : [first, ...others]).map(async (configured, i) => ({

@@ -19,7 +19,12 @@ const oneCluster = (addresses = ['10.0.1.10']) => {
   region.files.set('/app/etc/own.cfg/../../etc/customerCA.crt', caOf('a'))
   const start = async ({ strictness = LENIENT, isResumed = false, certificate, clusters = [] }: Program = {}) => {
     const remote = certificate === undefined ? undefined : { credentials: credentialsOf(certificate) }
-    const selected = right(await select('pkcs11', { own: libraryFile('dyn', ...clusters), remote }))
+    const selected = right(
+      await select('pkcs11', {
+        own: libraryFile('dyn', ...clusters.map((one) => ({ ...one, ca: caOf('a') }))),
+        remote,
+      }),
+    )
     return settled(
       programSlots({ clock, clients, admit: programAdmission(env, clients) }, selected, { strictness, isResumed }),
     )

@@ -15,6 +15,7 @@ import {
   fingerprintOf,
   idOf,
   libraryFile,
+  sentText,
   right,
   scriptedRegion,
   settingsText,
@@ -61,7 +62,7 @@ test('strict mode applies to the own settings of libraries and of the CLI', asyn
   t.true(E.isLeft(await (await library({ own })).C_Initialize()))
   t.true(E.isRight(await (await library({ own, isResumed: true })).C_Initialize()))
   const call = cli()
-  await call('configure', { settings: settingsText(at('10.0.1.11')) })
+  await call('configure', { settings: sentText(at('10.0.1.11')) })
   t.like(await call('listUsers'), { error: { code: 'ClientRefused' } })
   t.like(await cli()('listUsers'), { result: { users: [{ username: 'admin' }] } })
 })
@@ -104,7 +105,7 @@ test("a program on the network cannot use this machine's certificate, or act as 
   const { addCluster, library, cli, files } = withProxy()
   const hsm = addCluster('a', ['10.0.1.10'])
   hsm.mtls = { level: 'cluster', anchors: [{ reference: 1, certificate: 'first' }] }
-  const settings = settingsText({ client_cert_path: 'client.crt', client_key_path: 'client.key' })
+  const settings = sentText({ client_cert_path: 'client.crt', client_key_path: 'client.key' })
   files.set('cli', settings).set('pkcs11', settings).set('client.crt', 'first')
   t.true(E.isLeft(await (await library({ remote: { credentials: undefined } })).C_Initialize()))
   t.like(await cli({ credentials: undefined })('listUsers'), { error: { code: 'ClientRefused' } })

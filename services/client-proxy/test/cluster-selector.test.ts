@@ -124,12 +124,24 @@ test("the address of a removed HSM selects its cluster, until another cluster's 
 })
 
 test('the address of a deleted clone does not select its original', async (t) => {
-  const { select, clusters, files } = threeClusters()
-  files.set('/a.crt', caOf('a'))
-  const own = libraryFile('pkcs11', { ...at('10.0.2.10'), hsm_ca_file: '/a.crt' })
+  const { select, clusters } = threeClusters()
+  const own = libraryFile('pkcs11', { ...at('10.0.2.10'), ca: caOf('a') })
   t.is(outline(await select('pkcs11', { own })), 'b')
   clusters.delete('b')
   t.regex(outline(await select('pkcs11', { own })), /There is no cluster cluster-b/)
+})
+
+test('a client that sends settings without CA certificates is told to install itself again', async (t) => {
+  const { select } = threeClusters()
+  const settings = settingsText(named('a'))
+  for (const [tool, own] of [
+    ['pkcs11', `${settings}\0pkcs11\0/own.cfg`],
+    ['pkcs11', `${settings}\0jce\0/own.cfg`],
+    ['cli', settings],
+  ] as const) {
+    for (const remote of [undefined, REMOTE])
+      t.regex(outline(await select(tool, { own: utf8Bytes(own), remote })), /older protocol.*hsmlab install-client/)
+  }
 })
 
 test('every kind of settings gets the same cluster for the same id, addresses and CA', async (t) => {
@@ -165,7 +177,6 @@ test('every kind of settings gets the same cluster for the same id, addresses an
     const selections = {
       'data folder': await select('cli'),
       library: await select('pkcs11', { own: utf8Bytes(`${sent}\0dyn\0/own.cfg`) }),
-      'released library': await select('pkcs11', { own: libraryFile('pkcs11', cluster) }),
       cli: await select('cli', { own: utf8Bytes(sent) }),
       'Java code': await select('pkcs11', { own: libraryFile('jce', { ...names, ...trusting(...ca.split('')) }) }),
       ...('servers' in names && { listener: await select('cli', { own: utf8Bytes(sent), remote }) }),

@@ -33,9 +33,16 @@ export const at = (...addresses: ReadonlyArray<string>) => ({ servers: addresses
 export const settingsText = (...clusters: ReadonlyArray<object>): string =>
   JSON.stringify({ clusters: clusters.map((cluster) => ({ cluster })) })
 
+/** Settings as a client sends them. `ca` is the content of a cluster's CA file. */
+export const sentText = (...clusters: ReadonlyArray<object>): string =>
+  JSON.stringify({
+    hsm_ca_certificates: clusters.map((cluster) => ('ca' in cluster ? cluster.ca : '')),
+    clusters: clusters.map((cluster) => ({ cluster: { ...cluster, ca: undefined } })),
+  })
+
 /** A settings file as a client library sends it. */
 export const libraryFile = (tool: ClientTool, ...clusters: ReadonlyArray<object>): Uint8Array =>
-  utf8Bytes(`${settingsText(...clusters)}\0${tool}\0/app/etc/own.cfg`)
+  utf8Bytes(`${sentText(...clusters)}\0${tool}\0/app/etc/own.cfg`)
 
 /** A cluster's certificate is the text of its CA. A client's certificate is the text of its anchor, followed by any defect. */
 const certificates: CertificateVerifier = {

@@ -46,17 +46,11 @@ const hsmStatus = (
       ? 'killed'
       : 'none'
   const description = all.get(summary.hsmId)
-  // In Node 20, `{ ...summary, chaos }` makes a new hidden class for each object, and only a full collection frees those.
-  const seen = Object.assign({}, summary, { chaos } as const, traffic === undefined ? {} : { traffic })
+  const seen = { ...summary, chaos, ...(traffic && { traffic }) } as const
   if (description === undefined) return seen
   const { position, keys, digest, served, sessionKeys } = description
   const own = { position, keys, lag: lagOf(description, all), digest: bytesToHex(fromBase64(digest)) }
-  return Object.assign(
-    seen,
-    own,
-    served === undefined ? {} : { served },
-    sessionKeys === undefined ? {} : { sessionKeys },
-  )
+  return { ...seen, ...own, ...(served !== undefined && { served }), ...(sessionKeys !== undefined && { sessionKeys }) }
 }
 
 /** Counts the token keys of a cluster that only one zone has. `undefined`: an HSM did not list its keys. */

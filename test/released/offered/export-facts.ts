@@ -10,7 +10,7 @@ type Manifest = Readonly<{ exports: Readonly<Record<string, Readonly<{ import: R
 
 const MODULES = ['client', 'testing']
 
-/** The depth to which members are listed: `TestCluster.clientConfig.region`. The frozen program covers parameters and results. */
+/** The depth to which members are listed: `TestCluster.clientConfig.region`. */
 const DEPTH_MAX = 2
 
 /** The types that users create must not get new required members, and those that users read must not get optional ones. */

@@ -3,14 +3,16 @@ import { DIAGNOSTIC, type Facts } from './facts.ts'
 import { instanceFacts } from './instance-facts.ts'
 import { runFacts } from './run-facts.ts'
 
-/** These members depend on the machine or its speed, so no release lists them. */
+/** These members depend on the machine or its speed, so the snapshot leaves them out. */
 const UNSTEADY: ReadonlyArray<RegExp> = [
   DIAGNOSTIC,
   // The calls of the last seconds, and the call that happens to be a typical one.
   /\thsmlab status\t\.programs\[\]/,
   /\thsmlab calls\t\.calls\[\]<kind=usual>/,
   // The operator may miss a short outage, and the outage may miss all calls.
-  /zone-outage.*\.(?:outages\[\]|errors\.|events\[\]<kind=hsm>)/,
+  /zone-outage.*\.(?:outages\[\]|errors\.|retriedErrors\.|calls\.listed\[\]\.reason|events\[\]<kind=hsm>)/,
+  // Some file systems have no fixed number of inodes.
+  /\.(?:free|total)Inodes\t/,
   // These events may all come from peers.
   /<type=(?:KeyInserted|UserRestored)>/,
   // The search is free to choose other faults.

@@ -1,8 +1,10 @@
-import { writeFile } from 'node:fs/promises'
+import { cp, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { NODE } from '@hsmlab/ports/programs'
+import { makeProject } from '../../kits/project.ts'
 import { bin, type Owner } from '../../support/instance.ts'
+import { root } from '../../support/repository.ts'
 import { run } from '../../support/run.ts'
-import { frozenProject } from '../frozen-project.ts'
 import { fact, type Facts } from './facts.ts'
 import { observerOf } from './observer.ts'
 
@@ -10,7 +12,8 @@ type SearchReport = Readonly<{ findings?: ReadonlyArray<Readonly<{ id: string }>
 
 /** The facts of the commands that start their own instance, or need none. */
 export const runFacts = async (owner: Owner): Promise<Facts> => {
-  const project = await frozenProject(owner)
+  const project = await makeProject(owner)
+  await cp(join(root, 'test/released/offered/project'), project.folder, { recursive: true })
   const { add, json, text, note, file, facts } = observerOf(project)
 
   await json('chaos run zone-outage.yaml --fresh')

@@ -15,22 +15,23 @@ const isProductSource = (path: string): boolean => /\.(ts|mjs|c|java|py)$/.test(
 const namesIn = (paths: ReadonlyArray<string>, pattern: RegExp): ReadonlySet<string> =>
   new Set(paths.flatMap((path) => read(path).match(pattern) ?? []))
 
-/**
- * The environment variables that the code uses. Many of them need Docker, NATS or another host to have an effect, so this searches the
- * sources. The frozen program and the observed commands use the most important ones.
- */
-export const variableFacts = (): Facts => [
-  ...[...namesIn(packages.flatMap(filesUnder).filter(isProductSource), IN_CODE)].map((name) =>
-    fact('variable', name, 'used'),
-  ),
-  ...[...namesIn(['docker-compose.yml'], IN_COMPOSE)].map((name) => fact('variable', name, 'used by Compose')),
-]
-
-/** Leaves out the variables that the manual does not name, because they only connect hsmlab's own processes. */
-export const withoutInternalVariables = (facts: Facts): Facts => {
+const documentedNames = (): ReadonlySet<string> => {
   const pages = ['README.md', ...['docs', 'chaos'].flatMap(filesUnder)].filter(
     (path) => path.endsWith('.md') && !/^docs\/(decisions|internals)\//.test(path),
   )
-  const documented = namesIn(pages, new RegExp(NAME, 'g'))
-  return facts.filter((line) => !line.startsWith('variable\t') || documented.has(line.split('\t')[1] ?? ''))
+  return namesIn(pages, new RegExp(NAME, 'g'))
+}
+
+/**
+ * The documented environment variables that the code uses. Many of them need Docker, NATS or another host to have an effect, so this
+ * searches the sources.
+ */
+export const variableFacts = (): Facts => {
+  const documented = documentedNames()
+  const factsOf = (names: ReadonlySet<string>, claim: string): Facts =>
+    [...names.intersection(documented)].map((name) => fact('variable', name, claim))
+  return [
+    ...factsOf(namesIn(packages.flatMap(filesUnder).filter(isProductSource), IN_CODE), 'used'),
+    ...factsOf(namesIn(['docker-compose.yml'], IN_COMPOSE), 'used by Compose'),
+  ]
 }

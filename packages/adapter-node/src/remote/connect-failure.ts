@@ -26,7 +26,7 @@ const refused = (message: string): LocalError => ({ code: 'CertificateRefused', 
 
 export const notHsmlab = ({ origin }: URL, what: string): LocalError => ({
   code: 'NotHsmlab',
-  message: `${origin} ${what}. HSMLAB_URL must name the port of the console, usually 4581, of hsmlab 0.3.0 or later.`,
+  message: `${origin} ${what}. HSMLAB_URL must name the port of the console, usually 4581.`,
 })
 
 /** Explains why no request reached `url`, with a hint. */

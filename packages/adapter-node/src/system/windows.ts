@@ -118,7 +118,7 @@ const hasIdentity = async (_pid: number, identity: string): Promise<boolean> => 
   }
 }
 
-/** If taskkill cannot terminate a process tree, as in Wine 8, at least the root process is terminated. */
+/** If taskkill fails, or a policy blocks it, at least the root process is terminated. */
 const endTree = (pid: number): void => {
   if (!runQuietly('taskkill.exe', ['/f', '/t', '/pid', String(pid)])) kill(pid, 'SIGKILL')
 }

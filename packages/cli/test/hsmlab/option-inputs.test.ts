@@ -128,9 +128,7 @@ const ENTRY_POINTS: Readonly<Record<string, Read>> = {
 
 /** These options of `up` do not describe the instance. */
 const OF_THE_COMMAND = ['--json', '--data', '--detach', '--config', '--no-config', '--all']
-/** Its help says that it has no effect, because AWS now always behaves so. */
-const WITHOUT_EFFECT = ['--ml-dsa-in-fips']
-const OF_THE_INSTANCE = UP.filter(({ long = '' }) => ![...OF_THE_COMMAND, ...WITHOUT_EFFECT].includes(long))
+const OF_THE_INSTANCE = UP.filter(({ long = '' }) => !OF_THE_COMMAND.includes(long))
 
 const settingsFile = async (t: ExecutionContext): Promise<(text: string) => Promise<string>> => {
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-settings-'))

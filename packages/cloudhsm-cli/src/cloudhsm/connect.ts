@@ -1,12 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { clientOn, type Environment } from '@hsmlab/adapter-node/local'
-import {
-  CLIENT_METHODS,
-  type ClientMethods,
-  LOCAL_ERROR,
-  type LocalClient,
-  type LocalError,
-} from '@hsmlab/protocol/local'
+import { CLIENT_METHODS, type ClientMethods, type LocalClient, type LocalError } from '@hsmlab/protocol/local'
 import { dialProxy } from './dial-proxy.ts'
 
 /** Connects to hsmlab, and sends the settings. `isSingle` is true if the process exits after one command. */
@@ -20,8 +14,8 @@ export const connectToProxy = async (
   if (E.isLeft(dialled)) return dialled
   const { socket, settings } = dialled.right
   const client = clientOn(socket, CLIENT_METHODS, warn)
-  // An older instance lacks both methods, which is not an error. The next request reports a lost connection.
+  // The next request reports a lost connection.
   void client.call('announce', isSingle ? { uptimeMillis: process.uptime() * 1000 } : {})
   const answer = settings && (await client.call('configure', { settings: settings.text, path: settings.path }))
-  return answer && E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.unknownMethod ? answer : E.right(client)
+  return answer && E.isLeft(answer) ? answer : E.right(client)
 }

@@ -33,7 +33,7 @@ export const chooseZones = async (
   const read = await storedZones(instancePaths(folder)).catch(E.left)
   const stored = E.isRight(read) ? read.right : []
   const home = stored.length > 0 ? homeRegionOf(stored) : (wanted ?? DEFAULT_HOME_REGION)
-  // In earlier versions, `--region` only added HSM nodes to those of us-east-1. Such commands still start their folders.
+  // For a folder in us-east-1, `--region` may name only the further Regions.
   const onlyAddsNodes =
     home === DEFAULT_HOME_REGION &&
     regions.length > 0 &&
@@ -43,10 +43,10 @@ export const chooseZones = async (
     const message = `${origin.name} has the home Region ${home}, and its clusters and keys cannot move. Start it with ${setting}. For ${wanted}, ${origin.fix}`
     return E.left({ code: 'OtherRegion', message })
   }
-  // Such a command also expects HSM nodes in us-east-1 when it creates a folder.
-  const former = regions.length > 0 && stored.length === 0 ? homeZonesOf(DEFAULT_HOME_REGION) : []
+  // With `--region`, a new folder also gets HSM nodes in us-east-1 (docs/reference/commands.md).
+  const defaultZones = regions.length > 0 && stored.length === 0 ? homeZonesOf(DEFAULT_HOME_REGION) : []
   const further = isOverNats
-    ? [...listedZonesOf(home), ...regions.flatMap(zonesOf), ...former]
+    ? [...listedZonesOf(home), ...regions.flatMap(zonesOf), ...defaultZones]
     : regions.filter((region) => region !== home).flatMap(zonesOf)
   return E.right([...new Set([...homeZonesOf(home), ...further])])
 }

@@ -11,7 +11,7 @@ import {
   type LocalError,
 } from '@hsmlab/protocol/local'
 import { STREAMS } from './greet-operator.ts'
-import { isRefusal, type Refusal, refusal } from './refusal.ts'
+import { type Refusal, refusal } from './refusal.ts'
 import type { Roster } from './roster.ts'
 
 /** A peer that has connected, but is not admitted yet. */
@@ -90,8 +90,6 @@ export const openHub = async (
     const hello = greeting.right
     const caller = { hello, address: link.address, client, alone: () => alone(hello) }
     const verdict = await admit(caller)
-    // Services of 0.3.0 stop after any `refuse`. After a closed link they dial again.
-    if (E.isLeft(verdict) && hello.purpose === 'serve' && !isRefusal(verdict.left)) return link.close()
     const isKept = E.isRight(verdict) && hello.purpose === 'serve'
     if (isKept) void keep(hello, link)
     const last = E.isLeft(verdict) ? client.call('refuse', verdict.left) : client.call('welcome', {})

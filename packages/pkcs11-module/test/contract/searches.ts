@@ -98,12 +98,4 @@ export const searchesContract = (build: Build): void => {
     await program.done('found', session)
     t.deepEqual(recorded, ['C_GetSessionInfo', 'C_FindObjects', 'C_FindObjectsFinal'])
   })
-
-  testInHouse('a search works with an earlier hsmlab, which sends no objects ahead', async (t, scene) => {
-    const { house, program, session } = scene
-    const key = await program.done('aes', session)
-    house.ignoreOptions()
-    for (let i = 0; i < 2; i += 1) t.is(await trips(scene, async () => t.deepEqual(await findAll(scene, 4), [key])), 3)
-    t.deepEqual(house.refusals, [])
-  })
 }

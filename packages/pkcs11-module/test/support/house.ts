@@ -37,8 +37,6 @@ export type TokenServer = Readonly<{
   lose: (what: ProgramLoss) => Promise<unknown>
   /** Starts to watch calls. Returns the list to which their names are added. */
   record: () => ReadonlyArray<string>
-  /** Removes the options from later requests, as a release does that does not know them. */
-  ignoreOptions: () => void
   /** The refused calls so far, as `C_Name: CKR_CODE: reason`. */
   refusals: ReadonlyArray<string>
   /** Replaces the return value and texts of all later refusals, to imitate another hsmlab version. */
@@ -61,9 +59,6 @@ const replaceRefusal = (frame: Uint8Array, make: () => WireRefusal): Uint8Array 
   ])
   return Buffer.concat([frame.subarray(0, 8), u32(body.length), body])
 }
-
-const withoutOptions = (frame: Buffer): Buffer =>
-  Buffer.concat([frame.subarray(0, 4), u32(0), frame.subarray(8, 12), frame.subarray(12 + frame.readUInt32BE(4))])
 
 export type Transport = Readonly<{
   env: TokenServer['env']
@@ -124,7 +119,6 @@ export const openTokenServer = async (
   }
   let otherRefusal: (() => WireRefusal) | undefined
   let isIgnoring = false
-  let isIgnoringOptions = false
   let lose: TokenServer['lose'] | undefined
   let recorded: string[] | undefined
   const begin: CallWatch['begin'] = (name) => {
@@ -149,7 +143,7 @@ export const openTokenServer = async (
       counts.connections += 1
       const receive: typeof receiver.receive = (chunk) => {
         counts.messages += 1
-        if (!isIgnoring) receiver.receive(isIgnoringOptions ? withoutOptions(Buffer.from(chunk)) : chunk)
+        if (!isIgnoring) receiver.receive(chunk)
       }
       return { ...receiver, receive }
     }
@@ -185,7 +179,6 @@ export const openTokenServer = async (
     },
     lose: async (what) => lose?.(what),
     record: () => (recorded = []),
-    ignoreOptions: () => void (isIgnoringOptions = true),
     refusals,
     refuseWith: (make) => {
       otherRefusal = make

@@ -10,7 +10,7 @@ export type SearchOption = Readonly<{
   wantsObjects: boolean
 }>
 
-/** The frame options that our module and the JCE provider send. Older releases ignore them. */
+/** The frame options that our module and the JCE provider send. */
 export type FrameOptions = Readonly<{
   program?: string
   script?: string

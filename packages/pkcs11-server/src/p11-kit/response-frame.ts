@@ -61,7 +61,6 @@ export const errorFrame = (
   if (dialect.ofModule) {
     const reason = reasonOf(refusal)
     writer.string(utf8Bytes(AMBIGUOUS_CODES.has(refusal._tag) || refusal.rule !== undefined ? reason : ''))
-    // Modules of earlier releases would log an empty string as a line. They ignore the third text.
     writer.string(logLine === undefined ? undefined : utf8Bytes(logLine))
     writer.string(utf8Bytes(reason))
     if (refusal.reasonCode !== undefined) writer.string(utf8Bytes(refusal.reasonCode))
@@ -103,7 +102,7 @@ export const responseFrame = (
 
 /**
  * Tells our module and JCE provider that a fault holds the call `code`, so that their own timeout does not end it. No call has the frame's
- * code 0, so earlier releases ignore it.
+ * code 0.
  */
 export const heldFrame = (code: number): Uint8Array => {
   const frame = new DataView(new ArrayBuffer(FRAME_HEADER_SIZE + 4))
@@ -115,12 +114,11 @@ export const heldFrame = (code: number): Uint8Array => {
 /** Tells our module that the program has lost its sessions, login or handles, so that it answers no call of an active search. */
 export const lossFrame = (): Uint8Array => new Uint8Array(FRAME_HEADER_SIZE)
 
-/** Tells `hsmlab/client` that it may send the digest of a message. The body is one byte, and earlier releases ignore the frame. */
+/** Tells `hsmlab/client` that it may send the digest of a message. The body is one byte. */
 export const digestsFrame = (): Uint8Array => new Uint8Array(FRAME_HEADER_SIZE + 1).with(FRAME_HEADER_SIZE - 1, 1)
 
 /**
  * Tells our module and JCE provider which reset was the latest. A client that knows another one does not restore its sessions and its login.
- * Earlier releases ignore the frame, as they do with `heldFrame`.
  */
 export const resetFrame = (resetId: Uint8Array): Uint8Array => {
   const frame = new Uint8Array(FRAME_HEADER_SIZE + resetId.length)

@@ -6,6 +6,9 @@ import { lineReader } from './line-reader.ts'
 import { LOCAL_ERROR, type LocalError, LocalRequest } from './messages.ts'
 import type { EventSink, LocalHandlers, LocalMethods } from './method.ts'
 
+const OTHER_VERSION =
+  'The instance does not know this call, because the client has another version. Install the client again, or restart the instance.'
+
 /** The maximum number of queued requests per connection. They are handled one at a time, in order, unless a method `isImmediate`. */
 const WAITING_REQUESTS_MAX = 64
 
@@ -59,7 +62,7 @@ export const serveLocal = <Methods extends LocalMethods>(
 
   const answer = async ({ id, method, params }: LocalRequest): Promise<HandlerResult> => {
     const known = Object.hasOwn(methods, method) ? methods[method] : undefined
-    if (known === undefined) return E.left(refusal(LOCAL_ERROR.unknownMethod, 'there is no such method'))
+    if (known === undefined) return E.left(refusal(LOCAL_ERROR.unknownMethod, OTHER_VERSION))
     const decoded = known.params.decode(params)
     if (E.isLeft(decoded)) return E.left(refusal(LOCAL_ERROR.malformedParams, `malformed: ${pathsOf(decoded.left)}`))
     const handler = session.handlers[method] as AnyHandler

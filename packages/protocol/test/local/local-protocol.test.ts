@@ -113,7 +113,8 @@ test('an invalid request gets an error with id 0', async (context) => {
 test('an unknown method is reported as unknown, even if it is a member of Object.prototype', async (context) => {
   for (const method of ['nothing', 'toString', '__proto__']) {
     const answer = (await rawAnswer(context, `{"id":1,"method":"${method}","params":{}}\n`)) as object
-    context.deepEqual(answer, { id: 1, error: { code: 'UnknownMethod', message: 'there is no such method' } })
+    context.like(answer, { id: 1, error: { code: 'UnknownMethod' } })
+    context.regex(JSON.stringify(answer), /another version\. Install the client again/)
   }
 })
 

@@ -75,7 +75,7 @@ const unsentText = (selection: CallSelection, evidence: Evidence): ReadonlyArray
   })
 
 /** hsmlab marks the calls that these faults strike. */
-const MARKS_CALLS: ReadonlySet<FaultName> = new Set(['call', 'aws', 'aws-error'] as const)
+const MARKS_CALLS: ReadonlySet<FaultName> = new Set(['call', 'aws'] as const)
 
 const isNamedBy = ({ fault }: InjectedFault, { api, name }: SeenCall): boolean => {
   if (fault.fault === 'call') return api !== 'aws' && namesAction(fault.function, name)

@@ -30,12 +30,11 @@ const FIND_FILL = 250_000
 type Request = RequestOf<'findKeys'>
 type Viewable = Readonly<Pick<KeyRecord, 'handle' | 'owner' | 'shares' | 'fixed' | 'mutable'>>
 
-/** Omits the quorum, which is not an attribute. Two spreads would take ten times as long in Node 20. */
-const attributesOf = ({ fixed, mutable }: Viewable): ObjectAttributes => {
-  if (fixed.quorum === undefined) return Object.assign({}, fixed, mutable)
-  const { quorum: _quorum, ...others } = fixed
-  return Object.assign({}, others, mutable)
-}
+/** Omits the quorum, which is not an attribute. */
+const attributesOf = ({ fixed: { quorum: _quorum, ...fixed }, mutable }: Viewable): ObjectAttributes => ({
+  ...fixed,
+  ...mutable,
+})
 
 /** A key as `session` sees it. Admins see only references and labels. */
 const viewOf = (session: Session, key: Viewable, generation: number): KeyView => {

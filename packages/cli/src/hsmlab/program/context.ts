@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
 import type { Readable, Writable } from 'node:stream'
-import { type Command, type CommandOptions, InvalidArgumentError, Option } from 'commander'
+import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { dataDirectory, type Environment, NOT_RUNNING, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { TimeExpression } from '@hsmlab/audit'
@@ -118,9 +118,9 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
 }
 
 /** Adds a subcommand with the shared options `--json` and `--data`. */
-export const commandUnder = (parent: Command, name: string, summary: string, options?: CommandOptions): Command =>
+export const commandUnder = (parent: Command, name: string, summary: string): Command =>
   parent
-    .command(name, options)
+    .command(name)
     .description(summary)
     .option('--json', 'print JSON')
     .option('--data <DIR>', 'data folder of the instance [HSMLAB_DATA, else the nearest .hsmlab]')

@@ -1,6 +1,6 @@
 /**
  * Finds the settings file of a command. A project file, which has `project: true`, applies in its folder and below. Any other file applies
- * only in its own folder, and not to `startCluster()`, because that was its reach in earlier releases.
+ * only in its own folder, and not to `startCluster()`.
  */
 
 import { existsSync } from 'node:fs'

@@ -77,7 +77,7 @@ export const systemTexts = (
   colour: Colour,
 ): ReadonlyArray<string> => {
   if (hosts === undefined) return ['All services run in one process.']
-  if (diagnosis === undefined) return ['The instance runs an older version, which does not diagnose its services.']
+  if (diagnosis === undefined) return []
   const cells = ({ name, state, sinceMicros }: Diagnosis['services'][number]): ReadonlyArray<string> => [
     name,
     stateText(state, colour),

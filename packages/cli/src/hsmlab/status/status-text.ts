@@ -96,7 +96,7 @@ export const problemTexts = (view: StatusView): ReadonlyArray<string> => {
   ]
 }
 
-/** The last line of a status without an outage. An instance of an older release gives no diagnosis, and so gets no verdict. */
+/** The last line of a status without an outage. */
 export const healthyVerdict = (view: StatusView): ReadonlyArray<string> => {
   const { diagnosis, faults, clusters, namedPrograms = [] } = view.status
   if (diagnosis === undefined || diagnosis.causes.length > 0) return []
