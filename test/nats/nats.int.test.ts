@@ -1,5 +1,5 @@
 import test from 'ava'
-import { connect } from 'nats'
+import { connect } from '@nats-io/transport-node'
 import { opensslEngine } from '@hsmlab/adapter-node'
 import type { ClusterId } from '@hsmlab/domain'
 import { askInClearAndEncrypted } from '../support/bus/stranger-channel.ts'

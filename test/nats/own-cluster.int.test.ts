@@ -81,7 +81,7 @@ test.serial(
     const commandLines = await Promise.all(pids.map((each) => readFile(`/proc/${each}/cmdline`, 'utf8')))
     t.notRegex([started.text, JSON.stringify(await home.status()), ...commandLines].join('\n'), /canary/)
     t.deepEqual(await filesThatShow(home.data, PASSWORD), [])
-    t.deepEqual(await filesThatShow(home.data, 'PERMISSIONS_VIOLATION'), [])
+    t.deepEqual(await filesThatShow(home.data, 'Permissions Violation'), [])
   },
 )
 

@@ -1,4 +1,3 @@
-import { NatsError } from 'nats'
 import { member } from './member.ts'
 
 /**
@@ -70,16 +69,12 @@ export type ServerRefusal = Readonly<{ limit?: keyof typeof LIMITS; text: string
 
 const NAMES = Object.keys(LIMITS) as ReadonlyArray<keyof typeof LIMITS>
 
-/** The message of an error, or the server's own text if the client has wrapped it. */
-export const errorTextOf = (cause: unknown): string => {
-  const text = member(cause, 'api_error', 'description') ?? member(cause, 'message') ?? cause
-  return String(text).replaceAll(/^'|'$/g, '')
-}
+export const errorTextOf = (cause: unknown): string => String(member(cause, 'message') ?? cause)
 
 /** Returns the limit that an error of a server reports, if any. */
 export const findLimit = (cause: unknown): ServerRefusal | undefined => {
   const text = errorTextOf(cause)
-  const limit = cause instanceof NatsError ? NAMES.find((name) => LIMITS[name].text.test(text)) : undefined
+  const limit = NAMES.find((name) => LIMITS[name].text.test(text))
   return limit && { limit, text }
 }
 

@@ -2,7 +2,8 @@ import test, { type ExecutionContext } from 'ava'
 import { subject } from '@hsmlab/ports'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import * as E from 'fp-ts/lib/Either.js'
-import { connect, type JetStreamManager, type StreamUpdateConfig } from 'nats'
+import { jetstreamManager, type JetStreamManager, type StreamUpdateConfig } from '@nats-io/jetstream'
+import { connect } from '@nats-io/transport-node'
 import { delay } from '../src/connection.ts'
 import { checkNats, describeStartFailure, natsBus } from '../src/index.ts'
 import type { NatsBus } from '../src/nats-bus.ts'
@@ -26,7 +27,7 @@ accounts { LAB { ${account}, users: [{ user: lab, password: lab, ${user} }] } }`
 const managerFor = async (t: ExecutionContext, server: NatsServer): Promise<JetStreamManager> => {
   const nats = await connect({ servers: server.url, user: LAB.user, pass: LAB.password })
   t.teardown(() => nats.close())
-  return nats.jetstreamManager()
+  return jetstreamManager(nats)
 }
 
 /** The message of the first failure in the steps of a start. */

@@ -67,7 +67,7 @@ testProp('a quick decoder agrees with its codec on valid values', [whole], (asse
 
 testProp(
   'a quick decoder agrees with its codec on nearly valid values',
-  [whole, fc.oneof(fc.jsonValue(), part), fc.infiniteStream(fc.nat())],
+  [whole, fc.oneof(fc.jsonValue(), part), fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY })],
   (assert, value, stray, choices) => {
     const choose = (count: number): number => Number(choices.next().value) % count
     const broken = spoilt(value, stray, choose)
