@@ -1,5 +1,5 @@
 import { SpanStatusCode } from '@opentelemetry/api'
-import type { ReadableSpan, SpanProcessor } from '@opentelemetry/sdk-trace-base'
+import type { ReadableSpan, SpanProcessor } from '@opentelemetry/sdk-trace'
 import { type LogFields, type Logger, requestIdOf } from '@hsmlab/ports'
 
 const nothing = async (): Promise<void> => undefined

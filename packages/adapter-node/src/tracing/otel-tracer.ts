@@ -1,8 +1,22 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { ROOT_CONTEXT, type Span, type SpanContext, SpanStatusCode, trace, TraceFlags } from '@opentelemetry/api'
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http'
-import { defaultResource, detectResources, envDetector, resourceFromAttributes } from '@opentelemetry/resources'
-import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base'
+import {
+  defaultResource,
+  detectResources,
+  resourceAttributesEnvDetector,
+  resourceFromAttributes,
+  serviceNameEnvDetector,
+} from '@opentelemetry/resources'
+import {
+  AlwaysOffSampler,
+  AlwaysOnSampler,
+  BatchSpanProcessor,
+  ParentBasedSampler,
+  type Sampler,
+  TraceIdRatioBasedSampler,
+  TracerProvider,
+} from '@opentelemetry/sdk-trace'
 import type { Logger, Step, TraceContext, Tracer } from '@hsmlab/ports'
 import { logSteps, PAST_STEPS } from './log-steps.ts'
 
@@ -31,16 +45,30 @@ const hrTime = (micros: number): [number, number] => {
 
 const isPromise = (result: unknown): result is Promise<unknown> => result instanceof Promise
 
-/** Traces by OpenTelemetry's SDK, which the standard variables `OTEL_…` configure. */
+/** The SDK does not read the sampler's variables. An invalid value means the default (OpenTelemetry's "General SDK Configuration"). */
+const readSampler = (environment: NodeJS.ProcessEnv): Sampler => {
+  const name = environment['OTEL_TRACES_SAMPLER']?.trim().toLowerCase() ?? ''
+  const ratio = Number.parseFloat(environment['OTEL_TRACES_SAMPLER_ARG'] ?? '')
+  const root = new Map<string, Sampler>([
+    ['always_on', new AlwaysOnSampler()],
+    ['always_off', new AlwaysOffSampler()],
+    ['traceidratio', new TraceIdRatioBasedSampler(ratio >= 0 && ratio <= 1 ? ratio : 1)],
+  ]).get(name.replace(/^parentbased_/, ''))
+  if (root !== undefined && !name.startsWith('parentbased_')) return root
+  return new ParentBasedSampler({ root: root ?? new AlwaysOnSampler() })
+}
+
+/** Traces by OpenTelemetry's SDK. */
 export const otelTracer = ({ service, otlp, logger }: OtelOptions): OpenTracer => {
   const exporter = otlp && new OTLPTraceExporter(otlp.url === undefined ? {} : { url: otlp.url })
-  const provider = new BasicTracerProvider({
+  const provider = new TracerProvider({
+    sampler: readSampler(process.env),
     // Service attributes from the environment take precedence.
     resource: defaultResource()
       .merge(resourceFromAttributes({ 'service.name': service }))
-      .merge(detectResources({ detectors: [envDetector] })),
+      .merge(detectResources({ detectors: [resourceAttributesEnvDetector, serviceNameEnvDetector] })),
     spanProcessors: [
-      ...(exporter === undefined ? [] : [new BatchSpanProcessor(exporter)]),
+      ...(exporter === undefined ? [] : [new BatchSpanProcessor({ exporter })]),
       ...(logger === undefined ? [] : [logSteps(logger)]),
     ],
   })
