@@ -8,14 +8,15 @@ import { addressOf, needsTls, tlsFilesOf } from './security-options.ts'
 
 const STEP_MILLIS = 2500
 const GREETING_SIZE_MAX = 65_536
+const GREETING_ERROR = /^-ERR '(.*)'\r$/m
 
 /** OpenSSL's reasons for a chain that ends at no known CA. */
 const UNKNOWN_CA = /UNABLE_TO_(GET_ISSUER|VERIFY_LEAF)|SELF_SIGNED|CERT_SIGNATURE_FAILURE|CERT_UNTRUSTED|INVALID_CA/
 /** The TLS alerts of a server that rejects the client's certificate (RFC 8446 §6.2). */
 const CLIENT_REFUSED = /ALERT_(\w*CERTIFICATE\w*|UNKNOWN_CA)/
 
-/** Returns the first line received, or the error. Empty if the socket closes or times out. */
-const firstLine = (socket: Socket): Promise<string | Error> =>
+/** Returns the text up to the first match of `end`, or the error. Empty if the socket closes or times out. */
+const readUntil = (socket: Socket, end = /\n/): Promise<string | Error> =>
   new Promise((resolve) => {
     let text = ''
     const done = (result: string | Error): void => {
@@ -25,7 +26,7 @@ const firstLine = (socket: Socket): Promise<string | Error> =>
     }
     const take = (bytes: Buffer): void => {
       text += bytes.toString('latin1')
-      if (text.includes('\n') || text.length > GREETING_SIZE_MAX) done(text)
+      if (end.test(text) || text.length > GREETING_SIZE_MAX) done(text)
     }
     const timer = setTimeout(() => done(''), STEP_MILLIS)
     socket
@@ -33,6 +34,14 @@ const firstLine = (socket: Socket): Promise<string | Error> =>
       .on('error', done)
       .on('close', () => done(''))
   })
+
+/** A full server sends an error after its greeting, and disconnects. A client that writes may get EPIPE before it has read that error. */
+export const readGreetingError = async (server: string): Promise<string | undefined> => {
+  const socket = createConnection(addressOf(server))
+  const text = await readUntil(socket, GREETING_ERROR)
+  socket.destroy()
+  return typeof text === 'string' ? GREETING_ERROR.exec(text)?.[1] : undefined
+}
 
 const refusalOf = (error: Error, access: NatsAccess, host: string): Refusal | undefined => {
   const code = String(member(error, 'code'))
@@ -52,7 +61,7 @@ const shakeHands = async (server: string, access: NatsAccess, socket?: Socket): 
   const name = isIP(host) === 0 ? { servername: host } : {}
   const secure = connect({ ...tlsFilesOf(access), ...name, host, port, ...(socket === undefined ? {} : { socket }) })
   secure.once('secureConnect', () => secure.write('PING\r\n'))
-  const answer = await firstLine(secure)
+  const answer = await readUntil(secure)
   secure.destroy()
   return answer
 }
@@ -85,7 +94,7 @@ export const probeTls = async (server: string, access: NatsAccess): Promise<Refu
   }
   const socket = createConnection(address)
   try {
-    const greeting = await firstLine(socket)
+    const greeting = await readUntil(socket)
     if (greeting instanceof Error || socket.connecting) return undefined
     if (greeting.startsWith('INFO ')) return await afterGreeting(server, access, socket, greeting)
     if (greeting !== '') return undefined

@@ -166,7 +166,7 @@ for (const settings of [{ account: 'jetstream { max_file: 100KB }' }, { jetStrea
 
 for (const [settings, expected] of [
   [{ server: 'max_subscriptions: 3' }, /Raise max_subscriptions/],
-  [{ user: 'permissions { subscribe: ["_INBOX.>"] }' }, /subscription to hsmlab\..*Give the user the permissions/],
+  [{ user: 'permissions { subscribe: ["_INBOX.>"] }' }, /Subscription to "hsmlab\..*Give the user the permissions/],
 ] as const) {
   test.serial(
     `a running bus reports a subscription that ${Object.values(settings).join()} refuses`,
