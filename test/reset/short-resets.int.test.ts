@@ -121,7 +121,7 @@ test('after any tests, a short reset gives the same state as a whole one', async
   t.truthy(expected.trail)
 
   const short = fc.constantFrom(...actions.filter(([, scope]) => scope !== 'all'))
-  const earlier = fc.sample(fc.array(short, { maxLength: 3 }), { seed: SEED, numRuns: actions.length })
+  const earlier = await fc.sample(fc.array(short, { maxLength: 3 }), { seed: SEED, numRuns: actions.length })
   for (const [index, last] of actions.entries()) {
     const tests = [...earlier[index]!, last]
     await reset('all')

@@ -7,7 +7,7 @@ import { OWNER } from './world.ts'
 const ID = { ...OWNER, namespace: 'Shop', name: 'Orders', dimensions: [], unit: 'None' }
 const one = (value: number) => samplesOf([[value, 1]])
 
-test('a repeated value is read as one data point per minute', (t) => {
+test('a repeated value is read as one data point per minute', async (t) => {
   const hold = fc.record({
     move: fc.integer({ min: -2, max: 4 }),
     times: fc.integer({ min: 1, max: 5 }),
@@ -35,7 +35,7 @@ test('a repeated value is read as one data point per minute', (t) => {
       [...expected],
     )
   })
-  fc.assert(property, { numRuns: 300 })
+  await fc.assert(property, { numRuns: 300 })
 })
 
 test('a constant gauge is stored as one point, which expiry trims at its start', (t) => {
