@@ -81,6 +81,6 @@ test.serial('a NATS server is refused if it is unreachable or does not sync ackn
 
   t.is(alone.status, 1)
   t.true(alone.text.includes('nats://127.0.0.1:1 '), alone.text)
-  t.regex(alone.text, /No NATS server answers at .*REFUSED.*Start one, or correct the address\./)
+  t.regex(alone.text, /No NATS server answers at .*connection refused.*Start one, or correct the address\./)
   t.is(alone.text.trim().split('\n').length, 1)
 })
