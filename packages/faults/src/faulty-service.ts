@@ -4,7 +4,7 @@ import type { DeviceStorage, Disk, HasBus, HasClock, HasRandom } from '@hsmlab/p
 import {
   BACKUP_PERCENT_DEFAULT,
   type Fault,
-  type FaultName,
+  faultKind,
   type FaultState,
   type FaultTarget,
   type ServicePlace,
@@ -56,17 +56,6 @@ const CALM: BusFault = { links: undefined, feedDown: false }
 const NOTHING: FaultState = { faults: [], hsms: [] }
 /** The size of an HSM's description, and half of the time that the controller waits for it. */
 const [POLL_BYTES, POLL_MILLIS_MAX] = [400, 1000]
-/** The faults that make work wait, and lose none of it. */
-const WAITS: ReadonlySet<FaultName> = new Set([
-  'pause-az',
-  'pause-hsm',
-  'pause-service',
-  'latency',
-  'bandwidth',
-  'reorder',
-  'disk-slow',
-  'slow-hsm',
-])
 
 const pauses = (fault: Fault, own: End): boolean => {
   switch (fault.fault) {
@@ -116,7 +105,9 @@ const standAt = (own: End, { bus, clock }: FaultyPorts, rng: Rng): Stand => {
 
   const set = (given: FaultState): void => {
     latest = given
-    const state = isReleased ? { ...given, faults: given.faults.filter(({ fault }) => !WAITS.has(fault)) } : given
+    const state = isReleased
+      ? { ...given, faults: given.faults.filter(({ fault }) => faultKind(fault).isDelay !== true) }
+      : given
     const slowBefore = slowCount(faults)
     faults = state.faults.filter((fault) => isAt(fault, own))
     // A write that has begun would otherwise keep an HSM from starting for up to a minute after the heal.

@@ -1,10 +1,9 @@
-import type { Fault, FaultTarget } from '@hsmlab/protocol/local'
+import { type Fault, type FaultTarget, type FaultWith, isFaultWith } from '@hsmlab/protocol/local'
 import type { End } from './directory.ts'
 
-const LINK_FAULTS = ['cut', 'flap', 'latency', 'loss', 'duplicate', 'reorder', 'alter', 'bandwidth'] as const
-export type LinkFault = Extract<Fault, Readonly<{ fault: (typeof LINK_FAULTS)[number] }>>
+export type LinkFault = FaultWith<{ group: 'network' }>
 
-export const isLinkFault = (fault: Fault): fault is LinkFault => LINK_FAULTS.some((name) => name === fault.fault)
+export const isLinkFault = (fault: Fault): fault is LinkFault => isFaultWith(fault, 'group', 'network')
 
 const isIn = (end: End, places: ReadonlyArray<FaultTarget>): boolean => end.some((place) => places.includes(place))
 

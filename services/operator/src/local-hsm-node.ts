@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import type { Clock, DeviceStorage, StoreFailure } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
-import type { Fault, FaultState } from '@hsmlab/protocol/local'
+import { type FaultState, type FaultWith, isFaultWith } from '@hsmlab/protocol/local'
 import { type HsmEnv, type HsmNode, type HsmNodeOptions, startHsmNode, readDeviceKeys } from '@hsmlab/hsm-node'
 import { rollBackStore } from '@hsmlab/event-store'
 import type { CallResult, HsmNodeHandle } from './services.ts'
@@ -15,12 +15,8 @@ import { storedHsmLogs } from './stored-hsm-logs.ts'
 export type LocalHsmNode = HsmNodeHandle &
   Readonly<{ descriptions: () => ReadonlyArray<HsmDescription>; isOff: () => boolean; stop: () => Promise<void> }>
 
-const HARMS = ['tamper', 'torn-write', 'flip-bit', 'roll-back', 'lose-storage'] as const
-
 /** Permanent damage to an HSM. */
-export type Harm = Extract<Fault, Readonly<{ fault: (typeof HARMS)[number] }>>
-
-const isHarm = (fault: Fault): fault is Harm => HARMS.some((name) => name === fault.fault)
+type Harm = FaultWith<{ hsmEffect: 'destroys' }>
 
 /** Damage to a log's files: a torn last write, a flipped bit, or the deletion of all files. */
 export type FileHarm =
@@ -127,7 +123,7 @@ export const localHsmNode = async (
     ...stored,
     ...faultHandlers(faults.set),
     harmHsm: async ({ fault }) =>
-      isHarm(fault)
+      isFaultWith(fault, 'hsmEffect', 'destroys')
         ? E.map(() => ({}))(await harmHsm(fault))
         : E.left({ code: 'NotPossibleHere', message: `${fault.fault} does not damage an HSM.` }),
     crash: async () => {

@@ -104,13 +104,14 @@ export {
 } from './fault-params.ts'
 export {
   Fault,
-  BACKUP_PERCENT_DEFAULT,
   FAULT_MILLIS_MAX,
   HEAL_MILLIS_MAX,
   faultKind,
   type FaultName,
   faultNames,
-  FAULTS,
+  faultNamesWith,
+  type FaultWith,
+  isFaultWith,
   faultArguments,
   writtenArguments,
   placesNamedBy,
@@ -118,9 +119,8 @@ export {
   isLasting,
   faultMillisOf,
   readFault,
-  type RunMode,
-  SHORT_SESSION_MILLIS,
 } from './faults.ts'
+export { BACKUP_PERCENT_DEFAULT, type FaultFacts, FAULTS, type RunMode, SHORT_SESSION_MILLIS } from './fault-table.ts'
 export {
   ProgramCall,
   type ProgramCallRecorder,

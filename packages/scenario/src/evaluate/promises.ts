@@ -1,6 +1,6 @@
 import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
-import type { FaultName } from '@hsmlab/protocol/local'
+import { isFaultWith } from '@hsmlab/protocol/local'
 import { AGREEMENT_MILLIS_MAX } from '../file/scenario.ts'
 import type { CheckResult } from '../ports/instance.ts'
 import { p2, p7 } from './call-promises.ts'
@@ -29,9 +29,6 @@ const withState = (facts: ReadonlyMap<string, string>, state: string): ReadonlyA
 const labelsOnHsms = ({ contents }: Evidence): ReadonlySet<string> =>
   new Set(contents.filter(({ isMember }) => isMember).flatMap(({ keys }) => keys.map(({ label }) => label)))
 
-/** Faults that destroy the storage of an HSM. P1 covers only kills and power loss. */
-const DESTRUCTIVE: ReadonlyArray<FaultName> = ['tamper', 'lose-storage', 'roll-back', 'flip-bit', 'torn-write']
-
 /** An acknowledged change survives kill -9 of any process, and power loss of all of them. */
 const p1 = (evidence: Evidence): Finding => {
   const { ledger, scenario, spans, contents } = evidence
@@ -49,7 +46,7 @@ const p1 = (evidence: Evidence): Finding => {
   if (lost.length === 0) return held(`${acknowledged}, and all still exist`)
   if (evidence.unread !== undefined) return blocked(evidence.unread)
   const found = `${acknowledged}; lost: ${listText(lost)}`
-  const destroyed = spans.filter(({ fault }) => DESTRUCTIVE.includes(fault.fault)).map(({ text }) => text)
+  const destroyed = spans.filter(({ fault }) => isFaultWith(fault, 'hsmEffect', 'destroys')).map(({ text }) => text)
   const alone = scenario.setup?.availabilityCheck === 'off'
   if (destroyed.length > 0 && alone) {
     return notChecked(

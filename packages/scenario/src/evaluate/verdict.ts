@@ -6,7 +6,7 @@
  */
 
 import { countText } from '@hsmlab/event-sourcing'
-import { faultKind, type FaultName, namesAction } from '@hsmlab/protocol/local'
+import { type Fault, faultKind, namesAction } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
 import { isAboutCalls } from '../file/assertions.ts'
 import type { Scenario } from '../file/scenario.ts'
@@ -75,7 +75,7 @@ const unsentText = (selection: CallSelection, evidence: Evidence): ReadonlyArray
   })
 
 /** hsmlab marks the calls that these faults strike. */
-const MARKS_CALLS: ReadonlySet<FaultName> = new Set(['call', 'aws'] as const)
+const marksCalls = ({ fault }: Fault): boolean => faultKind(fault).trigger === 'strike'
 
 const isNamedBy = ({ fault }: InjectedFault, { api, name }: SeenCall): boolean => {
   if (fault.fault === 'call') return api !== 'aws' && namesAction(fault.function, name)
@@ -102,8 +102,7 @@ const hasHitNothing = (span: InjectedFault, evidence: Evidence): boolean => {
   const isDuring = (call: Pick<Sample, 'at' | 'millis'>): boolean =>
     call.at <= to + SLACK_MILLIS && endOf(call) >= from - SLACK_MILLIS
   // A full recording still takes struck calls, up to a second limit. Beyond it, a hit has no evidence.
-  if (MARKS_CALLS.has(fault.fault) && isRecorded)
-    return !calls.some((call) => isDuring(call) && isStruckBy(span, call, evidence))
+  if (marksCalls(fault) && isRecorded) return !calls.some((call) => isDuring(call) && isStruckBy(span, call, evidence))
   const isStepDuring = events.some(({ at, step }) => step !== undefined && step.from <= to && at >= from)
   return !isStepDuring && !samples.some(isDuring) && !calls.some(isDuring)
 }
@@ -124,7 +123,7 @@ const idleFaultsText = (evidence: Evidence, hits: Hits | undefined): ReadonlyArr
     isEvaluatedIncident(scenario, hits) ||
     (!hasClients(scenario) && (scenario.assertions ?? []).length > 0)
   const idle = spans
-    .filter((span) => (!observesCluster || MARKS_CALLS.has(span.fault.fault)) && hasHitNothing(span, evidence))
+    .filter((span) => (!observesCluster || marksCalls(span.fault)) && hasHitNothing(span, evidence))
     .map(({ text }) => text)
   return idle.length === 0 ? [] : [`${listText([...new Set(idle)])} hit no call`]
 }

@@ -1,37 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { faultNamesWith } from '@hsmlab/protocol/local'
 import { count, duration, type Field, field, listOf, object, word } from './codecs.ts'
 
-/**
- * The faults that a random step can choose. hsmlab recovers from each by itself, without a new HSM. Faults of single calls are left to the
- * search, which tries them all.
- */
-export const RANDOM_FAULTS = [
-  'kill-az',
-  'pause-az',
-  'restart-az',
-  'kill-hsm',
-  'pause-hsm',
-  'restart-hsm',
-  'kill-service',
-  'pause-service',
-  'restart-service',
-  'cut',
-  'flap',
-  'latency',
-  'loss',
-  'duplicate',
-  'reorder',
-  'alter',
-  'bandwidth',
-  'clock-skew',
-  'clock-freeze',
-  'disk-full',
-  'disk-error',
-  'disk-slow',
-  'slow-hsm',
-  'feed-down',
-] as const
+/** Faults of single calls are left to the search, which tries them all. */
+export const RANDOM_FAULTS = faultNamesWith('isRandom', true)
 export type RandomFault = (typeof RANDOM_FAULTS)[number]
 
 export const EVERY_MILLIS = 3000

@@ -15,8 +15,8 @@ import type { mutex } from '@hsmlab/event-sourcing'
 import { type Clock, inTime, sleep } from '@hsmlab/ports'
 import {
   type ActiveFault,
-  type FaultName,
   HEAL_MILLIS_MAX,
+  isFaultWith,
   LOCAL_ERROR,
   type LocalError,
   type NotBack,
@@ -80,9 +80,6 @@ type RecoveriesDeps = Readonly<{
 }>
 
 const RETRY_MILLIS = 100
-/** The faults under which an HSM starts and then stops. */
-export const STOPPING: ReadonlyArray<FaultName> = ['disk-full', 'disk-error', 'self-test-failure', 'repeating-random']
-const SLOWING: ReadonlyArray<FaultName> = ['disk-slow', 'slow-hsm']
 
 const isAt = ({ fault }: ActiveFault, { recovery: { target, zone }, error }: Progress): boolean =>
   placesNamedBy(fault).some((place) => place === target || place === zone || place === error?.hsmId)
@@ -99,7 +96,7 @@ const isAway = ({ error }: Progress): boolean => error?.code === LOCAL_ERROR.ser
 const holds = (fault: ActiveFault, progress: Progress): boolean =>
   keepsDown(fault, progress.recovery) ||
   (isAway(progress) && stops(fault, 'nats')) ||
-  (STOPPING.includes(fault.fault.fault) &&
+  (isFaultWith(fault.fault, 'hsmEffect', 'stops') &&
     [HSM_STOPPED, HSM_FAILED].includes(progress.error?.code ?? '') &&
     isAt(fault, progress))
 
@@ -116,7 +113,7 @@ const failureText = (progress: Progress, faults: ReadonlyArray<ActiveFault>): st
   // A message of a link ends with the same hint.
   const cause = (error?.message ?? 'It is still starting.').replace(/\s*See: hsmlab status$/, '').trim()
   if (state === 'ended') return `${name} is not back: ${cause}\nSee: hsmlab status`
-  const slow = faults.find((each) => SLOWING.includes(each.fault.fault) && isAt(each, progress))
+  const slow = faults.find((each) => isFaultWith(each.fault, 'hsmEffect', 'slows') && isAt(each, progress))
   const fix = slow
     ? `End ${slow.text} with: hsmlab chaos heal ${slow.id}`
     : `Remove the cause, and then wait for it with: hsmlab chaos heal ${name}`

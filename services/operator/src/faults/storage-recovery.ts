@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmDescription } from '@hsmlab/protocol'
-import { type Fault, type LogProblem, placesNamedBy } from '@hsmlab/protocol/local'
+import { type Fault, faultKind, type LogProblem, placesNamedBy } from '@hsmlab/protocol/local'
 import type { CallResult, HsmNodeHandle } from '../services.ts'
 import type { InjectionDeps } from './injection.ts'
-import { HSM_STOPPED, type Recovery, STOPPING } from './recoveries.ts'
+import { HSM_STOPPED, type Recovery } from './recoveries.ts'
 
 type Deps = Pick<InjectionDeps, 'places' | 'controller' | 'region' | 'proxies'>
 type ProblemReader = () => CallResult<Readonly<{ problems: ReadonlyArray<LogProblem> }>>
@@ -58,7 +58,7 @@ export const storageRecovery = async (
   fault: Fault,
 ): Promise<Recovery | undefined> => {
   const [target] = placesNamedBy(fault)
-  if (target === undefined || !STOPPING.includes(fault.fault)) return undefined
+  if (target === undefined || faultKind(fault.fault).hsmEffect !== 'stops') return undefined
   if (target === 'controller') return logsRecovery(target, [() => controller.clusters()])
   if (target === 'region') return logsRecovery(target, [() => region.logStatus()])
   if (target === 'proxy')

@@ -1,7 +1,7 @@
 import { type Command, Help, type HelpConfiguration, type Option } from 'commander'
 
 /** The names of subcommands, under the headings of the help. */
-export type CommandGroups<Name extends string = string> = Readonly<Record<string, ReadonlyArray<Name>>>
+export type CommandGroups = Readonly<Record<string, ReadonlyArray<string>>>
 
 /** A longer option gets a line of its own, so that it does not narrow the descriptions of all others. */
 const TERM_WIDTH_MAX = 26

@@ -1,5 +1,6 @@
 import type { Command } from 'commander'
 import { closest } from '@hsmlab/event-sourcing'
+import { faultNamesWith } from '@hsmlab/protocol/local'
 import { withTypedFolder } from '../hints/direct-hints.ts'
 import { manualText } from './manual.ts'
 
@@ -80,9 +81,7 @@ export const DESTRUCTIVE: ReadonlyArray<string> = [
   'hsmlab repair',
   'hsmlab forget',
   'hsmlab volume write',
-  ...['tamper', 'torn-write', 'flip-bit', 'roll-back', 'lose-storage', 'lose-feed'].map(
-    (name) => `hsmlab chaos ${name}`,
-  ),
+  ...[...faultNamesWith('hsmEffect', 'destroys'), 'lose-feed'].map((name) => `hsmlab chaos ${name}`),
 ]
 
 const pathOf = (command: Command): string =>
