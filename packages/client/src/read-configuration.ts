@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { closest } from '@hsmlab/event-sourcing'
+import { closest, isObject } from '@hsmlab/event-sourcing'
 import type { FileProblem } from '@hsmlab/user-files'
 import { type JsonFile, misfitOf, readJson } from '@hsmlab/user-files/json'
 import { ClientConfiguration, HSM_PORT, SETTINGS } from './configuration.ts'
@@ -22,10 +22,8 @@ const hintFor = (name: string, known: ReadonlyArray<string>): string => {
   return near === undefined ? 'it has no effect' : `did you mean ${near}?`
 }
 
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
-
 const unknownIn = (value: unknown, path: Path, lineAt: JsonFile['lineAt']): ReadonlyArray<FileProblem> => {
-  if (!isObject(value)) return []
+  if (!isObject(value) && !Array.isArray(value)) return []
   const known = SETTINGS[placeOf(path)]
   return Object.entries(value).flatMap(([name, own]) => {
     const here = [...path, name]
@@ -36,9 +34,7 @@ const unknownIn = (value: unknown, path: Path, lineAt: JsonFile['lineAt']): Read
 
 /** Applies `change` to an object, without its null members. Other values are left for the codec to refuse. */
 const inObject = (value: unknown, change: (object: Readonly<Record<string, unknown>>) => object): unknown =>
-  isObject(value) && !Array.isArray(value)
-    ? change(Object.fromEntries(Object.entries(value).filter(([, own]) => own !== null)))
-    : value
+  isObject(value) ? change(Object.fromEntries(Object.entries(value).filter(([, own]) => own !== null))) : value
 
 const inEach = (value: unknown, change: (one: unknown) => unknown): unknown =>
   Array.isArray(value) ? value.map(change) : value

@@ -7,6 +7,7 @@
  * failures.
  */
 
+import { mutex } from '@hsmlab/event-sourcing'
 import type { HsmError } from '@hsmlab/node-client'
 import {
   checkpointIn,
@@ -138,13 +139,10 @@ export const isolateTests = (cluster: TestCluster | Promise<TestCluster>, runner
   }
   const route = openRoute(cluster, fileEndOf(runner))
   let opened: ReturnType<typeof scopesOf> | undefined
-  let queueTail: Promise<unknown> = Promise.resolve()
+  const queue = mutex()
   /** node:test starts the hooks at the top of a file without waiting for earlier ones. */
-  const inTurn = (step: (scopes: Awaited<ReturnType<typeof scopesOf>>) => unknown): Promise<unknown> => {
-    const done = queueTail.then(async () => step(await (opened ??= scopesOf(await cluster, route))))
-    queueTail = done.catch(() => undefined)
-    return done
-  }
+  const inTurn = (step: (scopes: Awaited<ReturnType<typeof scopesOf>>) => unknown): Promise<unknown> =>
+    queue(async () => step(await (opened ??= scopesOf(await cluster, route))))
   let running: RunningTest | undefined
 
   register(before, () => inTurn(() => undefined))

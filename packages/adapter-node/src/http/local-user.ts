@@ -10,6 +10,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Socket } from 'node:net'
 import { endianness } from 'node:os'
+import { mutex } from '@hsmlab/event-sourcing'
 import type { LocalUser } from '@hsmlab/ports'
 import { isSystemError, systemErrorMessage } from '../local/system-reason.ts'
 import { withFile } from '../system/with-file.ts'
@@ -84,18 +85,17 @@ const readTables = async (folder: string, wanted: Map<string, ReadonlyArray<stri
 /** Looks up the user of each connection once. `folder` stands for /proc, and `owner` is the id of this process's user. */
 export const localUsers = (folder = '/proc', owner = process.geteuid?.()): LocalUserOf => {
   const known = new WeakMap<Connection, Promise<LocalUser>>()
-  let running: Promise<unknown> = Promise.resolve()
+  const inTurn = mutex()
   let next: Readonly<{ wanted: Map<string, ReadonlyArray<string>>; pass: Promise<Pass> }> | undefined
 
   /** A pass that has begun may be past the row already. */
   const nextPass = (rows: ReadonlyArray<string>): Promise<Pass> => {
     if (next === undefined) {
       const wanted = new Map<string, ReadonlyArray<string>>()
-      const pass = running.then(() => {
+      const pass = inTurn(() => {
         next = undefined
         return readTables(folder, wanted)
       })
-      running = pass.catch(() => undefined)
       next = { wanted, pass }
     }
     for (const row of rows) next.wanted.set(row, rows)

@@ -1,16 +1,13 @@
 import { handleText } from '@hsmlab/domain'
-import { isoTime } from '@hsmlab/event-sourcing'
+import { andList, isoTime } from '@hsmlab/event-sourcing'
 import type { ClusterFacts, HsmKeyFacts, KmsKeyFacts, RecordRef } from './facts.ts'
 import type { Evidence, Subject } from './finding.ts'
 
 const NAMES_MAX = 5
 
 /** Formats names as `a, b and c`. A long list is truncated. */
-export const listText = (names: ReadonlyArray<string>): string => {
-  const listed =
-    names.length > NAMES_MAX + 1 ? [...names.slice(0, NAMES_MAX), `${names.length - NAMES_MAX} more`] : names
-  return listed.length < 2 ? listed.join('') : `${listed.slice(0, -1).join(', ')} and ${listed.at(-1)}`
-}
+export const listText = (names: ReadonlyArray<string>): string =>
+  andList(names.length > NAMES_MAX + 1 ? [...names.slice(0, NAMES_MAX), `${names.length - NAMES_MAX} more`] : names)
 
 /** UTC, to the second. */
 export const secondText = (atMicros: number): string => `${isoTime(atMicros).slice(0, 19)}Z`

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import { decodeHsmFact, type HsmFact, readHsmSnapshot } from '@hsmlab/domain/hsm'
-import { fromBase64, joinBytes, utf8Text } from '@hsmlab/event-sourcing'
+import { fromBase64, joinBytes, mutex, utf8Text } from '@hsmlab/event-sourcing'
 import { emptyLog, type HasSha256, payloadOf, recordVerifier } from '@hsmlab/event-store'
 import type { ControlMethods, LocalClient } from '@hsmlab/protocol/local'
 import { type FoldedHsm, type HsmTimeline, hsmTimeline, type PlacedFact } from './hsm-timeline.ts'
@@ -136,13 +136,7 @@ export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogOpt
     return true
   }
 
-  let turn: Promise<unknown> = Promise.resolve()
-  /** Serializes reads. */
-  const inTurn = <A>(work: () => Promise<A>): Promise<A> => {
-    const done = turn.then(work)
-    turn = done
-    return done
-  }
+  const inTurn = mutex()
 
   return {
     readNew: (length) =>

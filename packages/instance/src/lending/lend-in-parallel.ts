@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { withControl } from '@hsmlab/adapter-node/local'
+import { mutex } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Loan } from '../private/borrow.ts'
 import type { Host, PrivateOptions } from '../private/host.ts'
@@ -30,13 +31,8 @@ export const lendInParallel = ({ host, options, openHost, watch }: LendingRun): 
   /** The saved checkpoint of the present loan, once a further instance has needed it. */
   let stateBeforeLoan: string | undefined
   let saves = 0
-  let last: Promise<unknown> = Promise.resolve()
   /** Only one step at a time uses the run's instance. */
-  const inTurn = <A>(step: () => Promise<A>): Promise<A> => {
-    const done = last.then(step)
-    last = done.catch(() => undefined)
-    return done
-  }
+  const inTurn = mutex()
 
   const takeCheckpoint = async (): Promise<boolean> =>
     E.isRight(await withControl(host.dataDirectory, ({ call }) => call('checkpoint', CHECKPOINT)))

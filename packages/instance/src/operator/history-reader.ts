@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { MEMORY_ENVIRONMENT, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { parseJson } from '@hsmlab/event-sourcing'
+import { mutex, parseJson } from '@hsmlab/event-sourcing'
 import type { CallResult, HistoryReader } from '@hsmlab/operator'
 import {
   type ControlMethods,
@@ -81,7 +81,7 @@ export const historyReader = (
   root: string,
   start: () => ChildProcess = startProcess,
 ): Readonly<{ history: HistoryReader }> & Pick<LocalHandlers<ControlMethods>, 'sign'> => {
-  let last: Promise<unknown> = Promise.resolve()
+  const inTurn = mutex()
   let waiting = 0
 
   const ask = async (method: HistoryRequest['method'], params: object, output: Output): CallResult<object> => {
@@ -90,11 +90,10 @@ export const historyReader = (
     output.onGone(() => (isGone = true))
     const request = { dataDirectory: root, method, params }
     waiting += 1
-    const answered = (isUrgent(method) ? Promise.resolve() : last)
-      .then(() => (isGone ? notRead('is not needed any more') : watch(start(), request, output)))
+    const read = async () => (isGone ? notRead('is not needed any more') : watch(start(), request, output))
+    return (isUrgent(method) ? read() : inTurn(read))
       .catch((cause: unknown) => notRead(`cannot start: ${systemErrorMessage(cause)}`))
-    if (!isUrgent(method)) last = answered
-    return answered.finally(() => (waiting -= 1))
+      .finally(() => (waiting -= 1))
   }
 
   return {

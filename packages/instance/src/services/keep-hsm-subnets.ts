@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { systemReason, writeCertificate } from '@hsmlab/adapter-node/local'
 import type { Controller } from '@hsmlab/controller'
 import { hsmSubnets } from '@hsmlab/domain/cluster'
+import { mutex } from '@hsmlab/event-sourcing'
 import type { Logger } from '@hsmlab/ports'
 
 /**
@@ -15,7 +16,7 @@ export const keepHsmSubnets = (
 ): (() => Promise<void>) => {
   const path = join(dataDirectory, 'clusters', 'hsm-subnets')
   let saved = ''
-  let pending = Promise.resolve()
+  const inTurn = mutex()
   const save = async (): Promise<void> => {
     const text = hsmSubnets(controller.state().plane).join('\n')
     // The list is as public as a certificate.
@@ -23,13 +24,11 @@ export const keepHsmSubnets = (
     saved = text
   }
   const update = (): void => {
-    pending = pending
-      .then(save)
-      .catch((cause: unknown) =>
-        logger.log('warn', 'the subnets of the HSMs could not be saved', { path, why: systemReason(cause) }),
-      )
+    void inTurn(save).catch((cause: unknown) =>
+      logger.log('warn', 'the subnets of the HSMs could not be saved', { path, why: systemReason(cause) }),
+    )
   }
   controller.onChange(update)
   update()
-  return () => pending
+  return () => inTurn(async () => undefined)
 }

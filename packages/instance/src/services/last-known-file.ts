@@ -11,7 +11,7 @@ import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { system, systemReason } from '@hsmlab/adapter-node/local'
-import { type Base64, decodeJson, fromBase64 } from '@hsmlab/event-sourcing'
+import { type Base64, decodeJson, fromBase64, mutex } from '@hsmlab/event-sourcing'
 import type { HasClock, HasLogger, LastKnown, Logger } from '@hsmlab/ports'
 import type { ServiceHost } from './open-service.ts'
 
@@ -60,7 +60,7 @@ export const openLastKnown = ({ env, paths, isDiscarding }: Host, service: strin
   const key = Buffer.from(hkdfSync('sha256', fromBase64(secret), '', 'hsmlab last known', KEY_BYTES))
   const mac: Mac = (text) => createHmac('sha256', key).update(text).digest('hex')
   const entries = readEntries(path, mac, logger)
-  let syncing: Promise<unknown> = Promise.resolve()
+  const inTurn = mutex()
   /** Set while the file lacks a change. */
   let cancelRetry: (() => void) | undefined
   let isClosed = false
@@ -77,7 +77,7 @@ export const openLastKnown = ({ env, paths, isDiscarding }: Host, service: strin
     cancelRetry?.()
     cancelRetry = E.isLeft(written) ? clock.after(RETRY_MILLIS, save) : undefined
     // Only a power cut needs the sync, so no call waits for it.
-    syncing = syncing.then(() => Promise.allSettled([path, dirname(path)].map((each) => system.files.sync(each))))
+    void inTurn(() => Promise.allSettled([path, dirname(path)].map((each) => system.files.sync(each))))
   }
 
   return {
@@ -97,7 +97,7 @@ export const openLastKnown = ({ env, paths, isDiscarding }: Host, service: strin
       if (cancelRetry !== undefined) save()
       isClosed = true
       cancelRetry?.()
-      await syncing
+      await inTurn(async () => undefined)
       // A reset discards the history that these responses describe.
       if (isDiscarding?.() === true) remove(path)
     },

@@ -1,3 +1,4 @@
+import { shellWord } from '@hsmlab/user-files'
 import type { Exercise } from '../progress.ts'
 
 /** The logins of the ready-made cluster. */
@@ -11,10 +12,8 @@ export const AS_ADMIN = 'CLOUDHSM_ROLE=admin CLOUDHSM_PIN=admin:password1 cloudh
 export const AWS = 'aws --endpoint-url ${AWS_ENDPOINT_URL:?}'
 
 /** The commands that point a shell at the instance of a data folder. */
-export const enterInstance = (dataDirectory: string): string => {
-  const word = /^[\w@%+=:,./-]+$/.test(dataDirectory) ? dataDirectory : `'${dataDirectory.replaceAll("'", `'\\''`)}'`
-  return `eval "$(hsmlab env --data ${word})"`
-}
+export const enterInstance = (dataDirectory: string): string =>
+  `eval "$(hsmlab env --data ${shellWord(dataDirectory)})"`
 
 /** Whether this data folder belongs to the instance that was started for the exercise. */
 export const isOwnInstance = ({ name, own }: Exercise, dataDirectory: string): boolean =>

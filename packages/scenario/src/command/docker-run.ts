@@ -12,6 +12,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
 import { system } from '@hsmlab/adapter-node/local'
 import { overridingVariables } from '@hsmlab/instance'
+import { shellWord } from '@hsmlab/user-files'
 
 /** The containers that one command runs. */
 export type CommandContainers = Readonly<{
@@ -88,8 +89,6 @@ done
 exit 1
 `
 
-const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`
-
 const isExecutable = (path: string): boolean =>
   existsSync(path) && statSync(path).isFile() && (statSync(path).mode & 0o111) !== 0
 
@@ -102,7 +101,7 @@ export const commandContainers = (env: NodeJS.ProcessEnv): CommandContainers | u
   if (docker === undefined || system.shell !== 'shell') return undefined
   const label = `hsmlab-command-${randomUUID()}`
   const folder = resolve(tmpdir(), label)
-  const header = `#!/bin/sh\ndocker=${quoted(docker)} folder=${quoted(folder)} label=${label}`
+  const header = `#!/bin/sh\ndocker=${shellWord(docker)} folder=${shellWord(folder)} label=${label}`
   const control = ['-c', header + CONTROL, 'sh']
   const isUsed = (): boolean => existsSync(join(folder, 'used'))
   return {

@@ -1,5 +1,6 @@
 import type * as t from 'io-ts'
 import { isObject } from '@hsmlab/event-sourcing'
+import { shellWord } from '@hsmlab/user-files'
 import { count, duration, type Field, flag, form, object, text, word, written } from './codecs.ts'
 
 /** A line for `sh -c` (on Windows for `cmd /c`), or a program and its arguments, which run without a shell. */
@@ -17,13 +18,9 @@ export const command: Field<Command> = written(
   },
 )
 
-const PLAIN_WORD = /^[\w@%+=:,./-]+$/
-
 /** Formats a command as a shell line. */
 export const commandText = (own: Command): string =>
-  typeof own === 'string'
-    ? own.trim()
-    : own.map((each) => (PLAIN_WORD.test(each) ? each : `'${each.replaceAll("'", String.raw`'\''`)}'`)).join(' ')
+  typeof own === 'string' ? own.trim() : own.map(shellWord).join(' ')
 
 /** A placeholder in URLs for the free port that the scenario's `program` receives in the variable PORT. */
 export const PORT = '$PORT'

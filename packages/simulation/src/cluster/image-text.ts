@@ -1,4 +1,4 @@
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64, isObject, toBase64 } from '@hsmlab/event-sourcing'
 import { orderedBytes } from '@hsmlab/ports/memory'
 import { newStoreImage, type StoreImage } from '../disk/store-image.ts'
 import { EVERYTHING } from '../disk/tamper.ts'
@@ -9,7 +9,6 @@ type EncodedValue =
   | Readonly<{ $map: ReadonlyArray<readonly [unknown, unknown]> }>
   | Readonly<{ $entries: ReadonlyArray<Readonly<{ key: Uint8Array; value: Uint8Array }>> }>
 
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 const isStoreImage = (value: unknown): value is StoreImage => isObject(value) && 'contents' in value
 const isWritten = (value: unknown): value is EncodedValue =>
   isObject(value) && ('$bytes' in value || '$map' in value || '$entries' in value)
