@@ -18,7 +18,7 @@ const transfer = async (delivered: Uint8Array | undefined, size = BACKUP.length)
       : delivered === undefined
         ? E.left({ _tag: 'HsmNodeUnreachable' })
         : E.right({ bytes: toBase64(delivered.subarray(offset, offset + 2)) })
-  const put = (_id: BackupId, bytes: Uint8Array) => async () => E.right(void stored.push(bytes))
+  const put = async (_id: BackupId, bytes: Uint8Array) => E.right(void stored.push(bytes))
   const result = await takeBackup(
     { engine: { startHash: () => createHash('sha256') }, hsmNodes: { ask }, vault: { put } } as never,
     { hsmId: 'hsm-aaaaaaaaaaa' as HsmId, zone: 'us-east-1a' as AvailabilityZone },
