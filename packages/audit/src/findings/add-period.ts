@@ -38,6 +38,6 @@ export const addInstance = (record: ResetRecord, period: DiscardedPeriod): Reset
   const other = E.isRight(period.evaluation) ? period.evaluation.right.record : undefined
   if (other === undefined) return addPeriod(record, period)
   const findings = [...record.findings, ...other.findings]
-  const both = { ...record, findings, ...(other.lacksUses && { lacksUses: other.lacksUses }) }
-  return addPeriod(withUnevaluated(both, other.resets.unevaluated?.why), period)
+  const combined = { ...record, findings, ...(other.lacksUses && { lacksUses: other.lacksUses }) }
+  return addPeriod(withUnevaluated(combined, other.resets.unevaluated?.why), period)
 }

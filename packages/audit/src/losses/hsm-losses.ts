@@ -36,10 +36,13 @@ export const holdersAfter = (
   faults: ReadonlyArray<Fault>,
   { isIntact, running, active }: Conditions,
 ): Holders => {
-  const leaving = hsmsOf(cluster).flatMap(({ hsmId, state }) =>
+  const deletedOrReplaced = hsmsOf(cluster).flatMap(({ hsmId, state }) =>
     state === 'DELETE_IN_PROGRESS' || successorOf(cluster, hsmId) !== undefined ? hsmId : [],
   )
-  const [destroyed, retired] = [harmedHsms(faults, 'destroys'), [...leaving, ...harmedHsms(faults, 'retires')]]
+  const [destroyed, retired] = [
+    harmedHsms(faults, 'destroys'),
+    [...deletedOrReplaced, ...harmedHsms(faults, 'retires')],
+  ]
   const left: ReadonlyArray<string> = hsmsOf(cluster).flatMap((hsm) =>
     hasContent(hsm) && isIntact(hsm.hsmId) && !destroyed.includes(hsm.hsmId) ? hsm.hsmId : [],
   )

@@ -182,10 +182,10 @@ export const publish = async (
     return E.left(unwritten(`hsmlab was reset while ${name} was read. Repeat the command.`))
   const continued = (last: Earlier) =>
     E.chain(() => sizeOf(last.exported, tree, key, resets))(sizeOf(last.signed, tree, key, resets))
-  const ofOwn = continued(own.right)
-  const before = E.isLeft(ofOwn) || inTarget === checkpoints ? ofOwn : continued(earlier.right)
+  const fromOwnFolder = continued(own.right)
+  const before = E.isLeft(fromOwnFolder) || inTarget === checkpoints ? fromOwnFolder : continued(earlier.right)
   if (E.isLeft(before)) {
-    const fix = E.isLeft(ofOwn)
+    const fix = E.isLeft(fromOwnFolder)
       ? `If a repair has changed the log, keep ${join(provableFolder(dataDirectory), name)} as evidence, and move it away to sign anew.`
       : `That checkpoint is in ${folder}. Name another folder with --out.`
     return E.left({ code: 'CheckpointRefused', message: `No checkpoint for ${name}: ${before.left}. ${fix}` })

@@ -1,5 +1,5 @@
 import { keyStateOf, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
-import { LEAVING, type Resource } from './resource.ts'
+import { PENDING_DELETION, type Resource } from './resource.ts'
 
 /** Data that needs KMS keys. */
 export type EncryptedResource = Pick<Resource, 'kind' | 'name' | 'title'> &
@@ -29,7 +29,7 @@ export const encryptedOf = (
     return `KMS key ${idOf(arn)}${name === '' ? '' : ` (${name})`}, which is ${fate}`
   }
   const keys = [...state.keys.values()]
-  const isLeaving = (key: KmsKey): boolean => LEAVING.test(keyStateOf(state, key))
+  const isLeaving = (key: KmsKey): boolean => PENDING_DELETION.test(keyStateOf(state, key))
   const lost = new Map([
     ...deleted.map((key) => [key.arn, textOf(key, 'deleted')] as const),
     ...disabled.map((key) => [key.arn, textOf(key, 'disabled')] as const),

@@ -54,13 +54,13 @@ const resource = (kind: ResourceKind, name: string, identity: string, fields: It
 const afterAccount = (arn: string): string => arn.split(':').slice(5).join(':')
 
 /** Resources in these states are about to disappear, and cannot be used. */
-export const LEAVING = /^(?:delet|Pending(?:Replica)?Deletion)/i
+export const PENDING_DELETION = /^(?:delet|Pending(?:Replica)?Deletion)/i
 
 /** `undefined`: a session key, or a resource that is being deleted. */
 export const ofItem = (item: Item): Resource | undefined => {
   const { kind, id, name = '', material, policy } = item
   const fields: Item['fields'] = { ...item.fields, policy }
-  if (LEAVING.test(String(fields['state']))) return undefined
+  if (PENDING_DELETION.test(String(fields['state']))) return undefined
   switch (kind) {
     case 'key': {
       if (material === undefined) return undefined
@@ -125,7 +125,7 @@ export const ofOtherServices = ({ ebs, databases, iam, cloudtrail, cloudwatch }:
     ...(databases?.instances ?? []).map((each) => ({ kind: 'database', ...each }) as const),
     ...(databases?.snapshots ?? []).map((each) => ({ kind: 'database snapshot', ...each }) as const),
   ]
-    .filter(({ status }) => !LEAVING.test(status))
+    .filter(({ status }) => !PENDING_DELETION.test(status))
     .map(({ kind, identifier, keyArn }) => resource(kind, identifier, identifier, { key: keyArn })),
   ...(iam?.entities ?? []).map(({ kind, name, policies, accessKeyIds }) => ({
     ...resource('IAM entity', `${kind} ${name}`, `${kind} ${name}`, {

@@ -19,7 +19,15 @@ import { foldLog, hsmFold } from '../replay/fold.ts'
 import { historyIn } from '../replay/history.ts'
 import { ciphertextKeyIds, type ContentCache, contentOf, isCached, readContents } from './contents.ts'
 import { type Candidate, type EncryptedResource, encryptedOf } from './encrypted.ts'
-import { LEAVING, ofFile, ofItem, ofObject, ofOtherServices, type Resource, type UserFile } from './resource.ts'
+import {
+  ofFile,
+  ofItem,
+  ofObject,
+  ofOtherServices,
+  PENDING_DELETION,
+  type Resource,
+  type UserFile,
+} from './resource.ts'
 
 /** The resources of an instance at one moment. */
 export type ResourceState = Readonly<{
@@ -149,7 +157,9 @@ const resourcesIn = async (
     ...ofOthers.map((each) => candidateOf(each, [])),
     ...ofFiles.map((each) => candidateOf(each, each.bytes === undefined ? [] : ciphertextKeyIds(each.bytes))),
   ]
-  const leaving = items.filter(({ kind, fields }) => kind === 'kms-key' && LEAVING.test(String(fields['state'])))
+  const pendingDeletion = items.filter(
+    ({ kind, fields }) => kind === 'kms-key' && PENDING_DELETION.test(String(fields['state'])),
+  )
   const disabled = [...kms.keys.values()].filter((key) => keyStateOf(kms, key) === 'Disabled')
   const unread = [
     ...objects.filter((object) => !isCached(object, contents)).map((object) => resourceOf(object).title),
@@ -164,7 +174,7 @@ const resourcesIn = async (
     ],
     encrypted: encryptedOf(candidates, kms, seen.deletedKmsKeys),
     ...(disabled.length > 0 && { withDisabledKeys: encryptedOf(candidates, kms, seen.deletedKmsKeys, disabled) }),
-    lostKmsKeys: leaving.length + seen.deletedKmsKeys.length,
+    lostKmsKeys: pendingDeletion.length + seen.deletedKmsKeys.length,
   })
 }
 

@@ -8,7 +8,7 @@ import type { UpdateTrailRequest } from '../model.ts'
 import type { TrailSettings } from './events.ts'
 import type { Trail } from './state.ts'
 
-type Wish = Omit<UpdateTrailRequest, 'Name'>
+type SettingsRequest = Omit<UpdateTrailRequest, 'Name'>
 
 const PREFIX_LENGTH_MAX = 200
 const BUCKET = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/
@@ -60,10 +60,10 @@ const keyArnOf = async (
 export const settingsOf = async (
   cloudtrail: CloudTrail,
   call: Call,
-  wish: Wish,
+  requested: SettingsRequest,
   before: TrailSettings,
 ): Promise<Outcome<TrailSettings>> => {
-  const { S3BucketName: bucket = before.bucket, S3KeyPrefix: prefix = before.prefix } = wish
+  const { S3BucketName: bucket = before.bucket, S3KeyPrefix: prefix = before.prefix } = requested
   if (!BUCKET.test(bucket))
     return refuse('InvalidS3BucketNameException', `Bucket name is invalid: ${bucket.slice(0, 64)}`)
   if (prefix.length > PREFIX_LENGTH_MAX || /^\/|\/$/.test(prefix)) {
@@ -71,15 +71,17 @@ export const settingsOf = async (
     return refuse('InvalidS3PrefixException', why)
   }
   const kmsKeyArn =
-    wish.KmsKeyId === undefined ? E.right(before.kmsKeyArn) : await keyArnOf(cloudtrail, call, bucket, wish.KmsKeyId)
+    requested.KmsKeyId === undefined
+      ? E.right(before.kmsKeyArn)
+      : await keyArnOf(cloudtrail, call, bucket, requested.KmsKeyId)
   if (E.isLeft(kmsKeyArn)) return kmsKeyArn
   const settings = {
     bucket,
     prefix,
     kmsKeyArn: kmsKeyArn.right,
-    isMultiRegion: wish.IsMultiRegionTrail ?? before.isMultiRegion,
-    includesGlobalEvents: wish.IncludeGlobalServiceEvents ?? before.includesGlobalEvents,
-    isValidated: wish.EnableLogFileValidation ?? before.isValidated,
+    isMultiRegion: requested.IsMultiRegionTrail ?? before.isMultiRegion,
+    includesGlobalEvents: requested.IncludeGlobalServiceEvents ?? before.includesGlobalEvents,
+    isValidated: requested.EnableLogFileValidation ?? before.isValidated,
   }
   return settings.isMultiRegion && !settings.includesGlobalEvents
     ? refuse('InvalidParameterCombinationException', 'Multi-Region trail must include global service events.')

@@ -80,9 +80,9 @@ const dataKeyPair = async (
   })
 }
 
-type Wish = Pick<Input<'GenerateDataKey'>, 'EncryptionContext'> & Readonly<{ KeyPairSpec?: string }>
+type DataKeyRequest = Pick<Input<'GenerateDataKey'>, 'EncryptionContext'> & Readonly<{ KeyPairSpec?: string }>
 
-const circumstances = ({ EncryptionContext: encryptionContext, KeyPairSpec: spec }: Wish): Circumstances => ({
+const circumstances = ({ EncryptionContext: encryptionContext, KeyPairSpec: spec }: DataKeyRequest): Circumstances => ({
   encryptionContext,
   conditions: { 'kms:EncryptionAlgorithm': SYMMETRIC, 'kms:DataKeyPairSpec': spec },
 })

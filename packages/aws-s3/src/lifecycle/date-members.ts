@@ -2,7 +2,7 @@ import { writeTimestamp } from '@hsmlab/aws-front'
 import type { LifecycleRule } from '../model.ts'
 import type { Bucket, Upload } from '../state/state.ts'
 import type { ObjectVersion } from '../state/versions.ts'
-import { abortionOf, expiriesOf, lifecycleRulesOf } from './expiries.ts'
+import { expiriesOf, findAbortTime, lifecycleRulesOf } from './expiries.ts'
 
 type DueRule = Readonly<{ at: number; ruleId: string }>
 
@@ -31,6 +31,6 @@ export const abortMembers = (
   bucket: Bucket | undefined,
   upload: Pick<Upload, 'key' | 'at'>,
 ): Readonly<{ AbortDate?: number; AbortRuleId?: string }> => {
-  const first = bucket && earliest(bucket, (rule) => abortionOf([rule], upload))
+  const first = bucket && earliest(bucket, (rule) => findAbortTime([rule], upload))
   return first === undefined ? {} : { AbortDate: first.at, AbortRuleId: first.ruleId }
 }

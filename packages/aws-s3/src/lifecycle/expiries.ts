@@ -39,8 +39,8 @@ const expiryOfNewest = ({ Expiration }: LifecycleRule, [newest, ...older]: Reado
   if (newest.isMarker !== true) return at === undefined ? [] : [{ at }]
   // A delete marker expires only if no older version remains.
   if (older.length > 0) return []
-  const goes = removesMarkers ? newest.at : at
-  return goes === undefined ? [] : [{ at: goes, versionId: idOf(newest) }]
+  const markerExpiresAt = removesMarkers ? newest.at : at
+  return markerExpiresAt === undefined ? [] : [{ at: markerExpiresAt, versionId: idOf(newest) }]
 }
 
 const expiriesOfOlder = (
@@ -71,7 +71,7 @@ export const expiriesOf = (
   })
 
 /** When the rules abort an incomplete multipart upload. */
-export const abortionOf = (
+export const findAbortTime = (
   rules: ReadonlyArray<LifecycleRule>,
   { key, at }: Pick<Upload, 'key' | 'at'>,
 ): number | undefined => {

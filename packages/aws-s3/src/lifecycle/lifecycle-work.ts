@@ -7,7 +7,7 @@ import { textOf } from '../state/key-order.ts'
 import { type Bucket, filesOf, type Upload, uploadsOf } from '../state/state.ts'
 import { versionsOf } from '../state/versions.ts'
 import { midnightFrom } from './dates.ts'
-import { abortionOf, type Expiry, expiriesOf, lifecycleRulesOf } from './expiries.ts'
+import { type Expiry, expiriesOf, findAbortTime, lifecycleRulesOf } from './expiries.ts'
 
 /** The number of deletions that are submitted to the log together. */
 const BATCH = 100
@@ -52,7 +52,7 @@ const clean = async (s3: S3, bucket: Bucket): Promise<ReadonlyArray<string>> => 
     async ({ key: Key, versionId: VersionId }) => E.isRight(await deleteObject(s3, { Bucket, Key, VersionId })),
   )
   const rules = lifecycleRulesOf(bucket)
-  const given = uploadsOf(s3.log.state(), bucket).filter((upload) => (abortionOf(rules, upload) ?? Infinity) <= now)
+  const given = uploadsOf(s3.log.state(), bucket).filter((upload) => (findAbortTime(rules, upload) ?? Infinity) <= now)
   const aborted = await inBatches(given, (upload) => abort(s3, upload))
   return [
     ...(expired === 0 ? [] : [`${countText(expired, 'object')} expired in the bucket ${Bucket}.`]),
@@ -74,7 +74,7 @@ export const lifecycleTasks = (s3: S3): DueTasks => {
       }
       for (const bucket of withRules()) {
         for (const { at } of expiriesIn(bucket)) see(at)
-        for (const upload of uploadsOf(s3.log.state(), bucket)) see(abortionOf(lifecycleRulesOf(bucket), upload))
+        for (const upload of uploadsOf(s3.log.state(), bucket)) see(findAbortTime(lifecycleRulesOf(bucket), upload))
       }
       return next
     },

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { sortedMap } from '@hsmlab/aws-kit'
-import { abortionOf, expiriesOf } from '../../src/lifecycle/expiries.ts'
+import { expiriesOf, findAbortTime } from '../../src/lifecycle/expiries.ts'
 import type { LifecycleRule } from '../../src/model.ts'
 import type { StoredPart } from '../../src/state/state.ts'
 import type { ObjectVersion, Version } from '../../src/state/versions.ts'
@@ -56,6 +56,6 @@ test('a delete marker expires when no older version remains', (t) => {
 test("an incomplete upload is aborted at the first midnight after the rule's number of days", (t) => {
   const one = rule({ AbortIncompleteMultipartUpload: { DaysAfterInitiation: 7 }, Filter: { Prefix: 'big/' } })
   const upload = { uploadId: 'u', bucket: 'b', at: NOON, parts: sortedMap<number, StoredPart>() }
-  t.is(abortionOf([one], { ...upload, key: 'big/a' }), 8 * DAY)
-  t.is(abortionOf([one], { ...upload, key: 'small' }), undefined)
+  t.is(findAbortTime([one], { ...upload, key: 'big/a' }), 8 * DAY)
+  t.is(findAbortTime([one], { ...upload, key: 'small' }), undefined)
 })

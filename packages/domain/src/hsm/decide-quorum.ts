@@ -93,12 +93,12 @@ export const decideRegisterQuorumKey = (
 const QUORUM_TOKENS_MAX = 1024
 
 /** `held` has the HSM's token count, and the services for which the user already has a token. */
-export type TokenWish = Readonly<{
+export type IssueTokenRequest = Readonly<{
   service: QuorumService
   held: Readonly<{ count: number; services: ReadonlyArray<QuorumService> }>
 }>
 
-const tokenRefusal = (state: HsmState, { user }: Caller, { service, held }: TokenWish) => {
+const tokenRefusal = (state: HsmState, { user }: Caller, { service, held }: IssueTokenRequest) => {
   if (held.count >= QUORUM_TOKENS_MAX) {
     return rejection('CKR_FUNCTION_FAILED', `The HSM holds at most ${QUORUM_TOKENS_MAX} quorum tokens.`)
   }
@@ -117,9 +117,9 @@ const tokenRefusal = (state: HsmState, { user }: Caller, { service, held }: Toke
 }
 
 /** A user may have one active token for each admin service, and any number for keys ("quorum token-sign generate"). */
-export const decideIssueToken = (state: HsmState, caller: Caller, wish: TokenWish): HsmDecision<void> => {
-  const refusal = tokenRefusal(state, caller, wish)
+export const decideIssueToken = (state: HsmState, caller: Caller, request: IssueTokenRequest): HsmDecision<void> => {
+  const refusal = tokenRefusal(state, caller, request)
   const { session, user } = caller
   if (refusal !== undefined || user === undefined) return refused(refusal ?? NO_ADMIN)
-  return done({ type: 'QuorumTokenIssued', session, ...user, service: wish.service })
+  return done({ type: 'QuorumTokenIssued', session, ...user, service: request.service })
 }

@@ -198,11 +198,11 @@ const expectationOfTwoStarts = ({
 
 const secondRunSymptom = (second: Outcome, baseline: CleanBehaviour): Symptom | undefined => {
   invariant(baseline.twice !== undefined, 'a second run is compared with two clean runs in a row')
-  const both = expectationOfTwoStarts(baseline)
+  const twoStarts = expectationOfTwoStarts(baseline)
   // Some programs refuse to run on a finished state. That is correct only if the work is finished.
-  const isFinished = !failsCheck(second) && undoneWorkOf(second.changes, both.clean).length === 0
+  const isFinished = !failsCheck(second) && undoneWorkOf(second.changes, twoStarts.clean).length === 0
   const mayFail = !baseline.twice.succeeds && isFinished
-  const symptom = symptomOf(second, { ...both, plan: [], mayFail, mayLeaveMore: false }, baseline)
+  const symptom = symptomOf(second, { ...twoStarts, plan: [], mayFail, mayLeaveMore: false }, baseline)
   if (symptom === undefined) return undefined
   const prefix = 'in a second run without faults '
   return {

@@ -12,8 +12,8 @@ const CLOCK_OFF_SECONDS_MAX = 60
 /** A host may run a service only if it has the operator's version, and its clock is close to the operator's. */
 export const fits = (hello: LinkHello, version: string, nowMicros: number): E.Either<Refusal, void> => {
   if (hello.version !== version) {
-    const both = `This host has hsmlab ${hello.version ?? 'of no known version'}, and the operator has ${version}.`
-    return refusal('WrongVersion', `${both} Install the same version on all hosts.`)
+    const versionsText = `This host has hsmlab ${hello.version ?? 'of no known version'}, and the operator has ${version}.`
+    return refusal('WrongVersion', `${versionsText} Install the same version on all hosts.`)
   }
   const ahead = Math.round(((hello.nowMicros ?? 0) - nowMicros) / 1e6)
   if (Math.abs(ahead) <= CLOCK_OFF_SECONDS_MAX) return E.right(undefined)

@@ -98,7 +98,7 @@ export const pointersContract = (build: Build): void => {
       const lines = await linesOf(rig, await rig.command('pointers', '-I', folder), tokenServer.env)
       t.is(lines.length, cases.length)
       // The program detects an active operation by starting another one.
-      const unheard = tokenServer.refusals.filter((line) => !line.includes('CKR_OPERATION_ACTIVE'))
+      const uncheckedRefusals = tokenServer.refusals.filter((line) => !line.includes('CKR_OPERATION_ACTIVE'))
       for (const [place, { call, outcome, isNull }] of cases.entries()) {
         const [code, state, objects] = lines[place]?.split(' ') ?? []
         t.is(nameOf(CKR, Number(code)), outcome.code, call)
@@ -106,11 +106,11 @@ export const pointersContract = (build: Build): void => {
         const name = call.slice(0, call.indexOf('('))
         const isOnPurpose = name === 'C_WaitForSlotEvent' || outcome.code === 'CKR_CRYPTOKI_ALREADY_INITIALIZED'
         if (outcome.code === 'CKR_OK' || isOnPurpose) continue
-        const heard = unheard.shift() ?? ''
+        const heard = uncheckedRefusals.shift() ?? ''
         t.true(heard.startsWith(`${name}: ${outcome.code}: `), `${call} was heard as ${heard}`)
         if (isNull) t.regex(heard, /: CKR_\w+: .{20}/, call)
       }
-      t.deepEqual(unheard, [])
+      t.deepEqual(uncheckedRefusals, [])
     }),
   )
 }

@@ -29,10 +29,10 @@ export interface BlockStream {
 
 const join = (one: Uint8Array, other: Uint8Array): Uint8Array => {
   if (one.length === 0) return other
-  const both = new Uint8Array(one.length + other.length)
-  both.set(one)
-  both.set(other, one.length)
-  return both
+  const joinedBytes = new Uint8Array(one.length + other.length)
+  joinedBytes.set(one)
+  joinedBytes.set(other, one.length)
+  return joinedBytes
 }
 
 /** Adds `count` to the counter in the last `bits` bits of `block`. The counter wraps around, and the other bits do not change. */

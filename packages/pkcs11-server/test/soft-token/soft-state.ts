@@ -34,9 +34,9 @@ export const addKey = (state: SoftState, key: NewSoftKey): SoftResult<KeyView> =
   return E.right(added.view)
 }
 
-export const dropKeys = ({ keys }: SoftState, goes: (key: SoftKey) => boolean): void => {
+export const dropKeys = ({ keys }: SoftState, shouldDrop: (key: SoftKey) => boolean): void => {
   for (const [handle, key] of keys) {
-    if (!goes(key)) continue
+    if (!shouldDrop(key)) continue
     key.open.close()
     keys.delete(handle)
   }

@@ -7,7 +7,7 @@ import { type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { byteReader, byteWriter } from './bytes.ts'
 import { readParameter, writeParameter } from './mechanism-parameter.ts'
 
-const Wish = struct(
+const CreateKeyOptions = struct(
   {
     by: t.keyof({ unwrap: null, derive: null, import: null, copy: null }),
     commandId: CommandIdCodec,
@@ -23,15 +23,15 @@ const Wish = struct(
  * The request of `createKey`: unwraps, derives, copies or imports a key. `handle` is the unwrapping, base or source
  * key, and 0 for an import. `value` is the wrapped or clear key, in a buffer that can be wiped.
  */
-export type CreateKeyRequest = t.TypeOf<typeof Wish> &
+export type CreateKeyRequest = t.TypeOf<typeof CreateKeyOptions> &
   Readonly<{ handle: number; mechanism: Mechanism; value: Uint8Array }>
 
 /** The placeholder for requests that have no mechanism. */
 export const NO_MECHANISM: Mechanism = { type: 0, parameter: NO_PARAMETER }
 
-export const encodeCreateKeyRequest = ({ handle, mechanism, value, ...wish }: CreateKeyRequest): Uint8Array => {
+export const encodeCreateKeyRequest = ({ handle, mechanism, value, ...options }: CreateKeyRequest): Uint8Array => {
   const writer = byteWriter()
-    .bytes(utf8Bytes(canonicalJson(Wish.encode(wish) as Json)))
+    .bytes(utf8Bytes(canonicalJson(CreateKeyOptions.encode(options) as Json)))
     .u64(handle)
     .u32(mechanism.type)
   writeParameter(writer, mechanism.parameter)
@@ -41,13 +41,13 @@ export const encodeCreateKeyRequest = ({ handle, mechanism, value, ...wish }: Cr
 /** `undefined`: the body is malformed. `value` is a view into `body`. */
 export const decodeCreateKeyRequest = (body: Uint8Array): CreateKeyRequest | undefined => {
   const reader = byteReader(body)
-  const wish = Wish.decode(parseJsonBytes(reader.bytes()))
+  const options = CreateKeyOptions.decode(parseJsonBytes(reader.bytes()))
   const handle = reader.u64()
   const type = reader.u32()
   const parameter = readParameter(reader)
   const value = reader.bytes()
-  if (E.isLeft(wish) || parameter === undefined || !reader.finished()) return undefined
-  return { ...wish.right, handle, mechanism: { type, parameter }, value }
+  if (E.isLeft(options) || parameter === undefined || !reader.finished()) return undefined
+  return { ...options.right, handle, mechanism: { type, parameter }, value }
 }
 
 /**

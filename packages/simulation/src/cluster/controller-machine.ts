@@ -59,7 +59,7 @@ export interface ControllerMachine {
   /** Keeps starting a second controller on the same log. Returns a function that stops these attempts. */
   readonly startSecond: () => () => void
   /** How often a second controller was refused. */
-  readonly refusedSeconds: () => number
+  readonly refusedSecondControllers: () => number
   readonly setFaults: (faults: Partial<DiskFaults>) => void
   readonly failNext: SeededDisk['failNext']
   /** The disks of the log and of the backups. */
@@ -185,7 +185,7 @@ export const newControllerMachine = (
         isOver = true
       }
     },
-    refusedSeconds: () => refused,
+    refusedSecondControllers: () => refused,
     setFaults: log.setFaults,
     failNext: log.failNext,
     disks: () => [log, vault],

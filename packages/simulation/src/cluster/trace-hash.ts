@@ -9,14 +9,14 @@ export interface TraceHash {
   readonly digest: () => string
 }
 
-const unheard = (): void => undefined
+const noop = (): void => undefined
 
 /** A no-op hash for histories that are not compared. */
 export const noTrace: TraceHash = {
-  addBytes: unheard,
-  addText: unheard,
-  addName: unheard,
-  addNumber: unheard,
+  addBytes: noop,
+  addText: noop,
+  addName: noop,
+  addNumber: noop,
   digest: () => '',
 }
 

@@ -18,7 +18,7 @@ export type Silence = Readonly<{ replaceAfterMillis: number | undefined; happeni
 
 /** Draws a fault that makes an HSM unreachable for the controller. If `isAlone` is false, clients may still reach it. */
 const silence = (rng: Rng, zone: AvailabilityZone, millis: number, isAlone: boolean): Fault => {
-  const unheard: Fault = {
+  const cutFromController: Fault = {
     type: 'cut',
     links: [
       [CONTROL_ZONE, zone],
@@ -30,7 +30,7 @@ const silence = (rng: Rng, zone: AvailabilityZone, millis: number, isAlone: bool
   // The clients lose power too. Otherwise they would replicate their changes as soon as they reach the other HSMs.
   const lostWithClients: Fault = { type: 'lose-power', zones: [zone], proxy: true, millis }
   return rng.pick<Fault>([
-    isAlone ? lostWithClients : unheard,
+    isAlone ? lostWithClients : cutFromController,
     {
       type: 'cut',
       links: [

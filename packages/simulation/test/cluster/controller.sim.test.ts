@@ -91,7 +91,7 @@ test('a second controller cannot open the log of a paused controller, which then
   await advance(1000)
   t.deepEqual(cluster.findings, [])
   t.not(cluster.controller.controller(), undefined)
-  t.true(cluster.controller.refusedSeconds() > 5)
+  t.true(cluster.controller.refusedSecondControllers() > 5)
 })
 
 test('all HSMs of a cluster are deleted, however quickly the requests follow each other', async (t) => {

@@ -6,7 +6,7 @@ import { refuse } from '@hsmlab/pkcs11'
 import type { CryptoRequest } from '@hsmlab/protocol'
 import { LOG_STOPPED } from './crypto-refusal.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
-import { useRefusal } from '../keys/key-at-work.ts'
+import { useRefusal } from '../keys/key-use-checks.ts'
 import type { UsableKey } from '../keys/open-keys.ts'
 import { approvedCaller, spend } from './quorum-tokens.ts'
 import type { Handler } from './handler.ts'
@@ -51,7 +51,7 @@ const asksForApproval = ({ fixed }: UsableKey, fn: CryptoFunction): boolean =>
   fn === 'sign' && fixed.quorum !== undefined
 
 /** Builds the reply, and consumes the quorum approval, if any. */
-const leaving = (
+const buildReply = (
   session: Session,
   key: UsableKey,
   fn: CryptoFunction,
@@ -79,11 +79,12 @@ const operation =
         ? compute(core, key.right, fn, request)
         : timeWork(core.clock, times, () => compute(core, key.right, fn, request))
     const settled = core.log.settled()
-    if (settled === undefined && !(result instanceof Promise)) return leaving(session, key.right, fn, request, result)
-    return afterwards(core, session, session.user, request, fn, result, settled)
+    if (settled === undefined && !(result instanceof Promise))
+      return buildReply(session, key.right, fn, request, result)
+    return recheckAndReply(core, session, session.user, request, fn, result, settled)
   }
 
-const afterwards = async (
+const recheckAndReply = async (
   core: HsmCore,
   session: Session,
   user: Session['user'],
@@ -98,7 +99,7 @@ const afterwards = async (
   if (gone !== undefined) return gone
   const key = core.openKeys.find(session, request.handle)
   if (E.isLeft(key)) return key
-  return refusal(core, session, key.right, fn, request) ?? leaving(session, key.right, fn, request, computed)
+  return refusal(core, session, key.right, fn, request) ?? buildReply(session, key.right, fn, request, computed)
 }
 
 export const sign = operation('sign')

@@ -16,7 +16,7 @@ import { refuse, type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { ApprovalSignature, RequestOf } from '@hsmlab/protocol'
 import type { HeldToken } from '@hsmlab/protocol/local'
 import type { HsmCore } from '../device/hsm-core.ts'
-import { visibleKey } from '../keys/key-at-work.ts'
+import { visibleKey } from '../keys/key-use-checks.ts'
 import type { UsableKey } from '../keys/open-keys.ts'
 import { liveTokens, type QuorumToken } from './quorum-tokens.ts'
 import type { Handler, Outcome } from './handler.ts'
@@ -29,10 +29,14 @@ import { whenSettled } from './when-settled.ts'
 const MICROS = 1_000_000
 const MILLIS = 1000
 
-type Wish = Pick<QuorumToken, 'service' | 'key'>
+type TokenPurpose = Pick<QuorumToken, 'service' | 'key'>
 
 /** The key of a token, if this session can see it. Tokens for admins' services have no key. */
-const keyOf = (core: HsmCore, session: Session, { service, key }: Wish): E.Either<Rejection, UsableKey | undefined> =>
+const keyOf = (
+  core: HsmCore,
+  session: Session,
+  { service, key }: TokenPurpose,
+): E.Either<Rejection, UsableKey | undefined> =>
   isKeyService(service) ? visibleKey(core, session, key) : E.right(undefined)
 
 const heldTokens = (core: HsmCore, { user }: Session) => {
@@ -43,15 +47,15 @@ const heldTokens = (core: HsmCore, { user }: Session) => {
 }
 
 /** "quorum token-sign generate": this HSM's part of the token file. */
-export const issueToken: Handler<'issueToken'> = async (core, session, wish) => {
+export const issueToken: Handler<'issueToken'> = async (core, session, purpose) => {
   const { user } = session
   if (user === undefined) return NOT_LOGGED_IN
-  const guarded = keyOf(core, session, wish)
+  const guarded = keyOf(core, session, purpose)
   if (E.isLeft(guarded)) return guarded
   const held = heldTokens(core, session)
-  const { service } = wish
+  const { service } = purpose
   const decision = decideIssueToken(core.log.state, callerOf(session), { service, held })
-  const key = isKeyService(service) ? wish.key : 0
+  const key = isKeyService(service) ? purpose.key : 0
   const record = toBase64(
     approvalRecord({
       service,
@@ -94,7 +98,7 @@ const signersOf = async (
   return signers
 }
 
-const approvalsRequired = ({ log }: HsmCore, { service }: Wish, key: UsableKey | undefined): number => {
+const approvalsRequired = ({ log }: HsmCore, { service }: TokenPurpose, key: UsableKey | undefined): number => {
   if (!isKeyService(service)) return quorumPolicyOf(log.state).values[service]
   const { manage = 0, use = 0 } = key?.fixed.quorum ?? {}
   return service === 'key-usage' ? use : manage

@@ -50,7 +50,7 @@ const isOurs = (id: string): boolean => typeOfId(id) !== undefined
  * detected before anything changes.
  */
 export const tagRows = (ebs: Ebs, network: Network): Rows<'CreateTags' | 'DeleteTags' | 'DescribeTags'> => {
-  const both = <Of extends 'CreateTags' | 'DeleteTags'>(
+  const sharedTagRow = <Of extends 'CreateTags' | 'DeleteTags'>(
     operation: Of,
     further: (input: Parameters<Row<Of>['run']>[0]) => Pick<Ask, 'requestTags' | 'tagKeys'>,
     eventOf: (ids: ReadonlyArray<string>, input: Parameters<Row<Of>['run']>[0]) => EbsEvent,
@@ -59,10 +59,10 @@ export const tagRows = (ebs: Ebs, network: Network): Rows<'CreateTags' | 'Delete
     const split = ({ Resources: ids }: Resources) => [ids.filter(isOurs), ids.filter((id) => !isOurs(id))] as const
     const asks = async (input: Parameters<Row<Of>['run']>[0], call: Call) => {
       const [own, others] = split(input)
-      const ofOwn = own.map((id) => askAbout(ebs, call, operation, id, further(input)))
-      if (others.length === 0) return ofOwn
-      const ofOthers = (await network.rows[operation]?.asks?.({ ...input, Resources: others }, call)) ?? []
-      return isRefusal(ofOthers) ? ofOthers : [...ofOwn, ...ofOthers]
+      const ebsAsks = own.map((id) => askAbout(ebs, call, operation, id, further(input)))
+      if (others.length === 0) return ebsAsks
+      const networkAsks = (await network.rows[operation]?.asks?.({ ...input, Resources: others }, call)) ?? []
+      return isRefusal(networkAsks) ? networkAsks : [...ebsAsks, ...networkAsks]
     }
     const run = async (input: Parameters<Row<Of>['run']>[0], call: Call) => {
       const [own, others] = split(input)
@@ -90,7 +90,7 @@ export const tagRows = (ebs: Ebs, network: Network): Rows<'CreateTags' | 'Delete
   }
 
   return {
-    CreateTags: both(
+    CreateTags: sharedTagRow(
       'CreateTags',
       ({ Tags }) => ({ requestTags: fromAwsTags(Tags) }),
       (ids, { Tags }) => ({ type: 'Tagged', ids, tags: fromAwsTags(Tags) }),
@@ -103,7 +103,7 @@ export const tagRows = (ebs: Ebs, network: Network): Rows<'CreateTags' | 'Delete
           : E.right(undefined)
       },
     ),
-    DeleteTags: both(
+    DeleteTags: sharedTagRow(
       'DeleteTags',
       ({ Tags }) => ({ tagKeys: fromAwsTags(Tags).map(({ key }) => key) }),
       (ids, { Tags = [] }) => ({
