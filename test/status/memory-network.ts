@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { NetworkBus } from '@hsmlab/operator'
+import type { NetworkBus } from '@hsmlab/faults'
 import { type Bus, type Clock, sleep } from '@hsmlab/ports'
 import { type Break, componentsOf, NATS_SERVERS } from './oracle.ts'
 

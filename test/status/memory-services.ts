@@ -1,27 +1,22 @@
 import { join } from 'node:path'
-import { setImmediate as turn, setTimeout as after } from 'node:timers/promises'
+import { setTimeout as after, setImmediate as turn } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { memoryFolders } from '@hsmlab/adapter-leveldb'
 import { freePort } from '@hsmlab/adapter-nats/testing'
 import { nodeCertificateVerifier, opensslEngine, systemRandom } from '@hsmlab/adapter-node'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { observeHandler } from '@hsmlab/faults'
 import { openInstance } from '@hsmlab/instance'
 import { allApis } from '@hsmlab/instance/services/all-apis'
 import type { OpenService, Server } from '@hsmlab/instance/services/open-service'
 import { type RemoteService, type Service, titleOf } from '@hsmlab/instance/services/service'
-import {
-  controlHandlers,
-  faultHandlers,
-  healthHandlers,
-  observeHandler,
-  startChaos,
-  startMonitor,
-  withCompositionHints,
-} from '@hsmlab/operator'
+import { controlHandlers, startChaos, startMonitor, withCompositionHints } from '@hsmlab/operator'
 import { memoryBus, memoryLogger, virtualClock } from '@hsmlab/ports/memory'
 import {
   COMMON_METHODS,
   type Fault,
+  faultHandlers,
+  healthHandlers,
   type LocalClient,
   localClient,
   type LocalMethods,

@@ -21,6 +21,7 @@ export { checkFiles, type FilesChecked, type FileState, type NamedFile, stateAft
 export { inspectLog, type LogOwner, openEventStore } from './open-event-store.ts'
 export { type LogStorage, openStateLog } from './open-state-log.ts'
 export type { HasDisk } from './log-context.ts'
+export { readStore } from './read-store.ts'
 export {
   emptyLog,
   encodeRecord,

@@ -1,28 +1,28 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { LOG_EVENT_BYTES_MAX, LOG_EVENT_RECORDS_MAX } from '@hsmlab/protocol/local'
-import { type EventStore, describeReadFailure } from '@hsmlab/event-store'
-import type { CallResult, VisitLog } from './services.ts'
+import type { EventStore } from './event-store.ts'
+import { describeReadFailure } from './failure.ts'
 
-/** Reads a log in batches that each fit into one event of the control socket. Only one batch is in memory at a time. */
+/** Reads a log in batches within `limits`, until `visit` returns false. Only one batch is in memory at a time. Right: the log's length. */
 export const readStore = async (
   log: string,
   store: Pick<EventStore, 'durableHead' | 'read'>,
   from: number,
   to: number,
-  visit: VisitLog,
-): CallResult<number> => {
+  visit: (from: number, records: ReadonlyArray<Uint8Array>) => Promise<boolean>,
+  limits: Readonly<{ records: number; bytes: number }>,
+): Promise<E.Either<Readonly<{ code: string; message: string }>, number>> => {
   const length = store.durableHead().revision
   const end = Math.min(to, length)
   // The store reads ahead to the end of a range, so each range has only as many records as are expected to fit.
-  let expected = LOG_EVENT_RECORDS_MAX
+  let expected = limits.records
   for (let position = from; position < end;) {
     const records: Uint8Array[] = []
     // One buffer for the batch: thousands of small ones would fragment the native heap, which then does not shrink.
     let batch = new Uint8Array(0)
     let bytes = 0
     const read = await store.read(position, Math.min(end, position + expected), (_position, record) => {
-      if (bytes + record.length > LOG_EVENT_BYTES_MAX && records.length > 0) return false
-      if (records.length === 0) batch = new Uint8Array(Math.max(record.length, LOG_EVENT_BYTES_MAX))
+      if (bytes + record.length > limits.bytes && records.length > 0) return false
+      if (records.length === 0) batch = new Uint8Array(Math.max(record.length, limits.bytes))
       batch.set(record, bytes)
       records.push(batch.subarray(bytes, bytes + record.length))
       bytes += record.length
@@ -31,7 +31,7 @@ export const readStore = async (
     if (E.isLeft(read)) return E.left({ code: read.left._tag, message: describeReadFailure(read.left, log) })
     if (records.length === 0 || !(await visit(position, records))) return E.right(length)
     position += records.length
-    expected = Math.min(LOG_EVENT_RECORDS_MAX, Math.ceil((records.length * LOG_EVENT_BYTES_MAX) / bytes))
+    expected = Math.min(limits.records, Math.ceil((records.length * limits.bytes) / bytes))
   }
   return E.right(length)
 }

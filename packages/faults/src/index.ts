@@ -1,6 +1,8 @@
 export { type FaultyHsmNode, faultyHsmNode, type FaultyService, faultyService } from './faulty-service.ts'
 export { gatedBytes, gatedHttp, gatedLines } from './gated-servers.ts'
 export { type CallMemory, callMemory } from './call-memory.ts'
+export { type NetworkBus, type Observe, observeHandler, type Vantage } from './observe.ts'
+export { answeringProbes, inSteps, prober } from './probes.ts'
 export { watchCalls } from './watch-calls.ts'
 export { startFaults } from './start-faults.ts'
 export { faultDelays } from './fault-delays.ts'

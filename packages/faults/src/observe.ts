@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Bus, type Clock, type Subject, subject } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import type {
+  CallResult,
   DiskUsage,
   ExpectedHsm,
   FeedProblem,
@@ -13,8 +14,8 @@ import type {
   ParamsOf,
   Probe,
   ServiceApi,
+  ServiceApis,
 } from '@hsmlab/protocol/local'
-import type { CallResult, ServiceApis } from '../services.ts'
 import { prober } from './probes.ts'
 
 /** The position from which a service sees the others. */

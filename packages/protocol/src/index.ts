@@ -97,6 +97,7 @@ export {
   HsmCondition,
   HsmDescription,
   IdentityCertificates,
+  isRunning,
 } from './control/commands.ts'
 export { CONTROLLER_ID_SIZE, controlPrologue } from './control/control-handshake.ts'
 export {

@@ -4,3 +4,6 @@ export { DEFAULT_HSM_SETTINGS, type HsmEnv, type HsmSettings } from './device/hs
 export type { Hsm, KnownLogin } from './device/hsm.ts'
 export { type PasswordCache, passwordCache } from './operations/password-cache.ts'
 export { type HsmNode, type HsmNodeOptions, startHsmNode } from './node/hsm-node.ts'
+export { hsmHandlers, runningHsmLogs } from './operator-api/hsm-handlers.ts'
+export { hsmNodeMetrics } from './operator-api/hsm-node-metrics.ts'
+export { localHsmNode } from './operator-api/local-hsm-node.ts'

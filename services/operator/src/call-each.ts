@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { LocalError } from '@hsmlab/protocol/local'
-import type { CallResult } from './services.ts'
+import type { CallResult, LocalError } from '@hsmlab/protocol/local'
 
 export type EachResult<Target, A> = Readonly<{
   results: ReadonlyArray<A>

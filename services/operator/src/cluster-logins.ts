@@ -1,8 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ClusterLogins, ClusterSummary, LoginState } from '@hsmlab/protocol/local'
 import type { KnownLogin } from '@hsmlab/hsm-node'
+import type {
+  CallResult,
+  ClusterLogins,
+  ClusterSummary,
+  HsmNodeHandle,
+  LoginState,
+  ServiceApis,
+} from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
-import type { CallResult, HsmNodeHandle, ServiceApis } from './services.ts'
 
 /** HSMs may have different users. A login counts as valid only if it is valid on all HSMs that answer. */
 const agreed = (states: ReadonlyArray<LoginState>): LoginState | undefined =>

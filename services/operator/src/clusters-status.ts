@@ -1,12 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { bytesToHex } from '@noble/hashes/utils.js'
-import type { HsmDescription } from '@hsmlab/protocol'
+import { type HsmDescription, isRunning } from '@hsmlab/protocol'
 import {
   type ActiveFault,
+  type CallResult,
   type ClusterStatus,
   type ClusterSummary,
+  type HsmNodeHandle,
   type HsmStatus,
   type HsmTraffic,
   joinedTraffic,
@@ -14,13 +16,13 @@ import {
   type LogProblem,
   type NamedProgram,
   type ProgramTraffic,
+  type ServiceApis,
   type ToolClusters,
   type UncheckedPart,
 } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
-import { isRunning } from './diagnosis/evidence.ts'
 import { namedPrograms } from './named-programs.ts'
-import type { CallResult, HsmNodeHandle, HsmSummary, ServiceApis } from './services.ts'
+import type { HsmSummary } from './services.ts'
 
 export type KilledTargets = Readonly<{ zones: ReadonlySet<AvailabilityZone>; hsms: ReadonlySet<HsmId> }>
 

@@ -1,33 +1,33 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { KnownLogin } from '@hsmlab/hsm-node'
 import { inTime, type MetricSource } from '@hsmlab/ports'
 import {
   BACKUP_METHODS,
   type ControlMethods,
+  diskMetrics,
   FORWARDED_REGION_METHODS,
   HEAL_MILLIS_MAX,
   type LocalHandlers,
   mergedMetrics,
   pickApi,
 } from '@hsmlab/protocol/local'
-import type { KnownLogin } from '@hsmlab/hsm-node'
 import { callAny, callEach } from './call-each.ts'
 import { clockHandlers } from './clock/clock-handlers.ts'
 import { clusterLogins } from './cluster-logins.ts'
 import { type EveryLogDeps, everyLogHandlers } from './every-log.ts'
 import { unlessHeldUp } from './faults/unless-held-up.ts'
 import { untilReconnected } from './faults/until-reconnected.ts'
+import { followCalls } from './follow-calls.ts'
 import { recordedFaults } from './journal/fault-records.ts'
 import { historyHandlers } from './journal/history-handlers.ts'
 import { lossHandlers } from './loss-handlers.ts'
-import { quorumTokens } from './quorum-tokens.ts'
 import { joinedProfile } from './profile.ts'
-import { followCalls } from './follow-calls.ts'
+import { quorumTokens } from './quorum-tokens.ts'
 import { joinedRecorder } from './recording.ts'
 import { joinedRefusals } from './refusals.ts'
 import { type RestoreDeps, restoreHandlers } from './restore-handlers.ts'
 import type { HistoryReader, ScenarioRunner } from './services.ts'
 import { type StatusDeps, statusHandler, withTimeouts } from './status-handler.ts'
-import { diskMetrics } from './metrics/disk-metrics.ts'
 import { watchHandler } from './watch-handler.ts'
 
 export type OperatorDeps = StatusDeps &

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Clock, inTime } from '@hsmlab/ports'
 import {
+  type CallResult,
   type ControlMethods,
   endangersHsm,
   type Fault,
@@ -9,7 +10,7 @@ import {
   type Loss,
 } from '@hsmlab/protocol/local'
 import type { Chaos } from './faults/fault-control.ts'
-import type { CallResult, HistoryReader } from './services.ts'
+import type { HistoryReader } from './services.ts'
 
 /** Long logs on a busy machine take time, but a fault must stay injectable while other faults hold up the services. */
 const FORECAST_MILLIS_MAX = { healthy: 60_000, duringFaults: 10_000 }

@@ -2,9 +2,15 @@ import * as E from 'fp-ts/lib/Either.js'
 import { handleText, type HsmId } from '@hsmlab/domain'
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { HsmDescription } from '@hsmlab/protocol'
-import type { ActiveFault, ClusterAtStart, NamedProgram, ProxyProgram, Restart } from '@hsmlab/protocol/local'
+import type {
+  ActiveFault,
+  ClusterAtStart,
+  HsmNodeHandle,
+  NamedProgram,
+  ProxyProgram,
+  Restart,
+} from '@hsmlab/protocol/local'
 import { MAKE_ROOM_ADVICE } from './diagnosis/fix.ts'
-import type { HsmNodeHandle } from './services.ts'
 
 /** `running` has the HSMs that answered the operator. */
 type KnownHsms = Readonly<{

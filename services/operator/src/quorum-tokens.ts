@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlMethods, ResultOf } from '@hsmlab/protocol/local'
+import { isRunning } from '@hsmlab/protocol'
+import type { ControlMethods, HsmNodeHandle, ResultOf } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
-import { isRunning } from './diagnosis/evidence.ts'
-import type { HsmNodeHandle } from './services.ts'
 
 type QuorumTokens = ResultOf<ControlMethods['quorumTokens']>
 

@@ -1,6 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProgramCallRecorder, type Recording, recordingPage, wholeRecording } from '@hsmlab/protocol/local'
-import type { CallResult } from './services.ts'
+import {
+  type CallResult,
+  type ProgramCallRecorder,
+  type Recording,
+  recordingPage,
+  wholeRecording,
+} from '@hsmlab/protocol/local'
 
 /** Merges the call recordings of all services. Fails while any of them is unreachable. */
 export const joinedRecorder = (recorders: () => ReadonlyArray<ProgramCallRecorder>): ProgramCallRecorder => {

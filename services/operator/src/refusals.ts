@@ -2,38 +2,19 @@ import * as E from 'fp-ts/lib/Either.js'
 import { couldHit, type HarmedCall } from '@hsmlab/faults'
 import { type Clock, inTime } from '@hsmlab/ports'
 import {
-  type EarlierRefusals,
-  type EmptySearch,
-  type LatestRefusals,
+  type CallResult,
   mergedCauses,
   type Refusal,
   type RefusalCauses,
   type RefusalMethods,
   type ServiceApi,
+  type ServiceApis,
 } from '@hsmlab/protocol/local'
 import { explainRefusals } from './diagnosis/explain-refusals.ts'
 import type { Monitor } from './diagnosis/monitor.ts'
 import type { Chaos } from './faults/fault-control.ts'
-import type { CallResult, ServiceApis } from './services.ts'
 
 type RefusalApi = ServiceApi<RefusalMethods>
-
-const RESTARTED = 'A service was restarted, so its earlier refusals are unknown.'
-
-/** Lists the refusals of a service in this process. */
-export const refusalHandlers = (
-  { all, causes }: Omit<LatestRefusals, 'add'>,
-  earlier?: EarlierRefusals,
-  emptySearches: () => ReadonlyArray<EmptySearch> = () => [],
-): RefusalApi => ({
-  refusals: async ({ withSearches }) =>
-    E.right({ refusals: all(), silent: [], ...(withSearches === true && { emptySearches: emptySearches() }) }),
-  refusalCauses: async ({ sinceMicros }) => {
-    if (sinceMicros === undefined || earlier === undefined) return E.right(causes())
-    const missing = earlier.startMicros > sinceMicros ? [RESTARTED] : []
-    return E.right({ ...mergedCauses([earlier.kept(), causes()]), missing })
-  },
-})
 
 /** How long to wait for a service, which may be paused. */
 const TIMEOUT_MILLIS = 2000

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult, ClusterSuccession, ControlMethods, LocalHandlers } from '@hsmlab/protocol/local'
+import type { AsyncResult, ClusterSuccession, ControlMethods, LocalHandlers, ServiceApis } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
-import type { ServiceApis } from './services.ts'
 
 export type RestoreDeps = Pick<ServiceApis, 'proxies'> &
   Readonly<{

@@ -1,6 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { inSteps } from '@hsmlab/faults'
 import { type Clock, defaultRulesOff, type Leniency } from '@hsmlab/ports'
 import {
+  type CallResult,
   type ControlMethods,
   type DiskUsage,
   type InstanceStatus,
@@ -11,18 +13,18 @@ import {
   openFileWarnings,
   removedLogWarnings,
   type ResultOf,
+  type ServiceApis,
   type UncheckedPart,
   warningsOf,
 } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
 import { clustersStatus } from './clusters-status.ts'
 import { ANSWER_STEPS, type Monitor } from './diagnosis/monitor.ts'
-import { inSteps } from './diagnosis/probes.ts'
 import { ONLY_PROCESS, withResourceCauses } from './diagnosis/resource-causes.ts'
 import { withDiagnosis } from './diagnosis/with-diagnosis.ts'
 import type { Chaos } from './faults/fault-control.ts'
 import { markRemovedTargets } from './faults/removed-targets.ts'
-import type { CallResult, Hosts, ServiceApis } from './services.ts'
+import type { Hosts } from './services.ts'
 
 type InstanceFacts = Readonly<{
   version: string

@@ -1,22 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { cloudhsm } from '@hsmlab/aws-cloudhsm'
+import { ec2, ram } from '@hsmlab/aws-ec2'
 import {
   type Ask,
   type AwsError,
   awsError,
-  causedBy,
   type Call,
+  causedBy,
   errorOfException,
   isRefusal,
   type Outcome,
   type Service,
   withCauses,
 } from '@hsmlab/aws-front'
-import { cloudhsm } from '@hsmlab/aws-cloudhsm'
-import { ec2, ram } from '@hsmlab/aws-ec2'
 import { stoppable } from '@hsmlab/aws-kit'
-import type { Controller } from '@hsmlab/controller'
+import { type Controller, controllerMetrics } from '@hsmlab/controller'
 import type { Cause } from '@hsmlab/event-sourcing'
-import { controllerMetrics } from '@hsmlab/operator'
 import type { HasLogger, HasRandom, Metric, MetricSource } from '@hsmlab/ports'
 import type {
   AwsCall,

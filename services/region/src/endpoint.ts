@@ -10,7 +10,6 @@ import {
   signedServiceIds,
 } from '@hsmlab/aws-front'
 import { sts } from '@hsmlab/aws-identity'
-import { metricsRoute } from '@hsmlab/operator'
 import {
   type HasClock,
   type HasLogger,
@@ -22,7 +21,7 @@ import {
   type MayTrace,
   type MetricSource,
 } from '@hsmlab/ports'
-import type { AuditReader } from '@hsmlab/protocol/local'
+import { asksForMetrics, type AuditReader, metricsRoute } from '@hsmlab/protocol/local'
 import { clusterGroups } from './cluster-groups.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { derived } from './derived.ts'
@@ -89,7 +88,11 @@ export const regionEndpoint = (env: EndpointEnv): HttpHandler<HttpIncoming> => {
   const handler = derived(apis, (services) => {
     const front = awsFront({ ...env, access }, services)
     const api = gated(async (incoming) => (await page(incoming)) ?? front(incoming))
-    return guardBrowsers({ logger, allowedOrigins }, services, metricsRoute(metrics, api))
+    const scrape = metricsRoute(metrics)
+    // A signed request for /metrics is meant for a bucket of that name.
+    return guardBrowsers({ logger, allowedOrigins }, services, (incoming) =>
+      asksForMetrics(incoming) && !isForAws(incoming) ? scrape(incoming) : api(incoming),
+    )
   })
   return async (incoming) => {
     await env.load?.(apisNeededBy(incoming))

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type BlockHolder, blockFilesIn, EBS } from '@hsmlab/aws-ec2'
-import { type ObjectHolder, objectFilesIn, S3 } from '@hsmlab/aws-s3'
+import { blockFilesIn, type BlockHolder, EBS } from '@hsmlab/aws-ec2'
+import { objectFilesIn, type ObjectHolder, S3 } from '@hsmlab/aws-s3'
 import { checkFiles, type NamedFile } from '@hsmlab/event-store'
-import type { FileVerifier } from '@hsmlab/operator'
 import type { ByteFiles } from '@hsmlab/ports'
+import type { FileVerifier } from '@hsmlab/protocol/local'
 import type { Services } from './open-services.ts'
 
 type Env = Omit<Parameters<typeof objectFilesIn>[0] & Parameters<typeof blockFilesIn>[0], 'files'> &

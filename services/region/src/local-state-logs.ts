@@ -1,8 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { EventStore } from '@hsmlab/event-store'
-import type { LogName } from '@hsmlab/protocol/local'
-import type { CallResult, LiveState, LogOwner } from './services.ts'
-import { readStore } from './read-store.ts'
+import { type EventStore, readStore } from '@hsmlab/event-store'
+import { type CallResult, type LiveState, LOG_EVENT_LIMITS, type LogName, type LogOwner } from '@hsmlab/protocol/local'
 
 /** The log of a service of the Region. */
 export type StateLogSource = Readonly<{
@@ -36,7 +34,7 @@ export const localStateLogs = (logs: ReadonlyMap<LogName, StateLogSource>): LogO
     readLog: (log, from, to, visit) =>
       withLog(log, async ({ store, flush }) => {
         const isFlushed = (await flush?.()) ?? true
-        const read = await readStore(log, store, from, to, visit)
+        const read = await readStore(log, store, from, to, visit, LOG_EVENT_LIMITS)
         return isFlushed || E.isLeft(read) ? read : E.left(notWritable(log))
       }),
     liveState: (log) => withLog(log, async ({ live }) => E.fromNullable(notWritable(log))(await live())),

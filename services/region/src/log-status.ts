@@ -1,7 +1,7 @@
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
 import { describeOpenFailure, logProblem, type StateLog } from '@hsmlab/event-store'
-import type { StateLogSource } from '@hsmlab/operator'
 import type { LogStatus } from '@hsmlab/protocol/local'
+import type { StateLogSource } from './local-state-logs.ts'
 import type { Services } from './open-services.ts'
 
 type Log = Pick<StateLog<unknown, unknown>, 'store' | 'trouble'>

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { toBase64 } from '@hsmlab/event-sourcing'
-import type { ObjectReader } from '@hsmlab/operator'
+import type { ObjectReader } from '@hsmlab/protocol/local'
 
 /** An event of this size fits in one line of the control socket. */
 const EVENT_BYTES_MAX = 256 * 1024

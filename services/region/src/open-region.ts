@@ -22,46 +22,47 @@ import { S3 } from '@hsmlab/aws-s3'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { LogStorage } from '@hsmlab/event-store'
 import {
-  type AwsCallReader,
-  type CloudWatchReader,
-  type FileVerifier,
-  type ObjectReader,
-  type FixtureMaker,
-  localStateLogs,
-  type LogOwner,
-} from '@hsmlab/operator'
-import {
   type ByteFiles,
   type DueWork,
   type HttpHandler,
   type HttpIncoming,
   inTime,
+  LENIENT,
   type Logger,
   type MayTrace,
   type MetricSource,
-  LENIENT,
   type Strictness,
 } from '@hsmlab/ports'
-import { latestRefusals, type LatestRefusals } from '@hsmlab/protocol/local'
+import {
+  type AwsCallReader,
+  type CloudWatchReader,
+  type FileVerifier,
+  type FixtureMaker,
+  latestRefusals,
+  type LatestRefusals,
+  type LogOwner,
+  type ObjectReader,
+} from '@hsmlab/protocol/local'
 import { type AwsPrograms, awsPrograms } from './aws-programs.ts'
-import { withClusterRules } from './cluster-rules.ts'
 import { clusterGroups } from './cluster-groups.ts'
+import { withClusterRules } from './cluster-rules.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { derived } from './derived.ts'
 import { type EndpointEnv, regionEndpoint } from './endpoint.ts'
 import { fileVerifier } from './file-verifier.ts'
 import { kmsCaller } from './kms-caller.ts'
-import { logStatus, logSources } from './log-status.ts'
+import { localStateLogs } from './local-state-logs.ts'
+import { logSources, logStatus } from './log-status.ts'
 import { mergeServices } from './merged.ts'
-import { clusterHsms, alarmViews } from './metrics/alarm-reader.ts'
+import { alarmViews, clusterHsms } from './metrics/alarm-reader.ts'
 import { awsCallMetrics } from './metrics/aws-call-metrics.ts'
 import { chartReader } from './metrics/chart-reader.ts'
 import { hsmGauges } from './metrics/hsm-gauges.ts'
 import { kmsMetrics } from './metrics/kms-metrics.ts'
+import { objectReader } from './object-reader.ts'
 import { regionServices, type Services, type StateLogFailed } from './open-services.ts'
 import { regionDueWork, type SessionExpiry, sessionExpiry } from './region-time.ts'
 import type { AnyService, ListedService } from './services.ts'
-import { objectReader } from './object-reader.ts'
 
 type Code = Awaited<ReturnType<ListedService['load']>>
 /** The intersection of the dependencies of all services, so that the compiler reports a dependency that a new service lacks. */

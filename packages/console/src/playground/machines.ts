@@ -1,20 +1,19 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { auditHandlers, localAuditReader } from '@hsmlab/audit-sink'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { recordKey } from '@hsmlab/event-store'
-import {
-  type AuditHandle,
-  auditHandlers,
-  faultHandlers,
-  hsmHandlers,
-  type HsmNodeHandle,
-  localAuditReader,
-  logHandlers,
-  type LogOwner,
-  runningHsmLogs,
-} from '@hsmlab/operator'
+import { hsmHandlers, runningHsmLogs } from '@hsmlab/hsm-node'
 import { type Clock, sleep } from '@hsmlab/ports'
 import { compareBytes } from '@hsmlab/ports/memory'
-import { type FaultState, LOG_EVENT_RECORDS_MAX } from '@hsmlab/protocol/local'
+import {
+  type AuditHandle,
+  faultHandlers,
+  type FaultState,
+  type HsmNodeHandle,
+  LOG_EVENT_RECORDS_MAX,
+  logHandlers,
+  type LogOwner,
+} from '@hsmlab/protocol/local'
 import type { Cluster, Machine } from '@hsmlab/simulation/cluster'
 import { UP } from '../commands.ts'
 

@@ -1,43 +1,36 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { holdFigures, memoryHistory, readCharts } from '@hsmlab/aws-cloudwatch'
 import { type Application, openCallTracker, trafficOfClients } from '@hsmlab/client'
+import { proxyMetrics } from '@hsmlab/client-proxy'
+import { controllerLog, controllerMetrics, localController } from '@hsmlab/controller'
 import { invariant } from '@hsmlab/event-sourcing'
-import {
-  type Chaos,
-  controlHandlers,
-  type ControllerHandle,
-  controllerLog,
-  controllerMetrics,
-  faultHandlers,
-  hsmNodeMetrics,
-  localController,
-  logHandlers,
-  type ProxyHandle,
-  proxyMetrics,
-  refusalHandlers,
-  type RegionHandle,
-  sampleFigures,
-  startChaos,
-} from '@hsmlab/operator'
+import { hsmNodeMetrics } from '@hsmlab/hsm-node'
+import { type Chaos, controlHandlers, sampleFigures, startChaos } from '@hsmlab/operator'
 import { type Clock, type MetricSource, strictnessOf } from '@hsmlab/ports'
 import {
+  type ControllerHandle,
   type ControlMethods,
   failingApi,
+  faultHandlers,
   FIGURE_SECONDS,
-  type LocalHandlers,
-  PROXY_METHODS,
-  type RecordedCall,
   latestRefusals,
+  type LocalHandlers,
+  logHandlers,
+  PROXY_METHODS,
+  type ProxyHandle,
+  type RecordedCall,
+  refusalHandlers,
   REGION_METHODS,
+  type RegionHandle,
 } from '@hsmlab/protocol/local'
 import {
   type Between,
   type Cluster,
   type ClusterImage,
   drive,
-  type RealRuntime,
   newWorld,
   proxyNamed,
+  type RealRuntime,
   resumeCluster,
   type World,
 } from '@hsmlab/simulation/cluster'

@@ -9,8 +9,8 @@ import {
   writeInstanceFile,
 } from '@hsmlab/adapter-node/local'
 import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
-import type { CallResult } from '@hsmlab/operator'
 import {
+  type CallResult,
   CONTROL_METHODS,
   type ControlMethods,
   type InstanceFile,

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { describeStartFailure, natsBus } from '@hsmlab/adapter-nats'
 import { systemClock } from '@hsmlab/adapter-node'
-import { prober } from '@hsmlab/operator'
+import { prober } from '@hsmlab/faults'
 import { type Logger, subject } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import type { NatsAccess } from '@hsmlab/protocol/local'

@@ -4,8 +4,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { MEMORY_ENVIRONMENT, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { mutex, parseJson } from '@hsmlab/event-sourcing'
-import type { CallResult, HistoryReader } from '@hsmlab/operator'
+import type { HistoryReader } from '@hsmlab/operator'
 import {
+  type CallResult,
   type ControlMethods,
   type EventSink,
   HISTORY_METHODS,

@@ -2,11 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import { findRemovedStores } from '@hsmlab/adapter-leveldb'
 import { opensslPrimitives, systemClock } from '@hsmlab/adapter-node'
 import {
+  COMPOSE_BACKUP_HINT,
   listenOnUnixSocket,
+  measureOpenFiles,
   readHostLosses,
   readResetRecord,
-  COMPOSE_BACKUP_HINT,
-  measureOpenFiles,
 } from '@hsmlab/adapter-node/local'
 import { serviceMacKey } from '@hsmlab/audit'
 import { actionsIn, errorsIn } from '@hsmlab/aws-front'
@@ -17,12 +17,9 @@ import {
   endEarlierFaults,
   type Hosts,
   type Journal,
-  logHandlers,
   type Observer,
   recordStop,
   sampleFigures,
-  type ServiceApis,
-  type ServiceHandle,
   startChaos,
   startMonitor,
   withCompositionHints,
@@ -34,17 +31,20 @@ import {
   type Fault,
   type InstanceFile,
   type LocalHandlers,
-  type SuiteMethods,
-  serveLocal,
+  logHandlers,
   type RunMode,
+  serveLocal,
+  type ServiceApis,
+  type ServiceHandle,
+  type SuiteMethods,
 } from '@hsmlab/protocol/local'
 import { awsModels } from '@hsmlab/region'
+import { diskMeter } from '../data-folder/disk-usage.ts'
 import { instanceVariables } from '../data-folder/instance-variables.ts'
 import { READY_MADE_LOGINS } from '../ready-made/facts.ts'
 import { followReadyMade } from '../restore/follow-cluster.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { handlerSwitch } from './handler-switch.ts'
-import { diskMeter } from '../data-folder/disk-usage.ts'
 import { historyReader } from './history-reader.ts'
 import { holdWrites } from './hold-writes.ts'
 import { keyTaskRunner } from './key-task-runner.ts'

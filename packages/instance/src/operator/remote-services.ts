@@ -1,7 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Observer, ServiceApis, ServiceHandle, ServicePower } from '@hsmlab/operator'
+import type { Observer } from '@hsmlab/operator'
 import type { MetricSource } from '@hsmlab/ports'
-import { COMMON_METHODS, LOCAL_ERROR, type LocalError, type LocalMethods, remoteApi } from '@hsmlab/protocol/local'
+import {
+  COMMON_METHODS,
+  LOCAL_ERROR,
+  type LocalError,
+  type LocalMethods,
+  remoteApi,
+  type ServiceApis,
+  type ServiceHandle,
+  type ServicePower,
+} from '@hsmlab/protocol/local'
 import type { Member } from '../hosts/members.ts'
 import type { OpenLinks } from '../hosts/open-links.ts'
 import { linkClient, type LinkClientOptions } from '../link/link-client.ts'

@@ -13,8 +13,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { writeLogsSnapshot } from '@hsmlab/adapter-leveldb'
 import { systemErrorMessage, withControl } from '@hsmlab/adapter-node/local'
-import type { CallResult } from '@hsmlab/operator'
 import {
+  type CallResult,
   type ControlMethods,
   type LocalHandlers,
   missedFaultsOf,

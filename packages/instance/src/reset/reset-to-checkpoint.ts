@@ -21,7 +21,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { invariant } from '@hsmlab/event-sourcing'
-import type { CallResult } from '@hsmlab/operator'
+import type { CallResult } from '@hsmlab/protocol/local'
 import { resetProblem } from '../data-folder/data-contents.ts'
 import type { ResetScope } from '../services/activity.ts'
 import {

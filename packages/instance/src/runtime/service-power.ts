@@ -8,9 +8,8 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import { mutex } from '@hsmlab/event-sourcing'
-import type { ServiceHandle, ServicePower } from '@hsmlab/operator'
 import type { Logger } from '@hsmlab/ports'
-import type { FaultState, LocalError, ServiceName } from '@hsmlab/protocol/local'
+import type { FaultState, LocalError, ServiceHandle, ServiceName, ServicePower } from '@hsmlab/protocol/local'
 import type { OpenService } from '../services/open-service.ts'
 
 export const NO_FAULTS: FaultState = { faults: [], hsms: [] }

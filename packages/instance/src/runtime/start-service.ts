@@ -15,9 +15,16 @@ import {
   serveMetrics,
 } from '@hsmlab/adapter-node/service'
 import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
-import { diskMetrics, faultHandlers, healthHandlers, metricsRoute, observeHandler } from '@hsmlab/operator'
+import { observeHandler } from '@hsmlab/faults'
 import { type Logger, type MetricSource, sleep } from '@hsmlab/ports'
-import type { NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
+import {
+  diskMetrics,
+  faultHandlers,
+  healthHandlers,
+  metricsRoute,
+  type NatsAccess,
+  type ServiceCredentials,
+} from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { diskMeter, withSpaceNeeded } from '../data-folder/disk-usage.ts'
 import { readCredentials, servicePaths } from '../link/credentials.ts'
@@ -25,10 +32,10 @@ import { type GreetingOptions, STREAMS } from '../link/greet-operator.ts'
 import { keepLinked } from '../link/keep-linked.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { storeRefusal } from '../link/refusal.ts'
-import { readStrictMode } from '../strict-mode.ts'
 import type { ServiceHost } from '../services/open-service.ts'
 import { busNameOf, type Service } from '../services/service.ts'
 import { describeStartFailure } from '../start-failure.ts'
+import { readStrictMode } from '../strict-mode.ts'
 import { reportWatermarks } from '../watermarks/report-watermarks.ts'
 import { boundUrl } from './endpoint-address.ts'
 import { serveHealth } from './health-sockets.ts'

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ServiceApis } from '@hsmlab/operator'
-import type { LocalError, LocalHandlers, LocalMethods } from '@hsmlab/protocol/local'
+import type { LocalError, LocalHandlers, LocalMethods, ServiceApis } from '@hsmlab/protocol/local'
 import { handlerSwitch } from '../operator/handler-switch.ts'
 
 type Apis = Partial<ServiceApis>

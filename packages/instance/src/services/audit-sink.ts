@@ -1,16 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { describeAuditSinkFailure, openAuditSink } from '@hsmlab/audit-sink'
+import {
+  auditHandlers,
+  auditMetrics,
+  describeAuditSinkFailure,
+  localAuditReader,
+  openAuditSink,
+} from '@hsmlab/audit-sink'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService } from '@hsmlab/faults'
-import { auditHandlers, auditMetrics, localAuditReader } from '@hsmlab/operator'
 import { inTime } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import { AUDIT_METHODS, AUDIT_READER_METHODS, AuditSinkKeys, type Observation } from '@hsmlab/protocol/local'
-import { anyHsm } from './any-subject.ts'
-import type { Service } from './service.ts'
-import { operatorServer, serverOf, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
-import { answeringRegion } from './service-calls.ts'
 import type { StartFailure } from '../start-failure.ts'
+import { anyHsm } from './any-subject.ts'
+import { type OpenService, operatorServer, readOwnKeys, serverOf, type ServiceHost } from './open-service.ts'
+import { answeringRegion } from './service-calls.ts'
+import type { Service } from './service.ts'
 
 const PERIOD_MILLIS = 500
 /** A reader waits no longer than this for records that HSMs have not published yet. */

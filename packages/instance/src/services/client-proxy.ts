@@ -8,15 +8,22 @@ import {
   serveUnixSocket,
 } from '@hsmlab/adapter-node/local'
 import { clientSettingsIn } from '@hsmlab/audit'
-import { pkcs11Server, startClientProxy } from '@hsmlab/client-proxy'
+import { pkcs11Server, proxyMetrics, startClientProxy } from '@hsmlab/client-proxy'
 import { KEY_USES_LOG, openKeyUses, usesMacKey } from '@hsmlab/client-proxy/key-uses'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService, gatedBytes, gatedLines, startFaults, watchCalls } from '@hsmlab/faults'
-import { logHandlers, type ProxyHandle, proxyMetrics, refusalHandlers } from '@hsmlab/operator'
 import type { ByteServer } from '@hsmlab/ports'
 import { callProfiler } from '@hsmlab/profile'
-import { ClientProxyKeys, type FaultState, faultMillisOf, PROXY_METHODS } from '@hsmlab/protocol/local'
+import {
+  ClientProxyKeys,
+  faultMillisOf,
+  type FaultState,
+  logHandlers,
+  PROXY_METHODS,
+  type ProxyHandle,
+  refusalHandlers,
+} from '@hsmlab/protocol/local'
 import { forgetRoutesExcept, placedBus, readPlaceVariables } from '@hsmlab/reachability'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { followCluster } from '../restore/follow-cluster.ts'
@@ -25,7 +32,7 @@ import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
 import { keyUsesLog, withLogName } from './key-uses-log.ts'
 import { openLastKnown } from './last-known-file.ts'
 import { nodeCallMemory } from './node-call-memory.ts'
-import { operatorServer, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
+import { type OpenService, operatorServer, readOwnKeys, type ServiceHost } from './open-service.ts'
 import { openRunMarker } from './run-marker.ts'
 import type { Service } from './service.ts'
 import { openTlsListener } from './tls-listener.ts'

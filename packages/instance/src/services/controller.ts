@@ -4,8 +4,10 @@ import { keepCustomerCas } from '@hsmlab/adapter-node/local'
 import {
   CONTROLLER_LOG,
   DEFAULT_CONTROLLER_SETTINGS,
+  localController,
   openController,
   REAL_TIME_CONTROLLER_SETTINGS,
+  stoppedController,
   VAULT_DAMAGED,
   withAllowances,
   withBackupDay,
@@ -13,11 +15,10 @@ import {
 } from '@hsmlab/controller'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { isDamage, logProblem } from '@hsmlab/event-store'
-import { type FaultyService, faultyService } from '@hsmlab/faults'
-import { answeringProbes, type ControllerHandle, localController, stoppedController } from '@hsmlab/operator'
+import { answeringProbes, type FaultyService, faultyService } from '@hsmlab/faults'
 import { strictnessOf } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
-import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys } from '@hsmlab/protocol/local'
+import { AWS_METHODS, CONTROLLER_METHODS, type ControllerHandle, ControllerKeys } from '@hsmlab/protocol/local'
 import { type ControllerSide, controllerSide, controllerSideHandlers, stoppedControllerSide } from '@hsmlab/region'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY } from './any-subject.ts'
@@ -25,12 +26,12 @@ import { keepHsmSubnets } from './keep-hsm-subnets.ts'
 import { keepRecordCopy } from './keep-record-copy.ts'
 import { rawPair } from './keys.ts'
 import {
+  type OpenService,
   operatorServer,
+  readOwnKeys,
   serverOf,
   type ServiceHost,
   type ServiceOptions,
-  readOwnKeys,
-  type OpenService,
 } from './open-service.ts'
 import { answeringRegion } from './service-calls.ts'
 import type { Service } from './service.ts'

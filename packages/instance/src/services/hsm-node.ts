@@ -4,17 +4,24 @@ import { createCustomerCa, hardwareIssuer } from '@hsmlab/adapter-node'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { defaultVpc } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { faultyHsmNode } from '@hsmlab/faults'
-import { CAPACITIES, DEFAULT_HSM_SETTINGS, type HsmEnv, type PasswordCache, passwordCache } from '@hsmlab/hsm-node'
-import { answeringProbes, type HsmNodeHandle, hsmNodeMetrics, localHsmNode, type ServicePower } from '@hsmlab/operator'
+import { answeringProbes, faultyHsmNode } from '@hsmlab/faults'
+import {
+  CAPACITIES,
+  DEFAULT_HSM_SETTINGS,
+  type HsmEnv,
+  hsmNodeMetrics,
+  localHsmNode,
+  type PasswordCache,
+  passwordCache,
+} from '@hsmlab/hsm-node'
 import { subjects } from '@hsmlab/protocol'
-import { HSM_NODE_METHODS, HsmNodeKeys } from '@hsmlab/protocol/local'
+import { HSM_NODE_METHODS, type HsmNodeHandle, HsmNodeKeys, type ServicePower } from '@hsmlab/protocol/local'
 import { READY_MADE } from '../ready-made/facts.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY, anyHsm } from './any-subject.ts'
 import { rawPair } from './keys.ts'
+import { type OpenService, operatorServer, readOwnKeys, type ServiceHost } from './open-service.ts'
 import type { Service } from './service.ts'
-import { operatorServer, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
 
 /** One cache for the process, because HSMs that were restored from a backup or reset have the verifiers of others. */
 let passwords: PasswordCache | undefined

@@ -1,8 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { KEY_USES_LOG, type KeyUses } from '@hsmlab/client-proxy/key-uses'
-import { describeOpenFailure } from '@hsmlab/event-store'
-import { type LogOwner, type ProxyHandle, readStore } from '@hsmlab/operator'
-import type { ProxyMethods, ServiceApi } from '@hsmlab/protocol/local'
+import { describeOpenFailure, readStore } from '@hsmlab/event-store'
+import {
+  LOG_EVENT_LIMITS,
+  type LogOwner,
+  type ProxyHandle,
+  type ProxyMethods,
+  type ServiceApi,
+} from '@hsmlab/protocol/local'
 
 const UNWRITTEN = E.left({
   code: 'LogUnavailable',
@@ -25,7 +30,7 @@ export const keyUsesLog = (uses: KeyUses): LogOwner => {
       const isFlushed = await uses.flush()
       const log = uses.log()
       if (E.isLeft(log)) return E.left({ code: log.left._tag, message: describeOpenFailure(log.left, KEY_USES_LOG) })
-      const read = await readStore(name, log.right.store, from, to, visit)
+      const read = await readStore(name, log.right.store, from, to, visit, LOG_EVENT_LIMITS)
       return isFlushed || E.isLeft(read) ? read : UNWRITTEN
     },
     // This log has no derived state.

@@ -7,9 +7,8 @@ import type { Iam, InternalAccessKey } from '@hsmlab/aws-front'
 import type { ClusterClient } from '@hsmlab/client'
 import type { Controller, ControllerIdentity, ControllerSettings } from '@hsmlab/controller'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
-import type { CallMemory } from '@hsmlab/faults'
+import type { CallMemory, Vantage } from '@hsmlab/faults'
 import type { HsmEnv } from '@hsmlab/hsm-node'
-import type { ServiceApis, Vantage } from '@hsmlab/operator'
 import type { Leniency, MetricSource, Unsubscribe } from '@hsmlab/ports'
 import type { CallProfiler } from '@hsmlab/profile'
 import {
@@ -22,6 +21,7 @@ import {
   type LocalMethods,
   type LocalPeer,
   serveLocal,
+  type ServiceApis,
 } from '@hsmlab/protocol/local'
 import type { ControllerSide } from '@hsmlab/region'
 import type { StartFailure } from '../start-failure.ts'

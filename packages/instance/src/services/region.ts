@@ -9,28 +9,36 @@ import {
   opensslDiskCipher,
   serveHttp,
 } from '@hsmlab/adapter-node'
-import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { postgresEngine } from '@hsmlab/adapter-postgres'
+import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { openSessions, refuseUser, shortSessions } from '@hsmlab/aws-front'
 import { callHold, throttleFault } from '@hsmlab/client'
+import { dueWorkHandlers } from '@hsmlab/controller'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultDelays, faultyService, gatedHttp, watchCalls } from '@hsmlab/faults'
-import { dueWorkHandlers, logHandlers, refusalHandlers, type RegionHandle } from '@hsmlab/operator'
 import { type HttpIncoming, type HttpResponse, inTime, type UserRefusal } from '@hsmlab/ports'
 import { callProfiler } from '@hsmlab/profile'
 import { subjects } from '@hsmlab/protocol'
-import { faultMillisOf, type FaultState, REGION_METHODS, RegionKeys } from '@hsmlab/protocol/local'
+import {
+  faultMillisOf,
+  type FaultState,
+  logHandlers,
+  refusalHandlers,
+  REGION_METHODS,
+  type RegionHandle,
+  RegionKeys,
+} from '@hsmlab/protocol/local'
 import { isForEveryUser, openRegion, type Region } from '@hsmlab/region'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { ORIGIN_EXPECTED, readOrigins } from '../addresses/allowed-origins.ts'
+import { readMountedFile } from '../mounted-file.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { openEndpointTls } from './endpoint-tls.ts'
 import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
 import { keyStorePorts } from './key-store-ports.ts'
-import { readMountedFile } from '../mounted-file.ts'
-import { openIam } from './open-iam.ts'
 import { nodeCallMemory } from './node-call-memory.ts'
-import { operatorServer, type ServiceHost, type ServiceOptions, readOwnKeys, type OpenService } from './open-service.ts'
+import { openIam } from './open-iam.ts'
+import { type OpenService, operatorServer, readOwnKeys, type ServiceHost, type ServiceOptions } from './open-service.ts'
 import { protectUnnamedFiles } from './protect-unnamed-files.ts'
 import { remoteNeighbours } from './remote-neighbours.ts'
 import { openRunMarker } from './run-marker.ts'

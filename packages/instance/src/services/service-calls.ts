@@ -2,10 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ServiceKeysFailure } from '@hsmlab/adapter-node/local'
 import { serveCalls } from '@hsmlab/control-channel'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { answeringProbes } from '@hsmlab/operator'
+import { answeringProbes } from '@hsmlab/faults'
 import { CalledKeys } from '@hsmlab/protocol/local'
 import { rawPair } from './keys.ts'
-import { type OpenService, type ServiceHost, readOwnKeys, type Server } from './open-service.ts'
+import { type OpenService, readOwnKeys, type Server, type ServiceHost } from './open-service.ts'
 
 /** The services that the region calls over the bus. Like in-process calls, these calls bypass the network faults of `hsmlab chaos`. */
 

@@ -1,11 +1,10 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { BusRights } from '@hsmlab/adapter-nats'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import type { ServiceApis, ServicePower } from '@hsmlab/operator'
-import type { LocalMethods, ServiceApi, ServiceName } from '@hsmlab/protocol/local'
+import type { LocalMethods, ServiceApi, ServiceApis, ServiceName, ServicePower } from '@hsmlab/protocol/local'
 import type { StartFailure } from '../start-failure.ts'
 import type { Others, SecretName } from './keys.ts'
-import type { ServiceHost, ServiceOptions, OpenService } from './open-service.ts'
+import type { OpenService, ServiceHost, ServiceOptions } from './open-service.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 

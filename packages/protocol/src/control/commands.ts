@@ -209,3 +209,7 @@ export const ControlNotification = t.strict({
   what: t.keyof({ activated: null, failed: null, returned: null }),
 })
 export type ControlNotification = t.TypeOf<typeof ControlNotification>
+
+/** The description of a stopped HSM has a reason, but no counters. */
+export const isRunning = ({ condition }: HsmDescription): boolean =>
+  condition !== 'stopped' && condition !== 'failed' && condition !== 'zeroized'

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { MetricSource } from '@hsmlab/ports'
-import type { FaultMethods, FaultState, HealthMethods, ServiceApi } from '@hsmlab/protocol/local'
+import type { MetricSource } from './metric-methods.ts'
+import type { ServiceApi } from './service-api.ts'
+import type { FaultMethods, FaultState, HealthMethods } from './service-methods.ts'
 
 /** `apply` replaces the active faults of a service in this process. */
 export const faultHandlers = (apply: (state: FaultState) => void): ServiceApi<FaultMethods> => ({

@@ -35,6 +35,7 @@ const AUDIT_DAMAGE = { repairs: t.readonlyArray(AuditRepair), lost: t.readonlyAr
 /** Records in one event of `streamLog`, and their bytes before base64: an event stays below the longest line. */
 export const LOG_EVENT_RECORDS_MAX = 1000
 export const LOG_EVENT_BYTES_MAX = 500_000
+export const LOG_EVENT_LIMITS = { records: LOG_EVENT_RECORDS_MAX, bytes: LOG_EVENT_BYTES_MAX } as const
 /** Bytes of state in one event of `liveState`. */
 export const STATE_EVENT_BYTES_MAX = 500_000
 

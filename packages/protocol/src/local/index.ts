@@ -31,13 +31,14 @@ export {
   CONTROL_METHODS,
   type ControlMethods,
   FORWARD_MILLIS_MAX,
+  HeldToken,
   LOG_EVENT_BYTES_MAX,
+  LOG_EVENT_LIMITS,
   LOG_EVENT_RECORDS_MAX,
+  LoginState,
   LogName,
   LogOffer,
-  HeldToken,
   type NotBack,
-  LoginState,
   RegionTime,
   STATE_EVENT_BYTES_MAX,
   WorkDone,
@@ -304,3 +305,28 @@ export {
 export type { ExpectedHsm, FeedProblem, NatsConnection, Observation, ObserveMethods, Probe } from './observation.ts'
 export { BACKUP_METHODS, type ClusterSuccession } from './backup-methods.ts'
 export { endangersHsm, harmedHsms, type Loss, lossesOrUnchecked, lossHeading, lossLines, lossText } from './losses.ts'
+export { faultHandlers, healthHandlers } from './common-handlers.ts'
+export { diskMetrics } from './disk-metrics.ts'
+export { logHandlers } from './log-handlers.ts'
+export { asksForMetrics, metricsRoute } from './metrics-route.ts'
+export { refusalHandlers } from './refusal-handlers.ts'
+export { remoteAuditReader } from './remote-audit-reader.ts'
+export type {
+  AuditHandle,
+  AwsCallReader,
+  CallResult,
+  CloudWatchReader,
+  ControllerHandle,
+  FileVerifier,
+  FixtureMaker,
+  HsmNodeHandle,
+  LiveState,
+  LogOwner,
+  ObjectReader,
+  ProxyHandle,
+  RegionHandle,
+  ServiceApis,
+  ServiceHandle,
+  ServicePower,
+  VolumeDisks,
+} from './service-handles.ts'

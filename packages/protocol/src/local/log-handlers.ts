@@ -2,9 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { CryptoEngine } from '@hsmlab/crypto'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { type Clock, sleep } from '@hsmlab/ports'
-import { type LogMethods, type ServiceApi, STATE_EVENT_BYTES_MAX } from '@hsmlab/protocol/local'
-import type { LiveState, LogOwner } from './services.ts'
+import { STATE_EVENT_BYTES_MAX } from './control-methods.ts'
+import type { ServiceApi } from './service-api.ts'
+import type { LiveState, LogOwner } from './service-handles.ts'
+import type { LogMethods } from './service-methods.ts'
 
 /** Encoding this many characters of a state takes a few milliseconds. */
 const STATE_SLICE_LENGTH = 100_000
@@ -26,11 +27,11 @@ const piecesOf = function* (state: LiveState['state']): Generator<Uint8Array> {
   yield* split(slice)
 }
 
-/** Implements the log methods for a service in this process. With a `clock`, other work runs between the pieces of a state. */
+/** Implements the log methods for a service in this process. `pause` lets other work run between the pieces of a state. */
 export const logHandlers = (
   owner: LogOwner,
   { startHash }: Pick<CryptoEngine, 'startHash'>,
-  clock?: Clock,
+  pause?: () => Promise<void>,
 ): ServiceApi<LogMethods> => ({
   logs: async ({ cut = false }) => E.right({ logs: await owner.logs({ cut }) }),
   streamLog: async ({ log, from, to }, { emit }) => {
@@ -47,7 +48,7 @@ export const logHandlers = (
     for (const piece of piecesOf(live.right.state)) {
       hash.update(piece)
       isWanted &&= await emit({ bytes: toBase64(piece) })
-      if (clock !== undefined) await sleep(clock, 0)
+      if (pause !== undefined) await pause()
     }
     return E.right({ length: live.right.length, digest: bytesToHex(hash.digest()) })
   },

@@ -17,6 +17,8 @@ export const Metric = t.strict({
 })
 export type Metric = t.TypeOf<typeof Metric>
 
+export type MetricSource = () => ReadonlyArray<Metric> | Promise<ReadonlyArray<Metric>>
+
 export const METRIC_METHODS = {
   /** The current metrics of one service, or of all services at `control.sock`. Process metrics are not included. */
   metrics: { params: t.strict({}), result: t.strict({ metrics: t.readonlyArray(Metric) }) },

@@ -1,27 +1,25 @@
-import { type HttpHandler, type HttpHead, type HttpResponse, isForAws, type MetricSource } from '@hsmlab/ports'
-import { METRICS_CONTENT_TYPE, metricsText } from '@hsmlab/protocol/local'
+import type { MetricSource } from './metric-methods.ts'
+import { METRICS_CONTENT_TYPE, metricsText } from './metrics-text.ts'
+
+type RequestHead = Readonly<{ method: string; path: string }>
+type TextResponse = Readonly<{ status: number; headers: Readonly<Record<string, string>>; body: string }>
 
 const METRICS_PATH = '/metrics'
 
-const NOTHING_HERE: HttpResponse = {
+const NOTHING_HERE: TextResponse = {
   status: 404,
   headers: { 'content-type': 'text/plain; charset=utf-8' },
   body: `There is nothing here. See ${METRICS_PATH}\n`,
 }
 
-const nothingElse: HttpHandler<HttpHead> = async () => NOTHING_HERE
+export const asksForMetrics = ({ path, method }: RequestHead): boolean =>
+  path === METRICS_PATH && (method === 'GET' || method === 'HEAD')
 
-const asksForMetrics = (request: HttpHead): boolean =>
-  request.path === METRICS_PATH && (request.method === 'GET' || request.method === 'HEAD') && !isForAws(request)
-
-/** Answers an unsigned `GET /metrics`; everything else goes to `others`. */
+/** Answers `GET /metrics`, and everything else with 404. */
 export const metricsRoute =
-  <Request extends HttpHead>(
-    sources: ReadonlyArray<MetricSource>,
-    others: HttpHandler<Request> = nothingElse,
-  ): HttpHandler<Request> =>
-  async (request) => {
-    if (!asksForMetrics(request)) return others(request)
+  (sources: ReadonlyArray<MetricSource>) =>
+  async (request: RequestHead): Promise<TextResponse> => {
+    if (!asksForMetrics(request)) return NOTHING_HERE
     const metrics = await Promise.all(sources.map(async (source) => source()))
     return { status: 200, headers: { 'content-type': METRICS_CONTENT_TYPE }, body: metricsText(metrics.flat()) }
   }

@@ -1,5 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AuditReader, AuditReaderMethods, LocalClient } from '@hsmlab/protocol/local'
+import type { AuditReader } from './audit-reader.ts'
+import type { LocalClient } from './local-client.ts'
+import type { AuditReaderMethods } from './service-methods.ts'
 
 /** Reads the audit log of a sink in another process. */
 export const remoteAuditReader = ({ call }: Pick<LocalClient<AuditReaderMethods>, 'call'>): AuditReader => ({

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AuditSink, sinkPositions } from '@hsmlab/audit-sink'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import type { AuditReader } from '@hsmlab/protocol/local'
-import type { AuditHandle } from './services.ts'
+import type { AuditHandle, AuditReader } from '@hsmlab/protocol/local'
+import type { AuditSink } from '../audit-sink.ts'
+import { sinkPositions } from '../state.ts'
 
 /** The maximum number of audit records per event, so that an event fits into one line of the socket protocol. */
 const EVENT_RECORDS_MAX = 500

@@ -1,5 +1,6 @@
 import type { Metric } from '@hsmlab/ports'
-import type { AuditSink, FollowedLog } from '@hsmlab/audit-sink'
+import type { AuditSink } from '../audit-sink.ts'
+import type { FollowedLog } from '../state.ts'
 
 /** The progress of the audit sink for each HSM, and the irregularities that it found. */
 export const auditMetrics = (sink: Pick<AuditSink, 'state' | 'gaps' | 'dropped'>): ReadonlyArray<Metric> => {

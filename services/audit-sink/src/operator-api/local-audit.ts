@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AuditSink } from '@hsmlab/audit-sink'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { describeReadFailure } from '@hsmlab/event-store'
 import type { AuditRange, AuditReader } from '@hsmlab/protocol/local'
+import type { AuditSink } from '../audit-sink.ts'
 
 type ReadableSink = Pick<AuditSink, 'flush' | 'read' | 'streams'>
 

@@ -1,6 +1,7 @@
+import type { RefusedCalls } from '@hsmlab/client'
 import type { Metric, MetricSample } from '@hsmlab/ports'
 import { binMillis } from '@hsmlab/protocol/local'
-import type { ProxyOperation, RefusedCalls } from '@hsmlab/client-proxy'
+import type { ProxyOperation } from '../client-proxy.ts'
 
 /** Every fourth latency bin ends a bucket, so each bucket is twice as long as the one before. */
 const BINS_PER_BUCKET = 4

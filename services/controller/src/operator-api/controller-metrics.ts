@@ -2,9 +2,8 @@ import type { HsmId } from '@hsmlab/domain'
 import { allClusters, type Cluster, type Hsm, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
 import { rulesOfType } from '@hsmlab/domain/hsm'
 import type { Metric } from '@hsmlab/ports'
-import type { HsmDescription } from '@hsmlab/protocol'
-import type { Controller } from '@hsmlab/controller'
-import { isRunning } from '../diagnosis/evidence.ts'
+import { type HsmDescription, isRunning } from '@hsmlab/protocol'
+import type { Controller } from '../controller.ts'
 
 /** `isUnhealthy` is `undefined` if the HSM's health is unknown. Only a healthy HSM in service has a `description`. */
 type ObservedHsm = Readonly<{

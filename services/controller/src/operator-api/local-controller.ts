@@ -1,14 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { allClusters, canonicalControlPlane, type Cluster, hsmsOf, isClone, stateOf } from '@hsmlab/domain/cluster'
-import type { Controller } from '@hsmlab/controller'
 import type { CryptoEngine } from '@hsmlab/crypto'
+import { allClusters, canonicalControlPlane, type Cluster, hsmsOf, isClone, stateOf } from '@hsmlab/domain/cluster'
+import { readStore } from '@hsmlab/event-store'
 import { backupTooLargeText, DELETED_KEYS_HINT } from '@hsmlab/protocol'
-import { type ClusterSummary, CONTROLLER_METHODS, failingApi, type LogProblem } from '@hsmlab/protocol/local'
-import { dueWorkHandlers } from './clock/due-work-handlers.ts'
-import { logHandlers } from './log-handlers.ts'
-import { readStore } from './read-store.ts'
+import {
+  type ClusterSummary,
+  CONTROLLER_METHODS,
+  type ControllerHandle,
+  failingApi,
+  LOG_EVENT_LIMITS,
+  logHandlers,
+  type LogOwner,
+  type LogProblem,
+} from '@hsmlab/protocol/local'
+import type { Controller } from '../controller.ts'
+import { dueWorkHandlers } from './due-work-handlers.ts'
 import { replacementHandlers } from './replacement-handlers.ts'
-import type { ControllerHandle, LogOwner } from './services.ts'
 
 const summaryOf =
   ({ showsTransitions }: Controller) =>
@@ -31,7 +38,7 @@ const summaryOf =
 /** The log of a controller in this process. */
 export const controllerLog = (controller: Controller): LogOwner => ({
   logs: async () => [{ log: 'controller', length: controller.store.durableHead().revision }],
-  readLog: (log, from, to, visit) => readStore(log, controller.store, from, to, visit),
+  readLog: (log, from, to, visit) => readStore(log, controller.store, from, to, visit, LOG_EVENT_LIMITS),
   liveState: async () => {
     const { plane, position } = controller.state()
     return E.right({ length: position, state: canonicalControlPlane(plane) })

@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Controller, ControllerRefusal } from '@hsmlab/controller'
 import type { HsmId } from '@hsmlab/domain'
 import { allClusters, successorOf } from '@hsmlab/domain/cluster'
-import type { ControllerHandle } from './services.ts'
+import type { ControllerHandle } from '@hsmlab/protocol/local'
+import type { Controller } from '../controller.ts'
+import type { ControllerRefusal } from '../refusal.ts'
 
 const notReplaced = (hsmId: HsmId, why: string) =>
   E.left({ code: 'HsmNotReplaced', message: `${hsmId} cannot be replaced: ${why}` })

@@ -1,7 +1,6 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
 import type { Metric } from '@hsmlab/ports'
-import { type HsmDescription, limitSharesOf } from '@hsmlab/protocol'
-import { isRunning } from '../diagnosis/evidence.ts'
+import { type HsmDescription, isRunning, limitSharesOf } from '@hsmlab/protocol'
 
 /** The metrics of the HSMs in one zone. */
 export const hsmNodeMetrics = (

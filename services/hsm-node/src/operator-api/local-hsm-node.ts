@@ -1,14 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
-import type { Clock, DeviceStorage, StoreFailure } from '@hsmlab/ports'
-import type { HsmDescription } from '@hsmlab/protocol'
-import { type FaultState, type FaultWith, isFaultWith } from '@hsmlab/protocol/local'
-import { type HsmEnv, type HsmNode, type HsmNodeOptions, startHsmNode, readDeviceKeys } from '@hsmlab/hsm-node'
 import { rollBackStore } from '@hsmlab/event-store'
-import type { CallResult, HsmNodeHandle } from './services.ts'
-import { faultHandlers } from './common-handlers.ts'
+import { type Clock, type DeviceStorage, sleep, type StoreFailure } from '@hsmlab/ports'
+import type { HsmDescription } from '@hsmlab/protocol'
+import {
+  type CallResult,
+  faultHandlers,
+  type FaultState,
+  type FaultWith,
+  type HsmNodeHandle,
+  isFaultWith,
+  logHandlers,
+} from '@hsmlab/protocol/local'
+import { readDeviceKeys } from '../device/device-key.ts'
+import type { HsmEnv } from '../device/hsm-env.ts'
+import { type HsmNode, type HsmNodeOptions, startHsmNode } from '../node/hsm-node.ts'
 import { hsmHandlers, runningHsmLogs } from './hsm-handlers.ts'
-import { logHandlers } from './log-handlers.ts'
 import { storedHsmLogs } from './stored-hsm-logs.ts'
 
 /** An hsm-node in this process. It can be switched off and on. */
@@ -119,7 +126,7 @@ export const localHsmNode = async (
   return {
     availabilityZone: options.availabilityZone,
     ...hsmHandlers(() => hsmNode),
-    ...logHandlers({ ...running, logs }, env.engine, faults.clock),
+    ...logHandlers({ ...running, logs }, env.engine, () => sleep(faults.clock, 0)),
     ...stored,
     ...faultHandlers(faults.set),
     harmHsm: async ({ fault }) =>

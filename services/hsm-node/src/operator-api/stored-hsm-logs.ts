@@ -3,10 +3,16 @@ import type { Primitives } from '@hsmlab/crypto'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { type Base64, toBase64 } from '@hsmlab/event-sourcing'
 import { describeOpenFailure, inspectLog } from '@hsmlab/event-store'
-import { readDeviceKeys } from '@hsmlab/hsm-node'
 import type { DeviceStorage } from '@hsmlab/ports'
-import { LOG_EVENT_BYTES_MAX, LOG_EVENT_RECORDS_MAX, type LogName } from '@hsmlab/protocol/local'
-import type { CallResult, HsmNodeHandle, LogOwner } from './services.ts'
+import {
+  type CallResult,
+  type HsmNodeHandle,
+  LOG_EVENT_BYTES_MAX,
+  LOG_EVENT_RECORDS_MAX,
+  type LogName,
+  type LogOwner,
+} from '@hsmlab/protocol/local'
+import { readDeviceKeys } from '../device/device-key.ts'
 
 export type StoredHsmsDeps = Readonly<{
   engine: Primitives

@@ -2,11 +2,12 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   API_OPERATIONS,
   type ApiOperations,
+  type CallResult,
   checkpointIn,
   type ControlMethods,
   type EventSink,
-  type FaultParams,
   faultKind,
+  type FaultParams,
   FOR_MILLIS_PARAM,
   type LocalError,
   type LocalHandlers,
@@ -19,7 +20,6 @@ import {
   type WorkDone,
   writtenArguments,
 } from '@hsmlab/protocol/local'
-import type { CallResult } from '../services.ts'
 
 /** The values of a request, from its path, its query or its body. */
 export type RequestValues = Readonly<Record<string, unknown>>

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Clock } from '@hsmlab/ports'
-import type { DueWorkMethods, ResultOf, ServiceApi, WorkDone } from '@hsmlab/protocol/local'
-import type { CallResult } from '../services.ts'
+import type { CallResult, DueWorkMethods, ResultOf, ServiceApi, WorkDone } from '@hsmlab/protocol/local'
 
 type DueTime = ResultOf<DueWorkMethods['dueTime']>
 

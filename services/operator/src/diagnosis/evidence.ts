@@ -1,5 +1,5 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
-import type { HsmDescription } from '@hsmlab/protocol'
+import { type HsmDescription, isRunning } from '@hsmlab/protocol'
 import type { ComponentState, Diagnosis, ExpectedHsm, Observation, OutageCause } from '@hsmlab/protocol/local'
 import type { Fix } from './fix.ts'
 
@@ -53,10 +53,6 @@ export const stateIn = (findings: ReadonlyArray<Finding>, name: string): Compone
 /** `a, b and c`. */
 export const andList = (names: ReadonlyArray<string>): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
-
-/** The description of a stopped HSM has a reason, but no counters. */
-export const isRunning = ({ condition }: HsmDescription): boolean =>
-  condition !== 'stopped' && condition !== 'failed' && condition !== 'zeroized'
 
 export const nodeOf = (services: ReadonlyArray<ServiceEvidence>, hsm: ExpectedHsm): ServiceEvidence | undefined =>
   services.find(({ zone }) => zone === hsm.availabilityZone)

@@ -6,6 +6,7 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
+import { inSteps, type Observe } from '@hsmlab/faults'
 import type { Clock } from '@hsmlab/ports'
 import { type ActiveFault, type Diagnosis, type Fault, type OutageCause, placesNamedBy } from '@hsmlab/protocol/local'
 import { type Journal, memoryJournal } from '../journal/journal.ts'
@@ -21,8 +22,6 @@ import {
   type ServiceIdentity,
 } from './evidence.ts'
 import { withHealHints } from './heal-hints.ts'
-import type { Observe } from './observe.ts'
-import { inSteps } from './probes.ts'
 
 /** A service as a source of observations. */
 export type Observer = ServiceIdentity & Readonly<{ observe: Observe; link: () => LinkState }>

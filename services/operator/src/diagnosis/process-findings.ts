@@ -1,13 +1,6 @@
+import { isRunning } from '@hsmlab/protocol'
 import { reconnectHint, restartHint, resumeHint, startHint } from './container-hints.ts'
-import {
-  andList,
-  descriptionOf,
-  type Evidence,
-  type Finding,
-  isRunning,
-  nodeOf,
-  type ServiceEvidence,
-} from './evidence.ts'
+import { andList, descriptionOf, type Evidence, type Finding, nodeOf, type ServiceEvidence } from './evidence.ts'
 import { type Fix, makeRoom } from './fix.ts'
 
 const SEE_LOG: Fix = [{ advice: 'Check its process, and read its log: hsmlab logs' }]

@@ -4,29 +4,31 @@ import { mutex } from '@hsmlab/event-sourcing'
 import { type Clock, inTime } from '@hsmlab/ports'
 import {
   type ActiveFault,
+  type CallResult,
   type EndedFault,
   type Fault,
+  faultArguments,
   type FaultEnd,
-  type FaultSource,
   faultKind,
-  isCliCall,
+  type FaultSource,
   type FaultState,
   HEAL_MILLIS_MAX,
+  isCliCall,
   LOCAL_ERROR,
-  type NotBack,
-  faultArguments,
   misspeltError,
+  type NotBack,
   placesNamedBy,
   printedName,
+  type RunMode,
+  type ServiceApis,
+  type ServiceHandle,
   storedName,
   unknownAction,
-  type RunMode,
 } from '@hsmlab/protocol/local'
-import type { CallResult, ServiceApis, ServiceHandle } from '../services.ts'
 import type { KilledTargets } from '../clusters-status.ts'
 import { endedFaultsIn, recordRestored } from '../journal/fault-records.ts'
 import { type Journal, memoryJournal } from '../journal/journal.ts'
-import { type InjectionResult, injection } from './injection.ts'
+import { injection, type InjectionResult } from './injection.ts'
 import { faultState, placesOf, refusal } from './places.ts'
 import { powerOf } from './power.ts'
 import { type Progress, type RecoveryReport, startRecoveries } from './recoveries.ts'

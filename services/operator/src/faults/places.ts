@@ -1,8 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { type Clock, inTime } from '@hsmlab/ports'
-import { type Fault, type FaultState, LOCAL_ERROR, type LocalError, placesNamedBy } from '@hsmlab/protocol/local'
-import type { ControllerHandle, HsmNodeHandle, ServiceHandle, HsmSummary } from '../services.ts'
+import {
+  type ControllerHandle,
+  type Fault,
+  type FaultState,
+  type HsmNodeHandle,
+  LOCAL_ERROR,
+  type LocalError,
+  placesNamedBy,
+  type ServiceHandle,
+} from '@hsmlab/protocol/local'
+import type { HsmSummary } from '../services.ts'
 
 export const refusal = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
 

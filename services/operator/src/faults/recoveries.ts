@@ -15,6 +15,7 @@ import type { mutex } from '@hsmlab/event-sourcing'
 import { type Clock, inTime, sleep } from '@hsmlab/ports'
 import {
   type ActiveFault,
+  type CallResult,
   HEAL_MILLIS_MAX,
   isFaultWith,
   LOCAL_ERROR,
@@ -23,7 +24,6 @@ import {
   placesNamedBy,
   printedName,
 } from '@hsmlab/protocol/local'
-import type { CallResult } from '../services.ts'
 
 /** `hsmId`: the HSM that does not run. */
 type RecoveryError = LocalError & Readonly<{ hsmId?: HsmId }>

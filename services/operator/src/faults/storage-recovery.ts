@@ -1,7 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmDescription } from '@hsmlab/protocol'
-import { type Fault, faultKind, type LogProblem, placesNamedBy } from '@hsmlab/protocol/local'
-import type { CallResult, HsmNodeHandle } from '../services.ts'
+import {
+  type CallResult,
+  type Fault,
+  faultKind,
+  type HsmNodeHandle,
+  type LogProblem,
+  placesNamedBy,
+} from '@hsmlab/protocol/local'
 import type { InjectionDeps } from './injection.ts'
 import { HSM_STOPPED, type Recovery } from './recoveries.ts'
 

@@ -2,13 +2,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Clock } from '@hsmlab/ports'
 import {
   type ActiveFault,
+  type CallResult,
   type ControlMethods,
   type EventSink,
   LOCAL_ERROR,
   type LocalError,
   type LocalHandlers,
 } from '@hsmlab/protocol/local'
-import type { CallResult } from '../services.ts'
 
 type Handlers = LocalHandlers<ControlMethods>
 type AnyHandler = (params: unknown, events: EventSink<unknown>) => CallResult<unknown>

@@ -1,6 +1,6 @@
 import { type Clock, inTime, sleep } from '@hsmlab/ports'
+import type { ProxyHandle } from '@hsmlab/protocol/local'
 import { callEach } from '../call-each.ts'
-import type { ProxyHandle } from '../services.ts'
 
 /** An HSM may stay unreachable for a reason other than a fault, such as a security group or a lost host. */
 export const RECONNECT_MILLIS_MAX = 3000

@@ -7,11 +7,15 @@
 
 import * as E from 'fp-ts/lib/Either.js'
 import { countText, type Fact, mutex } from '@hsmlab/event-sourcing'
-import { describeOpenFailure, type LogTrouble, mayPass } from '@hsmlab/event-store'
+import { describeOpenFailure, type LogTrouble, mayPass, readStore } from '@hsmlab/event-store'
 import { type HasClock, type HasLogger, inTime } from '@hsmlab/ports'
-import { HISTORY_ENTRIES_MAX, type LogProblem, OPERATOR_LOG } from '@hsmlab/protocol/local'
-import { readStore } from '../read-store.ts'
-import type { LogOwner } from '../services.ts'
+import {
+  HISTORY_ENTRIES_MAX,
+  LOG_EVENT_LIMITS,
+  type LogOwner,
+  type LogProblem,
+  OPERATOR_LOG,
+} from '@hsmlab/protocol/local'
 import { operatorEventText } from './event-text.ts'
 import type { OperatorEvent } from './events.ts'
 import { unobservedEnds } from './fault-records.ts'
@@ -209,7 +213,7 @@ export const storedJournal = (deps: JournalDeps): StoredJournal => {
         if (opened === undefined) return UNWRITTEN
         if (E.isLeft(opened))
           return E.left({ code: opened.left._tag, message: describeOpenFailure(opened.left, OPERATOR_LOG) })
-        const read = await readStore(log, opened.right.store, from, to, visit)
+        const read = await readStore(log, opened.right.store, from, to, visit, LOG_EVENT_LIMITS)
         return isFlushed || E.isLeft(read) ? read : UNWRITTEN
       },
       // No service decides by this log, so there is no live state to compare.

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HasClock, HasLogger, Metric, MetricSource } from '@hsmlab/ports'
-import { FIGURE_SECONDS } from '@hsmlab/protocol/local'
-import type { CloudWatchReader } from '../services.ts'
+import { type CloudWatchReader, FIGURE_SECONDS } from '@hsmlab/protocol/local'
 import { figureReader } from './figures.ts'
 
 const STEP_MICROS = FIGURE_SECONDS * 1e6

@@ -1,8 +1,9 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { dueWorkHandlers } from '@hsmlab/controller'
 import { virtualClock } from '@hsmlab/ports/memory'
+import type { ControllerHandle } from '@hsmlab/protocol/local'
 import { clockHandlers } from '../../src/clock/clock-handlers.ts'
-import { type ControllerHandle, dueWorkHandlers } from '../../src/index.ts'
 
 test('the time moves only after the controller has polled the HSMs', async (t) => {
   const steps: string[] = []

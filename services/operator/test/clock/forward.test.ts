@@ -1,9 +1,9 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { dueWorkHandlers } from '@hsmlab/controller'
 import type { DueWork } from '@hsmlab/ports'
 import { virtualClock } from '@hsmlab/ports/memory'
 import { forward } from '../../src/clock/forward.ts'
-import { dueWorkHandlers } from '../../src/index.ts'
 
 /** No time passes while the work is done. */
 const STILL = virtualClock()

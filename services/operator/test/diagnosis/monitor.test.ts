@@ -1,12 +1,12 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { answeringProbes, prober } from '@hsmlab/faults'
 import { sleep, subject } from '@hsmlab/ports'
 import { memoryBus, virtualClock } from '@hsmlab/ports/memory'
 import type { Refusal } from '@hsmlab/protocol/local'
 import { withCompositionHints } from '../../src/diagnosis/container-hints.ts'
 import { explainRefusals } from '../../src/diagnosis/explain-refusals.ts'
 import { type Observer, startMonitor } from '../../src/diagnosis/monitor.ts'
-import { answeringProbes, prober } from '../../src/diagnosis/probes.ts'
 
 const start = (isOneProcess = false) => {
   const clock = virtualClock()

@@ -15,12 +15,14 @@ import {
   type LocalHandlers,
   type LocalMethods,
   PROXY_METHODS,
+  refusalHandlers,
   REGION_METHODS,
   remoteApi,
   serveLocal,
   type ServiceApi,
+  type ServiceHandle,
 } from '@hsmlab/protocol/local'
-import { controlHandlers, refusalHandlers, type ServiceHandle, startChaos } from '../../src/index.ts'
+import { controlHandlers, startChaos } from '../../src/index.ts'
 
 export const CLUSTER = 'cluster-aaaaaaaaaaa' as ClusterId
 export const [ZONE_A, ZONE_B] = ['us-east-1a' as AvailabilityZone, 'us-east-1b' as AvailabilityZone]

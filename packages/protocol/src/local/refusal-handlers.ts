@@ -1,0 +1,22 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { EmptySearch } from './empty-searches.ts'
+import { type EarlierRefusals, mergedCauses } from './refusal-causes.ts'
+import type { LatestRefusals, RefusalMethods } from './refusals.ts'
+import type { ServiceApi } from './service-api.ts'
+
+const RESTARTED = 'A service was restarted, so its earlier refusals are unknown.'
+
+/** Lists the refusals of a service in this process. */
+export const refusalHandlers = (
+  { all, causes }: Omit<LatestRefusals, 'add'>,
+  earlier?: EarlierRefusals,
+  emptySearches: () => ReadonlyArray<EmptySearch> = () => [],
+): ServiceApi<RefusalMethods> => ({
+  refusals: async ({ withSearches }) =>
+    E.right({ refusals: all(), silent: [], ...(withSearches === true && { emptySearches: emptySearches() }) }),
+  refusalCauses: async ({ sinceMicros }) => {
+    if (sinceMicros === undefined || earlier === undefined) return E.right(causes())
+    const missing = earlier.startMicros > sinceMicros ? [RESTARTED] : []
+    return E.right({ ...mergedCauses([earlier.kept(), causes()]), missing })
+  },
+})
