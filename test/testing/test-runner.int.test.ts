@@ -225,7 +225,7 @@ test('.ci/run runs no test after a failed check, and all tests after a failed te
   const { status, text } = await ci()
   t.deepEqual([status, text.split('\n').at(-2), runs()], [1, '0 passed, 1 failed', ['ci', 'run check']])
   await write('bin/npm', npm('test'))
-  await write('tools/oldest-node/node_modules/oldest/bin/node', '#!/bin/sh\necho v26.0.0')
+  await write('tools/oldest-node/node_modules/oldest/bin/node', '#!/bin/sh\necho v26.14.0')
   t.deepEqual([(await ci()).status, runs().slice(4)], [1, ['test', 'test', 'run test:ci -- --tier rest,long']])
 })
 

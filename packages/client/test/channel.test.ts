@@ -44,7 +44,7 @@ test('a frame with one bit changed is dropped and counted', async (t) => {
 test('random frames on the bus do not affect calls', async (t) => {
   const cluster = scriptedCluster()
   await cluster.clock.advance(200)
-  const frames = await fc.sample(fc.uint8Array({ maxLength: 200 }), 200)
+  const frames = await fc.sample(fc.uint8Array({ maxLength: 200 }), { numRuns: 200 })
   for (const frame of frames) cluster.hsms[0]!.sendRaw(frame)
   await cluster.clock.advance(500)
   t.is(dropped(cluster), frames.length)

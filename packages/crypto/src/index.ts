@@ -1,5 +1,5 @@
 export { openBackup, persistentBackupKey, sealBackup } from './backup-key.ts'
-export { bytesToNumber, equalBytes, numberToBytes } from './bytes.ts'
+export { bytesToNumber, numberToBytes } from './bytes.ts'
 export { certificateCheckValue, checkValue } from './check-value.ts'
 
 export { type Curve, CURVES } from './curves.ts'

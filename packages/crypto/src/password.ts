@@ -1,4 +1,4 @@
-import { equalBytes } from './bytes.ts'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { Primitives } from './engine.ts'
 
 /**

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { fc, testProp } from '@fast-check/ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { Base64Codec, fromBase64, toBase64, utf8Bytes } from '../src/index.ts'
+import { Base64Codec, equalBytes, fromBase64, toBase64, utf8Bytes } from '../src/index.ts'
 
 /** RFC 4648 §10. */
 const VECTORS = [
@@ -60,6 +60,12 @@ test('missing or misplaced padding, and nonzero padding bits, are refused', (t) 
     t.false(Base64Codec.is('Zm9v'.repeat(100) + text))
     t.true(E.isLeft(Base64Codec.decode(text)))
   }
+})
+
+test('bytes are equal only if their lengths and all their values are', (t) => {
+  t.true(equalBytes(Uint8Array.of(1, 2), Uint8Array.of(1, 2)))
+  t.false(equalBytes(Uint8Array.of(1, 2), Uint8Array.of(1, 3)))
+  t.false(equalBytes(Uint8Array.of(1), Uint8Array.of(1, 0)))
 })
 
 test('a value that is not a string is refused', (t) => {

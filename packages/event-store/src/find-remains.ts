@@ -1,8 +1,9 @@
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { StoreFile } from '@hsmlab/ports'
 import { type Mark, markBytes, openMark } from './mark.ts'
 import type { LogContext } from './log-context.ts'
 import { isWellFormed, type LogRecord, macOf, positionOf, RECORD_OVERHEAD_BYTES } from './record.ts'
-import { DOMAIN, HASH_BYTES, sameBytes } from './seal.ts'
+import { DOMAIN, HASH_BYTES } from './seal.ts'
 import { openSnapshot, type Snapshot } from './snapshot.ts'
 import { recordVerifier } from './verify.ts'
 
@@ -59,7 +60,7 @@ export const createRemainsFinder = (context: LogContext): RemainsFinder => {
     if (!isWellFormed(value)) return false
     const revision = positionOf(value)
     const known = records.get(revision) ?? []
-    if (known.some((record) => sameBytes(record, value))) return true
+    if (known.some((record) => equalBytes(record, value))) return true
     if (recordVerifier(context, mac, { revision }).check(value) !== undefined) return false
     records.set(revision, [...known, value])
     return true
@@ -82,7 +83,7 @@ export const createRemainsFinder = (context: LogContext): RemainsFinder => {
       for (const at of suspects) {
         const header = bytes.subarray(at, at + RECORD_OVERHEAD_BYTES)
         const position = positionOf(header)
-        if (records.get(position)?.some((record) => sameBytes(macOf(record), macOf(header))) === true) continue
+        if (records.get(position)?.some((record) => equalBytes(macOf(record), macOf(header))) === true) continue
         if (searches++ < SEARCH.perFileMax && recordAt(at, lengthsUpTo(end - at)) !== undefined) continue
         const stated = lengthsAt(at).filter((length) => length > header.length && at + length <= end)
         altered.set(position, bytes.subarray(at, at + Math.max(header.length, ...stated)))
@@ -90,7 +91,7 @@ export const createRemainsFinder = (context: LogContext): RemainsFinder => {
       suspects = []
     }
     const snapshotAt = (at: number): number | undefined => {
-      if (!sameBytes(bytes.subarray(at + HASH_BYTES + 1, at + 2 * HASH_BYTES + 1), genesis)) return undefined
+      if (!equalBytes(bytes.subarray(at + HASH_BYTES + 1, at + 2 * HASH_BYTES + 1), genesis)) return undefined
       return lengthsAt(at).find((length) => {
         const snapshot = openSnapshot(seal, genesis, bytes.subarray(at, at + length))
         return snapshot !== undefined && snapshots.push(snapshot) > 0

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { StoreFailure, StoreOperation } from '@hsmlab/ports'
 import { HEAD_KEY, recordKey, snapshotKey } from './layout.ts'
 import { sealMark } from './mark.ts'
@@ -6,7 +7,7 @@ import { type LogOwner, contextOf } from './open-event-store.ts'
 import type { HasDisk } from './log-context.ts'
 import { hashRecord, type Head, type LogRecord, previousHashOf } from './record.ts'
 import type { SalvagedLog } from './salvage.ts'
-import { DOMAIN, type HasSha256, sameBytes } from './seal.ts'
+import { DOMAIN, type HasSha256 } from './seal.ts'
 import { sealSnapshot, type Snapshot } from './snapshot.ts'
 
 /** The intact records of a log at their old positions, and a snapshot that was taken after all the lost ones. */
@@ -27,7 +28,7 @@ export const gappedLog = (
   const snapshot = snapshots.find((each) => {
     const next = records[each.revision]
     const hash = next?.sound === true ? previousHashOf(next.record) : head.hash
-    return each.revision > lastLost && sameBytes(each.hash, hash) && isUsable(each)
+    return each.revision > lastLost && equalBytes(each.hash, hash) && isUsable(each)
   })
   const intact = new Map(records.flatMap((each) => (each.sound ? [[each.position, each.record] as const] : [])))
   return snapshot && { records: intact, snapshot, head }

@@ -1,10 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { KeyValueStore } from '@hsmlab/ports'
 import type { LogRolledBack } from './failure.ts'
 import type { LogContext } from './log-context.ts'
 import { type Mark, openMark } from './mark.ts'
 import type { Head } from './record.ts'
-import { DOMAIN, sameBytes } from './seal.ts'
+import { DOMAIN } from './seal.ts'
 import { headAt } from './walk.ts'
 
 /** The mark in the copy of the head file. A copy that is damaged, or that belongs to another log, proves nothing and counts as missing. */
@@ -31,5 +32,5 @@ export const compareWithHeadCopy = async (
   if (copy.revision > head.revision) return older
   const known = copy.revision === head.revision ? E.right(head) : await headAt(context, store, copy.revision)
   // An unreadable record before the newest snapshot is reported by the background check.
-  return E.isLeft(known) || sameBytes(known.right.hash, copy.hash) ? E.right(undefined) : older
+  return E.isLeft(known) || equalBytes(known.right.hash, copy.hash) ? E.right(undefined) : older
 }

@@ -17,6 +17,7 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { DiskReplacement, StoreFailure } from '@hsmlab/ports'
 import { mayPass } from './failure.ts'
 import { type Remains, createRemainsFinder, type RemainsFinder } from './find-remains.ts'
@@ -26,7 +27,7 @@ import type { Mark } from './mark.ts'
 import { type LogOwner, contextOf } from './open-event-store.ts'
 import type { HasDisk } from './log-context.ts'
 import { hashRecord, type LogRecord, payloadOf, previousHashOf } from './record.ts'
-import { type HasSha256, sameBytes } from './seal.ts'
+import { type HasSha256 } from './seal.ts'
 import type { Snapshot } from './snapshot.ts'
 import { readCell } from './verify-log.ts'
 
@@ -79,7 +80,7 @@ const followChainBackwards = (env: HasSha256, { records, altered }: Remains, len
   for (let position = length - 1; position >= 0; position--) {
     const candidates = records.get(position) ?? []
     const hash = next === undefined ? end?.hash : previousHashOf(next)
-    const chained: LogRecord | undefined = hash && candidates.find((each) => sameBytes(hashRecord(env, each), hash))
+    const chained: LogRecord | undefined = hash && candidates.find((each) => equalBytes(hashRecord(env, each), hash))
     next = chained ?? (next === undefined ? candidates.at(-1) : undefined)
     chain.push(
       next === undefined
@@ -119,7 +120,7 @@ export const salvageLog = async (env: SalvageEnv, owner: LogOwner): Promise<E.Ei
   )
   const atCopy = copy && records[copy.revision - 1]
   const hasDiverged =
-    copy !== undefined && atCopy?.sound === true && !sameBytes(hashRecord(env, atCopy.record), copy.hash)
+    copy !== undefined && atCopy?.sound === true && !equalBytes(hashRecord(env, atCopy.record), copy.hash)
   // The cell is written after each batch, so it is at most one batch behind the head.
   const isCellCurrent = cell !== undefined && cell.revision >= (head?.previousRevision ?? 0)
   return E.right({

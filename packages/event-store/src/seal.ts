@@ -1,5 +1,5 @@
 import type { Primitives } from '@hsmlab/crypto'
-import { invariant } from '@hsmlab/event-sourcing'
+import { equalBytes, invariant } from '@hsmlab/event-sourcing'
 
 /** SHA-256 is the only primitive that a log needs. */
 export type HasSha256 = Readonly<{ primitives: Pick<Primitives, 'sha256'> }>
@@ -9,12 +9,6 @@ const BLOCK_BYTES = 64
 
 /** Domain separation: the first byte of all hashed or sealed data, so that a record cannot pass as a snapshot, or a head as a cell. */
 export const DOMAIN = { genesis: 0, record: 1, snapshot: 2, head: 3, cell: 4 } as const
-
-export const sameBytes = (a: Uint8Array, b: Uint8Array): boolean => {
-  if (a.length !== b.length) return false
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false
-  return true
-}
 
 /** HMAC-SHA-256 of a hash. */
 export type Mac = (hash: Uint8Array) => Uint8Array
@@ -55,7 +49,7 @@ export const sealUnder = (env: HasSha256, macKey: Uint8Array): Seal => {
     open: (sealed, domain, bodyBytesMin) => {
       const body = sealed.subarray(HASH_BYTES)
       if (body.length < bodyBytesMin || body[0] !== domain) return 'malformed'
-      return sameBytes(tagOf(body), sealed.subarray(0, HASH_BYTES)) ? body : 'mac'
+      return equalBytes(tagOf(body), sealed.subarray(0, HASH_BYTES)) ? body : 'mac'
     },
   }
 }

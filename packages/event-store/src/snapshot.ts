@@ -1,6 +1,7 @@
+import { equalBytes } from '@hsmlab/event-sourcing'
 import { POSITION_BYTES, readPosition, revisionOfKey, writePosition } from './layout.ts'
 import type { Head } from './record.ts'
-import { DOMAIN, HASH_BYTES, type Seal, sameBytes } from './seal.ts'
+import { DOMAIN, HASH_BYTES, type Seal } from './seal.ts'
 
 /** The state after the first `revision` records, in the owner's encoding. A snapshot only speeds up a replay. */
 export type Snapshot = Head & Readonly<{ state: Uint8Array }>
@@ -23,7 +24,7 @@ export const sealSnapshot = (seal: Seal, genesis: Uint8Array, snapshot: Snapshot
 /** Returns `undefined` if the bytes are damaged or belong to another log. */
 export const openSnapshot = (seal: Seal, genesis: Uint8Array, sealed: Uint8Array): Snapshot | undefined => {
   const body = seal.open(sealed, DOMAIN.snapshot, STATE_AT)
-  if (typeof body === 'string' || !sameBytes(body.subarray(GENESIS_AT, REVISION_AT), genesis)) return undefined
+  if (typeof body === 'string' || !equalBytes(body.subarray(GENESIS_AT, REVISION_AT), genesis)) return undefined
   return {
     revision: readPosition(body, REVISION_AT),
     hash: body.slice(HASH_AT, STATE_AT),

@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { KeyValueStore, StoreFailure } from '@hsmlab/ports'
 import { AFTER_RECORDS, BEFORE_RECORDS, HEAD_KEY, recordsFrom } from './layout.ts'
-import { type Seal, sameBytes } from './seal.ts'
+import { type Seal } from './seal.ts'
 import { type Snapshot, intactSnapshot } from './snapshot.ts'
 
 /** The entries of a store other than its records. */
@@ -25,7 +26,7 @@ export const survey = async (
   const strays: Array<Uint8Array> = []
 
   const sort = (key: Uint8Array, value: Uint8Array): void => {
-    if (sameBytes(key, HEAD_KEY)) {
+    if (equalBytes(key, HEAD_KEY)) {
       sealedHead = value
       return
     }

@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { LogDamaged, LogDefect } from './failure.ts'
 import { type Head, hashRecord, isWellFormed, type LogRecord, macOf, positionOf, previousHashOf } from './record.ts'
-import { type HasSha256, type Mac, sameBytes } from './seal.ts'
+import { type HasSha256, type Mac } from './seal.ts'
 
 /** The position at which verification starts. Without a hash, the first record's previous hash is trusted, because its MAC covers it. */
 export type Start = Readonly<{ revision: number; hash?: Uint8Array }>
@@ -23,9 +24,9 @@ export const recordVerifier = (env: HasSha256, mac: Mac | undefined, start: Star
     check: (record) => {
       if (!isWellFormed(record)) return 'malformed'
       if (positionOf(record) !== revision) return 'chain'
-      if (hash !== undefined && !sameBytes(previousHashOf(record), hash)) return 'chain'
+      if (hash !== undefined && !equalBytes(previousHashOf(record), hash)) return 'chain'
       const next = hashRecord(env, record)
-      if (mac !== undefined && !sameBytes(macOf(record), mac(next))) return 'mac'
+      if (mac !== undefined && !equalBytes(macOf(record), mac(next))) return 'mac'
       hash = next
       revision += 1
       return undefined

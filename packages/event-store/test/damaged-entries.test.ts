@@ -4,7 +4,6 @@ import { memoryDisk } from '@hsmlab/ports/memory'
 import { HEAD_KEY, recordKey } from '../src/layout.ts'
 import { inspectLog } from '../src/open-event-store.ts'
 import { rollBackStore } from '../src/roll-back.ts'
-import { sameBytes } from '../src/seal.ts'
 import { env, left, open, primitives, reopen, right, textOf } from './fixture.ts'
 import { cellOf, diskWith, editStore, OWNER, removeRecords, storedValue } from './stored-logs.ts'
 
@@ -96,8 +95,4 @@ test('a rolled-back store equals an older copy, and opens with the head file of 
     right(await disk.nvram.write(await cellOf(await diskWith(remaining))))
     t.is((await reopen(disk)).durableHead().revision, remaining.length)
   }
-})
-
-test('a prefix of a hash does not equal the hash', (t) => {
-  t.false(sameBytes(Uint8Array.of(1), Uint8Array.of(1, 2)))
 })

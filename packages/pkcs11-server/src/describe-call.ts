@@ -38,8 +38,7 @@ const mechanismOf = (
 /** A flag is named with its value, as are the class and the id, by which programs search. Any other value may be a secret. */
 const attributeText = ({ type = 0, value }: Partial<Attribute>): string => {
   const name = nameOf(CKA, type)
-  if (type === CKA.CKA_ID && value instanceof Uint8Array)
-    return `${name}=${Array.from(value.subarray(0, ID_BYTES_MAX), (byte) => byte.toString(16).padStart(2, '0')).join('')}`
+  if (type === CKA.CKA_ID && value instanceof Uint8Array) return `${name}=${value.subarray(0, ID_BYTES_MAX).toHex()}`
   const known = attributeName(type)
   const decoded = known === undefined || value === undefined ? undefined : toKeyValue(known, value)
   return typeof decoded === 'boolean' || (known === 'CKA_CLASS' && typeof decoded === 'string')

@@ -1,5 +1,5 @@
 import ipaddr from 'ipaddr.js'
-import { Base64Codec } from '@hsmlab/event-sourcing'
+import { Base64Codec, dayNumber } from '@hsmlab/event-sourcing'
 
 /** A type of condition value, such as a date, and its parser. */
 export type ValueKind<A> = Readonly<{
@@ -25,20 +25,6 @@ export const BINARY: ValueKind<string> = {
   read: (text) => (Base64Codec.is(text) ? text : undefined),
 }
 
-const MONTH_DAYS = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
-
-const isLeapYear = (year: number): boolean => year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0)
-
-/** Days from 1970-01-01 to a date of the Gregorian calendar. Returns `undefined` for an invalid date, such as February 30. */
-const dayNumber = (year: number, month: number, dayOfMonth: number): number | undefined => {
-  const last = month === 2 && isLeapYear(year) ? 29 : MONTH_DAYS[month - 1]
-  if (last === undefined || dayOfMonth < 1 || dayOfMonth > last) return undefined
-  const fromMarch = month > 2 ? year : year - 1
-  const leapDays = Math.floor(fromMarch / 4) - Math.floor(fromMarch / 100) + Math.floor(fromMarch / 400)
-  const dayOfYear = Math.floor((153 * ((month + 9) % 12) + 2) / 5) + dayOfMonth - 1
-  return fromMarch * 365 + leapDays + dayOfYear - 719_468
-}
-
 const EPOCH = /^\d{1,12}$/
 /** The formats of the W3C note "Date and Time Formats". A time requires a time zone. Four digits alone are a year. */
 const DATE =
@@ -50,8 +36,8 @@ export const MOMENT: ValueKind<number> = {
   read: (text) => {
     const found = DATE.exec(text)
     if (found === null) return EPOCH.test(text) ? Number(text) : undefined
-    const [, year = '', month = '1', day = '1', hours = '0', minutes = '0', seconds = '0', sign, ...offset] = found
-    const days = dayNumber(Number(year), Number(month), Number(day))
+    const [, year = '', month = '01', day = '01', hours = '0', minutes = '0', seconds = '0', sign, ...offset] = found
+    const days = dayNumber(`${year}-${month}-${day}`)
     if (days === undefined) return undefined
     const [offsetHours = '0', offsetMinutes = '0'] = offset
     const east = (sign === '-' ? -60 : 60) * (Number(offsetHours) * 60 + Number(offsetMinutes))

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { Base64Codec, fromBase64, joinBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { isEqual } from './bytes.ts'
+import { Base64Codec, equalBytes, fromBase64, joinBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Sha256 } from './merkle-tree.ts'
 
 /** A text and its signatures, in the format of C2SP's "Note" (signed-note). */
@@ -84,7 +83,7 @@ export const isSignedBy = (
   key: NoteKey,
 ): boolean => {
   const id = keyIdOf(sha256, key)
-  const own = signatures.filter(({ name, bytes }) => name === key.name && isEqual(bytes.slice(0, KEY_ID_SIZE), id))
+  const own = signatures.filter(({ name, bytes }) => name === key.name && equalBytes(bytes.slice(0, KEY_ID_SIZE), id))
   const isGood = ({ bytes }: NoteSignature): boolean => verify(key.publicKey, utf8Bytes(text), bytes.slice(KEY_ID_SIZE))
   return own.length > 0 && own.every(isGood)
 }

@@ -1,4 +1,4 @@
-import { isEqual } from './bytes.ts'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import { nodeHash, type Sha256 } from './merkle-tree.ts'
 
 const half = (value: number): number => Math.floor(value / 2)
@@ -33,7 +33,7 @@ export const isIncluded = (
     place = half(place)
     last = half(last)
   }
-  return last === 0 && isEqual(hash, root)
+  return last === 0 && equalBytes(hash, root)
 }
 
 const isPowerOfTwo = (value: number): boolean => Number.isInteger(Math.log2(value))
@@ -46,7 +46,7 @@ export const isConsistent = (
   proof: ReadonlyArray<Uint8Array>,
 ): boolean => {
   if (older.size > newer.size) return false
-  if (older.size === newer.size) return proof.length === 0 && isEqual(older.root, newer.root)
+  if (older.size === newer.size) return proof.length === 0 && equalBytes(older.root, newer.root)
   if (older.size === 0) return proof.length === 0
   const [first, ...others] = isPowerOfTwo(older.size) ? [older.root, ...proof] : proof
   if (first === undefined) return false
@@ -73,5 +73,5 @@ export const isConsistent = (
     place = half(place)
     last = half(last)
   }
-  return last === 0 && isEqual(olderHash, older.root) && isEqual(newerHash, newer.root)
+  return last === 0 && equalBytes(olderHash, older.root) && equalBytes(newerHash, newer.root)
 }

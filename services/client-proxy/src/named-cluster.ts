@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { chooseCluster, type ClusterChoice, ClusterIdCodec, type ClusterNames, clustersAt } from '@hsmlab/domain'
-import { fromBase64, type Base64 } from '@hsmlab/event-sourcing'
+import { unlessThrown } from '@hsmlab/event-sourcing'
 import type { ClientTool, HasCryptoEngine } from '@hsmlab/ports'
 import { pemBlocks } from '@hsmlab/user-files'
 import { hsmInServerName, isSimulated } from './configured-addresses.ts'
@@ -11,11 +11,11 @@ const FINGERPRINT_SIZE = 16
 
 /** The beginning of each certificate's SHA-256, in hexadecimal. The jar computes the same (Settings.java). */
 export const fingerprintsOf = ({ engine }: HasCryptoEngine, pem: string): ReadonlyArray<string> =>
-  pemBlocks(pem).map(({ base64 }) =>
-    [...engine.sha256(fromBase64(base64 as Base64)).subarray(0, FINGERPRINT_SIZE)]
-      .map((byte) => byte.toString(16).padStart(2, '0'))
-      .join(''),
-  )
+  pemBlocks(pem).map(({ base64 }) => {
+    // A damaged certificate gets a fingerprint that matches no cluster.
+    const der = unlessThrown(() => Uint8Array.fromBase64(base64)) ?? new Uint8Array()
+    return engine.sha256(der).subarray(0, FINGERPRINT_SIZE).toHex()
+  })
 
 /** The clusters whose customer CA has one of the fingerprints. */
 export const clustersOfCa = (

@@ -1,16 +1,20 @@
 import { createHash } from 'node:crypto'
-import { crc32 } from 'node:zlib'
+import { crc32, crc32c } from 'node:zlib'
 import type { IHasher } from 'hash-wasm'
 import type { ChecksumKind, RunningChecksum, StartChecksum } from '@hsmlab/ports'
 import { plain } from '../openssl/bytes.ts'
 
-/** Castagnoli's polynomial (RFC 3720 §B.4), and that of NVM Express ("NVM Command Set Specification" §5.2.1.3.4), reversed. */
-const [CRC32C_POLYNOMIAL, CRC64NVME_POLYNOMIAL] = [0x82f63b78, '9a6c9329ac4bc9b5']
+// @types/node lacks this function.
+declare module 'node:zlib' {
+  function crc32c(bytes: Uint8Array, value?: number): number
+}
+
+/** The polynomial of "NVM Command Set Specification" §5.2.1.3.4, reversed. */
+const CRC64NVME_POLYNOMIAL = '9a6c9329ac4bc9b5'
 
 const OPENSSL_NAMES = { SHA1: 'sha1', SHA256: 'sha256', SHA512: 'sha512', MD5: 'md5' } as const
 const hashers = () => import('./wasm-hashers.ts')
 const HASHERS = {
-  CRC32C: async () => (await hashers()).createCRC32(CRC32C_POLYNOMIAL),
   CRC64NVME: async () => (await hashers()).createCRC64(CRC64NVME_POLYNOMIAL),
   XXHASH64: async () => (await hashers()).createXXHash64(),
   XXHASH3: async () => (await hashers()).createXXHash3(),
@@ -23,11 +27,11 @@ const viaOpenssl = (name: string): RunningChecksum => {
   return { update: (part) => void running.update(part), digest: () => plain(running.digest()), drop: () => undefined }
 }
 
-const viaZlib = (): RunningChecksum => {
+const viaZlib = (crc: typeof crc32c): RunningChecksum => {
   let value = 0
   return {
     update: (part) => {
-      value = crc32(part, value)
+      value = crc(part, value)
     },
     digest: () => Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value),
     drop: () => undefined,
@@ -60,7 +64,8 @@ export const nodeChecksums = (): StartChecksum => {
   }
 
   return (kind) => {
-    if (kind === 'CRC32') return viaZlib()
+    if (kind === 'CRC32') return viaZlib(crc32)
+    if (kind === 'CRC32C') return viaZlib(crc32c)
     if (!isHasherKind(kind)) return viaOpenssl(OPENSSL_NAMES[kind])
     const found = spare.get(kind)?.pop()
     return found === undefined ? HASHERS[kind]().then((created) => viaHasher(kind, created)) : viaHasher(kind, found)

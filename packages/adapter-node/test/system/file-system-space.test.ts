@@ -1,5 +1,3 @@
-import { statfsSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import test from 'ava'
 import { fileSystemSpace, spaceFromCounts } from '../../src/system/file-system-space.ts'
 
@@ -7,15 +5,10 @@ const SHARED_FOLDER = { bsize: 2 ** 20, blocks: 1000, bavail: 10, files: 50, ffr
 
 test('blocks are counted in units of frsize', (t) => {
   const expected = { freeBytes: 40_960, totalBytes: 4_096_000, freeInodes: 5, totalInodes: 50 }
-  t.deepEqual(spaceFromCounts({ ...SHARED_FOLDER, frsize: 4096 }, tmpdir()), expected)
-})
-
-test('without frsize, a large bsize on Linux is replaced by the unit that stat reports', (t) => {
-  const unit = process.platform === 'linux' ? statfsSync('/').bsize : SHARED_FOLDER.bsize
-  t.is(spaceFromCounts(SHARED_FOLDER, '/').freeBytes, 10 * unit)
+  t.deepEqual(spaceFromCounts({ ...SHARED_FOLDER, frsize: 4096 }), expected)
 })
 
 test('values that a file system does not report are missing, and not zero', (t) => {
-  t.deepEqual(spaceFromCounts({ bsize: 4096, blocks: 0, bavail: 0, files: 0, ffree: 0 }, tmpdir()), {})
+  t.deepEqual(spaceFromCounts({ bsize: 4096, frsize: 4096, blocks: 0, bavail: 0, files: 0, ffree: 0 }), {})
   t.deepEqual(fileSystemSpace('/no such folder'), {})
 })

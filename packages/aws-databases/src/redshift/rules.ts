@@ -1,4 +1,5 @@
-import { isoTime, refuse } from '@hsmlab/aws-front'
+import { refuse } from '@hsmlab/aws-front'
+import { isoTime } from '@hsmlab/event-sourcing'
 import type { ServiceRules } from '../service-rules.ts'
 
 const NOT_FOUND = 404

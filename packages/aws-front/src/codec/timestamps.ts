@@ -1,3 +1,4 @@
+import { isoTime } from '@hsmlab/event-sourcing'
 import type { Micros } from '../service-model.ts'
 
 /** `unixTimestamp`: seconds; `iso8601`: `2026-11-24T06:00:00Z`; `rfc822`: `Tue, 24 Nov 2026 06:00:00 GMT`. */
@@ -6,10 +7,6 @@ export type TimestampFormat = 'unixTimestamp' | 'iso8601' | 'rfc822'
 const secondsOf = (micros: Micros): number => Math.round(micros / 1000) / 1000
 
 /* oxlint-disable no-restricted-globals -- Only the calendar is used, never the clock. */
-const dateOf = (micros: Micros): Date => new Date(Math.floor(micros / 1000))
-
-/** `2026-11-24T06:00:00.000Z`. Pure packages use this in place of `Date`, which could also read the clock. */
-export const isoTime = (micros: Micros): string => dateOf(micros).toISOString()
 
 export const writeTimestamp = (micros: Micros, format: TimestampFormat): string | number => {
   switch (format) {
@@ -18,7 +15,7 @@ export const writeTimestamp = (micros: Micros, format: TimestampFormat): string 
     case 'iso8601':
       return isoTime(micros).replace('.000Z', 'Z')
     case 'rfc822':
-      return dateOf(micros).toUTCString()
+      return new Date(Math.floor(micros / 1000)).toUTCString()
   }
 }
 

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Primitives } from '@hsmlab/crypto'
-import { type FileState, type NamedFile, sameBytes, stateAfter } from '@hsmlab/event-store'
+import { type FileState, type NamedFile, stateAfter } from '@hsmlab/event-store'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { HasByteFiles, HasChecksums } from '@hsmlab/ports'
 import { ownDataKey } from '../encryption/data-keys.ts'
 import type { Seal } from '../state/events.ts'
@@ -46,7 +47,7 @@ const check = async (env: Env, piece: Piece): Promise<FileState> => {
     if (E.isLeft(bytes)) return stateAfter(bytes.left)
     sum.update(bytes.right)
   }
-  return sameBytes(sum.digest(), tail.right.subarray(1)) ? 'sound' : 'damaged'
+  return equalBytes(sum.digest(), tail.right.subarray(1)) ? 'sound' : 'damaged'
 }
 
 /** The files of all versions of all objects, and of the parts of uploads. */

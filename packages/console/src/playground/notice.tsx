@@ -39,7 +39,7 @@ export const Notice = ({
       <details>
         <summary>Get hsmlab</summary>
         <p>
-          It is open source (Apache-2.0), and needs Node 26 or newer. Get a clone of its repository, and follow the
+          It is open source (Apache-2.0), and needs Node 26.14 or newer. Get a clone of its repository, and follow the
           first lines of the README. Once it is installed, this starts a cluster:
         </p>
         <Command text={UP} />

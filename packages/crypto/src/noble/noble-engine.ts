@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { bitLength, bytesToNumber, equalBytes } from '../bytes.ts'
+import { equalBytes } from '@hsmlab/event-sourcing'
+import { bitLength, bytesToNumber } from '../bytes.ts'
 import type { CryptoEngine, RsaKeyPair } from '../engine.ts'
 import type { CryptoBackend } from '../processor/backend.ts'
 import { cryptoEngine } from '../processor/crypto-engine.ts'

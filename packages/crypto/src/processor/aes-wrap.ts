@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { MechanismParameter } from '@hsmlab/pkcs11'
-import { equalBytes } from '../bytes.ts'
 import type { CryptoResult } from '../engine.ts'
 import type { AesKey, Direction } from './backend.ts'
 import { padded, unpadded } from './pkcs7.ts'

@@ -1,6 +1,7 @@
 import { ghash } from '@noble/ciphers/_polyval.js'
 import { concatBytes } from '@noble/hashes/utils.js'
-import { equalBytes, xorBytes } from '../bytes.ts'
+import { equalBytes } from '@hsmlab/event-sourcing'
+import { xorBytes } from '../bytes.ts'
 import type { AesKey } from './backend.ts'
 
 const BLOCK = 16

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { MechanismParameter, Rejection } from '@hsmlab/pkcs11'
-import { equalBytes } from '../bytes.ts'
 import type { CryptoResult } from '../engine.ts'
 import { hashOfMechanism, hashOfMgf } from '../hashes.ts'
 import type { MechanismFacts } from '../mechanisms.ts'

@@ -1,6 +1,5 @@
 import * as t from 'io-ts'
-import { equalBytes } from '@hsmlab/crypto'
-import { type Base64, canonicalJson, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { type Base64, canonicalJson, equalBytes, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CertificateRecord } from '../certificate/certificate-record.ts'
 import type { Username } from '../identifiers.ts'
 import { KeyRecord, type VersionVector, type Shares, Tombstone } from '../key/key-record.ts'

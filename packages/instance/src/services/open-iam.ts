@@ -11,7 +11,7 @@ import type { Service } from './service.ts'
 
 const KEY_BYTES = 16
 
-const hex = (random: Random): string => Buffer.from(random.bytes(KEY_BYTES)).toString('hex')
+const hex = (random: Random): string => random.bytes(KEY_BYTES).toHex()
 
 /** Generates a new access key at each start, so it needs no storage. */
 export const drawOwnKey = (random: Random): InternalAccessKey => ({

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClientResult } from '@hsmlab/client'
 import { lengthRange } from '@hsmlab/crypto'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { Mechanism } from '@hsmlab/pkcs11'
 import { type CallResult, type Reply, whenDone } from '../call-result.ts'
 import { EMPTY, fit, type Output, type Room } from '../output.ts'
@@ -24,12 +25,10 @@ export type CipherCall = (mechanism: Mechanism, input: Uint8Array) => ClientResu
 const createResultCache = () => {
   let kept: Uint8Array | undefined
   let of: Uint8Array | undefined
-  const isSame = (input: Uint8Array): boolean =>
-    of?.length === input.length && input.every((byte, i) => byte === of?.[i])
 
   return {
     hand: (input: Uint8Array, room: Room, make: () => Reply<Uint8Array>): Reply<Output> => {
-      if (kept !== undefined && isSame(input)) return E.right(fit(kept, room))
+      if (kept !== undefined && of !== undefined && equalBytes(input, of)) return E.right(fit(kept, room))
       return whenDone(make(), (created): CallResult<Output> => {
         if (E.isLeft(created)) return created
         const output = fit(created.right, room)

@@ -1,4 +1,5 @@
 import type { Rejection } from '@hsmlab/pkcs11'
+import { byteReader } from '@hsmlab/protocol'
 import { UNAVAILABLE } from '../attribute.ts'
 import { EMPTY } from '../output.ts'
 import { type Dialect, UP_TO_0_24 } from './dialect.ts'
@@ -36,80 +37,50 @@ export interface WireReader {
 }
 
 export const createWireReader = (): WireReader => {
-  let source = EMPTY
-  let view = new DataView(source.buffer)
-  let at = 0
-  let end = 0
-  let failed = false
+  const { reset, u8, u32, raw, remaining, failed, finished } = byteReader(EMPTY)
+  let isMalformed = false
   let refusal: Rejection | undefined
   let wide: bigint[] | undefined
   let dialect = UP_TO_0_24
 
-  const take = (count: number): number => {
-    if (count > end - at) {
-      failed ||= refusal === undefined
-      at = end
-      return -1
-    }
-    at += count
-    return at - count
-  }
-
-  const reader: WireReader = {
+  return {
     reset: (bytes, from, to, nextDialect) => {
-      if (bytes !== source) view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-      source = bytes
-      at = from
-      end = to
-      failed = false
+      reset(bytes, from, to)
+      isMalformed = false
       refusal = undefined
       wide = undefined
       dialect = nextDialect
     },
     dialect: () => dialect,
-    u8: () => {
-      const from = take(1)
-      return from < 0 ? 0 : view.getUint8(from)
-    },
-    u32: () => {
-      const from = take(4)
-      return from < 0 ? 0 : view.getUint32(from)
-    },
+    u8,
+    u32,
     u64: () => {
-      const from = take(8)
-      if (from < 0) return 0
-      const high = view.getUint32(from)
-      const low = view.getUint32(from + 4)
-      if (high === 0) return low
-      if (high > SAFE_HIGH_MAX && (wide ??= []).length < WIDE_NUMBERS_MAX) wide.push(view.getBigUint64(from))
+      const high = u32()
+      const low = u32()
+      if (high === 0 || failed()) return low
+      if (high > SAFE_HIGH_MAX && (wide ??= []).length < WIDE_NUMBERS_MAX)
+        wide.push((BigInt(high) << 32n) | BigInt(low))
       return high === 0xffff_ffff && low === 0xffff_ffff ? UNAVAILABLE : high * 0x1_0000_0000 + low
     },
     wideNumbers: () => wide,
-    raw: (count) => {
-      const from = take(count)
-      return from < 0 ? EMPTY : source.subarray(from, from + count)
-    },
+    raw,
     string: () => {
-      const length = reader.u32()
-      return length === NULL_LENGTH ? undefined : reader.raw(length)
+      const length = u32()
+      return length === NULL_LENGTH ? undefined : raw(length)
     },
-    skip: (expected) => {
-      const from = take(expected.length)
-      if (from < 0) return false
-      for (let i = 0; i < expected.length; i++) if (source[from + i] !== expected[i]) return false
-      return true
-    },
+    skip: (expected) => expected.every((byte) => u8() === byte) && !failed(),
     malformed: () => {
-      failed = true
-      at = end
+      isMalformed = true
+      raw(remaining())
     },
     refuse: (why) => {
+      // Reading past the end counts only before the first refusal.
+      isMalformed ||= refusal === undefined && failed()
       refusal ??= why
-      at = end
+      raw(remaining())
     },
     refusal: () => refusal,
-    failed: () => failed || refusal !== undefined,
-    finished: () => !failed && at === end,
+    failed: () => isMalformed || failed() || refusal !== undefined,
+    finished: () => !isMalformed && (refusal !== undefined || finished()),
   }
-  return reader
 }

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/crypto'
 import {
   bucketOf,
   equalBuckets,
@@ -10,6 +9,7 @@ import {
   leafOf,
 } from '@hsmlab/domain/hsm'
 import type { ClusterId, HsmId, KeyHandle } from '@hsmlab/domain'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import {
   decodeDigest,
   decodeFetched,

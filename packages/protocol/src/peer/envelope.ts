@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/crypto'
 import type { ClusterId, HsmId } from '@hsmlab/domain'
 import type { Hmac } from '@hsmlab/domain/hsm'
-import { type Tagged, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { equalBytes, type Tagged, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { byteReader, byteWriter } from '../session/bytes.ts'
 
 /** The largest message between peers: below NATS' default `max_payload` of 1 MiB. */

@@ -62,6 +62,8 @@ export const byteWriter = (capacity = 256): ByteWriter => {
  * once, at its end.
  */
 export type ByteReader = Readonly<{
+  /** Starts again on a range of other bytes, which saves the allocation of a reader. */
+  reset: (source: Uint8Array, from: number, to: number) => void
   u8: () => number
   u32: () => number
   u64: () => number
@@ -73,20 +75,29 @@ export type ByteReader = Readonly<{
   failed: () => boolean
 }>
 
-export const byteReader = (source: Uint8Array): ByteReader => {
-  const view = new DataView(source.buffer, source.byteOffset, source.byteLength)
+export const byteReader = (first: Uint8Array): ByteReader => {
+  let source = first
+  let end = source.length
+  let view = new DataView(source.buffer, source.byteOffset, source.byteLength)
   let at = 0
   let failed = false
   const take = (count: number): number => {
-    if (count > source.length - at) {
+    if (count > end - at) {
       failed = true
-      at = source.length
+      at = end
       return -1
     }
     at += count
     return at - count
   }
   const reader: ByteReader = {
+    reset: (bytes, from, to) => {
+      if (bytes !== source) view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+      source = bytes
+      at = from
+      end = to
+      failed = false
+    },
     u8: () => {
       const from = take(1)
       return from < 0 ? 0 : view.getUint8(from)
@@ -107,8 +118,8 @@ export const byteReader = (source: Uint8Array): ByteReader => {
       return from < 0 ? new Uint8Array(0) : source.subarray(from, from + count)
     },
     bytes: () => reader.raw(reader.u32()),
-    remaining: () => source.length - at,
-    finished: () => !failed && at === source.length,
+    remaining: () => end - at,
+    finished: () => !failed && at === end,
     failed: () => failed,
   }
   return reader

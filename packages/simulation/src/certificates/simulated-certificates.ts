@@ -2,13 +2,14 @@ import { ed25519 } from '@noble/curves/ed25519.js'
 import { p256 } from '@noble/curves/nist.js'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { type CryptoEngine, equalBytes } from '@hsmlab/crypto'
+import { type CryptoEngine } from '@hsmlab/crypto'
 import {
   type Base64,
   Base64Codec,
   canonicalJson,
   DAY_MICROS,
   decodeJson,
+  equalBytes,
   fromBase64,
   toBase64,
   unlessThrown,

@@ -2,15 +2,9 @@ import { p256 } from '@noble/curves/nist.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import * as E from 'fp-ts/lib/Either.js'
 import { concatBytes } from '@noble/hashes/utils.js'
-import {
-  type AesGcm,
-  type CryptoBackend,
-  type CryptoEngine,
-  cryptoEngine,
-  equalBytes,
-  SIGNATURE_INVALID,
-} from '@hsmlab/crypto'
+import { type AesGcm, type CryptoBackend, type CryptoEngine, cryptoEngine, SIGNATURE_INVALID } from '@hsmlab/crypto'
 import { nobleBackend } from '@hsmlab/crypto/noble'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import type { Random } from '@hsmlab/ports'
 import { checksum, checksumNumber, masked, maskInto, room } from './checksum.ts'
 import { publicPoint } from './public-point.ts'

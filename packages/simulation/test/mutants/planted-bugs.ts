@@ -217,7 +217,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     mutant: {
       name: 'no-mac-check',
       module: `${EVENT_STORE}/verify.ts`,
-      search: 'if (mac !== undefined && !sameBytes(macOf(record), mac(next)))',
+      search: 'if (mac !== undefined && !equalBytes(macOf(record), mac(next)))',
       replacement: 'if (false)',
     },
   },

@@ -1,7 +1,6 @@
 import {
   type CryptoEngine,
   encodeKeyMaterial,
-  equalBytes,
   type KeyMaterial,
   openMaskedObject,
   sealMaskedObject,
@@ -23,7 +22,15 @@ import {
   type Tombstone,
 } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Stamp, Username } from '@hsmlab/domain'
-import { type Base64, canonicalJson, fromBase64, invariant, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import {
+  type Base64,
+  canonicalJson,
+  equalBytes,
+  fromBase64,
+  invariant,
+  toBase64,
+  utf8Bytes,
+} from '@hsmlab/event-sourcing'
 import type { Random } from '@hsmlab/ports'
 import { type Sealer, sealerUnder } from './sealer.ts'
 

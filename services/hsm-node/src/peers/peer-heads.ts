@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { equalBytes } from '@hsmlab/crypto'
 import type { HsmId } from '@hsmlab/domain'
-import { fromBase64 } from '@hsmlab/event-sourcing'
+import { equalBytes, fromBase64 } from '@hsmlab/event-sourcing'
 import { type Bus, subject } from '@hsmlab/ports'
 import {
   decodeLogRun,

@@ -39,7 +39,7 @@ export const loginCodes = (clock: Clock, random: Random): LoginCodes => {
   }
   return {
     issue: (isRemote) => {
-      const code = Array.from(random.bytes(CODE_BYTES), (byte) => byte.toString(16).padStart(2, '0')).join('')
+      const code = random.bytes(CODE_BYTES).toHex()
       codes.set(code, { isRemote, atMillis: clock.monotonicMillis() })
       const [oldest = ''] = codes.keys()
       if (codes.size > CODES_MAX) codes.delete(oldest)

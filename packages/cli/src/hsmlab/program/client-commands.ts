@@ -5,7 +5,7 @@ import type { Context } from './context.ts'
 const NOTE = `
 The folder has what AWS's packages install: cloudhsm-cli and the configure tools in bin, the PKCS#11 library,
 the OpenSSL engine and the OpenSSL provider in lib, the JCE provider in java, settings in etc. It can be copied
-into an image. Its commands need Node 26 there, or only /bin/sh after --with-node.
+into an image. Its commands need Node 26.14 there, or only /bin/sh after --with-node.
 In /opt/cloudhsm, of this system or of an image, OpenSSL gets links to its engine and provider.
 Files that you add or change stay, also with --remove.
 On Windows the default folder needs an administrator's prompt, and its settings are in %ProgramData%\\Amazon\\CloudHSM.

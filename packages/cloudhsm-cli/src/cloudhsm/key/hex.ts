@@ -1,7 +1,7 @@
 import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 
 /** `0x` and two digits for each byte. `0x` alone means no bytes. */
-export const hexText = (bytes: Base64): string => `0x${Buffer.from(fromBase64(bytes)).toString('hex')}`
+export const hexText = (bytes: Base64): string => `0x${fromBase64(bytes).toHex()}`
 
 /**
  * Reads `0x…` as bytes. Colons and spaces between bytes are allowed, because OpenSSL prints them. `undefined`: the text
@@ -9,7 +9,7 @@ export const hexText = (bytes: Base64): string => `0x${Buffer.from(fromBase64(by
  */
 export const hexBytes = (text: string): Base64 | undefined =>
   /^0x(?:[0-9a-f]{2}(?:[: ]?[0-9a-f]{2})*)?$/i.test(text.trim())
-    ? toBase64(Buffer.from(text.trim().slice(2).replaceAll(/[: ]/g, ''), 'hex'))
+    ? toBase64(Uint8Array.fromHex(text.trim().slice(2).replaceAll(/[: ]/g, '')))
     : undefined
 
 /** Reads a decimal number of any size as big-endian bytes without leading zeros. `undefined`: the text is not a decimal number. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import { CKM, CKZ, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
-import { equalBytes } from '../../bytes.ts'
 import type { CryptoEngine, KeyMaterial } from '../../engine.ts'
 import { HASHES, type HashName } from '../../hashes.ts'
 import { bytes, type Check, mechanismWithHash, hashOf, opened, type Verdict, verifies } from './check.ts'

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import { CKD, CKM } from '@hsmlab/pkcs11'
-import { bytesToNumber, equalBytes, withoutLeadingZeros } from '../../bytes.ts'
+import { bytesToNumber, withoutLeadingZeros } from '../../bytes.ts'
 import { CURVES } from '../../curves.ts'
 import { CURVE_NAMES } from '../../der/ec-params.ts'
 import type { CurveName } from '../../engine.ts'

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { equalBytes } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
-import { equalBytes, withoutLeadingZeros } from '../../bytes.ts'
+import { withoutLeadingZeros } from '../../bytes.ts'
 import { CURVES } from '../../curves.ts'
 import { DER, readAll, unsignedOf } from '../../der/der.ts'
 import { CURVE_NAMES } from '../../der/ec-params.ts'
