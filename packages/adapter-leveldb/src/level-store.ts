@@ -27,18 +27,14 @@ const iterate = async (
   { from, to, reverse = false, limit = -1 }: KeyRange,
   visit: (entries: ReadonlyArray<StoreEntry>) => boolean | void,
 ): Promise<void> => {
-  const iterator = database.iterator({ gte: from, lt: to, reverse, limit, highWaterMarkBytes: RUN_BYTES_MAX })
-  try {
-    let next = iterator.nextv(RUN_LENGTH_MAX)
-    for (let run = await next; run.length > 0; run = await next) {
-      next = iterator.nextv(RUN_LENGTH_MAX)
-      if (visit(run.map(entryOf)) === false) {
-        await next
-        return
-      }
+  await using iterator = database.iterator({ gte: from, lt: to, reverse, limit, highWaterMarkBytes: RUN_BYTES_MAX })
+  let next = iterator.nextv(RUN_LENGTH_MAX)
+  for (let run = await next; run.length > 0; run = await next) {
+    next = iterator.nextv(RUN_LENGTH_MAX)
+    if (visit(run.map(entryOf)) === false) {
+      await next
+      return
     }
-  } finally {
-    await iterator.close()
   }
 }
 

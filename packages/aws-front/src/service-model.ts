@@ -130,10 +130,5 @@ type NamedMember = readonly [name: string, member: Member]
 const entries = new WeakMap<Shape, ReadonlyArray<NamedMember>>()
 
 /** The members of a structure with their names. The result is cached, because every call needs it. */
-export const membersOf = (shape: Shape): ReadonlyArray<NamedMember> => {
-  const known = entries.get(shape)
-  if (known !== undefined) return known
-  const found = Object.entries(shape.members ?? {})
-  entries.set(shape, found)
-  return found
-}
+export const membersOf = (shape: Shape): ReadonlyArray<NamedMember> =>
+  entries.getOrInsertComputed(shape, () => Object.entries(shape.members ?? {}))

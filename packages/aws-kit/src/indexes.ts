@@ -17,9 +17,7 @@ export const scopeOf = ({ account, region }: Readonly<{ account: string; region:
 
 const addToIndexes = (entries: ReadonlyArray<IndexEntry>): void => {
   for (const [index, group, id, sortKey = id] of entries) {
-    const ids = index.get(group) ?? sortedMap()
-    ids.set(sortKey, id)
-    index.set(group, ids)
+    index.getOrInsertComputed(group, () => sortedMap()).set(sortKey, id)
   }
 }
 

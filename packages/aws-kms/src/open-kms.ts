@@ -44,13 +44,8 @@ export const open = async (env: KmsEnv, log: Kms['log']): Opening<RunningKms> =>
   const making = new Map<string, Promise<Outcome<void>>>()
 
   /** Concurrent calls for the same alias share one key creation. */
-  const together = (name: string, make: () => Promise<Outcome<void>>): Promise<Outcome<void>> => {
-    const before = making.get(name)
-    if (before !== undefined) return before
-    const created = make().finally(() => making.delete(name))
-    making.set(name, created)
-    return created
-  }
+  const together = (name: string, make: () => Promise<Outcome<void>>): Promise<Outcome<void>> =>
+    making.getOrInsertComputed(name, () => make().finally(() => making.delete(name)))
   const makeAtFirstUse = async (accountRegion: AccountRegion, name: string): Promise<Outcome<void>> => {
     const place = `${accountRegion.account} ${accountRegion.region} ${name}`
     if (isManagedAlias(name)) return together(place, () => makeManagedKey(kms, accountRegion, name))

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { mkdtemp, realpath, rm } from 'node:fs/promises'
+import { mkdtempDisposable, realpath } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
@@ -95,14 +95,12 @@ export const benchRunning = async (
   if (instance === undefined) {
     return E.left({ code: NOT_RUNNING, message: `Nothing runs on ${options.dataDirectory}.` })
   }
-  const folder = await mkdtemp(join(tmpdir(), 'hsmlab-bench-'))
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'hsmlab-bench-'))
   try {
-    return E.right(await measure(options, instance.pkcs11Socket, folder, say))
+    return E.right(await measure(options, instance.pkcs11Socket, folder.path, say))
   } catch (error) {
     if (options.signal.aborted) return E.left({ code: 'Interrupted', message: 'The benchmark was interrupted.' })
     if (error instanceof BenchFailure) return E.left({ code: 'BenchFailed', message: error.message })
     throw error
-  } finally {
-    await rm(folder, { recursive: true, force: true })
   }
 }

@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rm } from 'node:fs/promises'
+import { mkdir, mkdtempDisposable } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
@@ -63,13 +63,11 @@ const measure = async (options: BenchOptions, folder: string, say: Say): Promise
 
 /** Benchmarks new instances in a temporary folder. */
 export const bench = async (options: BenchOptions, say: Say): Promise<E.Either<LocalError, Figures>> => {
-  const folder = await mkdtemp(join(tmpdir(), 'hsmlab-bench-'))
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'hsmlab-bench-'))
   try {
-    return E.right(await measure(options, folder, say))
+    return E.right(await measure(options, folder.path, say))
   } catch (error) {
     if (error instanceof BenchFailure) return E.left({ code: 'BenchFailed', message: error.message })
     throw error
-  } finally {
-    await rm(folder, { recursive: true, force: true })
   }
 }

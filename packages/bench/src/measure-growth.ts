@@ -13,7 +13,7 @@ export const measureGrowth = async (
   sessionKeys: number,
   rounds: number,
 ): Promise<HistoryGrowth> => {
-  const instance = await startInstance(data)
+  await using instance = await startInstance(data)
   const early = new Date().toISOString()
   const millisAfter = async (count: number): Promise<ReadonlyArray<readonly [command: string, millis: number]>> => {
     await load.churn(instance, count)
@@ -37,15 +37,11 @@ export const measureGrowth = async (
     }
     return results
   }
-  try {
-    const [short, long] = [await millisAfter(sessionKeys), await millisAfter((GROWTH - 1) * sessionKeys)]
-    const commands = short.map(([command, millis], index) => ({
-      command,
-      millis,
-      largeMillis: long[index]?.[1] ?? NaN,
-    }))
-    return { sessionKeys, largeSessionKeys: GROWTH * sessionKeys, commands }
-  } finally {
-    await instance.stop()
-  }
+  const [short, long] = [await millisAfter(sessionKeys), await millisAfter((GROWTH - 1) * sessionKeys)]
+  const commands = short.map(([command, millis], index) => ({
+    command,
+    millis,
+    largeMillis: long[index]?.[1] ?? NaN,
+  }))
+  return { sessionKeys, largeSessionKeys: GROWTH * sessionKeys, commands }
 }

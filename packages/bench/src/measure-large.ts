@@ -53,28 +53,24 @@ export const measureLargeCluster = async (
   module: string | undefined,
   { rounds, millis }: Readonly<{ rounds: number; millis: number }>,
 ): Promise<LargeCluster> => {
-  const instance = await startInstance(folder, ['--hsm-quota', QUOTA])
-  try {
-    const grown = await withControl(instance.data, async (control) => {
-      let lastMillis = Number.NaN
-      for (let count = ZONES.length; count < HSMS; count += 1) lastMillis = await addHsm(instance, control, count)
-      return E.right(lastMillis)
-    })
-    const addMillis = got('HSMs', grown)
-    const target = { ...instance, ...(module !== undefined && { module }) }
-    await load.makeKeys(target)
-    const sign = (length: number): Promise<Load> => load.run(target, 'ecdsa', 'threads', 8, length)
-    await warmUp(async (step) => (await sign(step)).perSecond, NEW_INSTANCE_CALLS)
-    const loads: Load[] = []
-    for (let round = 0; round < rounds; round += 1) loads.push(await sign(millis))
-    return {
-      hsms: HSMS,
-      addMillis,
-      signaturesPerSecond: median(loads.map(({ perSecond }) => perSecond)),
-      ...sumSetbacks(loads),
-      residentBytes: await instance.residentBytes(),
-    }
-  } finally {
-    await instance.stop()
+  await using instance = await startInstance(folder, ['--hsm-quota', QUOTA])
+  const grown = await withControl(instance.data, async (control) => {
+    let lastMillis = Number.NaN
+    for (let count = ZONES.length; count < HSMS; count += 1) lastMillis = await addHsm(instance, control, count)
+    return E.right(lastMillis)
+  })
+  const addMillis = got('HSMs', grown)
+  const target = { ...instance, ...(module !== undefined && { module }) }
+  await load.makeKeys(target)
+  const sign = (length: number): Promise<Load> => load.run(target, 'ecdsa', 'threads', 8, length)
+  await warmUp(async (step) => (await sign(step)).perSecond, NEW_INSTANCE_CALLS)
+  const loads: Load[] = []
+  for (let round = 0; round < rounds; round += 1) loads.push(await sign(millis))
+  return {
+    hsms: HSMS,
+    addMillis,
+    signaturesPerSecond: median(loads.map(({ perSecond }) => perSecond)),
+    ...sumSetbacks(loads),
+    residentBytes: await instance.residentBytes(),
   }
 }

@@ -16,20 +16,16 @@ import { HSMLAB, startInstance } from './targets.ts'
 
 /** Creates a stopped instance in `folder`. Returns a function that opens the log of one of its HSMs. */
 const hsmLogIn = async (folder: string): Promise<() => Promise<EventStore>> => {
-  const instance = await startInstance(folder)
-  try {
-    const paths = instancePaths(folder)
-    const storage = levelStorage(paths.hsmsIn((await readdir(paths.hsms))[0] ?? ''))
-    const log = (await storage.list()).find(HsmIdCodec.is)
-    if (log === undefined) throw new BenchFailure('the instance has no HSM')
-    const key = await withControl(folder, ({ call }) => call('logKey', { log }))
-    if (E.isLeft(key)) throw new BenchFailure(key.left.message)
-    const env = { disk: storage.home(log).disk, primitives: opensslEngine() }
-    const owner = { macKey: fromBase64(key.right.macKey), identity: log, create: false }
-    return async () => got('opening a log', await openEventStore(env, owner))
-  } finally {
-    await instance.stop()
-  }
+  await using _instance = await startInstance(folder)
+  const paths = instancePaths(folder)
+  const storage = levelStorage(paths.hsmsIn((await readdir(paths.hsms))[0] ?? ''))
+  const log = (await storage.list()).find(HsmIdCodec.is)
+  if (log === undefined) throw new BenchFailure('the instance has no HSM')
+  const key = await withControl(folder, ({ call }) => call('logKey', { log }))
+  if (E.isLeft(key)) throw new BenchFailure(key.left.message)
+  const env = { disk: storage.home(log).disk, primitives: opensslEngine() }
+  const owner = { macKey: fromBase64(key.right.macKey), identity: log, create: false }
+  return async () => got('opening a log', await openEventStore(env, owner))
 }
 
 const timed = async (

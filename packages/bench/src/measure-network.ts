@@ -50,17 +50,13 @@ export const measureNetwork = async (
   rounds: Readonly<{ rounds: number; millis: number }>,
 ): Promise<NetworkCost> => {
   const port = await freePort()
-  const instance = await startInstance(join(folder, 'data'), ['--listen', `${HOST}:${port}`])
-  try {
-    const env = { HSMLAB_DATA: await remoteFolder(join(folder, 'client'), instance.data, port) }
-    const socket = { module, pin: instance.pin, socket: instance.socket }
-    const network = { module, pin: instance.pin, env }
-    await load.makeKeys(socket)
-    for (const target of [socket, network]) {
-      await warmUp(async (step) => (await load.run(target, 'ecdsa', 'threads', 1, step)).perSecond, WARM_UP_CALLS)
-    }
-    return await compareWays(load, { socket, network }, rounds)
-  } finally {
-    await instance.stop()
+  await using instance = await startInstance(join(folder, 'data'), ['--listen', `${HOST}:${port}`])
+  const env = { HSMLAB_DATA: await remoteFolder(join(folder, 'client'), instance.data, port) }
+  const socket = { module, pin: instance.pin, socket: instance.socket }
+  const network = { module, pin: instance.pin, env }
+  await load.makeKeys(socket)
+  for (const target of [socket, network]) {
+    await warmUp(async (step) => (await load.run(target, 'ecdsa', 'threads', 1, step)).perSecond, WARM_UP_CALLS)
   }
+  return await compareWays(load, { socket, network }, rounds)
 }

@@ -32,7 +32,8 @@ export type BenchInstance = Target &
     /** Resident memory in bytes. */
     residentBytes: () => Promise<number>
     stop: () => Promise<void>
-  }>
+  }> &
+  AsyncDisposable
 
 /** Starts an instance on `data`. `readyMillis` counts from the start of its process. */
 export const startInstance = async (
@@ -62,6 +63,7 @@ export const startInstance = async (
       return Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1] ?? Number.NaN) * 1024
     },
     stop: () => stopServer(child),
+    [Symbol.asyncDispose]: () => stopServer(child),
   }
 }
 

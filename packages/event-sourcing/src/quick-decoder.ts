@@ -103,7 +103,6 @@ const decoders = new WeakMap<t.Any, (value: unknown) => E.Either<t.Errors, unkno
 
 /** `quickDecoder` with a cache, for a codec that is known only at the call site. */
 export const decodeQuickly = <A>(codec: t.Type<A, unknown>, value: unknown): E.Either<t.Errors, A> => {
-  const decode = decoders.get(codec) ?? quickDecoder(codec)
-  decoders.set(codec, decode)
+  const decode = decoders.getOrInsertComputed(codec, () => quickDecoder(codec))
   return decode(value) as E.Either<t.Errors, A>
 }

@@ -23,13 +23,10 @@ export const reachableSubjects = (): ReachableSubjects => {
       reachable = new Set(hsms.flatMap(({ hsmId, eniIp }) => [hsmId, eniIp]))
       verdicts = new Map()
     },
-    isReachable: (to) => {
-      const known = verdicts.get(to)
-      if (known !== undefined) return known
-      const hsm = hsmAt(to)
-      const verdict = hsm === undefined || reachable.has(hsm)
-      verdicts.set(to, verdict)
-      return verdict
-    },
+    isReachable: (to) =>
+      verdicts.getOrInsertComputed(to, () => {
+        const hsm = hsmAt(to)
+        return hsm === undefined || reachable.has(hsm)
+      }),
   }
 }

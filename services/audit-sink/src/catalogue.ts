@@ -100,8 +100,7 @@ export const auditCatalogue = (known: ReadonlyArray<KnownShelf> = []): AuditCata
       if (first === undefined || last === undefined) return
       const { clusterId, hsmId } = event
       const stream = emptyStream(clusterId, hsmId, first.record.timeMicros)
-      const shelf = shelves.get(hsmId) ?? { stream, runs: [], kept: [] }
-      shelves.set(hsmId, shelf)
+      const shelf = shelves.getOrInsertComputed(hsmId, () => ({ stream, runs: [], kept: [] }))
       const from = first.record.sequence
       const to = last.record.sequence + 1
       const textBytes = textBytesOf(event.audit)

@@ -114,8 +114,7 @@ export const programAdmission =
     const atStart = ({ address, isReachable, mtls }: GreetedHsm): HsmAtStart => {
       if (mtls?.level !== 'cluster') return { address, isReachable, mtlsLevel: 'none', certificate: 'trusted' }
       const key = JSON.stringify(mtls.anchors)
-      const certificate = statuses.get(key) ?? statusOf(env, certificates, mtls.anchors)
-      statuses.set(key, certificate)
+      const certificate = statuses.getOrInsertComputed(key, () => statusOf(env, certificates, mtls.anchors))
       return { address, isReachable, mtlsLevel: 'cluster', certificate }
     }
     const needsAddress = addresses.length > 0 && !isResumed && strictness.isChecked()

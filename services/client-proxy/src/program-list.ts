@@ -125,9 +125,7 @@ export const programList = (clock: Clock): ProgramList => {
     for (const [key, { processes, leftAt }] of rows)
       if (processes.size === 0 && (rows.size > ROWS_MAX || !isRecent(leftAt))) rows.delete(key)
     const key = `${client} ${name}`
-    const row = rows.get(key) ?? newRow(name, client)
-    rows.set(key, row)
-    return row
+    return rows.getOrInsertComputed(key, () => newRow(name, client))
   }
 
   const countFailure = (name: Kind, { row, username }: Process, { code }: FailedCall): void => {

@@ -59,14 +59,11 @@ export const sightings = (clock: Clock, pollMillis: number, nowMicros = clock.wa
   /** The start of the current period of uninterrupted replies from hsm-nodes. */
   let hearingSince = startedAt
   const kept = new Map<HsmId, HsmObservation>()
-  const keptOf = (hsmId: HsmId): HsmObservation => {
-    const known = kept.get(hsmId)
-    if (known !== undefined) return known
-    const heardAt = clock.monotonicMillis()
-    const fresh: HsmObservation = { description: undefined, membershipVersion: undefined, heardAt, troubles: 0 }
-    kept.set(hsmId, fresh)
-    return fresh
-  }
+  const keptOf = (hsmId: HsmId): HsmObservation =>
+    kept.getOrInsertComputed(hsmId, () => {
+      const heardAt = clock.monotonicMillis()
+      return { description: undefined, membershipVersion: undefined, heardAt, troubles: 0 }
+    })
   return {
     hinder: (hsmId, why) => {
       const entry = keptOf(hsmId)

@@ -122,16 +122,13 @@ export const localUsers = (folder = '/proc', owner = process.geteuid?.()): Local
     return { kind: 'unknown' }
   }
 
-  return (connection) => {
-    const user =
-      known.get(connection) ??
+  return (connection) =>
+    known.getOrInsertComputed(connection, () =>
       lookUp(connection).catch((cause: unknown): LocalUser => {
         known.delete(connection)
         return { kind: 'failed', why: systemErrorMessage(cause) }
-      })
-    known.set(connection, user)
-    return user
-  }
+      }),
+    )
 }
 
 /** The lookup for the listeners of this system. */

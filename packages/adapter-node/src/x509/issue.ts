@@ -44,14 +44,11 @@ const toName = (parts: DistinguishedName | Name): Name =>
 /** Exporting and parsing a key takes a millisecond or more, and a certificate needs its keys three times. */
 const spkis = new WeakMap<KeyObject, SubjectPublicKeyInfo>()
 
-const spkiOf = (key: KeyObject): SubjectPublicKeyInfo => {
-  const known = spkis.get(key)
-  if (known !== undefined) return known
-  const publicKey = key.type === 'private' ? createPublicKey(key) : key
-  const spki = AsnConvert.parse(publicKey.export({ type: 'spki', format: 'der' }), SubjectPublicKeyInfo)
-  spkis.set(key, spki)
-  return spki
-}
+const spkiOf = (key: KeyObject): SubjectPublicKeyInfo =>
+  spkis.getOrInsertComputed(key, () => {
+    const publicKey = key.type === 'private' ? createPublicKey(key) : key
+    return AsnConvert.parse(publicKey.export({ type: 'spki', format: 'der' }), SubjectPublicKeyInfo)
+  })
 
 /** RFC 5280 §4.2.1.2, method 1. */
 const keyIdentifier = (key: KeyObject): Buffer =>

@@ -117,11 +117,7 @@ const follow = (
 /** Reads beyond the cut, because the order to remove an HSM must not be missed if its zeroization was read. */
 const followController = async ({ sources }: Logs) => {
   const devices = new Map<string, Device>()
-  const deviceOf = (hsmId: string): Device => {
-    const device = devices.get(hsmId) ?? {}
-    devices.set(hsmId, device)
-    return device
-  }
+  const deviceOf = (hsmId: string): Device => devices.getOrInsert(hsmId, {})
   const actions: Action[] = []
   const broken: BrokenLog[] = []
   // The key index reports an unreachable controller.

@@ -44,10 +44,7 @@ const namesOfKey = (whole: WholeKey): KeyNames => {
 /** Thousands of session keys have the same few details, so equal ones are stored once. */
 const actionsOnKeys = (index: KeyIndex, keys: ReadonlyArray<WholeKey>): ReadonlyArray<Action> => {
   const texts = new Map<string, string>()
-  const share = (text: string): string => {
-    if (!texts.has(text)) texts.set(text, text)
-    return texts.get(text) ?? text
-  }
+  const share = (text: string): string => texts.getOrInsert(text, text)
   return keys.flatMap(({ hsm }) => hsmKeyActions(index, hsm, share))
 }
 

@@ -45,9 +45,8 @@ const actionsOf = (changes: ReadonlyArray<AccountChange>): ReadonlyArray<Action>
     .toSorted((a, b) => a.atMicros - b.atMicros)
     .flatMap((change) => {
       const { clusterId, maskingKeyId, accounts, backupId } = change
-      const known = byCluster.get(clusterId) ?? new Map(originals.get(maskingKeyId))
-      byCluster.set(clusterId, known)
-      if (!originals.has(maskingKeyId)) originals.set(maskingKeyId, known)
+      const known = byCluster.getOrInsertComputed(clusterId, () => new Map(originals.get(maskingKeyId)))
+      originals.getOrInsert(maskingKeyId, known)
       const actions = backupId === undefined ? [] : undoneBy(change, known)
       if (backupId !== undefined) for (const username of known.keys()) known.set(username, 'deleted')
       for (const [username, account] of accounts) known.set(username, account)

@@ -154,8 +154,7 @@ export const eventReader = async (
 
   const pacedLog = (source: LogSource, broken: BrokenLog[]): PacedLog<MergedItem> => {
     const { log } = source
-    const cursor = cursors.get(log) ?? openCursor(log)
-    cursors.set(log, cursor)
+    const cursor = cursors.getOrInsertComputed(log, () => openCursor(log))
     const [lines, isOnMachine] = [EVENT_LINES.get(logKindOf(log)), hasMachineTime(log)]
     const inRegion = (at: number): number => (isOnMachine ? momentAtMachineTime(overview.moves, at).regionMicros : at)
     const hidesSteps = hidesRoutine(filter) && !(isOfHsms(log) && filter.logs?.includes(log))

@@ -26,8 +26,7 @@ export const listedEvent = (
   const keys = new Map(names.apply(entry).map((key) => [key, names.named(key, clusterId)]))
   const keyText = (key: KeyId): string => {
     if (key === SESSION_KEYS) return event.type === 'KeyUsed' ? 'session keys' : ''
-    const named = keys.get(key) ?? names.named(key, clusterId)
-    keys.set(key, named)
+    const named = keys.getOrInsertComputed(key, () => names.named(key, clusterId))
     return namedKeyText(named)
   }
   const plain = describe(event, { keyText, inRegion, at, by, replaced: entry.sightings?.[0]?.replaced })

@@ -193,9 +193,7 @@ const unwrapsIn = (index: KeyIndex, factsOf: (material: Material) => MaterialFac
     const { exports } = factsOf(material)
     // If the value is recognized as that of a wrapped key, that key has these exports itself.
     const isTraced = (exports.find(({ under }) => under !== undefined)?.atMicros ?? Infinity) < made.atMicros
-    const list = unwraps.get(wrapping) ?? []
-    unwraps.set(wrapping, list)
-    list.push({
+    unwraps.getOrInsert(wrapping, []).push({
       ...recordRefOf(made),
       isExposed: (isTraced ? [key] : material).some(wasExposed),
       exports: isTraced ? [] : exports,
@@ -211,11 +209,8 @@ export const hsmKeyFactsIn = (
 ): ((key: HsmKey, hasHsms: boolean) => HsmKeyFacts | undefined) => {
   const relatives = Map.groupBy(index.hsmKeys, ({ identity }) => identity)
   const byMaterial = new Map<Material, MaterialFacts>()
-  const factsOf = (material: Material): MaterialFacts => {
-    const facts = byMaterial.get(material) ?? materialFacts(material, uses)
-    byMaterial.set(material, facts)
-    return facts
-  }
+  const factsOf = (material: Material): MaterialFacts =>
+    byMaterial.getOrInsertComputed(material, () => materialFacts(material, uses))
   const unwraps = unwrapsIn(index, factsOf)
   const ofOrigins = originExports(
     index,

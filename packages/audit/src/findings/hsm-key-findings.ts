@@ -130,11 +130,7 @@ export const unsafeWrapsIn = (facts: Facts, keyManagers: RuleContext['keyManager
   }
   // Keys with the same value share their list of exports.
   const known = new Map<HsmKeyFacts['exports'], ReadonlyArray<UnsafeWrap>>()
-  return ({ exports }) => {
-    const unsafe = known.get(exports) ?? exports.flatMap(ifUnsafe)
-    known.set(exports, unsafe)
-    return unsafe
-  }
+  return ({ exports }) => known.getOrInsertComputed(exports, () => exports.flatMap(ifUnsafe))
 }
 
 const exported = (cluster: ClusterFacts, key: HsmKeyFacts, unsafe: ReadonlyArray<UnsafeWrap>): Finding => {
@@ -190,9 +186,7 @@ const extractionPaths = (
     const opening = trusted.mutable.CKA_WRAP ? openingOf(context, trusted) : undefined
     if (opening === undefined) continue
     for (const user of isPublic(trusted) ? [''] : [trusted.owner, ...sharedWith(trusted)]) {
-      const own = paths.get(user) ?? []
-      paths.set(user, own)
-      own.push({ trusted, opening })
+      paths.getOrInsert(user, []).push({ trusted, opening })
     }
   }
   return paths

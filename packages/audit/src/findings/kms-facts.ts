@@ -205,8 +205,7 @@ export const kmsFactsIn = async (
   return {
     kmsKeys: [...keys.values()].map(({ history, calls, dependants }) => {
       const { key, aliases } = history
-      const policy = policies.get(key.policy) ?? policyOf(key)
-      policies.set(key.policy, policy)
+      const policy = policies.getOrInsertComputed(key.policy, () => policyOf(key))
       const access = strangerAccess(key, key.manager === 'CUSTOMER' ? policy : [], aliases, machineMicros)
       return { ...keyFacts(history, index, calls, dependants), strangerAccess: access }
     }),

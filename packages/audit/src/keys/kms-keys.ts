@@ -72,9 +72,7 @@ export const kmsKeysIn = async ({ sources }: Logs, end?: Moment): Promise<KmsKey
       if (E.isLeft(fact) || fact.right.at > (end?.regionMicros ?? Infinity)) return false
       const { at: atMicros, event, call } = fact.right
       const add = (arn: string, keyEvent: KmsKeyStep['event']): void => {
-        const own = steps.get(arn) ?? []
-        steps.set(arn, own)
-        own.push({ atMicros, reference: referenceTo(KMS.name, position), call, event: keyEvent })
+        steps.getOrInsert(arn, []).push({ atMicros, reference: referenceTo(KMS.name, position), call, event: keyEvent })
       }
       const lost = lostAlias(state, event)
       if (lost !== undefined) add(...lost)

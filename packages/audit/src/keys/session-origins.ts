@@ -42,11 +42,8 @@ const findTransfers = ({ hsmKeys, hsmKey, materialOf }: KeyIndex): ReadonlyArray
 /** A report asks for the transfers of one index five times. */
 const knownTransfers = new WeakMap<KeyIndex['materialOf'], ReadonlyArray<Transfer>>()
 
-const transfersIn = (index: KeyIndex): ReadonlyArray<Transfer> => {
-  const transfers = knownTransfers.get(index.materialOf) ?? findTransfers(index)
-  knownTransfers.set(index.materialOf, transfers)
-  return transfers
-}
+const transfersIn = (index: KeyIndex): ReadonlyArray<Transfer> =>
+  knownTransfers.getOrInsertComputed(index.materialOf, () => findTransfers(index))
 
 /** Returns a function that gives the wraps from which a value may have been unwrapped. It gives each wrap only once over all calls. */
 export const originFinder = (index: KeyIndex): ((material: Material) => ReadonlyArray<Transfer>) => {

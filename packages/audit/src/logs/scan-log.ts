@@ -33,8 +33,7 @@ export type LogLengths = ReadonlyMap<string, number>
 export const withBookmarks = (logs: Logs, bookmarks: Bookmarks, checkpoints: ReadonlyArray<LogLengths>): Logs => {
   for (const log of bookmarks.keys()) if (!checkpoints.some((each) => each.has(log))) bookmarks.delete(log)
   const marked = (source: LogSource): LogSource => {
-    const byScan = bookmarks.get(source.log) ?? new Map<unknown, never>()
-    bookmarks.set(source.log, byScan)
+    const byScan = bookmarks.getOrInsertComputed(source.log, () => new Map<unknown, never>())
     return { ...source, bookmarks: { byScan, lengths: checkpoints.flatMap((each) => each.get(source.log) ?? []) } }
   }
   return { ...logs, sources: logs.sources.map(marked) }

@@ -44,9 +44,7 @@ const attributedOfHsm = (records: ReadonlyArray<AuditRecord>): ReadonlyArray<Att
 export const attributedRecords = (chained: ReadonlyArray<ChainedAuditRecord>): ReadonlyArray<AttributedRecord> => {
   const logs = new Map<HsmId, AuditRecord[]>()
   for (const { record } of chained) {
-    const log = logs.get(record.hsmId) ?? []
-    logs.set(record.hsmId, log)
-    log.push(record)
+    logs.getOrInsert(record.hsmId, []).push(record)
   }
   const ordered = [...logs.values()].map((log) => log.sort((a, b) => a.sequence - b.sequence))
   return ordered.flatMap(attributedOfHsm).sort((a, b) => a.record.timeMicros - b.record.timeMicros)

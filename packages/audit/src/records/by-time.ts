@@ -5,9 +5,7 @@ import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 export const byTime = (records: ReadonlyArray<ChainedAuditRecord>): ReadonlyArray<ChainedAuditRecord> => {
   const streams = new Map<HsmId, ChainedAuditRecord[]>()
   for (const chained of records) {
-    const stream = streams.get(chained.record.hsmId) ?? []
-    streams.set(chained.record.hsmId, stream)
-    stream.push(chained)
+    streams.getOrInsert(chained.record.hsmId, []).push(chained)
   }
   const waiting = [...streams.values()].map((stream) => ({ stream, next: 0 }))
   return records.flatMap(() => {

@@ -32,8 +32,7 @@ export const packRecords = (records: ReadonlyArray<AttributedRecord>): Iterable<
       record[name] = 0
     }
     const text = JSON.stringify([record, by, about])
-    const template = byText.get(text) ?? { record, by, about }
-    byText.set(text, template)
+    const template = byText.getOrInsertComputed(text, () => ({ record, by, about }))
     templates.push(template)
   }
   return { [Symbol.iterator]: () => unpack(templates, numbers) }

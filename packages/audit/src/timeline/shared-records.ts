@@ -12,9 +12,7 @@ export const shareRecords = (): ShareRecord => {
   return (record) => {
     // The MAC covers all other fields.
     const name = `${record.handle} ${record.mac}`
-    const shared = known.get(name) ?? { ...record, sealed: NOTHING, mac: NOTHING }
-    known.set(name, shared)
-    return shared
+    return known.getOrInsertComputed(name, () => ({ ...record, sealed: NOTHING, mac: NOTHING }))
   }
 }
 

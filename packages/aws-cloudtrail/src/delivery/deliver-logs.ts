@@ -49,11 +49,10 @@ const collect = async (
       if (!selects(record)) continue
       const { awsRegion: region, userIdentity } = record
       const at = readTimestamp(record.eventTime) ?? 0
-      const draft = drafts.get(region) ?? { lines: [], position, oldestAt: at, newestAt: at }
+      const draft = drafts.getOrInsertComputed(region, () => ({ lines: [], position, oldestAt: at, newestAt: at }))
       draft.lines.push(line)
       draft.oldestAt = Math.min(draft.oldestAt, at)
       draft.newestAt = Math.max(draft.newestAt, at)
-      drafts.set(region, draft)
       size += line.length
       first ??= position
       isOwn &&= userIdentity['invokedBy'] === CLOUDTRAIL && userIdentity['type'] === 'AWSService'

@@ -64,9 +64,7 @@ const hiddenBy = new WeakMap<object, SecretMembers>()
 const hiddenIn = ({ rows }: Service, operation: string): SecretMembers => {
   const hides = rows[operation]?.hides
   if (hides === undefined) return NOTHING
-  const known = hiddenBy.get(hides) ?? new Set(hides)
-  hiddenBy.set(hides, known)
-  return known
+  return hiddenBy.getOrInsertComputed(hides, () => new Set(hides))
 }
 
 /**

@@ -40,9 +40,7 @@ const holdAll = (history: History, gauges: Iterable<Gauge>, at: number, times: n
   const metrics = new Map<string, Readonly<{ id: SeriesId; values: Array<[number, number]> }>>()
   for (const { of, value } of gauges) {
     for (const id of of) {
-      const known = metrics.get(keyOf(id)) ?? { id, values: [] }
-      known.values.push([value, 1])
-      metrics.set(keyOf(id), known)
+      metrics.getOrInsertComputed(keyOf(id), () => ({ id, values: [] })).values.push([value, 1])
     }
   }
   for (const { id, values } of metrics.values())

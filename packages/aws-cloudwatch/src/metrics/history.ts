@@ -51,9 +51,7 @@ export const samplesIn = (all: ReadonlyArray<Series>, { from, to, period }: Rang
       for (let done = countBefore(from); done < countBefore(to);) {
         const start = from + Math.floor((at + done * step - from) / period) * period
         const until = countBefore(Math.min(start + period, to))
-        const known = periods.get(start) ?? []
-        known.push(repeatSamples(samples, until - done))
-        periods.set(start, known)
+        periods.getOrInsert(start, []).push(repeatSamples(samples, until - done))
         done = until
       }
     }

@@ -16,8 +16,7 @@ const readForm = (text: string): Form => {
   for (const [name, value] of readQuery(text.split('&', PARAMETERS_MAX).join('&'))) {
     let place = root
     for (const part of name.split('.', DEPTH_MAX)) {
-      const next = place.below.get(part) ?? { below: new Map() }
-      place.below.set(part, next)
+      const next = place.below.getOrInsertComputed(part, () => ({ below: new Map() }))
       place = next
     }
     place.text = value

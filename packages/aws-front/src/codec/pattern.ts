@@ -10,10 +10,4 @@ const compile = (pattern: string): RegExp => {
   }
 }
 
-export const patternOf = (pattern: string): RegExp => {
-  const known = compiled.get(pattern)
-  if (known !== undefined) return known
-  const created = compile(pattern)
-  compiled.set(pattern, created)
-  return created
-}
+export const patternOf = (pattern: string): RegExp => compiled.getOrInsertComputed(pattern, compile)

@@ -96,8 +96,7 @@ const placesOf = (model: Model, shape: Shape): ReadonlyArray<XmlMember> =>
 const known = new WeakMap<Shape, ReadonlyArray<XmlMember>>()
 
 const readStructure = (reading: Reading, shape: Shape, element: Element): Json => {
-  const places = known.get(shape) ?? placesOf(reading.model, shape)
-  known.set(shape, places)
+  const places = known.getOrInsertComputed(shape, () => placesOf(reading.model, shape))
   const children = childrenOf(reading, element, (name) => places.some(({ wireName }) => wireName === name))
   const read: Record<string, Json | undefined> = {}
   for (const { name, member, wireName, each } of places) {

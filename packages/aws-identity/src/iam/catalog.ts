@@ -31,8 +31,7 @@ type Scopes = ReadonlyMap<string, ReadonlyMap<string, Entity>>
 const scopesOf = (entities: ReadonlyArray<Entity>): Scopes => {
   const scopes = new Map<string, Map<string, Entity>>()
   for (const entity of entities) {
-    const scope = scopes.get(scopeKeyOf(entity)) ?? new Map<string, Entity>()
-    scopes.set(scopeKeyOf(entity), scope.set(entity.name.toLowerCase(), entity))
+    scopes.getOrInsert(scopeKeyOf(entity), new Map()).set(entity.name.toLowerCase(), entity)
   }
   return scopes
 }

@@ -36,13 +36,8 @@ const managedSource = ({ kind, name: holder }: Entity, reference: string): Polic
 export const directoryOf = (catalogNow: () => Catalog, secrets: SealedSecrets): Directory => {
   const known = new WeakMap<PolicyText, Policy>()
   /** A document that can no longer be parsed denies everything, because it may have contained a Deny. */
-  const read = (written: PolicyText): Policy => {
-    const before = known.get(written)
-    if (before !== undefined) return before
-    const policy = E.getOrElse(() => UNREADABLE)(readDocument(PolicyCodec, written.document))
-    known.set(written, policy)
-    return policy
-  }
+  const read = (written: PolicyText): Policy =>
+    known.getOrInsertComputed(written, () => E.getOrElse(() => UNREADABLE)(readDocument(PolicyCodec, written.document)))
   /** A missing policy, for example after a log repair, allows nothing. */
   const inForce = (policy: Entity | undefined): Policy => {
     const version = policy?.versions.find(({ number }) => number === policy.defaultVersion)

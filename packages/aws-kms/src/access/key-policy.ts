@@ -25,12 +25,9 @@ export const defaultPolicy = (account: string, region: string): string =>
 /** Cache of parsed policies. A changed key is a new object, so an entry never becomes stale. */
 const policies = new WeakMap<object, ResourcePolicy>()
 
-export const policyOf = (key: Pick<KmsKey, 'policy'>): ResourcePolicy => {
-  const known = policies.get(key)
-  if (known !== undefined) return known
-  const read = readDocument(KeyPolicyCodec, key.policy)
-  // Policies are validated before they are stored. An unparsable policy would allow nothing.
-  const policy = E.isRight(read) ? read.right : []
-  policies.set(key, policy)
-  return policy
-}
+export const policyOf = (key: Pick<KmsKey, 'policy'>): ResourcePolicy =>
+  policies.getOrInsertComputed(key, () => {
+    const read = readDocument(KeyPolicyCodec, key.policy)
+    // Policies are validated before they are stored. An unparsable policy would allow nothing.
+    return E.isRight(read) ? read.right : []
+  })

@@ -48,10 +48,9 @@ export const describeBriefly = (callAws: CallAws) => {
     clock: Clock,
     { account, region, clusterId }: AccountRegion & Readonly<{ clusterId: string }>,
   ): Promise<Hsms | undefined> => {
-    const request =
-      pending.get(clusterId) ??
-      describeCluster(callAws, { account, region }, clusterId).finally(() => pending.delete(clusterId))
-    pending.set(clusterId, request)
+    const request = pending.getOrInsertComputed(clusterId, () =>
+      describeCluster(callAws, { account, region }, clusterId).finally(() => pending.delete(clusterId)),
+    )
     const cluster = await inTime(clock, BRIEF_MILLIS, request)
     return cluster === undefined || E.isLeft(cluster) ? undefined : (cluster.right?.Hsms ?? [])
   }

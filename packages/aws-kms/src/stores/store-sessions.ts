@@ -88,12 +88,10 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
   const sessionOf = (store: KeyStore): Session | Promise<SessionResult> => {
     const session = sessions.get(store.storeId)
     if (session?.application.loggedIn() !== undefined) return session
-    const before = opening.get(store.storeId)
-    if (before !== undefined) return before
-    const login = session === undefined ? open(store, logIn) : logInAgain(store, session)
-    const next = login.finally(() => opening.delete(store.storeId))
-    opening.set(store.storeId, next)
-    return next
+    return opening.getOrInsertComputed(store.storeId, () => {
+      const login = session === undefined ? open(store, logIn) : logInAgain(store, session)
+      return login.finally(() => opening.delete(store.storeId))
+    })
   }
 
   const renew = async (storeId: string): Promise<void> => {

@@ -35,8 +35,7 @@ export const changeEach = <Name extends Change>(
 ): ClientResult<ReadonlyArray<AskResult<ReplyOf<Name>>>> => {
   const ids = new Map<HsmSession, ReturnType<typeof commandId>>()
   return askAll(application, isReady, (hsmSession, within) => {
-    const id = ids.get(hsmSession) ?? commandId(application.cluster)
-    ids.set(hsmSession, id)
+    const id = ids.getOrInsertComputed(hsmSession, () => commandId(application.cluster))
     return askOnSession(application, hsmSession, name, { ...request, commandId: id } as RequestOf<Name>, within)
   })
 }

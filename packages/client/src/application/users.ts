@@ -89,8 +89,7 @@ const passwordSender = (
 ): ((hsmSession: HsmSession, within: number) => Promise<AskResult<unknown>>) => {
   const ids = new Map<HsmSession, ReturnType<typeof commandId>>()
   return (hsmSession, within) => {
-    const id = ids.get(hsmSession) ?? commandId(cluster)
-    ids.set(hsmSession, id)
+    const id = ids.getOrInsertComputed(hsmSession, () => commandId(cluster))
     const factor = change && factorOf(hsmSession, change)
     const request = { commandId: id, role, username, password, changedAt, ...(factor && { factor }) }
     return ask(cluster, hsmSession.link, operation, request, { session: hsmSession.session, within, ...TIMEOUT })
@@ -141,8 +140,7 @@ export const deleteUser = async (application: ApplicationState, username: Userna
   const changedAt = changeTime(cluster)
   const ids = new Map<HsmSession, ReturnType<typeof commandId>>()
   const answers = await askAll(application, isReady, (hsmSession, within) => {
-    const id = ids.get(hsmSession) ?? commandId(cluster)
-    ids.set(hsmSession, id)
+    const id = ids.getOrInsertComputed(hsmSession, () => commandId(cluster))
     const options = { session: hsmSession.session, within, ...TIMEOUT }
     return ask(cluster, hsmSession.link, 'deleteUser', { commandId: id, username, role, changedAt }, options)
   })

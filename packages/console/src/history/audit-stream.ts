@@ -17,12 +17,7 @@ export const stringTable = (): StringTable => {
   const numbers = new Map<string, number>()
   const words: string[] = []
   return {
-    numberOf: (word) => {
-      const known = numbers.get(word)
-      if (known !== undefined) return known
-      numbers.set(word, words.length)
-      return words.push(word) - 1
-    },
+    numberOf: (word) => numbers.getOrInsertComputed(word, () => words.push(word) - 1),
     at: (place) => words[place] ?? '',
   }
 }

@@ -82,11 +82,9 @@ const keysOn = (hsms: KeptMoment['hsms']): ReadonlyMap<number, KeyHolders> => {
   )
   for (const { hsmId, state } of hsms) {
     for (const handle of state.keys.keys()) {
-      const key = found.get(handle) ?? { hsmIds: [] }
-      key.hsmIds.push(hsmId)
-      found.set(handle, key)
+      found.getOrInsertComputed(handle, () => ({ hsmIds: [] })).hsmIds.push(hsmId)
     }
-    for (const handle of state.tombstones.keys()) if (!found.has(handle)) found.set(handle, { hsmIds: [] })
+    for (const handle of state.tombstones.keys()) found.getOrInsert(handle, { hsmIds: [] })
   }
   return found
 }
@@ -113,11 +111,7 @@ export const keyList = (): KeyList => {
     rowOf,
   })
 
-  const named = (record: KeyRecord): KeyDescription => {
-    const known = names.get(record) ?? nameKey(record)
-    names.set(record, known)
-    return known
-  }
+  const named = (record: KeyRecord): KeyDescription => names.getOrInsertComputed(record, nameKey)
 
   const entriesOf = ({ hsms, region }: KeptMoment, selected: string | undefined): ReadonlyArray<Entry> => {
     // KMS uses the ARN of its key as the label.

@@ -58,8 +58,7 @@ const answererFor = (call: Call): Answerer => {
     if (E.isLeft(result) && args[0] !== 'liveState') failure = result.left.message
     return result
   }
-  let setRead = (): void => undefined
-  const firstRead = new Promise<void>((resolve) => (setRead = resolve))
+  const { promise: firstRead, resolve: setRead } = Promise.withResolvers<void>()
   const actions = hsmActions()
   const regionActions = actionReader(call)
   const kept = keptHistory({

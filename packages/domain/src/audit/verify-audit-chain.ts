@@ -96,7 +96,7 @@ export const verifyAuditChain = (
     if (changed !== undefined) findings.push(changed)
     if (changed !== undefined && unlinked?._tag === 'RecordsRemoved') continue // The sequence number of a changed record cannot be trusted.
     if (unlinked !== undefined) findings.push(unlinked)
-    if (!bySequence.has(chained.record.sequence)) bySequence.set(chained.record.sequence, chained)
+    bySequence.getOrInsert(chained.record.sequence, chained)
     before = chained
   }
   const ours = heads.filter((head) => head.hsmId === hsmId)

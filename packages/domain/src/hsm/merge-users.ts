@@ -54,9 +54,7 @@ export const mergeUsers = <Role extends string>(
 ): ReadonlyArray<MergedUser<Role>> => {
   const byName = new Map<string, UserView<Role>[]>()
   for (const user of lists.flat()) {
-    const views = byName.get(user.username)
-    if (views === undefined) byName.set(user.username, [user])
-    else views.push(user)
+    byName.getOrInsert(user.username, []).push(user)
   }
   return [...byName].map(([username, views]) => ({
     username,

@@ -99,8 +99,7 @@ const APPLIANCE_NAME = 'app_user' as Username
 const oldestIn = new WeakMap<HsmState['commands'], Iterator<string>>()
 
 const forgetOldest = (commands: HsmState['commands']): void => {
-  const oldest = oldestIn.get(commands) ?? commands.keys()
-  oldestIn.set(commands, oldest)
+  const oldest = oldestIn.getOrInsertComputed(commands, () => commands.keys())
   const next = oldest.next()
   if (next.done !== true) commands.delete(next.value)
 }

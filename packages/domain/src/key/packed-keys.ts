@@ -69,8 +69,7 @@ export const packKeys = (records: ReadonlyArray<KeyRecord>): string => {
   const rows = records.map((record) => {
     const kind = kindOf(record)
     const text = JSON.stringify(kind)
-    const number = numbers.get(text) ?? kinds.push(kind) - 1
-    numbers.set(text, number)
+    const number = numbers.getOrInsertComputed(text, () => kinds.push(kind) - 1)
     return rowOf(number, record)
   })
   return `{"kinds":${canonicalJson(kinds)},"rows":${canonicalJson(rows)}}`

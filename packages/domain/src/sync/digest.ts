@@ -82,8 +82,4 @@ const computeRoot = ({ buckets }: KeyDigest): Uint8Array => {
 const roots = new WeakMap<KeyDigest, Uint8Array>()
 
 /** SHA-256 over all buckets, cached for each digest. Equal roots mean that two HSMs have the same token keys and tombstones. */
-export const rootDigest = (digest: KeyDigest): Uint8Array => {
-  const root = roots.get(digest) ?? computeRoot(digest)
-  roots.set(digest, root)
-  return root
-}
+export const rootDigest = (digest: KeyDigest): Uint8Array => roots.getOrInsertComputed(digest, computeRoot)

@@ -49,9 +49,8 @@ export const startProfile = async (address: InstanceAddress): ReturnType<Lab['pr
 const follow =
   (dataDirectory: string): InstanceAccess['follow'] =>
   async (see) => {
-    let [begin, stop] = [(): void => undefined, (): void => undefined]
-    const begun = new Promise<void>((resolve) => (begin = resolve))
-    const stopped = new Promise<E.Either<Problem, void>>((resolve) => (stop = () => resolve(E.right(undefined))))
+    const { promise: begun, resolve: begin } = Promise.withResolvers<void>()
+    const { promise: stopped, resolve: stop } = Promise.withResolvers<E.Either<Problem, void>>()
     const failures: unknown[] = []
     let handling: Promise<unknown> = Promise.resolve()
     const ended = withControl(dataDirectory, ({ call }) => {
@@ -78,7 +77,7 @@ const follow =
     void (await Promise.race([begun, ended]))
     return async () => {
       await handling
-      stop()
+      stop(E.right(undefined))
       await required('follow the test suite', ended)
       if (failures.length > 0) throw failures[0]
     }

@@ -37,8 +37,7 @@ export const planRunner = (subject: Subject, baseline: Baseline, stop: AbortSign
       const test = testOf(plan)
       if (test === undefined || test === subject.test) return ofProgram(labOf(subject), plan, signal, hasFullWait)
       const own = { ...subject, test }
-      const measured = ofTests.get(test) ?? measure(labOf(own), own, test)
-      ofTests.set(test, measured)
+      const measured = ofTests.getOrInsertComputed(test, () => measure(labOf(own), own, test))
       return (await measured)?.(labOf(own), plan, signal, hasFullWait)
     },
   }

@@ -20,12 +20,6 @@ import { type Member, membersOf } from './members.ts'
 export const JOIN_PORT = 4582
 const LOOPBACK = '127.0.0.1'
 
-const latch = (): Readonly<{ opened: Promise<void>; open: () => void }> => {
-  let open = (): void => undefined
-  const opened = new Promise<void>((resolve) => (open = resolve))
-  return { opened, open }
-}
-
 export type LinksOptions = Pick<
   HostsDeps,
   'instance' | 'logger' | 'version' | 'settings' | 'shell' | 'home' | 'inContainers'
@@ -104,11 +98,11 @@ export const openLinks = async (options: LinksOptions): Promise<E.Either<StartFa
     links: () => hub,
     operator,
   })
-  const [listening, started] = [latch(), latch()]
+  const [listening, started] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   const admission: Admission = {
     ...hosts,
     admit: async (caller) => {
-      await (caller.hello.purpose === 'join' ? started : listening).opened
+      await (caller.hello.purpose === 'join' ? started : listening).promise
       return hosts.admit(caller)
     },
   }
@@ -125,7 +119,7 @@ export const openLinks = async (options: LinksOptions): Promise<E.Either<StartFa
     await hub.close()
     return E.left({ _tag: 'FolderUnavailable', path: instance.paths.root, cause })
   }
-  listening.open()
+  listening.resolve()
   return E.right({
     hub,
     hosts,
@@ -133,7 +127,7 @@ export const openLinks = async (options: LinksOptions): Promise<E.Either<StartFa
     roster: () => roster,
     members: () => membersOf(instance.services, roster),
     onChange: (listener) => void listeners.push(listener),
-    acceptTokens: started.open,
+    acceptTokens: started.resolve,
     pollLast: () => pollLast(ledger.right, hub, inContainers),
   })
 }

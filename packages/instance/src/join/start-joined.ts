@@ -141,10 +141,7 @@ export const startJoined = async (options: JoinOptions): CallResult<JoinedServic
   const { service, title } = folder.right
   const socket = instanceSockets(root, options)
   const own = { ...options, host: options.host ?? first.right.ownAddress ?? lastOwnAddress(folder.right) }
-  let requestStop = (): void => undefined
-  const stopRequested = new Promise<void>((done) => {
-    requestStop = done
-  })
+  const { promise: stopRequested, resolve: requestStop } = Promise.withResolvers<void>()
   let refused: LocalError | undefined
   let isFirst = true
   const child = serviceProcess({

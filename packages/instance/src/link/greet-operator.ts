@@ -58,10 +58,7 @@ export const greetOperator = async ({
     E.left({ code: 'OperatorUnreachable', message: `The operator at ${at} cannot be reached: ${why}.` })
   const host = operator.host === COMPOSE_OPERATOR_HOST ? await lookUp(operator.host) : operator.host
   if (host === undefined) return unreachable('its host name cannot be resolved')
-  let decide: (verdict: E.Either<LocalError, void>) => void = () => undefined
-  const decided = new Promise<E.Either<LocalError, void>>((resolve) => {
-    decide = resolve
-  })
+  const { promise: decided, resolve: decide } = Promise.withResolvers<E.Either<LocalError, void>>()
   const handlers: LocalHandlers<LinkMethods> = {
     hello: async () => E.right({ ...hello, run: RUN }),
     takeCredentials: unasked,

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtempDisposable, readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -33,24 +33,20 @@ export const scenarioRunner = (root: string, region: string): ScenarioRunner => 
       : E.left({ code: 'NoScenarios', message: 'The scenarios of hsmlab cannot be listed.' })
   },
   run: async (name, onLine, onGone) => {
-    const folder = await mkdtemp(join(tmpdir(), 'hsmlab-scenario-'))
-    try {
-      const report = join(folder, 'report.json')
-      const paths = ['--json-report', report, '--html', join(folder, 'report.html')]
-      const child = startHsmlab(['chaos', 'run', '--from-console', name, '--data', root, '--json', ...paths], {
-        HSMLAB_REGION: region,
-      })
-      // The scenario heals its faults before it exits.
-      onGone(() => void child.send('stop', () => undefined))
-      if (child.stderr !== null) createInterface({ input: child.stderr }).on('line', onLine)
-      const [output] = await Promise.all([outputOf(child), once(child, 'exit')])
-      const written = await readFile(report, 'utf8').catch(() => undefined)
-      if (written !== undefined) return E.right(parseJson(written))
-      const refused = Refused.decode(parseJson(output))
-      if (E.isLeft(refused)) return E.left({ code: 'ScenarioNotRun', message: `The scenario ${name} could not run.` })
-      return E.left('error' in refused.right ? refused.right.error : refused.right.runs[0].problem)
-    } finally {
-      await rm(folder, { recursive: true, force: true })
-    }
+    await using folder = await mkdtempDisposable(join(tmpdir(), 'hsmlab-scenario-'))
+    const report = join(folder.path, 'report.json')
+    const paths = ['--json-report', report, '--html', join(folder.path, 'report.html')]
+    const child = startHsmlab(['chaos', 'run', '--from-console', name, '--data', root, '--json', ...paths], {
+      HSMLAB_REGION: region,
+    })
+    // The scenario heals its faults before it exits.
+    onGone(() => void child.send('stop', () => undefined))
+    if (child.stderr !== null) createInterface({ input: child.stderr }).on('line', onLine)
+    const [output] = await Promise.all([outputOf(child), once(child, 'exit')])
+    const written = await readFile(report, 'utf8').catch(() => undefined)
+    if (written !== undefined) return E.right(parseJson(written))
+    const refused = Refused.decode(parseJson(output))
+    if (E.isLeft(refused)) return E.left({ code: 'ScenarioNotRun', message: `The scenario ${name} could not run.` })
+    return E.left('error' in refused.right ? refused.right.error : refused.right.runs[0].problem)
   },
 })

@@ -20,8 +20,7 @@ export interface LoanServer {
 const serveBorrower = async (borrower: ValueConnection<ToLender, ToBorrower>, lend: Lend): Promise<void> => {
   const { send, closed } = borrower
   let call: Loan['call'] | undefined
-  let onReturn = (): void => undefined
-  const returned = new Promise<void>((resolve) => (onReturn = resolve))
+  const { promise: returned, resolve: onReturn } = Promise.withResolvers<void>()
   const requested = new Promise<BorrowRequest>((resolve) =>
     borrower.onValue((message) => {
       if (message.type === 'borrow') resolve(message)

@@ -216,10 +216,7 @@ export const startProcesses = async (options: ProcessesRequest): Promise<E.Eithe
   ownEndpoint = started.right.find((ready) => ready.endpoint !== undefined)?.endpoint
   const file = (): InstanceFile => instanceFileOf(socket, endpoint(), options.listen, instance.region)
 
-  let requestStop = (): void => undefined
-  const stopRequested = new Promise<void>((resolve) => {
-    requestStop = resolve
-  })
+  const { promise: stopRequested, resolve: requestStop } = Promise.withResolvers<void>()
   const operator = await startOperator({
     logger,
     root,

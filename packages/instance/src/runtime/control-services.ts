@@ -46,8 +46,7 @@ const observerOf = (open: OpenServices, service: Service): Observer => {
     observe: async (params) => {
       const running = open.live(service)
       if (running === undefined) return E.left(serviceAway(name))
-      const observe = handlers.get(running) ?? observeHandler(systemClock, running)
-      handlers.set(running, observe)
+      const observe = handlers.getOrInsertComputed(running, () => observeHandler(systemClock, running))
       return observe(params)
     },
     link: () => (open.live(service) === undefined ? 'closed' : 'open'),

@@ -41,8 +41,7 @@ const keyStoreClients = (
 
   const busAt = (places: ReadonlyArray<ClientPlace>): PlacedBus => {
     const key = JSON.stringify(places)
-    const placed = buses.get(key) ?? placedBus(env, { places, controllerKey })
-    buses.set(key, placed)
+    const placed = buses.getOrInsertComputed(key, () => placedBus(env, { places, controllerKey }))
     if (isClosed) placed.close()
     return placed
   }

@@ -47,8 +47,7 @@ export const watchHeads = async (
   millisMax: number,
 ): Promise<Readonly<{ changed: Promise<void>; close: () => void }>> => {
   const watchers: FSWatcher[] = []
-  let notify = (): void => undefined
-  const changed = new Promise<void>((resolve) => (notify = resolve))
+  const { promise: changed, resolve: notify } = Promise.withResolvers<void>()
   const timer = setTimeout(notify, millisMax).unref()
   try {
     for (const folder of new Set([...(service.logFolders ?? []), ...(await logsOf(root, service))]))

@@ -100,8 +100,7 @@ export const createObjectTable = (firstObject: number): ObjectTable => {
     rememberUnchecked: (key) => {
       const isKept = byObject.has(first + key.handle)
       const known = remember(key, 0)
-      const object = unchecked.get(known.object) ?? (isKept ? addAlias(known.object) : known.object)
-      unchecked.set(known.object, object)
+      const object = unchecked.getOrInsertComputed(known.object, () => (isKept ? addAlias(known.object) : known.object))
       return { ...known, object }
     },
     needsCheck,

@@ -46,9 +46,8 @@ const memoryDatagrams = ({ put }: DeliveryQueue, copy: MessageCopier): Datagrams
       for (const receive of receivers) deliver(receive, receivers, needsCopy ? copy(message) : message)
     },
     listen: (at, receive) => {
-      const receivers = receiversOf.get(at) ?? new Set()
       const receiver = (message: Uint8Array): void => receive(message)
-      receiversOf.set(at, receivers.add(receiver))
+      const receivers = receiversOf.getOrInsert(at, new Set()).add(receiver)
       return () => {
         receivers.delete(receiver)
         if (receivers.size === 0 && receiversOf.get(at) === receivers) receiversOf.delete(at)

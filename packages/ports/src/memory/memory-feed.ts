@@ -88,11 +88,7 @@ export const memoryFeed = (retention: FeedRetention, queue: DeliveryQueue, copy:
   const streams = new Map<Subject, Stream>()
   /** Stored entries use their own slabs. If they shared slabs with transient messages, each entry would retain a whole slab. */
   const copyToKeep = messageCopier()
-  const streamOf = (name: Subject): Stream => {
-    const stream = streams.get(name) ?? emptyStream()
-    streams.set(name, stream)
-    return stream
-  }
+  const streamOf = (name: Subject): Stream => streams.getOrInsertComputed(name, emptyStream)
   return {
     lasting: retention.lasting ?? true,
     publish: (name, entry) => {

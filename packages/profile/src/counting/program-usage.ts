@@ -114,8 +114,7 @@ export const programUsages = (): ProgramUsages => {
   }
   const open = (caller: CallingProcess): Process => {
     const name = programName(identityOf(caller))
-    const program = programs.get(name) ?? newProgram(identityOf(caller))
-    programs.set(name, program)
+    const program = programs.getOrInsertComputed(name, () => newProgram(identityOf(caller)))
     const history = program.ended.pop() ?? { searches: new Set(), hasOperated: false }
     const repeated = { searches: 0, logins: 0 }
     const own = { program, history, sessions: heldCount(), sessionKeys: heldCount(), repeated, work: 0, endingKeys: 0 }

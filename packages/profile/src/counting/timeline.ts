@@ -15,8 +15,7 @@ export const timeline = (): Timeline => {
   return {
     add: (atMicros, kind, { sessions, sessionKeys }) => {
       const start = atMicros - (atMicros % intervalMicros)
-      const interval = intervals.get(start) ?? { ...emptyInterval(start) }
-      intervals.set(start, interval)
+      const interval = intervals.getOrInsertComputed(start, () => ({ ...emptyInterval(start) }))
       interval[kind] += 1
       interval.sessions = Math.max(interval.sessions, sessions)
       interval.sessionKeys = Math.max(interval.sessionKeys, sessionKeys)

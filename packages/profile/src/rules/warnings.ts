@@ -104,7 +104,7 @@ const ofPrograms = ({ programs, programsOfServices }: Usage): ReadonlyArray<Warn
   for (const usage of [...programs, ...programsOfServices]) {
     for (const each of ofProgram(usage)) {
       const key = `${each.rule} ${programName(usage)}`
-      if (!first.has(key)) first.set(key, each)
+      first.getOrInsert(key, each)
     }
   }
   return [...first.values()]

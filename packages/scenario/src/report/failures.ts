@@ -75,8 +75,7 @@ export const failuresOf = (evidence: Evidence, fixOfCall?: FixOfCall): ReadonlyA
     const [{ client, code, why }, sent] = [sample, inFlight(sample)]
     if (code === OK) continue
     const key = `${client} ${code} ${kindOf(why)}`
-    const group = groups.get(key) ?? { first: sample, count: 0, during: new Set() }
-    groups.set(key, group)
+    const group = groups.getOrInsertComputed(key, () => ({ first: sample, count: 0, during: new Set() }))
     group.count += 1
     // A failure that first occurred before any fault is not attributed to the faults that overlap its repetitions.
     if (spans.every(({ from }) => from > group.first.at + group.first.millis)) continue

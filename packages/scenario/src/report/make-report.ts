@@ -142,7 +142,7 @@ const keyTally = ({ contents, ledger, scenario, labelOf }: Evidence): Tally => {
   const nameOf = new Map(keyNamesOf(scenario).map((key) => [labelOf(key), key]))
   const references = new Map<string, string>()
   for (const { label, reference } of members.flatMap((hsm) => hsm.keys)) {
-    if (!references.has(label)) references.set(label, reference)
+    references.getOrInsert(label, reference)
   }
   const all = placements(members, ledger.keys, (hsm) => hsm.keys.map(({ label }) => label))
   const named = all.map((one) => {

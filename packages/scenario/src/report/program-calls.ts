@@ -15,8 +15,7 @@ export const callsReport = (evidence: Evidence): CallsReport => {
   const loss = recordingLoss(evidence)
   const byName = new Map<string, { calls: number; errors: Record<string, number> }>()
   for (const call of calls) {
-    const own = byName.get(call.name) ?? { calls: 0, errors: {} }
-    byName.set(call.name, own)
+    const own = byName.getOrInsertComputed(call.name, () => ({ calls: 0, errors: {} }))
     own.calls += 1
     const { result = '' } = call
     if (isFailure(call)) own.errors[result] = (own.errors[result] ?? 0) + 1

@@ -31,9 +31,8 @@ export const seededDatagrams = (wire: Wire): ((participant: Participant) => Data
       }
     },
     listen: (at, receive) => {
-      const listeners = listenersAt.get(at) ?? new Set()
       const listener = { participant, receive }
-      listenersAt.set(at, listeners.add(listener))
+      const listeners = listenersAt.getOrInsert(at, new Set()).add(listener)
       return () => {
         listeners.delete(listener)
         if (listeners.size === 0 && listenersAt.get(at) === listeners) listenersAt.delete(at)

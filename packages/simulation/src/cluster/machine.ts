@@ -119,14 +119,11 @@ export const newMachine = (world: World, options: MachineOptions): Machine => {
       sleep(world.clock, slowness * rng.between(DISK_MILLIS[step][0], DISK_MILLIS[step][1]))
     return seededDisk({ random: numbersFrom(`${world.seed}/disk/${name}`), faults, wait })
   }
-  const deviceOf = (name: string): Device => {
-    const device = devices.get(name) ?? {
+  const deviceOf = (name: string): Device =>
+    devices.getOrInsertComputed(name, () => ({
       log: newDisk(`${name}/log`, options.brokenDisk ?? {}),
       deviceKey: newDisk(`${name}/key`, {}),
-    }
-    devices.set(name, device)
-    return device
-  }
+    }))
   const homeOf = (name: string): DeviceHome => {
     const { log, deviceKey } = deviceOf(name)
     return { disk: log, deviceKey: deviceKey.nvram }

@@ -29,11 +29,8 @@ const makePrototype = async (ground: RealRuntime, cryptography: Cryptography): P
 const prototypes = new WeakMap<RealRuntime, Map<Cryptography, Promise<Prototype>>>()
 
 const prototypeOf = (ground: RealRuntime, cryptography: Cryptography): Promise<Prototype> => {
-  const created = prototypes.get(ground) ?? new Map<Cryptography, Promise<Prototype>>()
-  prototypes.set(ground, created)
-  const prototype = created.get(cryptography) ?? makePrototype(ground, cryptography)
-  created.set(cryptography, prototype)
-  return prototype
+  const created = prototypes.getOrInsertComputed(ground, () => new Map<Cryptography, Promise<Prototype>>())
+  return created.getOrInsertComputed(cryptography, () => makePrototype(ground, cryptography))
 }
 
 /**

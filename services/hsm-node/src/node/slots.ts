@@ -83,10 +83,8 @@ export const hsmSlots = (
   const addresses = zoneAddresses()
   let hasEnded = false
 
-  const slotOf = (hsmId: HsmId): Slot => {
-    const known = slots.get(hsmId)
-    if (known !== undefined) return known
-    const slot: Slot = {
+  const slotOf = (hsmId: HsmId): Slot =>
+    slots.getOrInsertComputed(hsmId, () => ({
       running: undefined,
       trouble: undefined,
       random: testedRandom(envOf(hsmId), () => alarm(hsmId)),
@@ -94,10 +92,7 @@ export const hsmSlots = (
       openedAt: 0,
       cancelRetry: () => undefined,
       turn: Promise.resolve(),
-    }
-    slots.set(hsmId, slot)
-    return slot
-  }
+    }))
 
   /** Runs `work` after all earlier tasks of this HSM. */
   const inTurn = <A>(hsmId: HsmId, work: (slot: Slot) => Promise<A>): Promise<A> => {

@@ -73,11 +73,7 @@ type Route = OperationRules &
 /** For a handler that repeats its replies. A body is kept as long as the handler keeps its reply. */
 const oncePerReply = (encode: (reply: unknown) => Uint8Array): typeof encode => {
   const bodies = new WeakMap<object, Uint8Array>()
-  return (reply) => {
-    const body = bodies.get(reply as object) ?? encode(reply)
-    bodies.set(reply as object, body)
-    return body
-  }
+  return (reply) => bodies.getOrInsertComputed(reply as object, () => encode(reply))
 }
 
 /** This is the hot path of every signature. A reply that is already bytes needs no copy and no extra promise. */

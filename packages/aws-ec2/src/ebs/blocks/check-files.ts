@@ -26,9 +26,7 @@ export const blockFilesIn = (env: Env, { volumes, snapshots }: EbsState): Readon
       if (E.isLeft(bytes)) return stateAfter(bytes.left)
       return isIntact(bytes.right) ? 'sound' : 'damaged'
     }
-    const known = named.get(id) ?? { id, holders: [], check }
-    known.holders.push(holder)
-    named.set(id, known)
+    named.getOrInsertComputed(id, () => ({ id, holders: [], check })).holders.push(holder)
   }
   const addBlocks = (blocks: Blocks, holderOf: (block: number) => BlockHolder): void => {
     for (const [block, { file, sum }] of blocks.entries())

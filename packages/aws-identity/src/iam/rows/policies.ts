@@ -33,9 +33,7 @@ const unused = (): Uses => ({ PermissionsPolicy: [], PermissionsBoundary: [] })
 const usesIn = ({ catalog, account }: CallContext): UsesOf => {
   const all = new Map<string, Uses>()
   const note = (reference: string, usage: keyof Uses, holder: Entity): void => {
-    const uses = all.get(reference) ?? unused()
-    uses[usage].push(holder)
-    all.set(reference, uses)
+    all.getOrInsertComputed(reference, unused)[usage].push(holder)
   }
   for (const holder of (['role', 'user', 'group'] as const).flatMap((kind) => catalog.all(account, kind))) {
     for (const reference of holder.attached) note(reference, 'PermissionsPolicy', holder)

@@ -91,10 +91,9 @@ export const withCalls = (inner: Observer, options: FollowOptions): Observer => 
   end: inner.end,
   watch: async (dataDirectory) => {
     const stop = new AbortController()
-    let onStart = (): void => undefined
-    const started = new Promise<E.Either<Problem, void>>((done) => (onStart = () => done(E.right(undefined))))
-    const following = followCalls(dataDirectory, options, stop.signal, onStart)
-    const begun = await Promise.race([started, following])
+    const started = Promise.withResolvers<E.Either<Problem, void>>()
+    const following = followCalls(dataDirectory, options, stop.signal, () => started.resolve(E.right(undefined)))
+    const begun = await Promise.race([started.promise, following])
     const collect = E.isLeft(begun) ? begun : await inner.watch(dataDirectory)
     if (E.isLeft(collect)) return collect
     return E.right(async (exit) => {
