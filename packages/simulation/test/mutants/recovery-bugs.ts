@@ -45,7 +45,7 @@ export const RECOVERY_BUGS: ReadonlyArray<PlantedBug> = [
       module: 'event-store/src/writer.ts',
       search: 'const stored = await store.batch([...operations, headPut])',
       replacement:
-        'const write = store.batch([...operations, headPut]); let stored = await write(); if (E.isLeft(stored)) stored = await write();',
+        'const write = () => store.batch([...operations, headPut]); let stored = await write(); if (E.isLeft(stored)) stored = await write();',
     },
   },
   {
