@@ -40,7 +40,6 @@ export {
   LogOffer,
   type NotBack,
   RegionTime,
-  STATE_EVENT_BYTES_MAX,
   WorkDone,
 } from './control-methods.ts'
 export {
@@ -66,7 +65,6 @@ export {
   START_INODES,
   type DiskUsage,
   diskText,
-  isDiskLow,
   openFileWarnings,
   removedLogWarnings,
   START_BYTES,
@@ -154,7 +152,7 @@ export { failingApi, pickApi, remoteApi, type ServiceApi } from './service-api.t
 export { serveLocal } from './local-server.ts'
 export { type AsyncResult, LOCAL_ERROR, LocalError, type Problem, serviceAway } from './messages.ts'
 export { mergedMetrics } from './merged-metrics.ts'
-export { METRICS_CONTENT_TYPE, metricsText } from './metrics-text.ts'
+export { metricsText } from './metrics-text.ts'
 export { Metric } from './metric-methods.ts'
 export type { EventOf, EventSink, LocalHandler, LocalHandlers, LocalMethods, ParamsOf, ResultOf } from './method.ts'
 export {
