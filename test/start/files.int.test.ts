@@ -20,10 +20,10 @@ test('a scenario file is accepted however an editor saved it, or rejected with a
   const forms: ReadonlyArray<readonly [string, string | Uint8Array, string]> = [
     ['plain', SCENARIO, ': can be run'],
     ['Größe 1', `\u{feff}${SCENARIO.replaceAll('\n', '\r\n')}`, ': can be run'],
-    ['fenced', `\`\`\`yaml\n${SCENARIO}\`\`\`\n`, ': can be run'],
     ['pasted', SCENARIO.replace('name: quick', 'name:\u{a0}quick'), ': can be run'],
     ['wide', Buffer.from(`\u{feff}${SCENARIO}`, 'utf16le'), ': can be run'],
     ['quoted', SCENARIO.replace('quick', '“quick”'), ':1: name must be a name'],
+    ['latin', Buffer.from(`# Größe\n${SCENARIO}`, 'latin1'), ':1: this line has bytes that are not text'],
     ['empty', '', ':1: is empty'],
   ]
   for (const [name, saved, expectedText] of forms) {

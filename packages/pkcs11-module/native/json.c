@@ -58,9 +58,7 @@ const char *json_start(char *text) {
     if (after == NULL) break;
     at += after - at;
   }
-  /* A file that was copied out of a web page may begin with a code fence. */
-  const char *start = skip_space(text);
-  return skip_space(strncmp(start, "```", 3) == 0 ? start + strcspn(start, "\r\n") : start);
+  return skip_space(text);
 }
 
 const char *json_member(const char *object, const char *name) {

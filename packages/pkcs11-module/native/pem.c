@@ -13,29 +13,14 @@ enum { FILE_MAX = 1024 * 1024, LINE_LENGTH = 64, LABEL_MAX = 40, DER_SEQUENCE = 
 
 static const char BEGIN[] = "-----BEGIN ", END[] = "-----END ", DASHES[] = "-----";
 
-static void write_line(message_t *out, const char *mark, const char *name, size_t length) {
+static void write_line(message_t *out, const char *mark, const char *name) {
   put_bytes(out, mark, strlen(mark));
-  put_bytes(out, name, length);
+  put_bytes(out, name, strlen(name));
   put_bytes(out, DASHES, sizeof DASHES - 1);
   put_u8(out, '\n');
 }
 
-/* Writes a block's body without blanks, wrapped into lines. A body with header lines (RFC 1421) is copied unchanged. */
-static void write_body(message_t *out, const char *body, const char *end) {
-  size_t column = 0;
-  if (memchr(body, ':', (size_t)(end - body)) != NULL) {
-    put_bytes(out, body + strspn(body, "\r\n"), (size_t)(end - body) - strspn(body, "\r\n"));
-    return;
-  }
-  for (; body < end; body++) {
-    if (strchr(" \t\r\n", *body) != NULL) continue;
-    put_u8(out, (uint8_t)*body);
-    if (++column % LINE_LENGTH == 0) put_u8(out, '\n');
-  }
-  if (column % LINE_LENGTH != 0) put_u8(out, '\n');
-}
-
-/* Writes the blocks whose labels end with `what`, and returns their count. */
+/* Copies the blocks whose labels end with `what`, and returns their count. */
 static size_t write_blocks(message_t *out, const char *text, const char *what) {
   size_t count = 0;
   for (const char *block = strstr(text, BEGIN); block != NULL; block = strstr(block + 1, BEGIN)) {
@@ -47,9 +32,8 @@ static size_t write_blocks(message_t *out, const char *text, const char *what) {
     snprintf(last, sizeof last, "%s%.*s%s", END, (int)length, name, DASHES);
     const char *end = strstr(body + sizeof DASHES - 1, last);
     if (end == NULL) continue;
-    write_line(out, BEGIN, name, length);
-    write_body(out, body + sizeof DASHES - 1, end);
-    write_line(out, END, name, length);
+    put_bytes(out, block, (size_t)(end - block) + strlen(last));
+    put_u8(out, '\n');
     count++;
   }
   return count;
@@ -64,7 +48,7 @@ static const char *name_of_key(const unsigned char *der, size_t length) {
 
 static void write_der(message_t *out, const unsigned char *der, size_t length, const char *name) {
   static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  write_line(out, BEGIN, name, strlen(name));
+  write_line(out, BEGIN, name);
   for (size_t at = 0; at < length; at += 3) {
     unsigned group = (unsigned)der[at] << 16 | (at + 1 < length ? der[at + 1] << 8 : 0) | (at + 2 < length ? der[at + 2] : 0);
     char four[] = { digits[group >> 18], digits[group >> 12 & 63], digits[group >> 6 & 63], digits[group & 63] };
@@ -72,7 +56,7 @@ static void write_der(message_t *out, const unsigned char *der, size_t length, c
     put_bytes(out, four, sizeof four);
     if (at / 3 % (LINE_LENGTH / 4) == LINE_LENGTH / 4 - 1 || at + 3 >= length) put_u8(out, '\n');
   }
-  write_line(out, END, name, strlen(name));
+  write_line(out, END, name);
 }
 
 static size_t write_file(message_t *out, const unsigned char *bytes, size_t length, char *text, const char *what) {

@@ -6,8 +6,8 @@
 #include <stdint.h>
 
 /*
- * Writes a file's bytes as null-terminated UTF-8, and returns the length without the terminator. Converts UTF-16, as saved by Windows
- * PowerShell and Notepad, and copies other input unchanged. Truncates text that does not fit.
+ * Writes a file's bytes as null-terminated UTF-8, and returns the length without the terminator. Converts UTF-16 that has a byte
+ * order mark, and copies other input unchanged. Truncates text that does not fit.
  */
 size_t text_from(const unsigned char *bytes, size_t length, char *text, size_t room);
 

@@ -28,13 +28,7 @@ test('a line accepts findings by rule, name, pattern or id', (t) => {
 })
 
 test('a file of accepted findings may contain pasted and editor-formatted text', (t) => {
-  const forms = [
-    `\u{feff}${FIRST_ID}\r\n`,
-    `- ${FIRST_ID}`,
-    `  "${FIRST_ID}",`,
-    `\`\`\`\n${FIRST_ID}\n\`\`\`\n`,
-    `${FIRST_ID}\u{a0}\t# why`,
-  ]
+  const forms = [`\u{feff}${FIRST_ID}\r\n`, `- ${FIRST_ID}`, `  "${FIRST_ID}",`, `${FIRST_ID}\u{a0}\t# why`]
   for (const text of forms) t.deepEqual(acceptedBy(text), ['pay roll'], JSON.stringify(text))
   for (const text of ['', '\n', '# none yet\n']) t.is(evaluated(text).findings.length, 3)
 })

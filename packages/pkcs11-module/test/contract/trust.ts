@@ -137,7 +137,7 @@ export const trustContract = (build: Build): void => {
       const [root = '', cluster = ''] = chain
       const [namesake = ''] = (await issue(t, [{ ...ROOT, key: 'other' }])) ?? []
       const trusting = (hsm_ca_file: string | Buffer) => connect(t, rig, chain, { hsm_ca_file })
-      const saved = Buffer.from(`\ufeff${root.replaceAll('\n', '\r\n  ')}`, 'utf16le')
+      const saved = Buffer.from(`\ufeff${root.replaceAll('\n', '\r\n')}`, 'utf16le')
       for (const file of [cluster, namesake + root, derOf(root), saved]) t.is((await trusting(file)).shown, '')
       const refused = [
         [namesake, /its certificate is refused/],

@@ -112,8 +112,7 @@ public final class Settings {
     // The file itself may be a symbolic link, as in Kubernetes.
     Path folder = file.toAbsolutePath().getParent().toRealPath();
     try {
-      // A file copied from a web page may still contain a code fence.
-      Object read = Json.read(text.replaceAll("(?m)^[ \\t]*```.*", ""));
+      Object read = Json.read(text);
       Settings settings = new Settings(file, text, folder.getParent() == null ? folder : folder.getParent(), read);
       settings.log();
       return settings;

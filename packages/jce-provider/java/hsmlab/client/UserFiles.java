@@ -34,11 +34,10 @@ final class UserFiles {
     return bytes.length > 0 && bytes[0] == 0x30;
   }
 
-  /** Windows editors save UTF-8 or UTF-16 with a byte order mark. Without one, UTF-16 is detected by the zero bytes of ASCII characters. */
+  /** Windows editors save UTF-8 or UTF-16 with a byte order mark. */
   static String text(byte[] bytes) {
     boolean isWide = bytes.length > 1 && (bytes[0] & 0xff) + (bytes[1] & 0xff) == 0xff + 0xfe;
-    if (!isWide && bytes.length > 1 && bytes[1] == 0) return new String(bytes, StandardCharsets.UTF_16LE);
-    String text = new String(bytes, isWide || (bytes.length > 1 && bytes[0] == 0) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
     return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
   }
 

@@ -7,7 +7,8 @@
 
 /* Decodes the PEM block at `*next` and advances to the next block. The caller frees the result. NULL if the block is invalid. */
 static BYTE *decode_block(const char **next, DWORD *length) {
-  const char *body = strchr(*next, '\n') + 1, *end = strstr(body, "-----END ");
+  const char *label = strstr(*next, "-----BEGIN ") + strlen("-----BEGIN ");
+  const char *body = strstr(label, "-----") + strlen("-----"), *end = strstr(body, "-----END ");
   *next = strchr(end, '\n') + 1;
   *length = (DWORD)(end - body);
   BYTE *der = *length == 0 ? NULL : malloc(*length);
