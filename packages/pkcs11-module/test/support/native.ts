@@ -1,13 +1,13 @@
 import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { findAbove } from '@hsmlab/adapter-node/local'
 import { execute, leaveOut, ownProgram, type Program, requireProgram } from '@hsmlab/ports/programs'
 import { pkcs11Module } from '../../src/index.ts'
 
 /** The package's folder with the sources in C. */
-export const native = findAbove(import.meta.url, 'native')
+export const native = dirname(findAbove(import.meta.url, 'native/text.c'))
 export const testNative = join(native, '../test/native')
 
 /** Creates a folder for the compiled test programs. */
