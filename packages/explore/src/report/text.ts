@@ -1,4 +1,4 @@
-import { countText } from '@hsmlab/event-sourcing'
+import { andList, countText } from '@hsmlab/event-sourcing'
 import { rulesOffText } from '@hsmlab/ports'
 import { commandText, plainLine } from '@hsmlab/scenario/engine'
 import { visible } from '@hsmlab/user-files'
@@ -101,7 +101,7 @@ const CHECKED: Readonly<Record<Check, string>> = {
 
 /** Says what was examined after a fault, as a sentence. */
 export const checksText = (checks: ReadonlyArray<Check>): string =>
-  checks.length === 0 ? '' : `Afterwards, ${new Intl.ListFormat('en').format(checks.map((check) => CHECKED[check]))}.`
+  checks.length === 0 ? '' : `Afterwards, ${andList(checks.map((check) => CHECKED[check]))}.`
 
 /** Lists the failures that are no findings. Only the user's check can tell that there is no damage. */
 export const allowedLines = ({ allowedFailures }: Report): ReadonlyArray<string> =>

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
+import { mutex } from '@hsmlab/event-sourcing'
 import { rollBackStore } from '@hsmlab/event-store'
 import { type Clock, type DeviceStorage, sleep, type StoreFailure } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
@@ -63,12 +64,7 @@ export const localHsmNode = async (
   let isStopped = false
   const running = runningHsmLogs(() => hsmNode)
   /** Serializes all work that opens or closes logs outside a running hsm-node. */
-  let turn: Promise<unknown> = Promise.resolve()
-  const inTurn = <A>(work: () => Promise<A>): Promise<A> => {
-    const done = turn.then(work, work)
-    turn = done
-    return done
-  }
+  const inTurn = mutex()
   const end = async (how: 'crash' | 'stop'): Promise<void> => {
     const endNow = (): Promise<void> | undefined => {
       const ending = hsmNode?.[how]()
@@ -147,7 +143,7 @@ export const localHsmNode = async (
     isOff: () => hsmNode === undefined,
     stop: async () => {
       isStopped = true
-      await turn.catch(() => undefined)
+      await inTurn(async () => undefined)
       await end('stop')
     },
   }

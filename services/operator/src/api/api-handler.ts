@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { parseJson, utf8Text } from '@hsmlab/event-sourcing'
+import { isObject, parseJson, utf8Text } from '@hsmlab/event-sourcing'
 import { type HttpHandler, type HttpIncoming, type HttpResponse, readWhole } from '@hsmlab/ports'
 import {
   API_OPERATIONS,
@@ -76,8 +76,7 @@ const readGiven = async (
   if (body !== undefined) {
     const { body: bytes } = await readWhole(incoming, BODY_SIZE_MAX)
     const value = bytes.length > BODY_SIZE_MAX ? undefined : parseJson(utf8Text(bytes))
-    const isObject = typeof value === 'object' && value !== null && !Array.isArray(value)
-    return isObject
+    return isObject(value)
       ? E.right(value as RequestValues)
       : invalid(`Send one JSON object of at most ${BODY_SIZE_MAX} bytes.`)
   }

@@ -1,5 +1,6 @@
 import { areEnoughHsms } from '@hsmlab/client'
 import { KEY_STORE_NEEDS } from '@hsmlab/domain'
+import { andList } from '@hsmlab/event-sourcing'
 import { CLIENT_TOOLS } from '@hsmlab/ports'
 import {
   type CallTraits,
@@ -8,7 +9,7 @@ import {
   type ComponentState,
   type Observation,
 } from '@hsmlab/protocol/local'
-import { andList, descriptionOf, type Evidence, isActivated, type KnownHsm, type ServiceEvidence } from './evidence.ts'
+import { descriptionOf, type Evidence, isActivated, type KnownHsm, type ServiceEvidence } from './evidence.ts'
 
 type Verdict = Omit<Capability, 'name'>
 type Case = readonly [name: string, verdict: Verdict]

@@ -14,10 +14,10 @@
  * Services need some seconds to follow a change of NATS. In that time, the components that steps 3 and 4 would blame are only `waiting`.
  */
 
+import { andList } from '@hsmlab/event-sourcing'
 import { type ComponentState, type Diagnosis, isAtFault } from '@hsmlab/protocol/local'
 import { capabilitiesOf } from './capabilities.ts'
 import {
-  andList,
   descriptionOf,
   type Evidence,
   type Finding,

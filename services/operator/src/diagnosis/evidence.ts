@@ -50,10 +50,6 @@ export type Finding = Readonly<{
 export const stateIn = (findings: ReadonlyArray<Finding>, name: string): ComponentState =>
   findings.find(({ components }) => components.includes(name))?.state ?? 'ok'
 
-/** `a, b and c`. */
-export const andList = (names: ReadonlyArray<string>): string =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
-
 export const nodeOf = (services: ReadonlyArray<ServiceEvidence>, hsm: ExpectedHsm): ServiceEvidence | undefined =>
   services.find(({ zone }) => zone === hsm.availabilityZone)
 

@@ -1,6 +1,7 @@
+import { andList } from '@hsmlab/event-sourcing'
 import type { Diagnosis, FeedProblem } from '@hsmlab/protocol/local'
 import { reconnectHint, restartHint } from './container-hints.ts'
-import { andList, type Evidence, type Finding, type ServiceEvidence } from './evidence.ts'
+import { type Evidence, type Finding, type ServiceEvidence } from './evidence.ts'
 import type { Fix } from './fix.ts'
 
 export type ServerView = Omit<Diagnosis['natsServers'][number], 'state' | 'sinceMicros'>

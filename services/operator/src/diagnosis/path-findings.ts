@@ -1,4 +1,5 @@
-import { andList, type Evidence, type Finding, nodeOf } from './evidence.ts'
+import { andList } from '@hsmlab/event-sourcing'
+import { type Evidence, type Finding, nodeOf } from './evidence.ts'
 import { orLossyLink } from './nats-findings.ts'
 
 /** A probe between two services. `target` is `to` itself, or one of its HSMs. `servers`: the NATS servers that it passes. */

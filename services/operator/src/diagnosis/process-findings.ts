@@ -1,6 +1,7 @@
+import { andList } from '@hsmlab/event-sourcing'
 import { isRunning } from '@hsmlab/protocol'
 import { reconnectHint, restartHint, resumeHint, startHint } from './container-hints.ts'
-import { andList, descriptionOf, type Evidence, type Finding, nodeOf, type ServiceEvidence } from './evidence.ts'
+import { descriptionOf, type Evidence, type Finding, nodeOf, type ServiceEvidence } from './evidence.ts'
 import { type Fix, makeRoom } from './fix.ts'
 
 const SEE_LOG: Fix = [{ advice: 'Check its process, and read its log: hsmlab logs' }]

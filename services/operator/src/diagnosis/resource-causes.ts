@@ -3,6 +3,7 @@
  * process that refuses connections. They are part of the status, but the operator's log does not record them as outages.
  */
 
+import { andList } from '@hsmlab/event-sourcing'
 import {
   type Capability,
   CAPABILITY_TITLES,
@@ -16,7 +17,6 @@ import {
   type OutageCause,
 } from '@hsmlab/protocol/local'
 import { awsCommand } from '@hsmlab/user-files'
-import { andList } from './evidence.ts'
 
 type Name = Capability['name']
 type Cluster = Pick<ClusterStatus, 'clusterId' | 'state' | 'restoringBackupId'> &
