@@ -53,11 +53,12 @@ test('missing or misplaced padding, and nonzero padding bits, are refused', (t) 
     'Zm9=',
     'Zm 9v',
     'Zm9v\n',
+    'Zm9v    ',
     'Zm-_',
     'Zm9Ŷ',
   ]) {
     t.false(Base64Codec.is(text))
-    t.false(Base64Codec.is('Zm9v'.repeat(100) + text))
+    for (const groups of [100, 2000]) t.false(Base64Codec.is('Zm9v'.repeat(groups) + text))
     t.true(E.isLeft(Base64Codec.decode(text)))
   }
 })
