@@ -34,7 +34,7 @@ RUN mkdir -p /app/bin /app/packages/cli/dist \
     && for name in hsmlab cloudhsm-cli configure-cli configure-pkcs11 configure-jce configure-dyn configure-openssl-provider; do \
          ln -s "../packages/cli/bin/$name.mjs" "/app/bin/$name"; \
        done \
-    && for dist in packages/pkcs11-module/dist packages/adapter-postgres/dist packages/jce-provider/dist; do \
+    && for dist in packages/pkcs11-module/dist packages/platform/adapter-postgres/dist packages/jce-provider/dist; do \
          mkdir -p "/app/$dist" && for library in "$dist"/*.so "$dist"/*.jar; do [ ! -e "$library" ] || cp "$library" "/app/$dist/"; done; \
        done
 

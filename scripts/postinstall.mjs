@@ -4,5 +4,5 @@ import { existsSync } from 'node:fs'
 
 if (!existsSync(new URL('build/build.mjs', import.meta.url))) {
   await import('../packages/pkcs11-module/build.mjs')
-  await import('../packages/adapter-postgres/build.mjs')
+  await import('../packages/platform/adapter-postgres/build.mjs')
 }

@@ -50,7 +50,7 @@ test('every option that changes the simulated AWS has a verdict', (t) => {
 test('every extension is reported somewhere, and is in the manual', (t) => {
   const verdicts = [CLIENT_OPTIONS, BEHAVIOUR_OPTIONS].flatMap((table) => Object.values<Verdict>(table))
   const names = verdicts.flatMap((verdict) => (typeof verdict === 'string' ? [] : verdict))
-  const sources = ['services/client-proxy', 'packages/pkcs11-server', 'services/region']
+  const sources = ['services/client-proxy', 'packages/hsm/pkcs11-server', 'services/region']
     .flatMap((name) => filesUnder(`${name}/src`))
     .map(read)
   for (const name of new Set([...names, ...EXTENSIONS])) {

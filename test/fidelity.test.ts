@@ -1,6 +1,6 @@
 import test from 'ava'
 import { enforcedRules, STRICT_ONLY } from '@hsmlab/ports'
-import { filesUnder, read } from './support/repository.ts'
+import { byPackageName, filesUnder, read } from './support/repository.ts'
 
 /** A row that accepts what AWS refuses needs a leniency, or a cause in the list "What strict mode cannot catch". */
 
@@ -31,7 +31,7 @@ const rows = filesUnder('docs/reference/fidelity')
   .flatMap((page) => read(page).split('\n\n'))
   .filter((block) => /^\|.*\| Source +\|.*\| hsmlab +\|\n/.test(block))
   .flatMap(tableRows)
-  // A comment at the end of a row names its tests: in test/ or chaos/, or else relative to packages/.
+  // A comment at the end of a row names its tests: in test/ or chaos/, or else after the name of their package.
   .map((cells) => cells.flatMap((cell) => cell.split(' <!-- ')))
   .map(([aws = '', source = '', sign = '', hsmlab = '', tests = '']) => ({
     aws,
@@ -109,7 +109,9 @@ test('the rows name exactly the causes in the short list of what strict mode can
 test('a row with a leniency states the effect of --strict, and cites a test in strict mode', (t) => {
   const files = ['test', 'packages', 'services'].flatMap(filesUnder).filter((path) => /\.(test|long)\.ts$/.test(path))
   const runsStrict = (name: string): boolean =>
-    files.some((file) => file.includes(`${name}.`) && /'--strict'|in strict mode|\bSTRICT\b/.test(read(file)))
+    files.some(
+      (file) => byPackageName(file).includes(`${name}.`) && /'--strict'|in strict mode|\bSTRICT\b/.test(read(file)),
+    )
   const isTested = (tests: string): boolean =>
     [...tests.matchAll(/`([^`]+)`/g)].some(([, name = '']) => runsStrict(name))
   t.deepEqual(

@@ -1,15 +1,15 @@
 import test from 'ava'
 import { LENIENCIES, OF_ONE_REPORT } from '@hsmlab/ports'
-import { filesUnder, read } from './support/repository.ts'
+import { byPackageName, filesUnder, read } from './support/repository.ts'
 
 /** `hsmlab run --profile` must report everything that works only outside strict mode. */
 
 /** These packages set or show the mode, and decide nothing about a call. */
-const PASSING_ON = /^\w+\/(?:cli|explore|instance|operator|protocol|scenario|simulation|testing|console)\//
+const PASSING_ON = /^(?:cli|explore|instance|operator|operator-api|protocol|scenario|simulation|testing|console)\//
 /** The code that uses the mode as a flag, with the leniencies that it reports. */
 const WITH_FLAG: Readonly<Record<string, string>> = {
-  'packages/ports/src/strictness.ts': 'strictnessOf',
-  'packages/client/src/socket/serve-application.ts': "refuses('token-attribute')",
+  'packages/platform/ports/src/strictness.ts': 'strictnessOf',
+  'packages/hsm/client/src/socket/serve-application.ts': "refuses('token-attribute')",
   'packages/cloudhsm-cli/src/cloudhsm/session.ts': 'setsToken: true',
   'packages/jce-provider/java/hsmlab/client/Hsm.java': '"explicit-login"',
 }
@@ -18,7 +18,11 @@ const COMMENTS_AND_TEXTS = /\/\*[^]*?\*\/|\/\/.*|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n
 
 const sources = ['packages', 'services']
   .flatMap(filesUnder)
-  .filter((path) => /^\w+\/[^/]+\/(?:src|java|native)\/.*\.(?:tsx?|java|c)$/.test(path) && !PASSING_ON.test(path))
+  .filter(
+    (path) =>
+      /^[^/]+\/(?:src|java|native)\/.*\.(?:tsx?|java|c)$/.test(byPackageName(path)) &&
+      !PASSING_ON.test(byPackageName(path)),
+  )
   .map((path) => ({ path, text: read(path) }))
 
 test('services and clients read strict mode only through Strictness, or report their leniency themselves', (t) => {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, normalize } from 'node:path'
 import test from 'ava'
-import { filesUnder, packages, read, root } from './support/repository.ts'
+import { byPackageName, filesUnder, packages, read, root } from './support/repository.ts'
 
 /** Checks the files, headings, tests and packages that the docs refer to, because these references go stale after a move. */
 
@@ -116,17 +116,15 @@ test('a page defines awslab before it uses that function', (t) => {
 })
 
 test('every test that a page names exists', (t) => {
-  const files = ['test', 'packages', 'services'].flatMap(filesUnder)
+  const files = ['test', 'packages', 'services'].flatMap(filesUnder).flatMap((file) => [file, byPackageName(file)])
   const exists = (name: string): boolean =>
-    [name, join('packages', name), join('services', name)].some((path) =>
-      files.some((file) => file.startsWith(path) && /^($|[./])/.test(file.slice(path.length))),
-    )
+    files.some((file) => file.startsWith(name) && /^($|[./])/.test(file.slice(name.length)))
   const missing = [
     ...FIDELITY,
     'test/faults/README.md',
     'docs/internals/reliability.md',
     'test/README.md',
-    'packages/crypto/test/README.md',
+    'packages/hsm/crypto/test/README.md',
   ].flatMap((page) =>
     [...read(page).matchAll(/`((?:[\w-]+\/)*(?:test|src\/contract)(?:\/[\w./-]+)?)`/g)]
       .map(([, path = '']) => path)
@@ -151,12 +149,11 @@ test("the manual shows no path of hsmlab's own tests", (t) => {
 const unnamedIn = (page: string, names: ReadonlyArray<string>): ReadonlyArray<string> =>
   names.filter((name) => !read(page).includes(`\`${name}\``))
 
-test('the index of packages names every package', (t) => {
+test('the README above a package links to it', (t) => {
+  const isLinked = (folder: string): boolean =>
+    read(`${dirname(folder)}/README.md`).includes(`](${basename(folder)}/README.md)`)
   t.deepEqual(
-    unnamedIn(
-      'packages/README.md',
-      packages.filter((folder) => dirname(folder) === 'packages').map((folder) => basename(folder)),
-    ),
+    packages.filter((folder) => !isLinked(folder)),
     [],
   )
 })

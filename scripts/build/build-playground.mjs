@@ -1,15 +1,15 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { build } from 'esbuild'
-import { buildCluster, drive, newWorld, writeImage } from '../../packages/simulation/src/cluster/index.ts'
-import { ground } from '../../packages/simulation/src/ground.ts'
+import { buildCluster, drive, newWorld, writeImage } from '../../packages/lab/simulation/src/cluster/index.ts'
+import { ground } from '../../packages/lab/simulation/src/ground.ts'
 import { forBrowsers } from './bundle.mjs'
 import { root } from './sources.mjs'
 
 /** Packs the playground of the console: static files for any web server. */
 
-const SOURCE = 'packages/console/src'
-const PLAYGROUND = join(root, 'packages/console/dist/playground')
+const SOURCE = 'packages/lab/console/src'
+const PLAYGROUND = join(root, 'packages/lab/console/dist/playground')
 
 /** The disks of a ready cluster. They are prebuilt, because building a cluster takes a browser several seconds. */
 const clusterImage = async () => {

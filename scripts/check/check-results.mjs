@@ -39,7 +39,7 @@ const findingsIn = ({ parsedCommandLine, program, checker }) =>
         })
     })
 
-const openProjects = ['tsconfig.json', 'packages/console/tsconfig.json'].map((path) => join(root, path))
+const openProjects = ['tsconfig.json', 'packages/lab/console/tsconfig.json'].map((path) => join(root, path))
 const api = new API({ cwd: root })
 const findings = api.createSnapshot({ openProjects }).getProjects().flatMap(findingsIn)
 api.close()

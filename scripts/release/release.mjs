@@ -48,11 +48,12 @@ tarball lacks these parts, and a warning names them. For the libraries of all sy
 const isLocal = process.argv.includes('--local')
 const NAME = isLocal ? 'tarball' : 'release'
 const HERE = `${process.platform}-${process.arch}`
-const C_PACKAGES = ['pkcs11-module', 'adapter-postgres']
+const C_PACKAGES = ['pkcs11-module', 'platform/adapter-postgres']
 const JAR = 'packages/jce-provider/dist/cloudhsm-jce.jar'
 const MANUAL = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'docs', 'examples']
 /** Files that are needed only to compile the libraries at installation. `install-client` and `bench` need the other C files. */
-const FOR_COMPILING = /^(scripts\/|packages\/(pkcs11-module|adapter-postgres)\/(\w[\w-]*\.mjs$|native\/(?!include\/)))/
+const FOR_COMPILING =
+  /^(scripts\/|packages\/(pkcs11-module|platform\/adapter-postgres)\/(\w[\w-]*\.mjs$|native\/(?!include\/)))/
 /** The fields of package.json that a release keeps. */
 const KEPT = [
   'name',

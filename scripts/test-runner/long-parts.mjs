@@ -46,7 +46,7 @@ export const LONG_PARTS = [
       ? part(source.replace('.yaml', ''), source, { args, group: 'scenario' })
       : []
   }),
-  part('simulation/batch', 'packages/simulation/', {
+  part('simulation/batch', 'packages/lab/simulation/', {
     usualSeconds: Number(SIMULATED_SECONDS) + SECONDS_MIN,
     args: [HSMLAB, 'simulate', '--seed', '$SEED', '--seconds', SIMULATED_SECONDS, '--json', '--jobs', '1'],
     findings: (stdout) => {
@@ -54,9 +54,9 @@ export const LONG_PARTS = [
       return [`simulation: ${runs} histories, ${commands} commands, ${faults} faults; no violation`]
     },
   }),
-  part('simulation/planted-bugs', 'packages/simulation/', {
+  part('simulation/planted-bugs', 'packages/lab/simulation/', {
     usualSeconds: Number(FINDS) * SECONDS_PER_FIND,
-    args: ['packages/simulation/test/mutants/averages.ts', FINDS],
+    args: ['packages/lab/simulation/test/mutants/averages.ts', FINDS],
     findings: (stdout) => [`average seeds until a planted bug is noticed: ${stdout.trim().replaceAll('\n', ', ')}`],
   }),
   part('properties/new-seed', 'test/', {

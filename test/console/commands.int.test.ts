@@ -184,7 +184,7 @@ for (const [name, trial] of Object.entries(TRIALS)) {
   })
 }
 
-const SOURCES = 'packages/console/src'
+const SOURCES = 'packages/lab/console/src'
 /** Matches a program name with an argument (but not prose about hsmlab), or a cast that bypasses the command type. */
 const COMMAND =
   /(?<!alias\/)\bhsmlab (?!(?:does|said|keeps|started|was)\b)[a-z$-]|\b(?:cloudhsm-cli|aws|npx|npm|configure-\w+|pkcs11-tool) [a-z$-]|\$\{AWS\}|as CommandView/

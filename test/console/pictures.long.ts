@@ -124,7 +124,7 @@ test.serial("a scenario's report can be read on a phone, and shows a fault in th
   const colour = await page.evaluate(
     "getComputedStyle(document.querySelector('rect.fault')).getPropertyValue('--fault')",
   )
-  const style = await readFile(join(root, 'packages/console/src/main.css'), 'utf8')
+  const style = await readFile(join(root, 'packages/lab/console/src/main.css'), 'utf8')
   t.is(colour, /--purpose: (#\w+)/.exec(style)?.[1])
 })
 

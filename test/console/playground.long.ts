@@ -12,7 +12,7 @@ import { sharedOwner } from '../support/shared-instance.ts'
 import { barriers, isTooWide, openPage, shareBrowser, timesOfText } from './browser.ts'
 
 /** All tests use the files of one build, served by a static file server. */
-const FILES = join(root, 'packages/console/dist/playground')
+const FILES = join(root, 'packages/lab/console/dist/playground')
 const FOLDER = '/some/folder/'
 const BYTES_MAX = 500 * 1024
 const TYPES: Readonly<Record<string, string>> = {

@@ -1,11 +1,10 @@
 import test from 'ava'
-import { filesUnder, read } from '../support/repository.ts'
+import { byPackageName, filesUnder, read } from '../support/repository.ts'
 import { KEY_CASES } from './key-cases.ts'
 import { SETUP_CASES } from './setup-cases.ts'
 
 /** The sources of the HSMs and their clients. */
-const SOURCE =
-  /^\w+\/(?:client[^/]*|cloudhsm-cli|crypto|domain|hsm-node|jce-provider|pkcs11[^/]*)\/(?:src|native|java)\//
+const SOURCE = /^(?:client[^/]*|cloudhsm-cli|crypto|domain|hsm-node|jce-provider|pkcs11[^/]*)\/(?:src|native|java)\//
 const COMMENT = /^\s*(?:\/\*[^]*?\*\/|\/\/.*)/gm
 /** "hsmlab" is also a noun, so it counts only after a colon, a parenthesis or "run", or before "up". */
 const COMMAND =
@@ -40,7 +39,7 @@ const EXEMPT: ReadonlyArray<string> = [
 test('every command in a hint of the HSMs and their clients has a case in hints.long.ts', (t) => {
   const hinted = ['packages', 'services']
     .flatMap(filesUnder)
-    .filter((path) => SOURCE.test(path))
+    .filter((path) => SOURCE.test(byPackageName(path)))
     .flatMap((path) =>
       (
         read(path)
@@ -51,7 +50,7 @@ test('every command in a hint of the HSMs and their clients has a case in hints.
           .match(COMMAND) ?? []
       )
         .filter((command) => !READ_ONLY.test(command))
-        .map((command) => `${path.replace(/^\w+\//, '')}: ${command}`),
+        .map((command) => `${byPackageName(path)}: ${command}`),
     )
   const tested = [...KEY_CASES, ...SETUP_CASES].flatMap(({ source, command }) =>
     source === undefined ? [] : `${source}: ${command}`,

@@ -64,7 +64,7 @@ test('installing from git shows progress on the terminal, and the manual explain
     'jce-provider/dist/hsmlab-junit.jar',
     ...['x64', 'arm64'].flatMap((processor) => [
       `pkcs11-module/dist/ready-made/linux-${processor}/libcloudhsm_openssl_provider.so`,
-      `adapter-postgres/dist/ready-made/linux-${processor}/libhsmlab_postgres.so`,
+      `platform/adapter-postgres/dist/ready-made/linux-${processor}/libhsmlab_postgres.so`,
     ]),
   ]
   t.deepEqual(

@@ -36,7 +36,7 @@ test('the package contains the files that are needed at run time, and no sources
   if (!hasTools(t, 'cc')) return
   const module = `packages/pkcs11-module/dist/ready-made/${process.platform}-${process.arch}/libhsmlab_pkcs11.so`
   t.true(files.includes(module), module)
-  const encryption = `packages/adapter-postgres/dist/ready-made/${process.platform}-${process.arch}/libhsmlab_postgres.so`
+  const encryption = `packages/platform/adapter-postgres/dist/ready-made/${process.platform}-${process.arch}/libhsmlab_postgres.so`
   t.true(files.includes(encryption), encryption)
 })
 

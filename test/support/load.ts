@@ -12,7 +12,7 @@ export type Load = Readonly<{ done: number; failed: number; firstFailure: number
 /** Signs with the EC key `p11-bench` from `threads` threads of one program for `millis` milliseconds. */
 export type LoadGenerator = (threads: number, millis: number) => Promise<Load>
 
-const SOURCE = join(root, 'packages/bench/native/p11-bench.c')
+const SOURCE = join(root, 'packages/lab/bench/native/p11-bench.c')
 
 /** Builds a C program that loads p11-kit's client library. Returns `undefined` if the compiler or the library is missing. */
 export const loadGenerator = async (t: ExecutionContext, instance: Instance): Promise<LoadGenerator | undefined> => {

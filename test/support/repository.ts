@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { basename, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { WORKSPACES } from '../../scripts/build/sources.mjs'
+import { ownerOf, WORKSPACES } from '../../scripts/build/sources.mjs'
 
 /** The root folder of the repository. */
 export const root = join(import.meta.dirname, '../..')
@@ -39,6 +39,14 @@ type Manifest = Readonly<{
 const manifestOf = (folder: string): Manifest => JSON.parse(read(join(folder, 'package.json'))) as Manifest
 
 const folderOf = new Map(packages.map((folder) => [manifestOf(folder).name, folder]))
+
+const nameOf = new Map([...folderOf].map(([name, folder]) => [folder, basename(name)]))
+
+/** A path in which the name of its package replaces the package's folder, as pages cite tests: `aws-kms/test/aliases.test.ts`. */
+export const byPackageName = (path: string): string => {
+  const folder = ownerOf(path)
+  return (nameOf.get(folder) ?? folder) + path.slice(folder.length)
+}
 
 const ours = (names: Readonly<Record<string, string>> | undefined): ReadonlyArray<string> =>
   Object.keys(names ?? {}).flatMap((name) => folderOf.get(name) ?? [])

@@ -54,7 +54,7 @@ const makeRepository = async (t: ExecutionContext, files: Readonly<Record<string
   for (const name of ['one', 'two']) await write(`packages/${name}/package.json`, '{ "type": "module" }')
   for (const [name, script] of Object.entries(PARTS)) await write(`chaos/${name}.yaml`, script)
   const program = `import fs from 'node:fs'
-    import { spawn } from '${pathToFileURL(join(root, 'packages/ports/test/programs.ts')).href}'
+    import { spawn } from '${pathToFileURL(join(root, 'packages/platform/ports/test/programs.ts')).href}'
     eval(fs.readFileSync(process.argv[4], 'utf8'))`
   await write('packages/cli/bin/hsmlab.mjs', program)
   await write('scripts/test-runner/long-seconds.json', '{ "chaos/hangs": 100 }')

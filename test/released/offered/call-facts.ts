@@ -9,8 +9,8 @@ const awsFacts = (): Facts =>
   )
 
 const pkcs11Facts = (): Facts => [
-  ...(read('packages/pkcs11-server/src/p11-kit/handlers.ts').match(/(?<=^ {2})C_[A-Za-z]+(?=:)/gm) ?? []).map((name) =>
-    fact('pkcs11', name, 'served'),
+  ...(read('packages/hsm/pkcs11-server/src/p11-kit/handlers.ts').match(/(?<=^ {2})C_[A-Za-z]+(?=:)/gm) ?? []).map(
+    (name) => fact('pkcs11', name, 'served'),
   ),
   ...MECHANISMS.flatMap(({ name, type, functions }) =>
     [`= 0x${type.toString(16)}`, ...functions].map((claim) => fact('pkcs11', name, claim)),

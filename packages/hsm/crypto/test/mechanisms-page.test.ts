@@ -4,7 +4,7 @@ import { type MechanismFacts, MECHANISMS } from '../src/index.ts'
 import type { KeySizes } from '../src/mechanisms.ts'
 
 /** The table rows of docs/reference/mechanisms.md, without alignment spaces. */
-const page = readFileSync(new URL('../../../docs/reference/mechanisms.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../../../docs/reference/mechanisms.md', import.meta.url), 'utf8')
 const rows = page
   .split('\n')
   .filter((line) => line.startsWith('| `CKM_'))

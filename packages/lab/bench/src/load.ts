@@ -7,7 +7,7 @@ import { p11KitModule } from '@hsmlab/pkcs11-module'
 import { BenchFailure, runTool } from './run-tool.ts'
 
 /** The path of a load generator's source. */
-export const findSource = (name: string): string => findAbove(import.meta.url, `packages/bench/native/${name}`)
+export const findSource = (name: string): string => findAbove(import.meta.url, `packages/lab/bench/native/${name}`)
 
 const Load = t.strict({
   done: t.number,

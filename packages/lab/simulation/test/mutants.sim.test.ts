@@ -1,8 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import test from 'ava'
 import { detectMutant } from './mutants/noticed.ts'
 import { PLANTED_BUGS, SEEDS_MAX } from './mutants/planted-bugs.ts'
 import { REGRESSIONS } from './regressions/all.ts'
+
+const ROOT = join(import.meta.dirname, '../../../..')
 
 for (const { title, promise, first, mutant } of PLANTED_BUGS) {
   if (first === undefined) continue
@@ -16,8 +19,8 @@ for (const { title, promise, first, mutant } of PLANTED_BUGS) {
 test('every planted bug still fits its source file', (t) => {
   const mutants = [...PLANTED_BUGS.map(({ mutant }) => mutant), ...REGRESSIONS.map(({ bug }) => bug)]
   const sourceOf = (module: string): string => {
-    const files = ['packages', 'services'].map((group) => new URL(`../../../${group}/${module}`, import.meta.url))
-    return readFileSync(files.find((file) => existsSync(file)) ?? module, 'utf8')
+    const [file = module] = globSync(`{packages/*,services}/${module}`, { cwd: ROOT })
+    return readFileSync(join(ROOT, file), 'utf8')
   }
   t.deepEqual(
     mutants.filter(({ module, search }) => !sourceOf(module).includes(search)),

@@ -3,7 +3,7 @@ import { firstThatLoads, needsLinux } from '@hsmlab/adapter-node/local'
 import type { DatabaseFailure } from '@hsmlab/ports'
 import { failed } from './failed.ts'
 
-const DIST = 'packages/adapter-postgres/dist'
+const DIST = 'packages/platform/adapter-postgres/dist'
 const NAME = 'libhsmlab_postgres.so'
 
 let known: string | undefined

@@ -25,7 +25,7 @@ export const SH = '/bin/sh' as Program
 /** The commands of npm packages start with it. */
 export const ENV = '/usr/bin/env' as Program
 
-const REPOSITORY = resolve(import.meta.dirname, '../../..')
+const REPOSITORY = resolve(import.meta.dirname, '../../../..')
 
 /** A program of the repository, or one that the test has built or installed in a temporary folder. */
 export const ownProgram = (path: string): Program => {

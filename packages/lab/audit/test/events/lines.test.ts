@@ -10,13 +10,13 @@ import { FIRST, logs, memoryLog } from '../support/memory-logs.ts'
 import { right } from '../support/results.ts'
 
 const GOLDEN = [
-  [FIRST, 'domain/test/hsm/golden/v1'],
-  ...['v1', 'promotion-v1', 'replacement-v1'].map((name) => ['controller', `domain/test/cluster/golden/${name}`]),
-  ...['v1', 'surroundings-v1'].map((name) => ['controller', `domain/test/network/golden/${name}`]),
-  ...['kms', 's3', 'cloudtrail', 'databases', 'cloudwatch'].map((log) => [log, `aws-${log}/test/golden/v1`]),
-  ['ebs', 'aws-ec2/test/golden/v1'],
-  ['iam', 'aws-identity/test/golden/v1'],
-  ['log-groups', 'aws-cloudwatch/test/logs/golden/v1'],
+  [FIRST, 'hsm/domain/test/hsm/golden/v1'],
+  ...['v1', 'promotion-v1', 'replacement-v1'].map((name) => ['controller', `hsm/domain/test/cluster/golden/${name}`]),
+  ...['v1', 'surroundings-v1'].map((name) => ['controller', `hsm/domain/test/network/golden/${name}`]),
+  ...['kms', 's3', 'cloudtrail', 'databases', 'cloudwatch'].map((log) => [log, `aws/${log}/test/golden/v1`]),
+  ['ebs', 'aws/ec2/test/golden/v1'],
+  ['iam', 'aws/identity/test/golden/v1'],
+  ['log-groups', 'aws/cloudwatch/test/logs/golden/v1'],
   ['operator', '../services/operator/test/golden/v1'],
   ['key-uses', '../services/client-proxy/test/golden/key-uses-v1'],
 ]
@@ -28,7 +28,7 @@ const plant = (name: string, value: unknown) => (SECRET_MEMBER.test(name) && !is
 
 for (const [log = '', file] of GOLDEN) {
   test(`each event of ${file} has a complete line that names who acted, without its secret members`, async (t) => {
-    const lines = readFileSync(new URL(`../../../${file}.jsonl`, import.meta.url), 'utf8')
+    const lines = readFileSync(new URL(`../../../../${file}.jsonl`, import.meta.url), 'utf8')
       .trim()
       .split('\n')
     const payloads = lines.map((line) => utf8Bytes(JSON.stringify(JSON.parse(line), plant)))

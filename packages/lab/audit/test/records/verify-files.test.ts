@@ -32,7 +32,7 @@ test('a region that stops during the check gives no verdict on its files', async
 })
 
 const goldenLog = (service: string): ReadonlyArray<Uint8Array> =>
-  readFileSync(new URL(`../../../${service}/test/golden/v1.jsonl`, import.meta.url), 'utf8')
+  readFileSync(new URL(`../../../../${service}/test/golden/v1.jsonl`, import.meta.url), 'utf8')
     .trim()
     .split('\n')
     .map((line) => utf8Bytes(line))
@@ -41,8 +41,8 @@ test('files that a log names and the data folder lacks are missing, and an unrea
   const root = await dataFolder(t, [])
   const verdictOn = (source: LogSource) => verifyStoredFiles(root, source, () => undefined)
   for (const [log, service] of [
-    ['s3', 'aws-s3'],
-    ['ebs', 'aws-ec2'],
+    ['s3', 'aws/s3'],
+    ['ebs', 'aws/ec2'],
   ] as const) {
     const verdict = await verdictOn(memoryLog(log, goldenLog(service)))
     t.deepEqual(new Set(verdict?.flaws.map(({ is }) => is)), new Set(['missing']), log)

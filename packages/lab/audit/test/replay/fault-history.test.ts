@@ -6,7 +6,7 @@ import { listing } from '../support/listing.ts'
 import { logs, memoryLog } from '../support/memory-logs.ts'
 import { DAMAGE } from '../support/results.ts'
 
-const GOLDEN = readFileSync(new URL('../../../../services/operator/test/golden/v1.jsonl', import.meta.url), 'utf8')
+const GOLDEN = readFileSync(new URL('../../../../../services/operator/test/golden/v1.jsonl', import.meta.url), 'utf8')
   .trim()
   .split('\n')
   .map((line) => utf8Bytes(line))

@@ -116,7 +116,7 @@ test('with each of 500 seeds, the shipped random scenarios stop the client proxy
     ['random', OVER_NATS],
     ['random-nats', OVER_NATS],
   ] as const) {
-    const own = right(readScenario(readFileSync(new URL(`../../../../chaos/${name}.yaml`, import.meta.url), 'utf8')))
+    const own = right(readScenario(readFileSync(new URL(`../../../../../chaos/${name}.yaml`, import.meta.url), 'utf8')))
     const spared = Array.from({ length: 500 }, (_, i) => SEED + i).filter(
       (seed) =>
         !right(expandRandom(own, seed, targets)).timeline?.some(

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { build, type Plugin } from 'esbuild'
 
-/** A planted bug: replaces `search` in a copy of `module`, which is a source file below packages/ or services/. */
+/** A planted bug: replaces `search` in a copy of `module`, which is the path of a source from its package's folder on. */
 export type Mutant = Readonly<{ name: string; module: string; search: string; replacement: string }>
 
 /** A named bug, the promise that it breaks, and the seeds within which the simulation must detect it. */

@@ -4,8 +4,8 @@ import { WYCHEPROOF_FILES, wycheproofContract, type WycheproofShare } from '@hsm
 import { opensslEngine } from '../../src/index.ts'
 import { readWycheproof } from '../wycheproof-files.ts'
 
-/** The table rows of packages/crypto/test/README.md, without alignment spaces. */
-const page = readFileSync(new URL('../../../crypto/test/README.md', import.meta.url), 'utf8')
+/** The table rows of packages/hsm/crypto/test/README.md, without alignment spaces. */
+const page = readFileSync(new URL('../../../../hsm/crypto/test/README.md', import.meta.url), 'utf8')
 export const rows = page.split('\n').map((line) => line.replaceAll(/ +/g, ' ').trim())
 const rowStart = (name: string): string => `| \`${name}\` |`
 
@@ -22,7 +22,7 @@ export const opensslVectorTests = (test: TestFn, share: WycheproofShare): void =
       t.is(
         rows.find((each) => each.startsWith(rowStart(name))),
         row,
-        'packages/crypto/test/README.md says otherwise',
+        'packages/hsm/crypto/test/README.md says otherwise',
       )
       t.true(checked === tests || rest !== '', `nothing says why ${tests - checked} tests were left out`)
     },

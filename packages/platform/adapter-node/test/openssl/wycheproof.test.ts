@@ -5,7 +5,7 @@ import { opensslVectorTests, rows } from './openssl-vectors.ts'
 
 opensslVectorTests(test, drawnShare())
 
-test('packages/crypto/test/README.md has correct totals and lists every file', (t) => {
+test('packages/hsm/crypto/test/README.md has correct totals and lists every file', (t) => {
   const counts = rows.flatMap((row) => {
     const [, name, tests, checked] = /^\| `(\w+)` \| (\d+) \| (\d+) \|/.exec(row) ?? []
     return name === undefined ? [] : [{ name, tests: Number(tests), checked: Number(checked) }]
